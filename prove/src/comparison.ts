@@ -64,24 +64,9 @@ export const compareLists = (
   return differences;
 };
 
-/** If an item discards a task, the model does not find it for a repeated item; the service still has the outcome. */
-const isRepeatOfDiscarded = (
-  results: readonly ServiceResult[],
-  index: number,
-  model: ModelResult | undefined,
-): boolean => {
-  const result = results[index];
-  if (result?.code !== 'already_settled' || model?.status !== 'error' || model.code !== 'task_not_found')
-    return false;
-  return results
-    .slice(0, index)
-    .some(({ status, outcome }) => status === 'ok' && (outcome ?? 'completed') === result.outcome);
-};
-
 const compareResults = (results: readonly ServiceResult[], expected: readonly ModelResult[]): string[] =>
   results.flatMap((result, index) => {
     const model = expected[index];
-    if (isRepeatOfDiscarded(results, index, model)) return [];
     // The instant of a keepalive is known from its own result only.
     const { leaseExpiresAtMs: _expiry, ...rest } = result;
     const { promoted, ...others }: Partial<ServiceResult> = { ...model };

@@ -62,12 +62,23 @@ describe('A token in a later item of a batch', () => {
     ['is lost after its own release', null, '7', { kind: 'lease_lost' }],
     ['is lost if another token settled the task', 'dead', '6', { kind: 'lease_lost' }],
   ])('%s', (_title, settledOutcome, token, expected) => {
-    expect(checkToken(tokenStateAfter(held, { token: '7', settledOutcome }, token), token)).toEqual(expected);
+    expect(
+      checkToken(tokenStateAfter(held, { token: '7', settledOutcome, isTaskKept: true }, token), token),
+    ).toEqual(expected);
+  });
+
+  it.each(['6', '7'])('finds no task that ended without a record: token %s', (token) => {
+    const state = tokenStateAfter(
+      held,
+      { token: '7', settledOutcome: 'completed', isTaskKept: false },
+      token,
+    );
+    expect(checkToken(state, token)).toEqual({ kind: 'task_not_found' });
   });
 
   it('keeps its earlier outcome if another token settled the task', () => {
     const earlier: TokenState = { ...held, settledOutcome: 'retrying' };
-    const state = tokenStateAfter(earlier, { token: '7', settledOutcome: 'dead' }, '6');
+    const state = tokenStateAfter(earlier, { token: '7', settledOutcome: 'dead', isTaskKept: true }, '6');
     expect(checkToken(state, '6')).toEqual({ kind: 'already_settled', outcome: 'retrying' });
   });
 });

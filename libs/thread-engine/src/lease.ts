@@ -50,11 +50,13 @@ export const tokenStateOf = (record: TokenRecord | null, token: string): TokenSt
 export interface EndedLease {
   readonly token: string;
   readonly settledOutcome: SettledOutcome | null;
+  /** False when the task has ended without a record: it was discarded, or its retention is 0. */
+  readonly isTaskKept: boolean;
 }
 
 /** The state of a task for a token in a later item of a batch, after an earlier item has ended the lease. */
 export const tokenStateAfter = (state: TokenState, ended: EndedLease, token: string): TokenState => ({
-  ...state,
+  exists: state.exists && ended.isTaskKept,
   currentToken: null,
   settledOutcome: ended.token === token ? ended.settledOutcome : state.settledOutcome,
 });

@@ -308,6 +308,10 @@ const isForgotten = (locked: LockedTasks, change: Change): boolean => {
   }
 };
 
+/** Whether a task can still be read after an outcome. */
+export const keepsTask = (locked: LockedTasks, outcome: Outcome): boolean =>
+  !isForgotten(locked, changeOf(locked, outcome));
+
 /** Counts a task out of the place that it leaves: in progress, or waiting in its thread. */
 const countOut = ({ counters }: TaskTransaction, { queueId, lease, eligibleAtMs }: HeldTask): void => {
   if (lease !== null) counters.add(queueId, 'inProgress', -1);

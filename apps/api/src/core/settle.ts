@@ -23,7 +23,7 @@ import { readFinished } from '../store/finished-tasks.js';
 import type { Lease } from '../store/leases.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
-import { changeTasks, failedOutcome, promotedFor } from './change-tasks.js';
+import { changeTasks, failedOutcome, keepsTask, promotedFor } from './change-tasks.js';
 import {
   type Failure,
   type HeldTask,
@@ -80,18 +80,19 @@ const decideItems = (
   locked: LockedTasks,
   items: readonly (SettleItem & { readonly state: TokenState })[],
 ): (Accepted | { readonly refusal: ItemRefusal })[] => {
-  const endedLeases = new Map<string, EndedLease>();
+  const accepted = new Map<string, Accepted>();
   return items.map((item) => {
     const { id, leaseToken, state } = item;
-    const ended = endedLeases.get(id);
-    const stateNow = ended === undefined ? state : tokenStateAfter(state, ended, leaseToken);
+    const earlier = accepted.get(id);
+    const stateNow =
+      earlier === undefined ? state : tokenStateAfter(state, endedLeaseOf(locked, earlier), leaseToken);
     const check = checkToken(stateNow, leaseToken);
     if (check.kind !== 'current') return { refusal: refusalOf(id, check) };
     const task = locked.tasks.get(id);
     if (task === undefined) throw new Error(`Task ${id} is held but was not locked.`);
-    const outcome = decideItem(locked, task, item);
-    endedLeases.set(id, { token: leaseToken, settledOutcome: settledOutcomeOf(outcome) });
-    return { item, task, outcome, refusal: null };
+    const decided = { item, task, outcome: decideItem(locked, task, item), refusal: null };
+    accepted.set(id, decided);
+    return decided;
   });
 };
 
@@ -111,8 +112,11 @@ const decideItem = (locked: LockedTasks, task: HeldTask, item: SettleItem): Outc
   }
 };
 
-const settledOutcomeOf = ({ kind }: Outcome): EndedLease['settledOutcome'] =>
-  kind === 'completed' || kind === 'retrying' || kind === 'dead' ? kind : null;
+const endedLeaseOf = (locked: LockedTasks, { item, outcome }: Accepted): EndedLease => ({
+  token: item.leaseToken,
+  settledOutcome: outcome.kind === 'returned' || outcome.kind === 'deleted' ? null : outcome.kind,
+  isTaskKept: keepsTask(locked, outcome),
+});
 
 /** Records what operators settled; the audit log leaves out workers with keys. */
 const recordAudit = (

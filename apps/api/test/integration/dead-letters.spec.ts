@@ -426,6 +426,25 @@ describe('A queue that keeps nothing', () => {
   });
 
   it.each([
+    { verb: 'complete', configuration: { retention: { completedMs: 0 } } },
+    { verb: 'fail', configuration: { retention: { deadMs: 0 } } },
+    { verb: 'fail', configuration: { deadLetter: { mode: 'discard' } } },
+  ] as const)(
+    'finds no task after the item that ended it: $verb with $configuration',
+    async ({ verb, configuration }) => {
+      const queue = await here.makeQueue({ maxAttempts: 2, ...configuration });
+      await here.enqueue(queue);
+      const earlier = await here.takeOne(queue);
+      await here.fail([earlier], { retryAfterMs: 0 });
+      const held = await here.takeOne(queue);
+      const gone = { code: 'task_not_found' };
+      expect(
+        await here[verb]([earlier, held, earlier, held, { ...held, leaseToken: '999999' }]),
+      ).toMatchObject([{ code: 'already_settled', outcome: 'retrying' }, { status: 'ok' }, gone, gone, gone]);
+    },
+  );
+
+  it.each([
     { what: 'completed tasks', retention: { completedMs: 0 } },
     { what: 'dead tasks', retention: { deadMs: 0 } },
   ])('keeps no $what when their retention is 0, and all others', async ({ retention }) => {
