@@ -29,8 +29,8 @@ export interface Control {
   /** Matches the findings (`rule: text`) that the bug causes. */
   readonly reason: RegExp;
   readonly trouble: Trouble;
-  /** Set if random commands must detect it instead of traffic. */
-  readonly isByCommands?: true;
+  /** What must detect it, unless the usual traffic does. */
+  readonly workload?: 'commands' | 'limits';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
 }
@@ -353,7 +353,7 @@ export const controls: readonly Control[] = [
     layers: wrongApi('core/restart.js', 'task.attempt === 0 && task.lease === null', 'task.lease === null'),
     reason: /^model: [^]*R9: operation/,
     trouble: 'none',
-    isByCommands: true,
+    workload: 'commands',
     needsMinutes: true,
   },
   {
@@ -391,7 +391,7 @@ export const controls: readonly Control[] = [
     ),
     reason: /^model: [^]*history of task/,
     trouble: 'none',
-    isByCommands: true,
+    workload: 'commands',
     needsMinutes: true,
   },
   {
@@ -399,7 +399,7 @@ export const controls: readonly Control[] = [
     layers: wrongEngine('lease.js', 'term.startedAtMs + term.maxRunMs', 'term.nowMs + term.maxRunMs'),
     reason: /^model: [^]*the lease of item/,
     trouble: 'none',
-    isByCommands: true,
+    workload: 'commands',
   },
   {
     name: 'a time of a schedule is run by every replica',
@@ -416,5 +416,49 @@ export const controls: readonly Control[] = [
     ),
     reason: /^R16: the time \d+ of ticks-\d has no task/,
     trouble: 'none',
+  },
+  {
+    name: 'a limit has one slot too many',
+    layers: wrongEngine('limit.js', 'maxInProgress - inProgress', 'maxInProgress + 1 - inProgress'),
+    reason: /^L1: /,
+    trouble: 'none',
+    workload: 'limits',
+  },
+  {
+    name: 'the claims of a limited queue do not take turns',
+    layers: wrongApi('core/limited-claim.js', 'lockLimits(sql, queue.id);', ''),
+    reason: /^L[12]: /,
+    trouble: 'none',
+    workload: 'limits',
+    needsMinutes: true,
+  },
+  {
+    name: 'a completed task keeps its slot',
+    layers: wrongApi(
+      'store/limit-usage.js',
+      '${fromLeases} GROUP BY',
+      'FROM (SELECT queue_id, limit_key FROM leases UNION ALL SELECT queue_id, limit_key FROM finished_tasks) l WHERE queue_id = ? GROUP BY',
+    ),
+    reason: /^L5: /,
+    trouble: 'none',
+    workload: 'limits',
+  },
+  {
+    name: 'a dequeue takes a quarter of a token',
+    layers: wrongEngine('limit.js', 'before.missingTokens + count', 'before.missingTokens + count / 4'),
+    reason: /^L2: /,
+    trouble: 'none',
+    workload: 'limits',
+  },
+  {
+    name: 'a priority is ignored',
+    layers: wrongApi(
+      'store/tasks.js',
+      'task.priority,\n        task.priority,',
+      'task.priority,\n        5,',
+    ),
+    reason: /^model: [^]*was handed out, the model says/,
+    trouble: 'none',
+    workload: 'commands',
   },
 ];

@@ -17,8 +17,9 @@ import {
   networkFaults,
   replicaFaults,
 } from './faults.js';
-import { type Entry, nowMs } from './history.js';
+import { countEntries, type Entry, nowMs } from './history.js';
 import type { Installation, InstallationOptions } from './installation.js';
+import { LimitedTraffic } from './limited-traffic.js';
 import { Random } from './random.js';
 import {
   type Finding,
@@ -206,6 +207,31 @@ export const shortFaultsStage = faultStage([killedReplica, cutEitherSide, fewHan
     'A replica is killed, COMMITs are cut or lose their responses, clients hang up, the database is killed.',
   weight: 2,
 });
+
+/** The limits of queues, measured from outside. */
+export const limitsStage: Stage = {
+  name: 'limits',
+  description: 'Workers press against slots and rates while replicas are killed and COMMITs are cut.',
+  weight: 1.5,
+  minMs: 15_000,
+  minOperations,
+  async run(context) {
+    const installation = await context.open({ withProxies: true });
+    const random = new Random(context.seed);
+    const traffic = new LimitedTraffic(installation, random.fork());
+    await traffic.prepare();
+    const { entries } = installation.recorder;
+    let isOver = false;
+    await Promise.all([
+      injectAll([killedReplica, cutEitherSide], { installation, random }, context.deadlineMs).finally(
+        () => (isOver = true),
+      ),
+      traffic.runWhile(() => !isOver || goesOn(limitsStage, context, entries.length)),
+    ]);
+    const findings = [...(await traffic.check(recoveryMs)), ...internalErrors(installation)];
+    return { counts: countEntries(entries), findings, notes: [traffic.summary] };
+  },
+};
 
 export const networkFaultsStage = faultStage(networkFaults, {
   name: 'faults-on-the-way',

@@ -66,7 +66,7 @@ const betweenCommitsMs = 60;
 type Side = 'before' | 'after';
 
 /** Cuts COMMITs of random replicas, before the server receives them or before its response arrives, in turn. */
-const cutCommits = async ({ installation, random }: FaultContext, sides: readonly Side[]): Promise<void> => {
+const cutCommits = async ({ installation, random }: FaultTarget, sides: readonly Side[]): Promise<void> => {
   const { proxies } = installation;
   for (let commit = 0; commit < commits; commit += 1) {
     const side = sides[commit % sides.length] ?? 'after';
@@ -83,7 +83,7 @@ const slowDown = async ({ network }: FaultContext, throughput: Throughput, durat
 };
 
 /** COMMITs that take effect without a response, and COMMITs that do not, in turn. */
-export const cutEitherSide: Fault = {
+export const cutEitherSide: Fault<FaultTarget> = {
   name: '20 COMMITs cut before the server gets them or after its OK',
   durationMs: 2_000,
   inject: (context) => cutCommits(context, ['after', 'before']),
@@ -159,7 +159,7 @@ export const networkFaults: readonly Fault[] = [
 ];
 
 /** SIGKILL of a random replica, which is started again after 1 s. */
-export const killedReplica: Fault = {
+export const killedReplica: Fault<FaultTarget> = {
   name: 'SIGKILL of a replica',
   durationMs: 3_000,
   inject: async (context) => {

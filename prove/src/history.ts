@@ -17,6 +17,8 @@ export interface SentTask {
   readonly maxAttempts?: number;
   readonly backoff?: Backoff;
   readonly dedupKey?: string;
+  readonly priority?: number;
+  readonly limitKey?: string;
 }
 
 /** An item of a call: an action on one task. */

@@ -1,4 +1,5 @@
 import {
+  hasSlot,
   type Installation as Model,
   newInstallation,
   type Queue,
@@ -30,11 +31,13 @@ const policies: readonly QueueSettings[] = [
     keepaliveTimeoutMs: 60 * secondMs,
     maxRunMs: 90 * secondMs,
     dedupWindowMs: 1_500,
+    inheritPriority: true,
     retention: { completedMs: dayMs, deadMs: 2 * dayMs },
   },
   {
     name: 'fair',
     ordering: 'fair',
+    limits: { perKey: { maxInProgress: 1 } },
     maxAttempts: 2,
     backoff: { type: 'fixed', initialMs: 0, factor: 1, maxMs: 0 },
     keepaliveTimeoutMs: 45 * secondMs,
@@ -113,7 +116,7 @@ export class ModelWorld {
     return (
       !lapses &&
       readyTasks(this.model, queue, fromMs).length === 0 &&
-      readyTasks(this.model, queue, fromMs + soonMs).length > 0
+      readyTasks(this.model, queue, fromMs + soonMs).some((task) => hasSlot(this.model, task))
     );
   }
 
@@ -177,7 +180,7 @@ const instantFrom = (model: Model, item: Item, result: ServiceResult | undefined
 
 const newTaskOf = (
   queue: string,
-  { threadId, scheduledAtMs, maxAttempts, backoff, type, marker, dedupKey }: SentTask,
+  { threadId, scheduledAtMs, maxAttempts, backoff, type, marker, dedupKey, priority, limitKey }: SentTask,
 ) => ({
   queue,
   threadId,
@@ -187,6 +190,8 @@ const newTaskOf = (
   ...(backoff === undefined ? {} : { backoff }),
   ...(type === undefined ? {} : { type }),
   ...(dedupKey === undefined ? {} : { dedupKey }),
+  ...(priority === undefined ? {} : { priority }),
+  ...(limitKey === undefined ? {} : { limitKey }),
 });
 
 /** Performs an answered call on the model at its instants, with the ids and tokens of its response. */

@@ -8,6 +8,7 @@ import { type Control, controls, type Edit, type Layer, type Trouble } from './c
 import { RecordingClient } from './clients.js';
 import { dequeueAndHangUp } from './faults.js';
 import { checkRows, type Installation } from './installation.js';
+import { LimitedTraffic } from './limited-traffic.js';
 import { compareWithOracle } from './random-histories.js';
 import { Random } from './random.js';
 import type { ControlRun, Finding, Stage, StageContext } from './stage.js';
@@ -173,6 +174,14 @@ const runOn = async (installation: Installation, trouble: Trouble, seed: number)
   return [...findings, ...rowFindings];
 };
 
+const pressLimitsOn = async (installation: Installation, seed: number): Promise<Finding[]> => {
+  const traffic = new LimitedTraffic(installation, new Random(seed));
+  await traffic.prepare();
+  const untilMs = performance.now() + 2 * sliceMs;
+  await traffic.runWhile(() => performance.now() < untilMs);
+  return await traffic.check(drainMs);
+};
+
 /** Random commands take longer to find a bug, because each waits for the one before. They end with the first finding. */
 const commandsMs = 45_000;
 
@@ -192,7 +201,7 @@ const commandOn = async (installation: Installation, seed: number): Promise<read
 /** Runs the product with some layers removed, under traffic or commands, and returns all findings. */
 const runModified = async (
   layers: readonly Layer[],
-  { trouble, isByCommands }: Pick<Control, 'trouble' | 'isByCommands'>,
+  { trouble, workload }: Pick<Control, 'trouble' | 'workload'>,
   { openModified, seed }: Pick<StageContext, 'openModified' | 'seed'>,
 ): Promise<readonly Finding[]> => {
   const folder = await mkdtemp(path.join(tmpdir(), 'spool-control-'));
@@ -204,7 +213,8 @@ const runModified = async (
     const withProxies = trouble.startsWith('cut');
     const installation = await openModified({ program, replicas: 2, withProxies });
     try {
-      return isByCommands === true
+      if (workload === 'limits') return await pressLimitsOn(installation, seed);
+      return workload === 'commands'
         ? await commandOn(installation, seed)
         : await runOn(installation, trouble, seed);
     } finally {

@@ -49,12 +49,13 @@ const choices = fc.array(choice, { minLength: 1, maxLength: 4 });
 const pick = <Of>(items: readonly Of[], chosen: number, otherwise: Of): Of =>
   items[chosen % Math.max(1, items.length)] ?? otherwise;
 
+const heldIn = ({ certainTasks }: ModelWorld): LeaseProof[] =>
+  certainTasks.flatMap(({ id, lease }) => (lease === null ? [] : [{ id, token: lease.token }]));
+
 /** Mostly current leases, else any earlier lease, or an unknown one. */
 const proofsIn = (world: ModelWorld, chosen: readonly number[]): LeaseProof[] => {
   const leases = world.leases.filter(({ id }) => !world.expired.has(id));
-  const held = world.certainTasks.flatMap(({ id, lease }) =>
-    lease === null ? [] : [{ id, token: lease.token }],
-  );
+  const held = heldIn(world);
   return chosen.map((one) => {
     const rest = Math.floor(one / 10);
     if (one % 10 === 9) return unknown;
@@ -94,6 +95,8 @@ const newTask = fc.record({
   type: fc.constantFrom(null, null, ...taskTypes),
   backoff: fc.constantFrom(null, null, null, ownBackoff),
   key: fc.constantFrom(null, null, null, null, 'k1', 'k2'),
+  priority: fc.constantFrom(null, null, 0, 4, 9),
+  limitKey: fc.constantFrom(null, 'x', 'x', 'y'),
 });
 
 const enqueue = fc
@@ -108,6 +111,8 @@ const enqueue = fc
         ...(task.type === null ? {} : { type: task.type }),
         ...(task.backoff === null ? {} : { backoff: task.backoff }),
         ...(task.key === null ? {} : { dedupKey: task.key }),
+        ...(task.priority === null ? {} : { priority: task.priority }),
+        ...(task.limitKey === null ? {} : { limitKey: task.limitKey }),
       }));
     return {
       name: `enqueue ${tasks.length}`,
@@ -303,6 +308,9 @@ const change = fc.oneof(
   fc.record({ maxAttempts: fc.integer({ min: 1, max: 3 }) }),
   fc.record({ backoff: fc.constant<Backoff>({ type: 'fixed', initialMs: 1_000, factor: 1, maxMs: 1_000 }) }),
   fc.record({ keepaliveTimeoutMs: fc.constantFrom(30_000, 60_000) }),
+  fc.record({
+    limits: fc.constantFrom({}, { maxInProgress: 2 }, { maxInProgress: 3, perKey: { maxInProgress: 2 } }),
+  }),
   fc.record({ ordering: fc.constantFrom('scheduled', 'fair') }),
   fc.record({ deadLetter: fc.constantFrom<DeadLetter>({ mode: 'retain' }, { mode: 'discard' }) }),
 );
@@ -340,34 +348,32 @@ const clockStep = fc.constantFrom(...clockSteps).map((byMs): RandomCommand => ({
 
 const failAll = (options: FailureOptions): RandomCommand => ({
   name: `fail all ${options.retryable ? '' : 'for good'}`,
-  toAction: ({ certainTasks }) =>
-    call({
-      items: certainTasks.flatMap(({ id, lease }) =>
-        lease === null ? [] : [failureOf({ id, token: lease.token }, options)],
-      ),
-    }),
+  toAction: (world) => call({ items: heldIn(world).map((proof) => failureOf(proof, options)) }),
+});
+
+const enqueueOne = (queue: number): RandomCommand => ({
+  name: 'enqueue 1',
+  toAction: (world) =>
+    call({ queue: world.queue(queue), sent: [{ marker: newMarker(), threadId: null, maxAttempts: 3 }] }),
+});
+
+const dequeueFour = (queue: number): RandomCommand => ({
+  name: 'dequeue 4',
+  toAction: (world) => call({ queue: world.queue(queue), claim: claimOf(4, 7) }),
 });
 
 /** Tasks of a queue die, are restarted by an operation, and fail before it is undone: too rare among single commands. */
 const outage = choice.map((queue): RandomCommand[] => {
-  const dequeueAll: RandomCommand = {
-    name: 'dequeue 4',
-    toAction: (world) => call({ queue: world.queue(queue), claim: claimOf(4, 7) }),
-  };
   const failure = { retryAfterMs: dayMs, errorType: 'Timeout' };
   return [
-    {
-      name: 'enqueue 1',
-      toAction: (world) =>
-        call({ queue: world.queue(queue), sent: [{ marker: newMarker(), threadId: null, maxAttempts: 3 }] }),
-    },
-    dequeueAll,
+    enqueueOne(queue),
+    dequeueFour(queue),
     failAll({ ...failure, retryable: false }),
     {
       name: 'restart by queue',
       toAction: (world) => ({ kind: 'operate', action: 'restart', filter: { queue: world.queue(queue) } }),
     },
-    dequeueAll,
+    dequeueFour(queue),
     failAll({ ...failure, retryable: true }),
     {
       name: 'undo the last',
@@ -379,9 +385,23 @@ const outage = choice.map((queue): RandomCommand[] => {
   ];
 });
 
+/** A worker asks again and again for more time than its queue allows: too rare among single commands. */
+const longRun = choice.map((queue): RandomCommand[] => {
+  const extendAll: RandomCommand = {
+    name: 'extend all',
+    toAction: (world) =>
+      call({ items: heldIn(world).map((proof) => ({ verb: 'keepalive', ...proof, extendMs: 120_000 })) }),
+  };
+  return [enqueueOne(queue), dequeueFour(queue), extendAll, extendAll, extendAll];
+});
+
 const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbitrary<RandomCommand[]> => {
   const one = fc.oneof(...commands).map((command) => [command]);
-  const parts = fc.oneof({ weight: 40, arbitrary: one }, { weight: 1, arbitrary: outage });
+  const parts = fc.oneof(
+    { weight: 40, arbitrary: one },
+    { weight: 1, arbitrary: outage },
+    { weight: 1, arbitrary: longRun },
+  );
   return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());
 };
 

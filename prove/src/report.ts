@@ -91,7 +91,7 @@ const violations: readonly { readonly name: string; readonly matches: (finding: 
     matches: ({ rule }) => rule === 'repaired' || rule === 'refused',
   },
   { name: 'inconsistencies found by the consistency check', matches: ({ rule }) => rule === 'audit' },
-  { name: 'other violations of a rule', matches: ({ rule }) => /^R(2|5|8|9|14)$/.test(rule) },
+  { name: 'other violations of a rule', matches: ({ rule }) => /^(R(2|5|8|9|14|16)|L\d)$/.test(rule) },
 ];
 
 const violationsTable = ({ findings, counts }: RunTotals): string =>

@@ -38,6 +38,11 @@ export class Tasks {
     return this.transport.call(routes.rescheduleTask, { params: { id }, body: { scheduledAt } }, options);
   }
 
+  /** Gives an ENQUEUED task another priority, 0 (most urgent) to 9 (R20); `task_not_enqueued` in any other state. */
+  setPriority(id: string, priority: number, options?: CallOptions) {
+    return this.transport.call(routes.rescheduleTask, { params: { id }, body: { priority } }, options);
+  }
+
   /** Deletes a task in any state and promotes the next of its thread (R8). */
   delete(id: string, options?: CallOptions) {
     return this.transport.call(routes.deleteTask, { params: { id } }, options);

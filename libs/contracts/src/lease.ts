@@ -47,6 +47,8 @@ export const leasedTask = z.object({
   payload: z.unknown(),
   attempt: z.int(),
   maxAttempts: z.int(),
+  priority: z.int(),
+  limitKey: z.string().optional(),
   scheduledAt: timestampOut,
   enqueuedAt: timestampOut,
   leaseToken,

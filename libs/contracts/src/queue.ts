@@ -37,6 +37,21 @@ const retention = z.strictObject({
   deadMs: wholeNumber(0, limits.retentionMs).default(30 * 86_400_000),
 });
 
+const limit = z.strictObject({
+  maxInProgress: wholeNumber(1, limits.maxInProgress).optional(),
+  rate: z
+    .strictObject({
+      tasks: wholeNumber(1, limits.rateTasks),
+      perMs: wholeNumber(1, limits.ratePerMs),
+      burst: wholeNumber(0, limits.rateTasks).default(0),
+    })
+    .optional(),
+});
+
+/** How many tasks of a queue run at once (L1), how fast they start (L2), and both for each `limitKey` (L3). */
+export const queueLimits = z.strictObject({ ...limit.shape, perKey: limit.optional() });
+export type QueueLimits = z.output<typeof queueLimits>;
+
 /** A queue's configuration. Every setting has a default. */
 export const queueConfiguration = z.strictObject({
   maxAttempts: wholeNumber(1, limits.attempts).default(5),
@@ -47,6 +62,8 @@ export const queueConfiguration = z.strictObject({
   retention: retention.prefault({}),
   dedupWindowMs: wholeNumber(0, limits.dedupWindowMs).default(600_000),
   ordering: z.enum(['scheduled', 'fair']).default('scheduled'),
+  limits: queueLimits.prefault({}),
+  inheritPriority: z.boolean().default(false),
   threadScope: z.enum(['installation', 'queue']).default('installation'),
   description: z.string().max(limits.descriptionCharacters).default(''),
 });
@@ -63,6 +80,8 @@ export const queuePatch = z
     retention: z.record(z.string(), z.unknown()).optional(),
     dedupWindowMs: z.unknown(),
     ordering: z.unknown(),
+    limits: z.record(z.string(), z.unknown()).nullable().optional(),
+    inheritPriority: z.unknown(),
     threadScope: z.unknown(),
     description: z.unknown(),
   })
@@ -97,6 +116,16 @@ export const queue = z.object({
 });
 export type Queue = z.output<typeof queue>;
 
+/** The use of a queue's limits (L7). */
+export const limitUsage = z.object({
+  inProgress: z.int(),
+  rateFreeAt: timestampOut
+    .nullable()
+    .meta({ description: 'When the rate allows the next task; null if it does now.' }),
+  busiestKeys: z.array(z.object({ limitKey: z.string(), inProgress: z.int() })),
+});
+export type LimitUsage = z.infer<typeof limitUsage>;
+
 /**
  * A queue, and the types of its ready tasks that no worker asks for: workers were seen in the last minutes, and each of
  * them dequeues by `types` without this one. Counted among the first ready tasks.
@@ -104,6 +133,7 @@ export type Queue = z.output<typeof queue>;
 export const queueDetail = z.object({
   ...queue.shape,
   unhandledTypes: z.array(z.object({ type: z.string().nullable(), ready: z.int() })),
+  limitUsage: limitUsage.optional(),
 });
 export type QueueDetail = z.output<typeof queueDetail>;
 export type UnhandledType = QueueDetail['unhandledTypes'][number];

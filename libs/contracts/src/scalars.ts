@@ -27,6 +27,13 @@ export const limits = {
   historyCompletions: 50_000,
   queueNameCharacters: 100,
   threadIdBytes: 255,
+  limitKeyBytes: 255,
+  leastUrgentPriority: 9,
+  maxInProgress: 100_000,
+  rateTasks: 1_000_000,
+  ratePerMs: 86_400_000,
+  /** The keys and the holders of slots that a response names. */
+  namedInUse: 10,
   labelCharacters: 100,
   descriptionCharacters: 500,
   reasonCharacters: 500,
@@ -156,6 +163,38 @@ export const threadId = z
   )
   .refine(follows(plainText), `A threadId ${plainText.requirement}.`)
   .meta({ description: 'A thread id: any text of 1 to 255 bytes.', examples: ['customer-42'] });
+
+/** Names the tasks of a queue that share its `perKey` limits (L3): 1 to 255 bytes of UTF-8, compared byte by byte. */
+export const limitKey = z
+  .string()
+  .min(1, 'A limitKey has at least one character; leave it out (or send null) for a task without one.')
+  .refine(
+    (key) => utf8Bytes(key, limits.limitKeyBytes) <= limits.limitKeyBytes,
+    `A limitKey has at most ${limits.limitKeyBytes} bytes of UTF-8: send a hash of a longer one.`,
+  )
+  .refine(follows(plainText), `A limitKey ${plainText.requirement}.`)
+  .meta({
+    description: 'Tasks of one key share the perKey limits of their queue.',
+    examples: ['customer-42'],
+  });
+
+const priorityRule = `A priority is a whole number from 0 (most urgent) to ${limits.leastUrgentPriority}.`;
+
+/** The priority of a task that names none. */
+export const defaultPriority = 5;
+
+/** A task's priority among the ready tasks of its queue (R20). */
+export const priority = z
+  .int(priorityRule)
+  .min(0, priorityRule)
+  .max(limits.leastUrgentPriority, priorityRule)
+  .meta({ description: `${priorityRule} The default is ${defaultPriority}.` });
+
+/** A priority in a query. */
+export const priorityText = z
+  .string()
+  .regex(/^[0-9]$/, priorityRule)
+  .transform(Number);
 
 const label = (name: string, rule: TextRule = plainText) =>
   z

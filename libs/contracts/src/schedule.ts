@@ -3,9 +3,11 @@ import { backoff } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
   jsonText,
+  limitKey,
   limits,
   pageOf,
   paging,
+  priority,
   queueName,
   taskId,
   taskType,
@@ -86,6 +88,8 @@ export const scheduledTask = z.strictObject({
   payload: jsonText(limits.payloadBytes, 'payload'),
   type: taskType.nullable().default(null),
   threadId: threadId.nullable().default(null),
+  priority: priority.optional(),
+  limitKey: limitKey.nullable().optional(),
   maxAttempts: wholeNumber(1, limits.attempts).optional(),
   backoff: backoff.optional(),
 });
@@ -165,6 +169,8 @@ export const schedule = z.object({
     payload: z.unknown(),
     type: z.string().nullable(),
     threadId: z.string().nullable(),
+    priority: z.int().optional(),
+    limitKey: z.string().nullable().optional(),
     maxAttempts: z.int().optional(),
     backoff: backoff.optional(),
   }),

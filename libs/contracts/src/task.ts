@@ -6,9 +6,12 @@ import {
   dedupKey,
   delayMs,
   jsonText,
+  limitKey,
   limits,
   pageOf,
   paging,
+  priority,
+  priorityText,
   queueName,
   taskId,
   taskType,
@@ -62,6 +65,8 @@ export const taskSummary = z.object({
   phase: taskPhase.nullable(),
   attempt: z.int(),
   maxAttempts: z.int(),
+  priority: z.int(),
+  limitKey: z.string().optional(),
   scheduledAt: timestampOut,
   enqueuedAt: timestampOut,
   finishedAt: timestampOut.optional(),
@@ -116,6 +121,8 @@ export const newTask = z
     threadId: threadId.nullable().optional(),
     scheduledAt: timestampIn.optional(),
     delayMs: delayMs.optional(),
+    priority: priority.optional(),
+    limitKey: limitKey.nullable().optional(),
     maxAttempts: wholeNumber(1, limits.attempts).optional(),
     backoff: backoff.optional(),
     dedupKey: dedupKey.optional(),
@@ -149,17 +156,25 @@ export const taskQuery = z.strictObject({
   threadId: threadId.optional(),
   type: taskType.optional(),
   workerId: workerId.optional(),
+  priority: priorityText.optional(),
+  limitKey: limitKey.optional(),
   ...timeRange,
   ...paging,
 });
 export type TaskQuery = z.output<typeof taskQuery>;
 
-/** A new `scheduledAt` for an ENQUEUED task. */
-export const rescheduleRequest = z.strictObject({ scheduledAt: timestampIn });
+/** A new time, a new priority, or both, for an ENQUEUED task. */
+export const rescheduleRequest = z
+  .strictObject({ scheduledAt: timestampIn.optional(), priority: priority.optional() })
+  .refine((given) => given.scheduledAt !== undefined || given.priority !== undefined, {
+    path: ['scheduledAt'],
+    message: 'Send "scheduledAt", "priority", or both.',
+  });
+export type RescheduleRequest = z.output<typeof rescheduleRequest>;
 
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
 export const nextStep = z.object({
-  code: z.enum(['ready', 'at_time', 'after_task', 'after_resume', 'none']),
+  code: z.enum(['ready', 'at_time', 'after_task', 'after_resume', 'after_slot', 'none']),
   taskId: taskId.optional(),
   at: timestampOut.optional(),
 });
@@ -175,11 +190,21 @@ export const cause = z.object({
     'queue_paused',
     'no_worker_seen',
     'no_worker_for_type',
+    'in_progress_limit',
+    'rate_limit',
+    'less_urgent_head',
   ]),
   taskId: taskId.optional(),
   workerId: z.string().optional(),
   queue: queueName.optional(),
   until: timestampOut.optional(),
+  limitKey: z.string().optional().meta({ description: 'Set where the limit is that of a key.' }),
+  limit: z.int().optional().meta({ description: 'The number of slots.' }),
+  holders: z
+    .array(z.object({ taskId, workerId: z.string() }))
+    .optional()
+    .meta({ description: 'The first tasks that have the slots.' }),
+  priority: z.int().optional().meta({ description: 'The priority with which the head competes.' }),
   hidden: z.literal(true).optional(),
 });
 export type Cause = z.infer<typeof cause>;
@@ -267,7 +292,7 @@ export const taskRoutes = {
   rescheduleTask: route('PATCH', '/v1/tasks/:id', {
     permission: ['operate', 'enqueue'],
     action: 'task.reschedule',
-    summary: 'Reschedule an ENQUEUED task (R3)',
+    summary: 'Change the time (R3) or the priority (R20) of an ENQUEUED task',
     params: taskParams,
     query: noMembers,
     body: rescheduleRequest,

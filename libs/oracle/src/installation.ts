@@ -20,6 +20,9 @@ export interface Queue {
   deadLetter: DeadLetter;
   ordering: 'scheduled' | 'fair';
   threadScope: 'installation' | 'queue';
+  /** The most tasks in progress (L1, L3). Rates leave the service a choice: `limit.ts` judges them. */
+  limits: { maxInProgress?: number; perKey?: { maxInProgress: number } };
+  inheritPriority: boolean;
   /** With 0 no key is deduplicated. */
   dedupWindowMs: number;
   /** How long tasks are kept after their end; with 0 not at all. */
@@ -55,6 +58,8 @@ export interface Task {
   state: TaskState;
   type: string | null;
   payload: unknown;
+  priority: number;
+  limitKey: string | null;
   /** The result that its worker reported; undefined for none. */
   result?: unknown;
   scheduledAtMs: number;
@@ -115,6 +120,8 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     maxRunMs: 0,
     deadLetter: { mode: 'retain' },
     ordering: 'scheduled',
+    limits: {},
+    inheritPriority: false,
     threadScope: 'installation',
     dedupWindowMs: 600_000,
     retention: { completedMs: 86_400_000, deadMs: 30 * 86_400_000 },
@@ -216,7 +223,27 @@ export function readyTasks(installation: Installation, queueName: string, nowMs:
     .filter(
       (task) => task.queue === queueName && task.eligibleAtMs <= nowMs && isEligible(installation, task),
     )
-    .sort(byEligibleTimeThenId);
+    .sort(
+      (left, right) =>
+        priorityOf(installation, left) - priorityOf(installation, right) || byEligibleTimeThenId(left, right),
+    );
+}
+
+/** The priority with which an eligible task competes (R20, R21). */
+function priorityOf(installation: Installation, task: Task): number {
+  if (task.thread === null || !queueNamed(installation, task.queue).inheritPriority) return task.priority;
+  const members = membersOf(installation, task.thread).filter(({ queue }) => queue === task.queue);
+  return Math.min(...members.map(({ priority }) => priority));
+}
+
+/** Whether the queue and the key of a task have a free slot (L1, L3). */
+export function hasSlot(installation: Installation, task: Task): boolean {
+  const { maxInProgress = Infinity, perKey } = queueNamed(installation, task.queue).limits;
+  const running = installation.tasks.filter(
+    ({ queue, state }) => queue === task.queue && state === 'IN_PROGRESS',
+  );
+  const ofKey = running.filter(({ limitKey }) => limitKey !== null && limitKey === task.limitKey);
+  return running.length < maxInProgress && ofKey.length < (perKey?.maxInProgress ?? Infinity);
 }
 
 /** The phase of an ENQUEUED task: the first that holds, in the order of the semantics. */

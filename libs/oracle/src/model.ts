@@ -1,5 +1,6 @@
 import {
   type Backoff,
+  hasSlot,
   headOf,
   type Installation,
   isEligible,
@@ -24,6 +25,8 @@ export interface NewTask {
   type?: string | null;
   payload?: unknown;
   dedupKey?: string;
+  priority?: number;
+  limitKey?: string;
 }
 
 /** The proof of a lease (R12). */
@@ -208,7 +211,15 @@ function applyItems<Item extends { id: number }>(
 
 type Arrival = Pick<
   Task,
-  'queue' | 'thread' | 'type' | 'payload' | 'scheduledAtMs' | 'maxAttempts' | 'backoff'
+  | 'queue'
+  | 'thread'
+  | 'type'
+  | 'payload'
+  | 'priority'
+  | 'limitKey'
+  | 'scheduledAtMs'
+  | 'maxAttempts'
+  | 'backoff'
 > &
   Partial<Task>;
 
@@ -292,6 +303,8 @@ function enqueue(installation: Installation, tasks: readonly NewTask[], nowMs: n
         thread,
         type,
         payload,
+        priority: item.priority ?? 5,
+        limitKey: item.limitKey ?? null,
         scheduledAtMs,
         maxAttempts,
         backoff,
@@ -316,12 +329,14 @@ function restart(
     if (dead?.state !== 'DEAD') return { id, status: 'error', code: 'task_not_found' };
     const newId = installation.nextId;
     applyChange(installation, nowMs, () => {
-      const { queue, thread, type, maxAttempts, backoff } = dead;
+      const { queue, thread, type, priority, limitKey, maxAttempts, backoff } = dead;
       arrive(installation, {
         queue,
         thread,
         type,
         payload: request.payload ?? dead.payload,
+        priority,
+        limitKey,
         maxAttempts,
         backoff,
         scheduledAtMs: Math.max(nowMs, request.scheduledAtMs ?? nowMs),
@@ -404,13 +419,15 @@ function claim(
   return { id: task.id, status: 'ok', token, attempt: task.attempt, leaseExpiresAtMs: expiresAtMs };
 }
 
-/** Claims up to `max` ready tasks of a queue, in its order (R2, R14), and passes those of types not asked for. */
+/** Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types and saturated keys. */
 function dequeue(installation: Installation, request: Dequeue, nowMs: number): ItemResult[] {
   const { queue, max, types } = request;
-  const ready = readyTasks(installation, queue, nowMs)
-    .filter(({ type }) => types === undefined || types.includes(type))
-    .slice(0, max);
-  return ready.map((task) => claim(installation, task, request, nowMs));
+  const claimed: ItemResult[] = [];
+  for (const task of readyTasks(installation, queue, nowMs)) {
+    const isWanted = claimed.length < max && (types === undefined || types.includes(task.type));
+    if (isWanted && hasSlot(installation, task)) claimed.push(claim(installation, task, request, nowMs));
+  }
+  return claimed;
 }
 
 /** R12: the held task if the token is current, else the refusal. */
@@ -498,11 +515,18 @@ function die(installation: Installation, task: Task, nowMs: number): void {
       task.state = 'DISCARDED';
       return;
     case 'forward': {
-      const { type, payload } = task;
+      const { type, payload, priority, limitKey } = task;
       const { maxAttempts } = queueNamed(installation, policy.queue);
       const arrival = { queue: policy.queue, thread: null, scheduledAtMs: nowMs, maxAttempts, backoff: null };
       task.state = 'FORWARDED';
-      task.replacedBy = arrive(installation, { ...arrival, type, payload, forwardedFrom: task.id }).id;
+      task.replacedBy = arrive(installation, {
+        ...arrival,
+        type,
+        payload,
+        priority,
+        limitKey,
+        forwardedFrom: task.id,
+      }).id;
     }
   }
 }

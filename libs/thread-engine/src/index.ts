@@ -1,6 +1,7 @@
 export * from './deduplication.js';
 export * from './failure.js';
 export * from './lease.js';
+export * from './limit.js';
 export * from './operation.js';
 export * from './recurrence.js';
 export * from './repair.js';

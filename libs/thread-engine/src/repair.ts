@@ -24,6 +24,8 @@ export const repairKinds = [
   /** A lease names a task that is not live, or that has another lease key. */
   'stray_lease',
   'wrong_counters',
+  /** No row of a lane leads to a parked task (L5). */
+  'wrong_lane',
 ] as const;
 
 /** A kind of inconsistency that a repair corrects. */

@@ -59,6 +59,43 @@ export type Ordering = 'scheduled' | 'fair';
 export const decideEligibleAtMs = (ordering: Ordering, scheduledAtMs: number, nowMs: number): number =>
   ordering === 'fair' ? Math.max(scheduledAtMs, nowMs) : scheduledAtMs;
 
+/** More milliseconds than any time has: it is a day in the year 10889. Ten times as many are exact in a double. */
+const ranksPerPriority = 2 ** 48;
+
+/** The rank of an eligible task in its queue, the smallest first: by priority, then by time (R20). */
+export const rankOf = (priority: number, eligibleAtMs: number): number =>
+  priority * ranksPerPriority + eligibleAtMs;
+
+/** The priority and the time of a rank. */
+export const splitRank = (rank: number): { priority: number; eligibleAtMs: number } => ({
+  priority: Math.floor(rank / ranksPerPriority),
+  eligibleAtMs: rank % ranksPerPriority,
+});
+
+/** The place of an eligible task in its queue. */
+export interface ReadyPosition {
+  /** See {@link rankOf}. */
+  readonly rank: number;
+  readonly id: string;
+}
+
+/** Compares two ready tasks by the order in which their queue hands them out (R20). */
+export const comparePositions = (left: ReadyPosition, right: ReadyPosition): number =>
+  left.rank - right.rank || compareTaskIds(left.id, right.id);
+
+/** A member's priority, which counts in its own queue only. */
+export interface MemberPriority {
+  readonly queueId: number;
+  readonly priority: number;
+}
+
+/** The priority with which a head competes in a queue with `inheritPriority` (R21). */
+export const inheritedPriority = (head: MemberPriority, members: readonly MemberPriority[]): number =>
+  Math.min(
+    head.priority,
+    ...members.filter(({ queueId }) => queueId === head.queueId).map(({ priority }) => priority),
+  );
+
 /** Why an ENQUEUED task is not running. */
 export type Phase = 'paused' | 'waiting' | 'backoff' | 'scheduled' | 'ready';
 

@@ -59,6 +59,10 @@ export const useExplanation = (id: string) =>
 export const useReschedule = (id: string) =>
   useChange((scheduledAt: string) => client.tasks.reschedule(id, scheduledAt));
 
+/** Changes the priority of an ENQUEUED task. */
+export const useSetPriority = (id: string) =>
+  useChange((priority: number) => client.tasks.setPriority(id, priority));
+
 /** A task with its payload as JSON text. */
 type NewTask = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'> & { readonly payload: string };
 

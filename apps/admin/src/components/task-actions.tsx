@@ -1,11 +1,11 @@
-import { Button, Group, Textarea, TextInput } from '@mantine/core';
-import { limits, type Operation, type TaskDetail } from '@spool/contracts';
+import { Button, Group, NativeSelect, Textarea, TextInput } from '@mantine/core';
+import { defaultPriority, limits, type Operation, type TaskDetail } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useRestartWithPayload } from '../api/dead-tasks.js';
 import { type RestartResult, undoRestart, useRestartTasks } from '../api/operations.js';
 import { useMissingPermission } from '../api/session.js';
-import { useDeleteTask, useReschedule } from '../api/tasks.js';
+import { useDeleteTask, useReschedule, useSetPriority } from '../api/tasks.js';
 import { toDateField } from '../format.js';
 import {
   ActionButton,
@@ -235,6 +235,64 @@ const RescheduleAction = ({ task }: TaskProps) => {
   );
 };
 
+const priorityNotes = new Map([
+  [0, ', most urgent'],
+  [defaultPriority, ', the default'],
+  [limits.leastUrgentPriority, ', least urgent'],
+]);
+
+/** The options of a field for a priority. */
+export const priorityChoices = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => ({
+  value: String(priority),
+  label: `${priority}${priorityNotes.get(priority) ?? ''}`,
+}));
+
+const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonly onClose: () => void }) => {
+  const [value, setValue] = useState(priority);
+  const change = useSetPriority(id);
+  const undo = () => change.runAsync(priority).then(() => `${id} has priority ${priority} again`);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        change.run(value, {
+          onSuccess: onClose,
+          notify: () => showUndoable({ message: `${id} has priority ${value}`, undo }),
+          notifyFailure: (error) => showFailure(`${id} was not changed`, error),
+        });
+      }}
+    >
+      <NativeSelect
+        label="Priority"
+        description="It counts among the ready tasks of the queue, not within a thread"
+        data={priorityChoices}
+        data-autofocus
+        value={value}
+        onChange={(event) => setValue(Number(event.currentTarget.value))}
+      />
+      <DialogButtons onCancel={onClose}>
+        <Button type="submit" loading={change.isPending}>
+          Set priority
+        </Button>
+      </DialogButtons>
+    </form>
+  );
+};
+
+const PriorityAction = ({ task }: TaskProps) => {
+  const missing = useMissingPermission('operate');
+  const notEnqueued = task.state === 'ENQUEUED' ? null : 'Only an enqueued task can get another priority.';
+  return (
+    <DialogAction
+      label="Prioritize"
+      title={`Prioritize task ${task.id}`}
+      disabledReason={missing ?? notEnqueued}
+    >
+      {(close) => <PriorityForm task={task} onClose={close} />}
+    </DialogAction>
+  );
+};
+
 interface TaskActionsProps extends TaskProps {
   readonly onDeleted: () => void;
 }
@@ -288,6 +346,7 @@ export const TaskActions = ({ task, onDeleted }: TaskActionsProps) => (
     />
     <RestartWithPayloadAction task={task} />
     <RescheduleAction task={task} />
+    <PriorityAction task={task} />
     <TakeBackAction task={task} />
     <DuplicateAction task={task} />
     <DeleteAction task={task} onDeleted={onDeleted} />

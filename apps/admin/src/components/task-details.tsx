@@ -51,6 +51,8 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         ),
         Type: task.type !== null && <UntrustedText text={task.type} />,
         Attempt: `${task.attempt} of ${task.maxAttempts}`,
+        Priority: task.priority,
+        'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
         Scheduled: <PreciseTime at={task.scheduledAt} />,
         Enqueued: <PreciseTime at={task.enqueuedAt} />,
         Finished: task.finishedAt !== undefined && <PreciseTime at={task.finishedAt} />,

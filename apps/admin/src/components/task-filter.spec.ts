@@ -69,6 +69,7 @@ const task: TaskSummary = {
   phase: null,
   attempt: 5,
   maxAttempts: 5,
+  priority: 5,
   scheduledAt: '2026-11-30T11:00:00.000Z',
   enqueuedAt: '2026-11-30T11:00:00.000Z',
   error: { type: 'TimeoutError', message: 'No answer' },

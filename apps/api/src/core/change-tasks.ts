@@ -6,6 +6,7 @@ import {
   decideFailure,
   decideForward,
   eligibleAtMsAfter,
+  rankOf,
   type ThreadChange,
 } from '@spool/thread-engine';
 import { type Caller, coversQueue } from '../auth/caller.js';
@@ -27,6 +28,7 @@ import { deleteTasks, readPayloads, type TaskUpdate, updateTasks } from '../stor
 import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../store/threads.js';
 import { insertCopies, type TaskCopy } from './insert.js';
 import type { Failure, HeldTask, LockedTasks, Outcome } from './locked-tasks.js';
+import { inheritPriorities } from './priorities.js';
 import type { TaskTransaction } from './task-transactions.js';
 import {
   demotedMembers,
@@ -52,7 +54,7 @@ interface Work {
 /** A waiting member that became its thread's current member; its queue may be one that no changed task is in. */
 export interface Promotion {
   readonly member: PlannedMember;
-  readonly queueName: string;
+  readonly queue: QueueRecord;
   readonly eligibleAtMs: number;
 }
 
@@ -83,6 +85,12 @@ export const changeTasks = async (
     changes.flatMap(({ task }) => task.lease?.key ?? []),
   );
   const promotions = await writeThreads(work);
+  await inheritPriorities(transaction, [
+    ...changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
+    ...[...promotions].map(([threadKey, { queue }]) => ({ threadKey, queue })),
+  ]);
+  for (const { task, queue } of changes)
+    if (task.lease !== null && queue.hasHadLimits) transaction.ready.addFreedSlot(queue.id);
   recordStats(work);
   recordSteps(work);
   return promotions;
@@ -95,7 +103,7 @@ export const promotedFor = (
   caller: Caller,
 ): { promoted?: string } => {
   const promotion = threadKey === null ? undefined : promotions.get(threadKey);
-  if (promotion === undefined || !coversQueue(caller, promotion.queueName)) return {};
+  if (promotion === undefined || !coversQueue(caller, promotion.queue.name)) return {};
   return { promoted: promotion.member.id };
 };
 
@@ -128,7 +136,8 @@ export const failedOutcome = (locked: LockedTasks, task: HeldTask, failed: Faile
   return { kind: 'dead', id: task.id, failure: { ...failure, group } };
 };
 
-const queueOf = (locked: LockedTasks, { queueId }: HeldTask): QueueRecord => {
+/** The queue of a locked task. */
+export const queueOf = (locked: LockedTasks, { queueId }: HeldTask): QueueRecord => {
   const queue = locked.queues.get(queueId);
   if (queue === undefined) throw new Error(`Queue ${queueId} has live tasks but no row.`);
   return queue;
@@ -207,10 +216,10 @@ const forwardDead = async (
   deaths: readonly ChangeTo<'dead'>[],
 ): Promise<void> => {
   const copies = deaths.map((death) => forwardedCopyOf(locked, death));
-  for (const { queueId, type } of copies) {
+  for (const { queueId, type, priority } of copies) {
     transaction.counters.add(queueId, 'live', 1);
     transaction.stats.add(queueId, 'enqueued');
-    transaction.ready.add(queueId, type, locked.nowMs);
+    transaction.ready.add(queueId, type, rankOf(priority, locked.nowMs));
   }
   const newIds = await insertCopies(transaction.sql, copies, readPayloads);
   await insertFinished(
@@ -252,6 +261,9 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
     restartedFrom: null,
     deadLetter: JSON.stringify(origin),
     schedule: null,
+    priority: task.priority,
+    limitKey: task.limitKey,
+    isParked: false,
   };
 };
 
@@ -409,7 +421,7 @@ const writeThreads = async (work: Work): Promise<Promotions> => {
   for (const { queueId } of demoted) transaction.counters.add(queueId, 'waiting', 1);
   for (const { member, eligibleAtMs } of promotions.values()) {
     transaction.counters.add(member.queueId, 'waiting', -1);
-    transaction.ready.add(member.queueId, undefined, eligibleAtMs);
+    transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
   }
   updateTasks(transaction.sql, [
     ...returned.values(),
@@ -441,7 +453,7 @@ const returnedTasks = ({ transaction, locked, changes, threadPlans }: Work): Map
     updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs });
     countOut(transaction, task);
     if (eligibleAtMs === null) transaction.counters.add(task.queueId, 'waiting', 1);
-    else transaction.ready.add(task.queueId, task.type, eligibleAtMs);
+    else transaction.ready.add(task.queueId, task.type, rankOf(task.priority, eligibleAtMs));
   }
   return updates;
 };
@@ -462,9 +474,10 @@ const promotionsOf = async (
   return new Map(
     promoted.map(({ key, member }) => {
       const queue = locked.queues.get(member.queueId) ?? otherQueues.get(member.queueId);
-      const ordering = queue?.configuration.ordering ?? 'scheduled';
+      if (queue === undefined) throw new Error(`Queue ${member.queueId} has live tasks but no row.`);
+      const { ordering } = queue.configuration;
       const eligibleAtMs = decideEligibleAtMs(ordering, member.scheduledAtMs, locked.nowMs);
-      return [key, { member, queueName: queue?.name ?? '', eligibleAtMs }];
+      return [key, { member, queue, eligibleAtMs }];
     }),
   );
 };

@@ -1,6 +1,7 @@
 import {
   eligibleAtMsAfter,
-  type Ordering,
+  isLimiting,
+  rankOf,
   scheduleArrival,
   scheduleRestart,
   type ThreadChange,
@@ -8,6 +9,7 @@ import {
 } from '@spool/thread-engine';
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import type { QueueRecord } from '../store/queues.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { type InsertedIds, insertTaskRows, type TaskInsert, updateTasks } from '../store/tasks.js';
 import {
@@ -18,14 +20,16 @@ import {
   type ThreadUpdate,
   updateThreads,
 } from '../store/threads.js';
+import { inheritPriorities } from './priorities.js';
 import type { TaskTransaction } from './task-transactions.js';
 import { demotedMembers, planThreads, type ThreadBatch, type ThreadPlans } from './thread-plans.js';
 
 /** A task to be inserted into its queue and thread, and the time that it asks for. */
 export interface ThreadInsert {
-  readonly queueId: number;
+  readonly queue: QueueRecord;
   readonly type: string | null;
-  readonly ordering: Ordering;
+  readonly priority: number;
+  readonly limitKey: string | null;
   readonly thread: { readonly key: string; readonly threadId: string; readonly scopeQueueId: number } | null;
   /** `arrival`: scheduled at its arrival, unless it names a time (R4); `restart`: never before now (R9). */
   readonly kind: 'arrival' | 'restart';
@@ -39,6 +43,8 @@ export interface Placement {
   /** From when it may be dequeued; null while it waits in its thread. */
   readonly eligibleAtMs: number | null;
   readonly enqueuedAtMs: number;
+  /** A ready task with a limited key begins in the lane of its key, so that no claim has to pass it (L3). */
+  readonly isParked: boolean;
 }
 
 /** The new ids and times, by position. */
@@ -56,7 +62,7 @@ export const insertTasks = async (
   inserts: readonly ThreadInsert[],
   insertRows: (placements: readonly Placement[]) => Promise<InsertedIds>,
 ): Promise<InsertResult> => {
-  const { sql, counters, stats, ready } = transaction;
+  const { sql, counters, stats, ready, lanes } = transaction;
   const [{ threads, currentMembers }, nowMs] = await Promise.all([
     lockThreadsOf(sql, inserts),
     readClock(sql),
@@ -68,14 +74,20 @@ export const insertTasks = async (
   });
   const placements = inserts.map((insert, index) => placementOf(insert, index, schedule, threadPlans));
   const ids = await insertRows(placements);
-  for (const [index, { queueId, type }] of inserts.entries()) {
+  for (const [index, { queue, type, priority, limitKey }] of inserts.entries()) {
+    const queueId = queue.id;
     counters.add(queueId, 'live', 1);
     stats.add(queueId, 'enqueued');
     const eligibleAtMs = placements[index]?.eligibleAtMs ?? null;
     if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
-    else ready.add(queueId, type, eligibleAtMs);
+    else ready.add(queueId, type, rankOf(priority, eligibleAtMs));
+    if (limitKey !== null && placements[index]?.isParked === true) lanes.add(queueId, limitKey);
   }
   writeThreads(transaction, threadPlans, schedule, ids);
+  await inheritPriorities(
+    transaction,
+    inserts.map(({ thread, queue }) => ({ threadKey: thread?.key ?? null, queue })),
+  );
   return { ids, placements };
 };
 
@@ -107,7 +119,8 @@ const scheduleAll = (
   nowMs: number,
 ): Schedule => {
   const lastArrivalMs = new Map([...threads].map(([key, thread]) => [key, thread.lastArrivalMs]));
-  const scheduledAtMs = inserts.map(({ kind, thread, delayMs, ...insert }) => {
+  const scheduledAtMs = inserts.map((insert) => {
+    const { kind, thread, delayMs } = insert;
     const requestedAtMs = delayMs === null ? insert.requestedAtMs : nowMs + delayMs;
     if (kind === 'restart') return scheduleRestart(requestedAtMs, nowMs);
     const last = thread === null ? null : (lastArrivalMs.get(thread.key) ?? null);
@@ -135,17 +148,20 @@ const batchesOf = (
 };
 
 const placementOf = (
-  { thread, ordering }: ThreadInsert,
+  { thread, queue, limitKey }: ThreadInsert,
   arrival: number,
   schedule: Schedule,
   { plans }: ThreadPlans,
 ): Placement => {
   const { nowMs } = schedule;
+  const { ordering, limits } = queue.configuration;
   const scheduledAtMs = schedule.scheduledAtMs[arrival] ?? nowMs;
   const plan = thread === null ? null : plans.get(thread.key);
   const member = { kind: 'arrival', arrival, scheduledAtMs, eligibleAtMs: null } as const;
   const eligibleAtMs = plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs });
-  return { scheduledAtMs, eligibleAtMs, enqueuedAtMs: nowMs };
+  const isParked =
+    limitKey !== null && isLimiting(limits.perKey) && eligibleAtMs !== null && eligibleAtMs <= nowMs;
+  return { scheduledAtMs, eligibleAtMs, enqueuedAtMs: nowMs, isParked };
 };
 
 const writeThreads = (

@@ -12,7 +12,8 @@ import type { TaskTransaction } from './task-transactions.js';
  * belong to a task that the transaction has locked. So are the rows that a task gets in `dead_tasks` and
  * `finished_tasks` when it moves there.
  *
- * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none.
+ * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. In a limited
+ * queue it may therefore lock its tasks, and insert their leases, after the queue's row of `rate_buckets`.
  */
 export const lockOrder = [
   'operation_creations',
@@ -27,6 +28,8 @@ export const lockOrder = [
   'finished_tasks',
   'operation_tasks',
   'change_marks',
+  'rate_buckets',
+  'lanes',
   'counters',
   'operation_counts',
 ] as const;

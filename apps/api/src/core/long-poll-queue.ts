@@ -2,11 +2,14 @@ import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { limits } from '@spool/contracts';
 import { countWithin } from '../batches.js';
 import { Database } from '../database/database.js';
+import type { Sql } from '../database/pipelined-session.js';
 import { Metrics } from '../monitoring/metrics.js';
 import { currentTraces, inTraces } from '../monitoring/tracing.js';
 import { Shutdown } from '../shutdown.js';
-import { readReadyTypes, readWaits } from '../store/tasks.js';
+import { readQueues } from '../store/queues.js';
+import { readReadyTypes, readWaits } from '../store/ready-index.js';
 import type { ClaimRequest, ClaimedTask, ClaimResult } from './claim.js';
+import { findOpening } from './limited-claim.js';
 import { Notifier } from './notifier.js';
 import { TypeSearch } from './type-search.js';
 import { includesFor, type TypeFilter } from './type-walks.js';
@@ -96,6 +99,7 @@ export class LongPollQueue {
   private isServing = false;
   private mustPoll = false;
   private isClosing = false;
+  private retryTimer: NodeJS.Timeout | undefined;
 
   /** `onWaiting` is called when a caller begins to wait for a task. `types` is undefined for callers that take all. */
   constructor(
@@ -179,7 +183,7 @@ export class LongPollQueue {
   private distribute(
     present: readonly Waiter[],
     batch: readonly Waiter[],
-    { queue, shares, isUnfinished }: ClaimResult,
+    { queue, shares, isUnfinished, retryInMs }: ClaimResult,
   ): void {
     this.queueId = queue?.id ?? null;
     const served = batch.filter((waiter, index) => {
@@ -190,6 +194,9 @@ export class LongPollQueue {
     });
     if (served.length > 0 || isUnfinished) this.mustPoll = true;
     else for (const waiter of present) this.foundNothing(waiter);
+    clearTimeout(this.retryTimer);
+    if (retryInMs !== undefined && retryInMs <= limits.waitMs && this.waiters.size > 0)
+      this.retryTimer = setTimeout(() => this.poll(), retryInMs).unref();
   }
 
   private foundNothing(waiter: Waiter): void {
@@ -297,7 +304,8 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.isSearching = true;
     let nextMs = pollEveryMs;
     try {
-      const waits = await this.database.read((sql) => readWaits(sql, queueIds));
+      const { waits, withParked } = await this.database.read((sql) => readOpenings(sql, queueIds));
+      for (const queue of waiting) if (withParked.has(queue.queueId) && !queue.isEmpty) queue.poll();
       for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
       const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
       for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
@@ -325,6 +333,25 @@ export class LongPollQueues implements OnApplicationShutdown {
     }
   }
 }
+
+/** The time until the main lane of each queue has a task that its limits allow, and the queues with such a parked task. */
+const readOpenings = async (sql: Sql, queueIds: readonly number[]) => {
+  const found = await readWaits(sql, queueIds, pollEveryMs);
+  const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
+  const withParked = new Set<number | null>();
+  const limited = await readQueues(
+    sql,
+    queueIds.filter((id) => found.get(id)?.hasHadLimits),
+  );
+  await Promise.all(
+    [...limited.values()].map(async (queue) => {
+      const opening = await findOpening(sql, queue);
+      if (opening === 'none') waits.delete(queue.id);
+      if (opening === 'parked') withParked.add(queue.id);
+    }),
+  );
+  return { waits, withParked };
+};
 
 const keyOf = (queueName: string, types: TypeFilter | undefined): string =>
   types === undefined ? queueName : `${queueName} ${types.key}`;

@@ -2,6 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import {
   decideEligibleAtMs,
   decideRepair,
+  rankOf,
+  type ReadyPosition,
   type RepairKind,
   type RepairPlan,
   type StoredThread,
@@ -40,15 +42,9 @@ import {
   taskIdOfLeaseKey,
 } from '../store/leases.js';
 import { findQueue, readQueues } from '../store/queues.js';
+import { firstPosition } from '../store/ready-index.js';
 import { groupBy, readClock } from '../store/sql.js';
-import {
-  firstPosition,
-  type LiveTask,
-  lockTasks,
-  type ReadyPosition,
-  type TaskUpdate,
-  updateTasks,
-} from '../store/tasks.js';
+import { type LiveTask, lockTasks, type TaskUpdate, updateTasks } from '../store/tasks.js';
 import {
   deleteThreads,
   lockOrCreateThreads,
@@ -75,8 +71,15 @@ interface InconsistentCounters {
   readonly queueId: number;
 }
 
+/** A lane whose row does not lead to one of its tasks. */
+interface InconsistentLane {
+  readonly kind: 'lane';
+  readonly queueId: number;
+  readonly limitKey: string;
+}
+
 /** An inconsistency that was read without a lock: once it is locked, it may be none. */
-export type Inconsistency = InconsistentThread | InconsistentCounters;
+export type Inconsistency = InconsistentThread | InconsistentCounters | InconsistentLane;
 
 /** A position in the walk over every thread, lease, task and counter. */
 export interface WalkPosition {
@@ -107,8 +110,12 @@ export const findInconsistencies = async (
   limit: number,
 ): Promise<WalkedPage> => {
   if (position.walk === 'counters') return await findWrongCounters(sql, position.after);
-  const { found, next } = await readPage(sql, position.walk, position.after, limit);
-  return { inconsistencies: inconsistentThreads(found), next: positionAfter(position.walk, next) };
+  const { found, wrongLanes = [], next } = await readPage(sql, position.walk, position.after, limit);
+  const lanes = wrongLanes.map((lane): InconsistentLane => ({ kind: 'lane', ...lane }));
+  return {
+    inconsistencies: [...inconsistentThreads(found), ...lanes],
+    next: positionAfter(position.walk, next),
+  };
 };
 
 const readPage = (
@@ -159,6 +166,9 @@ export const repair = (
       return repairThreads(transaction, [inconsistency]);
     case 'counters':
       return repairCounters(transaction, inconsistency.queueId);
+    case 'lane':
+      transaction.lanes.add(inconsistency.queueId, inconsistency.limitKey);
+      return Promise.resolve(['wrong_lane']);
   }
 };
 
@@ -176,12 +186,11 @@ export const repairReady = async (
   const queue = await findQueue(transaction.sql, queueName);
   let position: ReadyPosition | null = queue === null ? null : firstPosition;
   for (let page = 0; queue !== null && position !== null && page < readyPages; page += 1) {
-    const { found, next }: InconsistencyPage<ReadyPosition> = await findInconsistentReady(
-      transaction.sql,
-      queue.id,
-      position,
-      readyRowsPerPage,
-    );
+    const { found, next }: InconsistencyPage<ReadyPosition> = await findInconsistentReady(transaction.sql, {
+      queueId: queue.id,
+      after: position,
+      entries: readyRowsPerPage,
+    });
     if (found.length > 0) return await repairThreads(transaction, inconsistentThreads(found));
     position = next;
   }
@@ -366,7 +375,8 @@ const writeTaskRows = async (
       }),
   );
   updateTasks(sql, updates);
-  for (const { queueId, type, scheduledAtMs } of promoted) ready.add(queueId, type, scheduledAtMs);
+  for (const { queueId, type, priority, scheduledAtMs } of promoted)
+    ready.add(queueId, type, rankOf(priority, scheduledAtMs));
 };
 
 /** A queue with at most so many live tasks is recounted with each repair, a larger one when the walk reaches it. */

@@ -81,7 +81,7 @@ export const restartDead = async (
 };
 
 const threadInsertOf = (
-  { id, queueId, threadId, type }: DeadTaskRecord,
+  { id, queueId, threadId, type, priority, limitKey }: DeadTaskRecord,
   queues: ReadonlyMap<number, QueueRecord>,
   { requestedAtMs }: RestartOptions,
 ): ThreadInsert => {
@@ -89,9 +89,10 @@ const threadInsertOf = (
   if (queue === undefined) throw new Error(`Dead task ${id} has no queue.`);
   const scopeQueueId = threadScopeOf(queue);
   return {
-    queueId,
+    queue,
     type,
-    ordering: queue.configuration.ordering,
+    priority,
+    limitKey,
     thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
     kind: 'restart',
     requestedAtMs,
@@ -113,6 +114,8 @@ const copyOf = (dead: DeadTaskRecord, { payload }: RestartOptions) => ({
   restartedFrom: dead.id,
   deadLetter: dead.deadLetter,
   schedule: dead.schedule,
+  priority: dead.priority,
+  limitKey: dead.limitKey,
 });
 
 const hasNotStarted = (task: HeldTask | undefined): boolean =>

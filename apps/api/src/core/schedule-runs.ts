@@ -1,4 +1,4 @@
-import { limits, type RunOutcome } from '@spool/contracts';
+import { defaultPriority, limits, type RunOutcome } from '@spool/contracts';
 import {
   collectDue,
   type DecidedRun,
@@ -192,12 +192,14 @@ const insertTasksOf = async (
 };
 
 const toThreadInsert = ({ schedule, queue }: RunTask): ThreadInsert => {
+  const { type, priority = defaultPriority, limitKey = null } = schedule.configuration.task;
   const threadId = scheduledThreadId(recurrenceOf(schedule), schedule.configuration.task.threadId);
   const scopeQueueId = threadScopeOf(queue);
   return {
-    queueId: queue.id,
-    type: schedule.configuration.task.type,
-    ordering: queue.configuration.ordering,
+    queue,
+    type,
+    priority,
+    limitKey,
     thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
     kind: 'arrival',
     requestedAtMs: null,
@@ -207,13 +209,24 @@ const toThreadInsert = ({ schedule, queue }: RunTask): ThreadInsert => {
 
 const toTaskInsert = (
   { schedule, run, queue, payload }: RunTask,
-  { thread, scheduledAtMs, eligibleAtMs, enqueuedAtMs }: ThreadInsert & Placement,
+  {
+    thread,
+    priority,
+    limitKey,
+    scheduledAtMs,
+    eligibleAtMs,
+    enqueuedAtMs,
+    isParked,
+  }: ThreadInsert & Placement,
 ): TaskInsert => {
   const { type, maxAttempts, backoff } = schedule.configuration.task;
   return {
     scheduledAtMs,
     eligibleAtMs,
     enqueuedAtMs,
+    isParked,
+    priority,
+    limitKey,
     queueId: queue.id,
     threadKey: thread?.key ?? null,
     threadId: thread?.threadId ?? null,

@@ -3,6 +3,7 @@ import { Database, type TransactionPurpose } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import type { TaskStep } from '../monitoring/tracing.js';
 import { addToCounters, CounterDelta, counterShards } from '../store/counters.js';
+import { ChangedLanes } from '../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../store/operation-tasks.js';
 import {
   addStatistics,
@@ -19,7 +20,7 @@ import { ReadyNotices } from './type-walks.js';
 
 /**
  * A running transaction that changes tasks. Its work runs statements over `sql` and records here what follows from
- * them: the counts are written as the last statements, the rest takes effect after the commit.
+ * them: lanes and counts are written as the last statements, the rest takes effect after the commit.
  */
 export class TaskTransaction {
   readonly counters = new CounterDelta();
@@ -28,6 +29,7 @@ export class TaskTransaction {
   /** Steps of tasks that belong to a trace. */
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
+  readonly lanes = new ChangedLanes();
 
   constructor(
     readonly sql: Sql,
@@ -60,6 +62,7 @@ export class TaskTransactions {
       this.database.write(async (sql) => {
         const running = new TaskTransaction(sql, this.remembered);
         const done = await work(running);
+        if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
         addToCounters(sql, shard, running.counters);
         addToOperationCounts(sql, shard, running.operationCounts);
         return { transaction: running, result: done };

@@ -34,7 +34,7 @@ export interface LockedMembers {
 }
 
 /** A member that a plan names. */
-export type PlannedMember = Pick<ThreadMember, 'id' | 'scheduledAtMs' | 'queueId' | 'attempt'>;
+export type PlannedMember = Pick<ThreadMember, 'id' | 'scheduledAtMs' | 'queueId' | 'attempt' | 'priority'>;
 
 /** The plans of several threads by key, and the members that they may name. */
 export interface ThreadPlans {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { firstPosition, type ReadyPosition, type ReadyStep } from '../store/tasks.js';
+import type { ReadyPosition } from '@spool/thread-engine';
+import { firstPosition, type ReadyStep } from '../store/ready-index.js';
 import { TypeSearch } from './type-search.js';
 
 const queueId = 7;
@@ -20,13 +21,13 @@ const setUp = (...answers: Seen[]) => {
     clock.nowMs += stepMs;
     const { types, end } = answers[after.length - 1] ?? { types: {}, end: null };
     const seen = new Map(Object.entries(types));
-    return Promise.resolve({ types: seen, end, lastAtMs: Math.max(0, ...seen.values()) });
+    return Promise.resolve({ types: seen, end, lastRank: Math.max(0, ...seen.values()) });
   };
   const step = async () => [...(await search.step(queueId, read, () => clock.nowMs))];
   return { clock, after, step };
 };
 
-const at = (eligibleAtMs: number): ReadyPosition => ({ eligibleAtMs, id: '3' });
+const at = (rank: number): ReadyPosition => ({ rank, id: '3' });
 
 describe('A search for the types of ready tasks', () => {
   it('walks in steps, and looks behind the last task that it saw', async () => {
@@ -40,7 +41,7 @@ describe('A search for the types of ready tasks', () => {
       ['fax', 170],
       ['mail', 160],
     ]);
-    expect(after).toEqual([firstPosition, { eligibleAtMs: 100, id: '0' }, at(150)]);
+    expect(after).toEqual([firstPosition, { rank: 100, id: '0' }, at(150)]);
   });
 
   it('rests after a walk for twenty times its duration, and only looks behind the last task meanwhile', async () => {
@@ -51,7 +52,7 @@ describe('A search for the types of ready tasks', () => {
     );
     await step();
     expect(await step()).toEqual([['fax', 200]]);
-    expect(after).toEqual([firstPosition, { eligibleAtMs: 100, id: '0' }]);
+    expect(after).toEqual([firstPosition, { rank: 100, id: '0' }]);
     clock.nowMs = stepMs + 20 * stepMs;
     await step();
     expect(after.at(-1)).toEqual(firstPosition);

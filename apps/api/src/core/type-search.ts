@@ -1,4 +1,5 @@
-import { firstPosition, type ReadyPosition, type ReadyStep, type SeenTypes } from '../store/tasks.js';
+import type { ReadyPosition } from '@spool/thread-engine';
+import { firstPosition, type ReadyStep, type SeenTypes } from '../store/ready-index.js';
 import type { ReadyTypes } from './type-walks.js';
 
 const stepEntries = 4_000;
@@ -14,8 +15,8 @@ interface QueueSearch {
   spentMs: number;
   /** No walk begins before this time. */
   nextAtMs: number;
-  /** The latest time of a task that was seen. */
-  lastAtMs: number;
+  /** The last rank of a task that was seen. */
+  lastRank: number;
 }
 
 /**
@@ -35,15 +36,14 @@ export class TypeSearch {
     const search = this.searchOf(queueId);
     const seen = new Map<string | null, number>();
     const look = async (after: ReadyPosition): Promise<ReadyPosition | null> => {
-      const { types, end, lastAtMs } = await read({ queueId, after, entries: stepEntries });
-      for (const [type, atMs] of types) seen.set(type, Math.min(atMs, seen.get(type) ?? Infinity));
-      search.lastAtMs = Math.max(search.lastAtMs, lastAtMs);
+      const { types, end, lastRank } = await read({ queueId, after, entries: stepEntries });
+      for (const [type, rank] of types) seen.set(type, Math.min(rank, seen.get(type) ?? Infinity));
+      search.lastRank = Math.max(search.lastRank, lastRank);
       return end;
     };
     const startedAtMs = now();
     const isWalking = startedAtMs >= search.nextAtMs;
-    if (!isWalking || search.position !== firstPosition)
-      await look({ eligibleAtMs: search.lastAtMs, id: '0' });
+    if (!isWalking || search.position !== firstPosition) await look({ rank: search.lastRank, id: '0' });
     if (!isWalking) return seen;
     const end = await look(search.position);
     search.position = end ?? firstPosition;
@@ -58,7 +58,7 @@ export class TypeSearch {
     const known = this.searches.get(queueId);
     if (known !== undefined) return known;
     if (this.searches.size >= maxQueues) this.searches.clear();
-    const search = { position: firstPosition, spentMs: 0, nextAtMs: 0, lastAtMs: 0 };
+    const search = { position: firstPosition, spentMs: 0, nextAtMs: 0, lastRank: 0 };
     this.searches.set(queueId, search);
     return search;
   }

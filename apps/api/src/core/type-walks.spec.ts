@@ -1,10 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { firstPosition, type ReadyPosition } from '../store/tasks.js';
+import type { ReadyPosition } from '@spool/thread-engine';
+import { firstPosition } from '../store/ready-index.js';
 import { exactTasks, includesFor, ReadyNotices, TypeFilter, TypeWalks } from './type-walks.js';
 
 const queueId = 7;
 const mail = new TypeFilter(['mail']);
-const at = (eligibleAtMs: number, id = '9'): ReadyPosition => ({ eligibleAtMs, id });
+const at = (rank: number, id = '9'): ReadyPosition => ({ rank, id });
 const many = exactTasks + 1;
 const spentMs = 10;
 

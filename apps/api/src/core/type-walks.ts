@@ -1,5 +1,5 @@
-import { compareTaskIds } from '@spool/thread-engine';
-import { firstPosition, type ReadyPosition } from '../store/tasks.js';
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import { firstPosition } from '../store/ready-index.js';
 
 /** The types that a caller of dequeue takes; null stands for tasks without a type. */
 export class TypeFilter {
@@ -23,7 +23,7 @@ export class TypeFilter {
   }
 }
 
-/** From when tasks are eligible: the earliest time of each type. `undefined` stands for tasks of an unknown type. */
+/** Where tasks became eligible: the first rank of each type. `undefined` stands for tasks of an unknown type. */
 export type ReadyTypes = ReadonlyMap<string | null | undefined, number>;
 
 /** Stands for tasks of every type that are in the index already, as of a queue that was resumed. */
@@ -34,14 +34,19 @@ export class ReadyNotices {
   private readonly byQueue = new Map<number, Map<string | null | undefined, number>>();
 
   /** Adds a task; `type` is undefined where the transaction has not read it. */
-  add(queueId: number, type: string | null | undefined, eligibleAtMs: number): void {
+  add(queueId: number, type: string | null | undefined, rank: number): void {
     let types = this.byQueue.get(queueId);
     if (types === undefined) {
       types = new Map();
       this.byQueue.set(queueId, types);
     }
-    const earliestMs = types.get(type);
-    if (earliestMs === undefined || eligibleAtMs < earliestMs) types.set(type, eligibleAtMs);
+    const firstRank = types.get(type);
+    if (firstRank === undefined || rank < firstRank) types.set(type, rank);
+  }
+
+  /** Adds a slot that a task has freed: a task of any type may have waited for it (L6). */
+  addFreedSlot(queueId: number): void {
+    this.add(queueId, undefined, Infinity);
   }
 
   entries(): Iterable<readonly [queueId: number, ready: ReadyTypes]> {
@@ -53,12 +58,12 @@ export class ReadyNotices {
 export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): boolean =>
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
-/** The earliest time of a type that the filter takes; Infinity for none. */
+/** The first rank of a type that the filter takes; Infinity for none. */
 export const earliestFor = (ready: ReadyTypes, filter: TypeFilter): number => {
-  let earliestMs = Infinity;
-  for (const [type, atMs] of ready)
-    if (type === undefined || filter.has(type)) earliestMs = Math.min(earliestMs, atMs);
-  return earliestMs;
+  let firstRank = Infinity;
+  for (const [type, rank] of ready)
+    if (type === undefined || filter.has(type)) firstRank = Math.min(firstRank, rank);
+  return firstRank;
 };
 
 /** A walk that passed no more tasks than this is not remembered: the next one begins at the first task again. */
@@ -66,13 +71,6 @@ export const exactTasks = 1_000;
 /** A walk may begin at the first task again after this many times the duration of the last. */
 const pauseFactor = 20;
 const maxRemembered = 200;
-
-const isLater = (left: ReadyPosition, right: ReadyPosition): boolean =>
-  left.eligibleAtMs > right.eligibleAtMs ||
-  (left.eligibleAtMs === right.eligibleAtMs && compareTaskIds(left.id, right.id) > 0);
-
-/** The position before every task that became eligible at a time. */
-const before = (atMs: number): ReadyPosition => ({ eligibleAtMs: atMs, id: '0' });
 
 /** One walk along the ready index of a queue, past tasks that the filter does not take. */
 export class TypeWalk {
@@ -101,8 +99,8 @@ export class TypeWalk {
   }
 
   /** Goes back for a task that became eligible behind this position. */
-  goBackTo(atMs: number): void {
-    if (atMs <= this.position.eligibleAtMs) this.position = before(atMs);
+  goBackTo(rank: number): void {
+    if (rank <= this.position.rank) this.position = { rank, id: '0' };
   }
 }
 
@@ -134,7 +132,11 @@ export class TypeWalks {
     if (isFinished) walk.validUntilMs = Math.min(walk.validUntilMs, nowMs + pauseFactor * walk.spentMs);
     const key = keyOf(walk.queueId, walk.filter);
     const known = this.remembered.get(key);
-    if (known !== undefined && nowMs < known.validUntilMs && !isLater(walk.position, known.position)) {
+    if (
+      known !== undefined &&
+      nowMs < known.validUntilMs &&
+      comparePositions(walk.position, known.position) <= 0
+    ) {
       known.validUntilMs = Math.min(known.validUntilMs, walk.validUntilMs);
       return;
     }
@@ -147,9 +149,9 @@ export class TypeWalks {
     if (this.remembered.size === 0 && this.running.size === 0) return;
     for (const walk of this.remembered.values())
       if (walk.queueId === queueId) walk.goBackTo(earliestFor(ready, walk.filter));
-    for (const [walk, unseenMs] of this.running)
+    for (const [walk, unseenRank] of this.running)
       if (walk.queueId === queueId)
-        this.running.set(walk, Math.min(unseenMs, earliestFor(ready, walk.filter)));
+        this.running.set(walk, Math.min(unseenRank, earliestFor(ready, walk.filter)));
   }
 }
 

@@ -47,6 +47,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   phase: task.phase,
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
+  priority: task.priority,
   scheduledAt: isoTime(task.scheduledAtMs),
   enqueuedAt: isoTime(task.enqueuedAtMs),
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
@@ -61,6 +62,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
     task.deadLetter === null ? null : (JSON.parse(task.deadLetter) as DeadLetterRecord),
   ),
   ...optional('schedule', scheduledByOf(task)),
+  ...optional('limitKey', task.limitKey),
 });
 
 /** A task with its payload and result. */
@@ -149,12 +151,14 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   payload: actor.type === 'operator' ? new RedactedJson(task.payload) : new RawJson(task.payload),
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
+  priority: task.priority,
   scheduledAt: isoTime(task.scheduledAtMs),
   enqueuedAt: isoTime(task.enqueuedAtMs),
   leaseToken: task.leaseToken,
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
   ...optional('traceparent', task.traceparent),
   ...optional('schedule', scheduledByOf(task)),
+  ...optional('limitKey', task.limitKey),
 });
 
 /** The result of a batch of one. Throws the item's refusal as an error. */

@@ -16,6 +16,7 @@ import {
   finishedState,
   type FinishedState,
 } from '../store/finished-tasks.js';
+import { pruneBuckets } from '../store/limit-usage.js';
 import { pruneOperations } from '../store/operations.js';
 import { pruneStatistics } from '../store/queue-stats.js';
 import { listQueuesAfter, type QueueRecord } from '../store/queues.js';
@@ -116,7 +117,7 @@ const rowsPerTransaction = 1_000;
 
 /**
  * Deletes rows that are no longer needed: expired dedup keys, commit markers, workers, empty error groups, old operations,
- * statistics, failed sign-ins, and the audit log past its retention.
+ * full token buckets, statistics, failed sign-ins, and the audit log past its retention.
  */
 @Injectable()
 export class PruneHousekeeping implements Job {
@@ -134,6 +135,7 @@ export class PruneHousekeeping implements Job {
     let pruned = 0;
     for (const prune of [
       pruneDedupKeys,
+      pruneBuckets,
       pruneCommitMarkers,
       pruneWorkers,
       pruneGroupHours,

@@ -76,11 +76,11 @@ export class DequeueService {
   private async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
     const purpose = { kind: 'dequeue', callers: requests.length } as const;
     try {
-      const { queue, shares, isUnfinished } = await this.refusedLeases.claimAgain(queueName, () =>
+      const { queue, shares, ...next } = await this.refusedLeases.claimAgain(queueName, () =>
         this.transactions.run(purpose, (transaction) => claimTasks(transaction, queueName, requests)),
       );
       if (queue !== null) this.workers.note(queue.id, requests);
-      return { queue, shares: await shares(), isUnfinished };
+      return { queue, shares: await shares(), ...next };
     } catch (error) {
       if (error instanceof QueuePausedMeanwhile)
         return { queue: error.queue, shares: [], isUnfinished: false };

@@ -7,6 +7,7 @@ const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers =
   id,
   name: `queue-${id}`,
   isPaused: false,
+  limits: {},
   tasks: { ready: id, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0, dead: 0, completed: 0 },
   oldestReadyAgeMs: id * 1_000,
   heldThreadMs: 0,
@@ -42,6 +43,15 @@ describe('Metrics of queues', () => {
 
   it('have no shared series when the limit suffices', () => {
     expect(groupQueues(queues, 3).map(({ queue }) => queue)).toEqual(['queue-1', 'queue-2', 'queue-3']);
+  });
+
+  it('have the limits of queues with series of their own', () => {
+    const limits = { maxInProgress: 10, perKey: { rate: { tasks: 30, perMs: 60_000, burst: 0 } } };
+    const limited = groupQueues([aQueue(1, { limits }), aQueue(2, { limits })], 1);
+    expect(linesOf(installationMetrics(null, limited), 'spool_queue_limit')).toEqual([
+      'spool_queue_limit{queue="queue-1",scope="queue",limit="in_progress"} 10',
+      'spool_queue_limit{queue="queue-1",scope="key",limit="rate"} 0.5',
+    ]);
   });
 
   it('have cumulative buckets', () => {

@@ -55,6 +55,21 @@ export const groupQueues = (queues: readonly QueueNumbers[], limit: number): Que
 
 const phases = ['ready', 'scheduled', 'backoff', 'waiting', 'in_progress', 'dead', 'completed'] as const;
 
+/** The limits of a queue with a series of its own; rates are tasks a second. */
+const limitSamples = ({ queue, queues: [first] }: QueueGroup): Sample[] => {
+  if (first?.name !== queue) return [];
+  return Object.entries({ queue: first.limits, key: first.limits.perKey ?? {} }).flatMap(
+    ([scope, { maxInProgress, rate }]) => [
+      ...(maxInProgress === undefined
+        ? []
+        : [{ labels: { queue, scope, limit: 'in_progress' }, value: maxInProgress }]),
+      ...(rate === undefined
+        ? []
+        : [{ labels: { queue, scope, limit: 'rate' }, value: (rate.tasks * 1_000) / rate.perMs }]),
+    ],
+  );
+};
+
 /** Metrics of queues from the database, the same on every replica. */
 export const installationMetrics = (
   numbers: InstallationNumbers | null,
@@ -80,6 +95,12 @@ export const installationMetrics = (
     metricText('gauge', 'spool_schema_version', 'The last migration of the database.', version),
     metricText('gauge', 'spool_schedules_late', 'Schedules that are more than ten seconds late.', late),
     metricText('gauge', 'spool_queue_tasks', 'Tasks of a queue, by where they are.', tasks),
+    metricText(
+      'gauge',
+      'spool_queue_limit',
+      'The limits of a queue and of each of its keys: tasks in progress, and tasks a second.',
+      groups.flatMap(limitSamples),
+    ),
     gauge(
       'spool_queue_oldest_ready_age_seconds',
       'For how long the oldest ready task has been due; 0 while nothing is ready.',

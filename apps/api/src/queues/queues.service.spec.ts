@@ -79,6 +79,7 @@ const queuesOf = (targets: Readonly<Record<string, string | null>>): QueueRecord
     name,
     configuration: configurationFor(target),
     isPaused: false,
+    hasHadLimits: false,
     pauseReason: null,
     pausedAtMs: null,
     version: 1,

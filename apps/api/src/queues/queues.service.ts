@@ -8,6 +8,7 @@ import {
   type QueuePatch,
 } from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
+import { Allowances } from '../core/allowances.js';
 import { Notifier } from '../core/notifier.js';
 import { everyType } from '../core/type-walks.js';
 import { TransactionConflict, errorKindOf } from '../database/database-error.js';
@@ -20,9 +21,12 @@ import { validate } from '../http/serves.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { type CountedQueue, removeCounters } from '../store/counters.js';
+import { removeLanes } from '../store/lanes.js';
+import { removeBucket } from '../store/limit-usage.js';
 import {
   createQueue,
   findQueue,
+  hasLimits,
   hasLiveTasks,
   hasTasks,
   listQueues,
@@ -136,19 +140,24 @@ export class QueuesService {
       }
       await checkNoSchedule(sql, current);
       await removeQueue(sql, current.id);
+      removeBucket(sql, current.id);
+      removeLanes(sql, current.id);
       await removeCounters(sql, current.id);
       recordConfiguration(sql, audit, name, { before: current.configuration, after: null });
     });
   }
 
-  /** A queue with its counts, and the types that no worker asks for. Throws `queue_not_found`. */
+  /** A queue with its counts, the use of its limits, and the types that no worker asks for. Throws `queue_not_found`. */
   async get(name: string): Promise<QueueDetail> {
-    const { record, unhandledTypes } = await this.database.read(async (sql) => {
+    const { record, ...details } = await this.database.read(async (sql) => {
       const found = await findQueue(sql, name);
       if (found === null) throw queueNotFound(name);
-      return { record: found, unhandledTypes: await readUnhandledTypes(sql, found.id) };
+      const usage = hasLimits(found.configuration)
+        ? { limitUsage: (await Allowances.read(sql, found)).usage }
+        : {};
+      return { record: found, unhandledTypes: await readUnhandledTypes(sql, found.id), ...usage };
     });
-    return { ...(await this.toResponse(record)), unhandledTypes };
+    return { ...(await this.toResponse(record)), ...details };
   }
 
   /** A page of the queues that the caller covers, by name. */
@@ -239,7 +248,7 @@ const replaceConfiguration = async (
       '"threadScope" can change only while the queue has no live tasks: their threads would be torn apart.',
     );
   }
-  await storeConfiguration(sql, current.id, configuration);
+  await storeConfiguration(sql, current, configuration);
 };
 
 const recordConfiguration = (
@@ -251,14 +260,32 @@ const recordConfiguration = (
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
 export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
-  const { backoff, deadLetter, retention, ...others } = patch;
+  const { backoff, deadLetter, retention, limits = {}, ...others } = patch;
   return validate(queueConfiguration, {
     ...current,
     ...others,
     backoff: { ...current.backoff, ...backoff },
     deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
     retention: { ...current.retention, ...retention },
+    limits: mergeLimits(current.limits, limits) ?? {},
   });
+};
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** `limits`, `perKey`, `rate`. */
+const limitLevels = 3;
+
+/** Merges limits member by member; null removes one (RFC 7396). */
+const mergeLimits = (current: unknown, patch: unknown, levels = limitLevels): unknown => {
+  if (!isObject(patch) || levels === 0) return patch;
+  const merged = new Map(Object.entries(isObject(current) ? current : {}));
+  for (const [name, value] of Object.entries(patch)) {
+    if (value === null) merged.delete(name);
+    else merged.set(name, mergeLimits(merged.get(name), value, levels - 1));
+  }
+  return Object.fromEntries(merged);
 };
 
 /** A mode without a target drops the current target, unless the patch names one. */

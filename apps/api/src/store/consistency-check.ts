@@ -1,5 +1,6 @@
 import type { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { isOutsideItsLane } from './lanes.js';
 import { leaseKeyOfTask } from './leases.js';
 import { outcomeNumber as outcome } from './operation-tasks.js';
 
@@ -150,6 +151,9 @@ const leaseChecks: readonly string[] = [
   `SELECT CONCAT('The lease of ', ${task('t.id')}, ' names queue ', l.queue_id, ', but the task is in queue ', t.queue_id, '.')
      AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND l.queue_id <> t.queue_id`,
+  // L5
+  `SELECT CONCAT('The lease counts for another limit key than that of ', ${task('t.id')}, '.') AS sentence
+   FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND NOT l.limit_key <=> t.limit_key`,
   // R11
   `SELECT CONCAT('In progress without an attempt: ', ${task('t.id')}, '.') AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND t.attempt = 0`,
@@ -301,6 +305,9 @@ const taskChecks: readonly string[] = [
    FROM tasks t JOIN threads h ON h.thread_key = t.thread_key WHERE ${withinPage('t.id')} AND NOT t.thread_id <=> h.thread_id`,
   `SELECT CONCAT('A thread id without a thread, or the reverse, is on ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND (t.thread_id IS NULL) <> (t.thread_key IS NULL)`,
+  // L5
+  `SELECT CONCAT('Parked where no dequeue finds it: ', ${task('t.id')}, '.') AS sentence
+   FROM tasks t WHERE ${withinPage('t.id')} AND ${isOutsideItsLane}`,
   // R11
   `SELECT CONCAT('More attempts than allowed: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND t.attempt > t.max_attempts`,

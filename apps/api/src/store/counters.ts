@@ -2,7 +2,8 @@ import type { QueueCounts } from '@spool/contracts';
 import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { leaseKeyOfTask } from './leases.js';
-import { readClock } from './sql.js';
+import { fromMainLane, readOldestReady } from './ready-index.js';
+import { readClock, selectEach } from './sql.js';
 
 /** How many tasks of a queue are in each place. Live tasks that neither wait nor are in progress are eligible. */
 export interface CounterTotals {
@@ -221,26 +222,16 @@ export interface CountedQueue {
   readonly countedAtMs: number;
 }
 
-/**
- * Counts the tasks that are not due yet, by phase: an index-only walk along the end of the ready index. Each queue
- * has its own SELECT, because the servers start at that end only where the queue's id is a constant.
- */
-export const countFuture = (queueCount: number): string =>
-  Array.from(
-    { length: queueCount },
-    () => `
+/** Counts the tasks that are not due yet, by phase: an index-only walk along the ends of the ready index. */
+const countFuture = `
   SELECT /* scan: every task that is not due is counted (ADR 5) */ ? AS queue_id,
-    (SELECT COUNT(*) FROM tasks t FORCE INDEX (tasks_ready) WHERE t.queue_id = ? AND t.ready_at > ? AND t.attempt = 0) AS scheduled,
-    (SELECT COUNT(*) FROM tasks t FORCE INDEX (tasks_ready) WHERE t.queue_id = ? AND t.ready_at > ? AND t.attempt > 0) AS backoff,
-    (SELECT t.ready_at FROM tasks t FORCE INDEX (tasks_ready)
-      WHERE t.queue_id = ? AND t.ready_at >= '1000-01-01' AND t.ready_at <= ? ORDER BY t.ready_at, t.id LIMIT 1) AS oldest_ready_at`,
-  ).join(' UNION ALL');
+    COALESCE(SUM(attempt = 0), 0) AS scheduled, COALESCE(SUM(attempt > 0), 0) AS backoff
+  ${fromMainLane} AND ready_at > ?`;
 
 interface FutureRow {
   queue_id: number | string;
   scheduled: string | number;
   backoff: string | number;
-  oldest_ready_at: Date | null;
 }
 
 const atLeastZero = (count: number): number => Math.max(0, count);
@@ -257,22 +248,29 @@ export const countQueues = async (
   const countedAtMs = await readClock(sql);
   const totals = await readCounters(sql, queueIds);
   const now = new Date(countedAtMs);
-  const rows = await sql.rows<FutureRow>(
-    countFuture(queueIds.length),
-    queueIds.flatMap((id) => [id, id, now, id, now, id, now]),
-  );
+  const [rows, oldestMs] = await Promise.all([
+    selectEach<FutureRow>(
+      sql,
+      countFuture,
+      queueIds.map((id) => [id, id, now]),
+    ),
+    readOldestReady(
+      sql,
+      queueIds.filter((id) => totals.get(id)?.live !== 0),
+    ),
+  ]);
   const counted = new Map<number, CountedQueue>();
   for (const row of rows) {
     const queue = totals.get(Number(row.queue_id));
     if (queue === undefined) continue;
     const scheduled = Number(row.scheduled);
     const backoff = Number(row.backoff);
-    const eligible = queue.live - queue.inProgress - queue.waiting;
+    const ready = atLeastZero(queue.live - queue.inProgress - queue.waiting - scheduled - backoff);
     counted.set(Number(row.queue_id), {
       countedAtMs,
-      oldestReadyAtMs: row.oldest_ready_at?.getTime() ?? null,
+      oldestReadyAtMs: ready === 0 ? null : (oldestMs.get(Number(row.queue_id)) ?? null),
       counts: {
-        ready: atLeastZero(eligible - scheduled - backoff),
+        ready,
         scheduled,
         backoff,
         waiting: atLeastZero(queue.waiting),

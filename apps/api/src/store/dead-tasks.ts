@@ -28,6 +28,8 @@ export interface DeadTaskRecord {
   readonly traceparent: string | null;
   readonly deadLetter: string | null;
   readonly schedule: string | null;
+  readonly priority: number;
+  readonly limitKey: string | null;
   readonly settledToken: string | null;
 }
 
@@ -44,6 +46,8 @@ interface DeadTaskRow {
   traceparent: string | null;
   dead_letter: string | null;
   schedule: string | null;
+  priority: number;
+  limit_key: Buffer | null;
   settled_token: string | null;
 }
 
@@ -62,7 +66,7 @@ const copyLiveToDead = `
 const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const columns =
   'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.backoff, d.scheduled_at, d.payload_bytes, ' +
-  'd.traceparent, d.dead_letter, d.schedule, d.settled_token';
+  'd.traceparent, d.dead_letter, d.schedule, d.priority, d.limit_key, d.settled_token';
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
@@ -83,6 +87,8 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   traceparent: row.traceparent,
   deadLetter: row.dead_letter,
   schedule: row.schedule,
+  priority: row.priority,
+  limitKey: textOrNull(row.limit_key),
   settledToken: row.settled_token,
 });
 

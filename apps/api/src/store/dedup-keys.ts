@@ -1,6 +1,6 @@
 import type { KnownTask } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { groupBy } from './sql.js';
+import { pruningByExpiry, sortedBytes } from './sql.js';
 
 const noTask = '0';
 const lockKeys = (count: number): string => `
@@ -13,15 +13,6 @@ const selectKeys = `
 const storeKeys =
   'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), expires_at = VALUES(expires_at), digest = VALUES(digest)';
-const selectExpiredKeys = `
-  SELECT queue_id, dedup_key FROM dedup_keys FORCE INDEX (dedup_keys_by_expiry)
-  WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
-export const deleteExpiredKeys = `
-  DELETE d FROM dedup_keys d FORCE INDEX (PRIMARY)
-  WHERE d.queue_id = ? AND d.dedup_key IN (?) AND d.expires_at < NOW(3)`;
-
-const sortedBytes = (keys: Iterable<string>): Buffer[] =>
-  [...new Set(keys)].map((key) => Buffer.from(key, 'utf8')).sort((left, right) => left.compare(right));
 
 interface KeyRow {
   dedup_key: Buffer;
@@ -89,12 +80,4 @@ export const openDedupWindows = (sql: Sql, queueId: number, windows: readonly De
 };
 
 /** Deletes up to `limit` keys whose windows have closed; returns how many. */
-export const pruneDedupKeys = async (sql: Sql, limit: number): Promise<number> => {
-  const rows = await sql.rows<{ queue_id: number; dedup_key: Buffer }>(selectExpiredKeys, [limit]);
-  const byQueue = groupBy(rows, (row) => row.queue_id);
-  for (const [queueId, expired] of byQueue) {
-    const keys = expired.map((row) => row.dedup_key).sort((left, right) => left.compare(right));
-    await sql.change(deleteExpiredKeys, [queueId, keys]);
-  }
-  return rows.length;
-};
+export const pruneDedupKeys = pruningByExpiry('dedup_keys', 'dedup_key');

@@ -1,8 +1,10 @@
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { isOutsideItsLane } from './lanes.js';
 import { leaseKeyOf, leaseKeyOfTask } from './leases.js';
+import { fromReadyAfter, positionOf, type PositionRow, type ReadyStep, stepValues } from './ready-index.js';
 import { hexOrNull } from './sql.js';
-import type { ReadyPosition } from './tasks.js';
 
 /** A lease key whose rows contradict each other, with the task that shows it, if one does. */
 export interface InconsistentRow {
@@ -13,6 +15,8 @@ export interface InconsistentRow {
 /** A page of a walk: the inconsistent rows, and where the next page starts; null after the last. */
 export interface InconsistencyPage<Position> {
   readonly found: readonly InconsistentRow[];
+  /** The lanes that do not lead to one of their tasks. */
+  readonly wrongLanes?: readonly { readonly queueId: number; readonly limitKey: string }[];
   readonly next: Position | null;
 }
 
@@ -47,7 +51,7 @@ const selectLeasePage = `
   WHERE l.slot > ? ORDER BY l.slot LIMIT ?`;
 /** A task without a thread is eligible or leased; a member's thread exists, and names it when it is eligible. */
 const taskPage = `
-  SELECT t.id, t.thread_key, t.ready_at, CASE WHEN t.thread_key IS NULL
+  SELECT t.id, t.thread_key, t.ready_priority, t.ready_at, CASE WHEN t.thread_key IS NULL
     THEN (t.ready_at IS NULL) = (l.slot IS NULL)
     ELSE h.thread_key IS NULL OR (t.ready_at IS NOT NULL AND (l.slot IS NOT NULL OR h.front_task_id <> t.id))
     END AS is_inconsistent`;
@@ -55,16 +59,15 @@ const withThreadAndLease = `
   LEFT JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
   LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = ${ownKey}`;
 const selectTaskPage = `
-  ${taskPage} FROM tasks t FORCE INDEX (PRIMARY) ${withThreadAndLease} WHERE t.id > ? ORDER BY t.id LIMIT ?`;
+  ${taskPage}, t.queue_id, IF(${isOutsideItsLane}, t.lane, NULL) AS wrong_lane
+  FROM tasks t FORCE INDEX (PRIMARY) ${withThreadAndLease} WHERE t.id > ? ORDER BY t.id LIMIT ?`;
 const selectReadyPage = `
-  ${taskPage} FROM tasks t FORCE INDEX (tasks_ready) ${withThreadAndLease}
-  WHERE t.queue_id = ? AND t.ready_at >= ? AND t.ready_at <= NOW(3) AND (t.ready_at > ? OR t.id > ?)
-  ORDER BY t.ready_at, t.id LIMIT ?`;
+  ${taskPage} FROM (SELECT id ${fromReadyAfter} LIMIT ?) r
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id ${withThreadAndLease}`;
 
 interface TaskRow {
   id: string;
   thread_key: Buffer | null;
-  ready_at: Date | null;
   is_inconsistent: number | string | null;
 }
 
@@ -117,25 +120,29 @@ export const findInconsistentTasks = async (
   afterId: string,
   limit: number,
 ): Promise<InconsistencyPage<string>> => {
-  const rows = await sql.rows<TaskRow>(selectTaskPage, [afterId, limit]);
-  return { found: inconsistentTasks(rows), next: rows.length < limit ? null : (rows.at(-1)?.id ?? null) };
+  const rows = await sql.rows<TaskRow & { queue_id: number; wrong_lane: Buffer | null }>(selectTaskPage, [
+    afterId,
+    limit,
+  ]);
+  const lanes = rows.flatMap(({ queue_id: queueId, wrong_lane: lane }) =>
+    lane === null ? [] : [{ queueId, limitKey: lane.toString('utf8') }],
+  );
+  const wrongLanes = [...new Map(lanes.map((lane) => [`${lane.queueId} ${lane.limitKey}`, lane])).values()];
+  return {
+    found: inconsistentTasks(rows),
+    wrongLanes,
+    next: rows.length < limit ? null : (rows.at(-1)?.id ?? null),
+  };
 };
 
 /** Checks the ready tasks of a queue, in order, after a position. */
 export const findInconsistentReady = async (
   sql: Sql,
-  queueId: number,
-  after: ReadyPosition,
-  limit: number,
+  step: ReadyStep,
 ): Promise<InconsistencyPage<ReadyPosition>> => {
-  const from = new Date(after.eligibleAtMs);
-  const rows = await sql.rows<TaskRow>(selectReadyPage, [queueId, from, from, after.id, limit]);
-  const last = rows.length < limit ? undefined : rows.at(-1);
-  const next =
-    last === undefined || last.ready_at === null
-      ? null
-      : { eligibleAtMs: last.ready_at.getTime(), id: last.id };
-  return { found: inconsistentTasks(rows), next };
+  const rows = await sql.rows<TaskRow & PositionRow>(selectReadyPage, stepValues(step));
+  const last = rows.map(positionOf).sort(comparePositions)[step.entries - 1];
+  return { found: inconsistentTasks(rows), next: last ?? null };
 };
 
 /** The earliest member of a thread, with the values that its thread's row is made from. */

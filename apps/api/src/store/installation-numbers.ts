@@ -1,6 +1,11 @@
+import type { QueueLimits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { type CounterTotals, readCounters } from './counters.js';
+import { fromParked } from './lanes.js';
+import { readQueues } from './queues.js';
+import { fromFirstReady, fromMainLane, readOldestReady } from './ready-index.js';
 import { countLateSchedules } from './schedules.js';
+import { readClock, selectEach } from './sql.js';
 import { readUnhandledTypes } from './unhandled-types.js';
 
 /** The number of a queue's tasks in each phase, as metrics name them. */
@@ -19,6 +24,7 @@ export interface QueueNumbers {
   readonly id: number;
   readonly name: string;
   readonly isPaused: boolean;
+  readonly limits: QueueLimits;
   readonly tasks: PhaseCounts;
   /** 0 while no task is ready. */
   readonly oldestReadyAgeMs: number;
@@ -41,29 +47,22 @@ export interface InstallationNumbers {
 
 /** The walk of a queue reads so many tasks before and after now, and workers; the second walk is for queues with more tasks on both sides. */
 const walkLimit = { first: 2_000, second: 20_000 } as const;
-const queuesAtOnce = 100;
 const maxLeases = 1_000;
 const lateSeconds = 10;
 const mostLate = 1_000;
 
-const selectQueues = 'SELECT id, name, paused FROM queues ORDER BY id';
+const selectQueues = 'SELECT id, name, paused, had_limits FROM queues ORDER BY id';
 const selectSchemaVersion = 'SELECT /* scan: every migration */ MAX(timestamp) AS version FROM migrations';
-/** Walks the index of eligible tasks from now in both directions. One SELECT a queue: see `countFuture`. */
-const walkStatement = (queueCount: number): string =>
-  Array.from(
-    { length: queueCount },
-    () => `
+/** Walks the main lane of a queue from now in both directions, and its workers. */
+const walkQueue = `
   SELECT ? AS queue_id,
-    (SELECT COUNT(*) FROM (SELECT 1 FROM tasks FORCE INDEX (tasks_ready)
-      WHERE queue_id = ? AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) ORDER BY ready_at, id LIMIT ?) r) AS ready,
-    (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(attempt > 0), 0)) FROM (SELECT attempt FROM tasks FORCE INDEX (tasks_ready)
-      WHERE queue_id = ? AND ready_at > NOW(3) ORDER BY ready_at, id LIMIT ?) f) AS future,
-    (SELECT TIMESTAMPDIFF(MICROSECOND, ready_at, NOW(3)) DIV 1000 FROM tasks FORCE INDEX (tasks_ready)
-      WHERE queue_id = ? AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) ORDER BY ready_at, id LIMIT 1) AS oldest_ms,
+    (SELECT COUNT(*) FROM (SELECT 1 ${fromFirstReady}) r) AS ready,
+    (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(attempt > 0), 0)) FROM (
+      SELECT attempt ${fromMainLane} AND ready_at > NOW(3) LIMIT ?) f) AS future,
+    (SELECT COUNT(*) FROM (SELECT 1 ${fromParked} LIMIT ?) p) AS parked,
     (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(takes_all), 0)) FROM (
       SELECT types IS NULL AS takes_all FROM workers FORCE INDEX (workers_by_queue)
-      WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`,
-  ).join(' UNION ALL');
+      WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`;
 /** Tokens grow: the oldest leases come first. */
 const selectHeldThreads = `
   SELECT l.queue_id, TIMESTAMPDIFF(MICROSECOND, l.started_at, NOW(3)) DIV 1000 AS held_ms
@@ -73,6 +72,14 @@ const selectHeldThreads = `
   WHERE t.size > 1`;
 
 type Amount = number | string;
+
+interface WalkRow {
+  queue_id: Amount;
+  ready: Amount;
+  parked: Amount;
+  future: string;
+  workers: string;
+}
 
 const atLeastZero = (count: number): number => Math.max(0, count);
 
@@ -96,34 +103,26 @@ export const walkEligible = async (
   queueIds: readonly number[],
   limit: number,
 ): Promise<Map<number, EligibleWalk>> => {
-  const found = new Map<number, EligibleWalk>();
-  for (let from = 0; from < queueIds.length; from += queuesAtOnce) {
-    const some = queueIds.slice(from, from + queuesAtOnce);
-    const rows = await sql.rows<{
-      queue_id: Amount;
-      ready: Amount;
-      future: string;
-      oldest_ms: Amount | null;
-      workers: string;
-    }>(
-      walkStatement(some.length),
-      some.flatMap((id) => [id, id, limit, id, limit, id, id, limit]),
-    );
-    for (const row of rows) {
+  const rows = await selectEach<WalkRow>(
+    sql,
+    walkQueue,
+    queueIds.map((id) => [id, id, limit, id, limit, id, limit, id, limit]),
+  );
+  const readyOf = ({ ready, parked }: WalkRow): number => Number(ready) + Number(parked);
+  const withReady = rows.filter((row) => readyOf(row) > 0).map((row) => Number(row.queue_id));
+  const [oldestMs, nowMs] = await Promise.all([readOldestReady(sql, withReady), readClock(sql)]);
+  return new Map(
+    rows.map((row) => {
+      const id = Number(row.queue_id);
       const [future = 0, backoff = 0] = row.future.split(':').map(Number);
       const [workers = 0, workersOfAllTypes = 0] = row.workers.split(':').map(Number);
-      found.set(Number(row.queue_id), {
-        limit,
-        future,
-        backoff,
-        ready: Number(row.ready),
-        oldestReadyAgeMs: atLeastZero(Number(row.oldest_ms ?? 0)),
-        workers,
-        workersOfAllTypes,
-      });
-    }
-  }
-  return found;
+      const oldestReadyAgeMs = atLeastZero(nowMs - (oldestMs.get(id) ?? nowMs));
+      return [
+        id,
+        { limit, future, backoff, ready: readyOf(row), oldestReadyAgeMs, workers, workersOfAllTypes },
+      ];
+    }),
+  );
 };
 
 /** Walks queues, and those a second time that have more tasks on both sides than the first walk reads. */
@@ -200,7 +199,13 @@ const countUnhandled = async (
 
 /** Reads the metrics of the installation. Each statement reads a bounded number of rows a queue. */
 export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNumbers> => {
-  const queues = await sql.rows<{ id: number; name: string; paused: number }>(selectQueues);
+  const queues = await sql.rows<{ id: number; name: string; paused: number; had_limits: number }>(
+    selectQueues,
+  );
+  const limited = await readQueues(
+    sql,
+    queues.filter((row) => row.had_limits === 1).map(({ id }) => id),
+  );
   const ids = queues.map(({ id }) => id);
   const counters = await readCounters(sql, ids);
   const eligible = await walkTwice(sql, ids);
@@ -217,6 +222,7 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
         id,
         name,
         isPaused: paused === 1,
+        limits: limited.get(id)?.configuration.limits ?? {},
         tasks: phasesOf(counters.get(id) ?? noCounters, walk),
         oldestReadyAgeMs: walk.oldestReadyAgeMs,
         heldThreadMs: held.get(id) ?? 0,

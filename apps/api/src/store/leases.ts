@@ -1,5 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
 import {
+  bytesOrNull,
   deletionByKey,
   insertGeneratingAtEnd,
   keyValues,
@@ -44,10 +45,11 @@ export interface NewLease {
   readonly workerId: string;
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
+  readonly limitKey: string | null;
 }
 
 /** A worker's hold on a task. */
-export interface Lease extends NewLease {
+export interface Lease extends Omit<NewLease, 'limitKey'> {
   readonly token: string;
 }
 
@@ -77,7 +79,8 @@ const extendByKey = `
   UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', expires: 'DATETIME(3)', progress: 'TEXT CHARACTER SET utf8mb4' })} j
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
   SET l.expires_at = j.expires, l.heard_at = NOW(3), l.progress = COALESCE(j.progress, l.progress)`;
-const insertRows = 'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at) VALUES ?';
+const insertRows =
+  'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at, limit_key) VALUES ?';
 const selectLapsed = `
   SELECT l.task_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
@@ -124,6 +127,7 @@ export const insertLeases = async (
     Buffer.from(lease.workerId, 'utf8'),
     new Date(lease.startedAtMs),
     new Date(lease.expiresAtMs),
+    bytesOrNull(lease.limitKey),
   ]);
   const tokens = await insertGeneratingAtEnd(sql, insertRows, rows);
   return async () => {

@@ -1,4 +1,5 @@
 import type { QueueConfiguration } from '@spool/contracts';
+import { isLimiting } from '@spool/thread-engine';
 import { Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
 import { type Caller, coversEveryQueue, coversQueue } from '../auth/caller.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -6,14 +7,24 @@ import { queueNotFound } from '../spool-error.js';
 import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from './columns.js';
 import { threadKeyOf, type ThreadScope } from './threads.js';
 
+/** A configuration of an earlier version lacks the settings that came later. */
+const withLaterSettings = (stored: unknown): unknown =>
+  Object.assign({ limits: {}, inheritPriority: false }, stored);
+
+/** Whether a configuration has a limit that can hold a task back. */
+export const hasLimits = ({ limits }: QueueConfiguration): boolean =>
+  isLimiting(limits) || isLimiting(limits.perKey);
+
 /** A queue as stored. */
 @Entity('queues')
 export class QueueRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
   /** The contract checked it when it was stored. */
-  @JsonColumn('configuration')
+  @JsonColumn('configuration', withLaterSettings)
   declare readonly configuration: QueueConfiguration;
+  /** Whether it has limits or ever had: tasks stay parked when a limit is removed. */
+  @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
   /** Null while it is not paused, and for a pause by a replica that did not keep the time. */
@@ -114,17 +125,27 @@ export const createQueue = async (
   configuration: QueueConfiguration,
 ): Promise<void> => {
   const times = { createdAtMs: databaseTime, updatedAtMs: databaseTime };
-  await manager.insert(QueueRecord, { name, configuration, ...times });
+  await manager.insert(QueueRecord, {
+    name,
+    configuration,
+    hasHadLimits: hasLimits(configuration),
+    ...times,
+  });
 };
 
 /** Replaces a queue's configuration and increments its version. */
 export const storeConfiguration = async (
   { manager }: Sql,
-  id: number,
+  queue: QueueRecord,
   configuration: QueueConfiguration,
 ): Promise<void> => {
   const version = () => 'version + 1';
-  await manager.update(QueueRecord, { id }, { configuration, version, updatedAtMs: databaseTime });
+  const hasHadLimits = queue.hasHadLimits || hasLimits(configuration);
+  await manager.update(
+    QueueRecord,
+    { id: queue.id },
+    { configuration, hasHadLimits, version, updatedAtMs: databaseTime },
+  );
 };
 
 /** Pauses or resumes a queue (R14). A pause of a paused queue keeps its time. */

@@ -1,4 +1,5 @@
 import { compareTaskIds } from '@spool/thread-engine';
+import { batchesWithin } from '../batches.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 
@@ -133,6 +134,69 @@ export const whereOf = (conditions: readonly Condition[]): string =>
 /** The parameters of {@link whereOf}. */
 export const valuesOf = (conditions: readonly Condition[]): unknown[] =>
   conditions.flatMap(([, ...values]) => values);
+
+const selectsAtOnce = 100;
+
+/**
+ * Runs a SELECT once for each list of parameters, a hundred in a statement. The servers read a range of an index only
+ * where the columns before it are constants, so a join cannot replace this.
+ */
+export const selectEach = async <Row>(
+  sql: Sql,
+  select: string,
+  parameters: readonly (readonly unknown[])[],
+): Promise<Row[]> => {
+  const statements = batchesWithin(parameters, selectsAtOnce, () => 1, selectsAtOnce).map((batch) =>
+    sql.rows<Row>(batch.map(() => select).join(' UNION ALL '), batch.flat()),
+  );
+  return (await Promise.all(statements)).flat();
+};
+
+/** Texts as the bytes of a VARBINARY key, each once, in the order of its index. */
+export const sortedBytes = (texts: Iterable<string>): Buffer[] =>
+  [...new Set(texts)].map((text) => Buffer.from(text, 'utf8')).sort((left, right) => left.compare(right));
+
+/** Deletes rows `d` of a table with the primary key (queue, `column`), as far as they meet a condition. */
+export const deletionInQueue = (
+  table: string,
+  column: string,
+  condition = 'TRUE',
+): ((queueId: number, keys: readonly Buffer[]) => Prepared) => {
+  const statement = `
+    DELETE d FROM ${rowTable({ queue: 'BIGINT', hex: 'VARCHAR(800) CHARACTER SET ascii' })} j
+    STRAIGHT_JOIN ${table} d FORCE INDEX (PRIMARY) ON d.queue_id = j.queue AND d.${column} = UNHEX(j.hex)
+    WHERE ${condition}`;
+  return (queue, keys) => {
+    const sorted = keys.map((key) => key.toString('hex')).sort();
+    return [statement, [JSON.stringify(sorted.map((hex) => ({ queue, hex })))]];
+  };
+};
+
+/** The same, unless the rows were renewed since they were seen expired. */
+export const deletionOfExpired = (table: string, column: string): ReturnType<typeof deletionInQueue> =>
+  deletionInQueue(table, column, 'd.expires_at < NOW(3)');
+
+/** Returns a function that deletes up to `limit` expired rows of a table with the key (queue, `column`), and counts them. */
+export const pruningByExpiry = (
+  table: string,
+  column: string,
+): ((sql: Sql, limit: number) => Promise<number>) => {
+  const selectExpired = `
+    SELECT queue_id, ${column} AS bytes FROM ${table} FORCE INDEX (${table}_by_expiry)
+    WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+  const deleteExpired = deletionOfExpired(table, column);
+  return async (sql, limit) => {
+    const rows = await sql.rows<{ queue_id: number; bytes: Buffer }>(selectExpired, [limit]);
+    for (const [queueId, expired] of groupBy(rows, (row) => row.queue_id))
+      await sql.change(
+        ...deleteExpired(
+          queueId,
+          expired.map(({ bytes }) => bytes),
+        ),
+      );
+    return rows.length;
+  };
+};
 
 /** Deletes rows of a table by their ids. */
 export const deletionById = (table: string): ((ids: readonly string[]) => Prepared) => {

@@ -3,6 +3,7 @@ import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { searchBudgetMs } from './dead-task-search.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
+import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
 
@@ -78,11 +79,21 @@ const phaseConditions: Readonly<Record<NonNullable<TaskQuery['phase']>, string>>
 };
 
 /** The conditions on tasks `t` of every table. */
-const sharedConditions = ({ queueIds, threadKeys, type, from, to }: TaskSelection): Condition[] => {
+const sharedConditions = ({
+  queueIds,
+  threadKeys,
+  type,
+  priority,
+  limitKey,
+  from,
+  to,
+}: TaskSelection): Condition[] => {
   const conditions: Condition[] = [];
   if (queueIds !== null) conditions.push(['t.queue_id IN (?)', queueIds]);
   if (threadKeys !== null) conditions.push(['t.thread_key IN (?)', bytesOf(threadKeys)]);
   if (type !== undefined) conditions.push(['t.type = ?', Buffer.from(type, 'utf8')]);
+  if (priority !== undefined) conditions.push(['t.priority = ?', priority]);
+  if (limitKey !== undefined) conditions.push(['t.limit_key = ?', Buffer.from(limitKey, 'utf8')]);
   if (from !== undefined) conditions.push(['t.enqueued_at >= ?', new Date(from)]);
   if (to !== undefined) conditions.push(['t.enqueued_at < ?', new Date(to)]);
   return conditions;
@@ -122,11 +133,22 @@ const sourcesOf = (selection: TaskSelection): TaskSource[] => {
 const denseStates = new Set<TaskQuery['state']>([undefined, 'ENQUEUED', 'COMPLETED', 'DEAD']);
 
 /** Whether nearly every row fits, so that a read along the primary key fills a page at once. */
-const isDense = ({ state, queueIds, threadKeys, phase, type, workerId, from, to }: TaskSelection): boolean =>
+const isDense = ({
+  state,
+  queueIds,
+  threadKeys,
+  phase,
+  type,
+  priority,
+  limitKey,
+  workerId,
+  from,
+  to,
+}: TaskSelection): boolean =>
   denseStates.has(state) &&
   queueIds === null &&
   threadKeys === null &&
-  [phase, type, workerId, from, to].every((filter) => filter === undefined);
+  [phase, type, priority, limitKey, workerId, from, to].every((filter) => filter === undefined);
 
 const read = (
   sql: Sql,
@@ -144,10 +166,10 @@ const read = (
 /** The ranges of the ready index that hold a phase; the other conditions of the phase are checked row by row. */
 const indexedPhases: Readonly<Record<NonNullable<TaskQuery['phase']>, string>> = {
   paused: 'TRUE',
-  waiting: 'ready_at IS NULL',
-  backoff: 'ready_at > NOW(3)',
-  scheduled: 'ready_at > NOW(3)',
-  ready: 'ready_at <= NOW(3)',
+  waiting: `${inMainLane} AND ready_at IS NULL`,
+  backoff: `${inMainLane} AND ready_at > NOW(3)`,
+  scheduled: `${inMainLane} AND ready_at > NOW(3)`,
+  ready: `(${inMainLane} AND ${isDue} OR lane > '')`,
 };
 const threadIndexes = { tasks: 'tasks_line', dead_tasks: 'dead_tasks_by_thread', finished_tasks: null };
 const queueIndexes = {

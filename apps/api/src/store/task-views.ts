@@ -38,6 +38,10 @@ export interface TaskRecord {
   readonly deadLetter: string | null;
   /** The run of a schedule that enqueued it, as JSON. */
   readonly schedule: string | null;
+  readonly priority: number;
+  /** The priority with which it competes while it is eligible (R21). */
+  readonly readyPriority: number;
+  readonly limitKey: string | null;
 }
 
 /** The payload and the result of a task, as JSON texts. */
@@ -66,7 +70,10 @@ export interface TaskViewRow {
   restarted_from: string | null;
   dead_letter: string | null;
   schedule: string | null;
+  priority: number;
+  limit_key: Buffer | null;
   now: Date;
+  ready_priority?: number;
   ready_at?: Date | null;
   lease_worker?: Buffer | null;
   lease_started_at?: Date | null;
@@ -85,7 +92,7 @@ export interface TaskViewRow {
 
 const ownColumns: Readonly<Record<TaskTable, string>> = {
   tasks: `t.ready_at, l.worker_id AS lease_worker, l.started_at AS lease_started_at, l.expires_at AS lease_expires_at,
-    COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress`,
+    COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority`,
   dead_tasks: 't.died_at AS ended_at, t.error_type, t.error_message, t.error_group',
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
     t.started_at, t.successor_id`,
@@ -100,7 +107,7 @@ const joinLease = `LEFT JOIN leases l
 export const selectView = (table: TaskTable, index = 'PRIMARY'): string => `
   SELECT '${table}' AS source, t.id, t.queue_id, q.name AS queue_name, q.paused AS queue_paused, t.thread_key,
     t.thread_id, t.type, t.attempt, t.max_attempts, t.scheduled_at, t.enqueued_at, t.restarted_from, t.dead_letter, t.schedule,
-    NOW(3) AS now, ${ownColumns[table]}
+    t.priority, t.limit_key, NOW(3) AS now, ${ownColumns[table]}
   FROM ${table} t FORCE INDEX (${index}) STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id
   ${table === 'tasks' ? joinLease : ''}`;
 
@@ -165,6 +172,9 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecor
     successorId: row.successor_id ?? null,
     deadLetter: row.dead_letter,
     schedule: row.schedule,
+    priority: row.priority,
+    readyPriority: row.ready_priority ?? row.priority,
+    limitKey: textOrNull(row.limit_key),
   };
 };
 

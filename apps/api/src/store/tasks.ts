@@ -35,6 +35,8 @@ export const carriedColumns = [
   'restarted_from',
   'dead_letter',
   'schedule',
+  'priority',
+  'limit_key',
 ] as const;
 
 /** These columns for a SELECT from the table of that alias. */
@@ -68,6 +70,10 @@ export interface LiveTask extends TaskLocation {
   readonly traceparent: string | null;
   /** The run of a schedule that enqueued it, as JSON; null for any other task. */
   readonly schedule: string | null;
+  readonly priority: number;
+  /** The priority with which it competes: its own, or one that it has inherited (R21). */
+  readonly readyPriority: number;
+  readonly limitKey: string | null;
 }
 
 /** A live task's row after a change. */
@@ -78,7 +84,8 @@ export interface TaskUpdate {
   readonly eligibleAtMs: number | null;
 }
 
-interface LiveTaskRow {
+/** A row of {@link liveColumns}. */
+export interface LiveTaskRow {
   id: string;
   queue_id: number;
   thread_key: Buffer | null;
@@ -93,19 +100,28 @@ interface LiveTaskRow {
   restarted_from: string | null;
   traceparent: string | null;
   schedule: string | null;
+  priority: number;
+  ready_priority: number;
+  limit_key: Buffer | null;
 }
 
 const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
-const liveColumns =
+/** The columns of a {@link LiveTask} `t`. */
+export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.attempt, t.max_attempts, t.backoff, t.scheduled_at, ' +
-  't.ready_at, t.payload_bytes, t.restarted_from, t.traceparent, t.schedule';
+  't.ready_at, t.payload_bytes, t.restarted_from, t.traceparent, t.schedule, t.priority, t.ready_priority, t.limit_key';
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT ${liveColumns} ${byId} FOR UPDATE`;
 const updateTasksById = `
   UPDATE ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
-  SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready`;
+  SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready, t.ready_priority = t.priority,
+    t.lane = ''`;
+const updatePrioritiesById = `
+  UPDATE ${rowTable({ id: 'BIGINT', own: 'INT', ready: 'INT' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  SET t.priority = j.own, t.ready_priority = j.ready, t.lane = ''`;
 const deleteTasksById = deletionById('tasks');
 
 const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): TaskLocation => ({
@@ -114,7 +130,8 @@ const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): T
   threadKey: hexOrNull(row.thread_key),
 });
 
-const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
+/** Maps a row of {@link liveColumns}. */
+export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   id: row.id,
   queueId: row.queue_id,
   threadKey: hexOrNull(row.thread_key),
@@ -129,6 +146,9 @@ const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   restartedFrom: row.restarted_from,
   traceparent: row.traceparent,
   schedule: row.schedule,
+  priority: row.priority,
+  readyPriority: row.ready_priority,
+  limitKey: textOrNull(row.limit_key),
 });
 
 /** Reads where live tasks belong, without a lock. */
@@ -142,7 +162,7 @@ export const lockTasks = async (sql: Sql, ids: readonly string[]): Promise<Map<s
   return new Map(rows.map((row) => [row.id, liveTaskOf(row)]));
 };
 
-/** Updates the rows of live tasks. */
+/** Updates the rows of live tasks. Each returns to its own priority and to the main lane. */
 export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
   if (updates.length === 0) return;
   const rows = updates
@@ -154,6 +174,15 @@ export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
       ready: sqlTimeOrNull(update.eligibleAtMs),
     }));
   sql.defer(updateTasksById, [JSON.stringify(rows)]);
+};
+
+/** Updates the priorities of locked tasks. Each keeps its time, and returns to the main lane. */
+export const updatePriorities = (
+  sql: Sql,
+  tasks: readonly Pick<LiveTask, 'id' | 'priority' | 'readyPriority'>[],
+): void => {
+  const rows = tasks.map(({ id, priority, readyPriority }) => ({ id, own: priority, ready: readyPriority }));
+  if (rows.length > 0) sql.defer(updatePrioritiesById, [JSON.stringify(rows)]);
 };
 
 /** Deletes tasks from the live table. */
@@ -186,11 +215,16 @@ export interface TaskInsert {
   readonly restartedFrom: string | null;
   readonly deadLetter: string | null;
   readonly schedule: string | null;
+  readonly priority: number;
+  readonly limitKey: string | null;
+  /** Whether it begins in the lane of its key. */
+  readonly isParked: boolean;
 }
 
 const insertRows =
   'INSERT INTO tasks (queue_id, ready_at, thread_key, thread_id, type, attempt, max_attempts, backoff, scheduled_at, ' +
-  'enqueued_at, payload, payload_bytes, traceparent, restarted_from, dead_letter, schedule) VALUES ?';
+  'enqueued_at, payload, payload_bytes, traceparent, restarted_from, dead_letter, schedule, priority, ' +
+  'ready_priority, limit_key, lane) VALUES ?';
 
 /** A byte may become two in a statement, and the smallest usual packet limit is 16 MiB. */
 const statementBytes = 1024 * 1024;
@@ -213,6 +247,10 @@ const valuesOf = (task: TaskInsert): unknown[] => [
   task.restartedFrom,
   task.deadLetter,
   task.schedule,
+  task.priority,
+  task.priority,
+  bytesOrNull(task.limitKey),
+  task.isParked ? bytesOrNull(task.limitKey) : '',
 ];
 
 const bytesOf = ({ payloadBytes, deadLetter }: TaskInsert): number =>
@@ -257,203 +295,4 @@ const selectPayloads = `
 export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
   const rows = await sql.rows<{ id: string; payload: string }>(selectPayloads, [idList(ids)]);
   return new Map(rows.map((row) => [row.id, row.payload]));
-};
-
-/** A position in a queue's ready index, which has its eligible tasks in order. */
-export interface ReadyPosition {
-  readonly eligibleAtMs: number;
-  readonly id: string;
-}
-
-/** An entry of the ready index, read without a lock: the task may be deleted before it is locked. */
-export interface ReadyEntry extends ReadyPosition {
-  readonly payloadBytes: number;
-}
-
-/** A ready task that is locked to be claimed, before it is. */
-export interface ReadyTask extends LiveTask {
-  readonly eligibleAtMs: number;
-  readonly enqueuedAtMs: number;
-  readonly payload: string;
-}
-
-interface ReadyRow extends LiveTaskRow {
-  ready_at: Date;
-  enqueued_at: Date;
-  payload: string;
-}
-
-export const selectReady = `
-  SELECT id, ready_at, payload_bytes FROM tasks FORCE INDEX (tasks_ready)
-  WHERE queue_id = ? AND ready_at >= ? AND ready_at <= NOW(3) AND (ready_at > ? OR id > ?)
-  ORDER BY ready_at, id LIMIT ?`;
-/**
- * A step of a walk: so many entries of the ready index, whatever their types are. Only the condition outside reads the
- * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
- */
-const stepEntries = `
-    SELECT id, ready_at, payload_bytes, type FROM tasks FORCE INDEX (tasks_ready)
-    WHERE queue_id = ? AND ready_at >= ? AND ready_at <= NOW(3) AND (ready_at > ? OR id > ?)
-    ORDER BY ready_at, id LIMIT ?`;
-const stepEnd = (columns: string): string => `
-  (SELECT ${columns} FROM tasks FORCE INDEX (tasks_ready)
-    WHERE queue_id = ? AND ready_at >= ? AND ready_at <= NOW(3) AND (ready_at > ? OR id > ?)
-    ORDER BY ready_at, id LIMIT 1 OFFSET ?)`;
-const selectReadyOfTypes = (types: string): string => `
-  (SELECT r.id, r.ready_at, r.payload_bytes FROM (${stepEntries}) r
-    WHERE ${types} ORDER BY r.ready_at, r.id LIMIT ?)
-  UNION ALL ${stepEnd('id, ready_at, NULL')}`;
-const selectReadyTypes = `
-  (SELECT r.type, MIN(r.ready_at) AS first_at, MAX(r.ready_at) AS last_at, NULL AS end_id
-    FROM (${stepEntries}) r GROUP BY r.type)
-  UNION ALL ${stepEnd('NULL, ready_at, ready_at, id')}`;
-const lockReadyById = `
-  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
-  WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
-/** The derived table is read without locks; the rows are locked by primary key and checked again. */
-const lockFirstReadyRows = `
-  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM (
-    SELECT id FROM tasks FORCE INDEX (tasks_ready)
-    WHERE queue_id = ? AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) ORDER BY ready_at, id LIMIT ?) r
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id
-  WHERE t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
-const markClaimedById = `
-  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
-/**
- * Each queue has its own SELECT: only where its id is a constant do the servers skip the waiting tasks, which have no
- * time and are first in the index.
- */
-const selectWaits = (queueCount: number): string =>
-  Array.from(
-    { length: queueCount },
-    () => `
-  SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
-    SELECT t.ready_at FROM tasks t FORCE INDEX (tasks_ready)
-    WHERE t.queue_id = ? AND t.ready_at >= '1000-01-01' ORDER BY t.ready_at, t.id LIMIT 1)) / 1000 AS wait_ms
-  FROM queues q WHERE q.id = ? AND q.paused = 0`,
-  ).join(' UNION ALL');
-
-/** The start of a queue's ready index. */
-export const firstPosition: ReadyPosition = { eligibleAtMs: 0, id: '0' };
-
-const readyTaskOf = (row: ReadyRow): ReadyTask => ({
-  ...liveTaskOf(row),
-  eligibleAtMs: row.ready_at.getTime(),
-  enqueuedAtMs: row.enqueued_at.getTime(),
-  payload: row.payload,
-});
-
-/** Entries of tasks that are ready, in order, after a position; without a lock. */
-export const findReady = async (
-  sql: Sql,
-  queueId: number,
-  after: ReadyPosition,
-  limit: number,
-): Promise<ReadyEntry[]> => {
-  const from = new Date(after.eligibleAtMs);
-  const rows = await sql.rows<ReadyRow>(selectReady, [queueId, from, from, after.id, limit]);
-  return rows.map((row) => ({
-    id: row.id,
-    eligibleAtMs: row.ready_at.getTime(),
-    payloadBytes: row.payload_bytes,
-  }));
-};
-
-/** A step of a walk along the ready index of a queue: up to `entries` entries after a position. */
-export interface ReadyStep {
-  readonly queueId: number;
-  readonly after: ReadyPosition;
-  readonly entries: number;
-}
-
-const stepValues = ({ queueId, after }: ReadyStep, limitOrOffset: number): unknown[] => {
-  const from = new Date(after.eligibleAtMs);
-  return [queueId, from, from, after.id, limitOrOffset];
-};
-
-/**
- * The first `limit` entries of one step that have one of these types; null stands for tasks without a type. `end` is the
- * last entry of the step, or null when the index ends in it. Without a lock.
- */
-export const findReadyOfTypes = async (
-  sql: Sql,
-  step: ReadyStep,
-  types: readonly (string | null)[],
-  limit: number,
-): Promise<{ readonly found: ReadyEntry[]; readonly end: ReadyPosition | null }> => {
-  const named = types.filter((type) => type !== null);
-  const conditions = [
-    ...(named.length > 0 ? ['r.type IN (?)'] : []),
-    ...(named.length < types.length ? ['r.type IS NULL'] : []),
-  ];
-  const rows = await sql.rows<Omit<ReadyRow, 'payload_bytes'> & { payload_bytes: number | null }>(
-    selectReadyOfTypes(conditions.join(' OR ')),
-    [
-      ...stepValues(step, step.entries),
-      ...(named.length > 0 ? [named.map((type) => Buffer.from(type, 'utf8'))] : []),
-      limit,
-      ...stepValues(step, step.entries - 1),
-    ],
-  );
-  const found: ReadyEntry[] = [];
-  let end: ReadyPosition | null = null;
-  for (const { id, ready_at: readyAt, payload_bytes: payloadBytes } of rows) {
-    const position = { id, eligibleAtMs: readyAt.getTime() };
-    if (payloadBytes === null) end = position;
-    else found.push({ ...position, payloadBytes });
-  }
-  return { found, end };
-};
-
-/** The types in one step, each with its earliest time. */
-export interface SeenTypes {
-  readonly types: ReadonlyMap<string | null, number>;
-  /** The latest time of all, 0 for none. */
-  readonly lastAtMs: number;
-  /** As of {@link findReadyOfTypes}. */
-  readonly end: ReadyPosition | null;
-}
-
-/** Reads the types in one step, without a lock. */
-export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTypes> => {
-  const rows = await sql.rows<{
-    type: Buffer | null;
-    first_at: Date;
-    last_at: Date;
-    end_id: string | null;
-  }>(selectReadyTypes, [...stepValues(step, step.entries), ...stepValues(step, step.entries - 1)]);
-  const types = new Map<string | null, number>();
-  let lastAtMs = 0;
-  let end: ReadyPosition | null = null;
-  for (const { type, first_at: firstAt, last_at: lastAt, end_id: endId } of rows) {
-    lastAtMs = Math.max(lastAtMs, lastAt.getTime());
-    if (endId === null) types.set(textOrNull(type), firstAt.getTime());
-    else end = { id: endId, eligibleAtMs: lastAt.getTime() };
-  }
-  return { types, lastAtMs, end };
-};
-
-/** Locks those of these tasks that are still ready and that no other transaction is claiming. */
-export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<ReadyTask[]> =>
-  (await sql.rows<ReadyRow>(lockReadyById, [idValues(ids), queueId])).map(readyTaskOf);
-
-/** Locks the first ready tasks of a queue, except those that another transaction is claiming. */
-export const lockFirstReady = async (sql: Sql, queueId: number, limit: number): Promise<ReadyTask[]> =>
-  (await sql.rows<ReadyRow>(lockFirstReadyRows, [queueId, limit, queueId])).map(readyTaskOf);
-
-/** Counts an attempt of these tasks, and removes them from the ready index. */
-export const markClaimed = (sql: Sql, ids: readonly string[]): void => {
-  sql.defer(markClaimedById, [idValues(ids)]);
-};
-
-/** The milliseconds until each queue's first eligible task is due, 0 when it is; without paused and empty queues. */
-export const readWaits = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, number>> => {
-  if (queueIds.length === 0) return new Map();
-  const rows = await sql.rows<{ queue_id: number; wait_ms: string | number | null }>(
-    selectWaits(queueIds.length),
-    queueIds.flatMap((id) => [id, id]),
-  );
-  return new Map(
-    rows.flatMap((row) => (row.wait_ms === null ? [] : [[row.queue_id, Math.max(0, Number(row.wait_ms))]])),
-  );
 };

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { compareTaskIds, type Member } from '@spool/thread-engine';
+import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import {
   deletionByKey,
@@ -9,6 +9,7 @@ import {
   keyValues,
   msOrNull,
   rowTable,
+  selectEach,
   sqlTime,
   sqlTimeOrNull,
 } from './sql.js';
@@ -68,7 +69,7 @@ const columns = 't.thread_key, t.thread_id, t.front_task_id, t.size, t.last_arri
 const byKeys = 'FROM threads t FORCE INDEX (PRIMARY) WHERE t.thread_key IN (?)';
 export const lockThreadsByKey = `SELECT ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
-  SELECT ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.thread_key AS member_key
+  SELECT ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.thread_key AS member_key
   FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
 const selectThreadsByKey = `SELECT ${columns} ${byKeys}`;
@@ -170,6 +171,7 @@ export const deleteThreads = (sql: Sql, keys: readonly string[]): void => {
 export interface ThreadMember extends Member {
   readonly queueId: number;
   readonly attempt: number;
+  readonly priority: number;
   readonly threadKey: string;
 }
 
@@ -184,6 +186,7 @@ interface CurrentMemberRow {
   scheduled_at: Date;
   queue_id: number;
   attempt: number;
+  priority: number;
   member_key: Buffer | null;
 }
 
@@ -192,11 +195,12 @@ interface MemberRow {
   scheduled_at: Date;
   queue_id: number;
   attempt: number;
+  priority: number;
   /** Null where a damaged thread names a task without a thread. */
   thread_key: Buffer | null;
 }
 
-const memberColumns = 't.id, t.scheduled_at, t.queue_id, t.attempt, t.thread_key';
+const memberColumns = 't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.thread_key';
 const selectMembers = `SELECT ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 /**
  * The order names the key as well: without it MySQL reads and sorts the whole thread. The outer LIMIT keeps the
@@ -219,6 +223,7 @@ const memberOf = (row: MemberRow): ThreadMember => ({
   scheduledAtMs: row.scheduled_at.getTime(),
   queueId: row.queue_id,
   attempt: row.attempt,
+  priority: row.priority,
   threadKey: hexOrNull(row.thread_key) ?? '',
 });
 
@@ -256,6 +261,31 @@ export const lockEarliestOthers = (
   sql: Sql,
   exclusions: readonly MemberExclusion[],
 ): Promise<Map<string, ThreadMember | null>> => findEarliest(sql, lockEarliest, exclusions);
+
+/** A head inherits from so many members, so that a decision costs little in a thread of any size (R21). */
+const inheritedMembers = 1_000;
+const selectPriorities = `
+  SELECT m.thread_key, m.queue_id, MIN(m.priority) AS priority FROM (
+    SELECT thread_key, queue_id, priority FROM tasks FORCE INDEX (tasks_line)
+    WHERE thread_key = ? ORDER BY scheduled_at, id LIMIT ${inheritedMembers}) m
+  GROUP BY m.thread_key, m.queue_id`;
+
+/** The most urgent priority in each queue among the first members of these threads. */
+export const readMemberPriorities = async (
+  sql: Sql,
+  keys: Iterable<string>,
+): Promise<(MemberPriority & { readonly threadKey: string | null })[]> => {
+  const rows = await selectEach<MemberRow>(
+    sql,
+    selectPriorities,
+    keyValues(keys).map((key) => [key]),
+  );
+  return rows.map((row) => ({
+    threadKey: hexOrNull(row.thread_key),
+    queueId: row.queue_id,
+    priority: row.priority,
+  }));
+};
 
 /** A waiting member that becomes its thread's current member. */
 export interface MemberPromotion {

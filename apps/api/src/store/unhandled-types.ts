@@ -1,5 +1,7 @@
 import type { UnhandledType } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import { fromParked } from './lanes.js';
+import { fromFirstReady } from './ready-index.js';
 import { textOrNull } from './sql.js';
 import { seenWithin } from './workers.js';
 
@@ -17,8 +19,8 @@ const selectTypesAskedFor = `
   GROUP BY SHA2(w.types, 256)`;
 const countReadyByType = `
   SELECT r.type, COUNT(*) AS ready FROM (
-    SELECT type FROM tasks FORCE INDEX (tasks_ready)
-    WHERE queue_id = ? AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) ORDER BY ready_at, id LIMIT ?) r
+    (SELECT type ${fromFirstReady})
+    UNION ALL (SELECT type ${fromParked} LIMIT ?)) r
   GROUP BY r.type`;
 
 /** The types that workers asked for in the last five minutes; `all` also if more workers called than are read. */
@@ -36,12 +38,14 @@ export const readTypesAskedFor = async (sql: Sql, queueId: number): Promise<Type
 
 /**
  * The types of ready tasks that no worker of the queue asks for, the most frequent first, among the first 2,000 ready
- * tasks. Empty while one takes every type, and while no worker was seen.
+ * tasks and as many parked ones. Empty while one takes every type, and while no worker was seen.
  */
 export const readUnhandledTypes = async (sql: Sql, queueId: number): Promise<UnhandledType[]> => {
   const askedFor = await readTypesAskedFor(sql, queueId);
   if (askedFor === 'all' || askedFor === 'none') return [];
   const rows = await sql.rows<{ type: Buffer | null; ready: number | string }>(countReadyByType, [
+    queueId,
+    mostTasks,
     queueId,
     mostTasks,
   ]);

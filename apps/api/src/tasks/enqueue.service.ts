@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import type { EnqueuedTask, NewTask } from '@spool/contracts';
+import { defaultPriority, type EnqueuedTask, type NewTask } from '@spool/contracts';
 import { type DedupRequest, deduplicate, type DeduplicatedTask, phaseOf } from '@spool/thread-engine';
 import { type AuditContext, requireSharedThreads } from '../auth/caller.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../core/call-batcher.js';
@@ -212,9 +212,10 @@ const toThreadInsert = (task: NewTask, queue: QueueRecord): ThreadInsert => {
   const scopeQueueId = threadScopeOf(queue);
   const threadId = task.threadId ?? null;
   return {
-    queueId: queue.id,
+    queue,
     type: task.type ?? null,
-    ordering: queue.configuration.ordering,
+    priority: task.priority ?? defaultPriority,
+    limitKey: task.limitKey ?? null,
     thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
     kind: 'arrival',
     requestedAtMs: task.scheduledAt ?? null,
@@ -225,8 +226,8 @@ const toThreadInsert = (task: NewTask, queue: QueueRecord): ThreadInsert => {
 const toTaskInsert = (
   task: NewTask,
   queue: QueueRecord,
-  { thread }: ThreadInsert,
-  { scheduledAtMs, eligibleAtMs, enqueuedAtMs }: Placement,
+  { thread, priority, limitKey }: ThreadInsert,
+  { scheduledAtMs, eligibleAtMs, enqueuedAtMs, isParked }: Placement,
 ): TaskInsert => ({
   scheduledAtMs,
   eligibleAtMs,
@@ -244,6 +245,9 @@ const toTaskInsert = (
   restartedFrom: null,
   deadLetter: null,
   schedule: null,
+  priority,
+  limitKey,
+  isParked,
 });
 
 /** A new task from the inserted values, without a read. */
@@ -261,6 +265,8 @@ const toEnqueuedResponse = (
   phase: phaseOf({ isQueuePaused: queue.isPaused, eligibleAtMs, attempt: 0, nowMs: enqueuedAtMs }),
   attempt: 0,
   maxAttempts: task.maxAttempts ?? queue.configuration.maxAttempts,
+  priority: task.priority ?? defaultPriority,
+  limitKey: task.limitKey ?? undefined,
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
   payload: new RawJson(task.payload),

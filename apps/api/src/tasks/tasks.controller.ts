@@ -44,7 +44,7 @@ export class TasksController {
 
   @Serves(routes.rescheduleTask)
   reschedule({ params, body, audit }: Call<typeof routes.rescheduleTask>) {
-    return this.tasks.reschedule(params.id, body.scheduledAt, audit);
+    return this.tasks.reschedule(params.id, body, audit);
   }
 
   @Serves(routes.deleteTask)

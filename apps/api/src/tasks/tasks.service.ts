@@ -4,7 +4,9 @@ import type {
   DeleteResult,
   Explanation,
   ItemRefusal,
+  NextStep,
   Page,
+  RescheduleRequest,
   Task,
   TaskDetail,
   TaskQuery,
@@ -12,9 +14,11 @@ import type {
   TaskSummary,
 } from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
-import { changeTasks, promotedFor } from '../core/change-tasks.js';
+import { Allowances } from '../core/allowances.js';
+import { changeTasks, promotedFor, queueOf } from '../core/change-tasks.js';
 import { type DeletableTasks, deleteLocked, lockDeletable } from '../core/delete.js';
 import { loadLockedTasks } from '../core/locked-tasks.js';
+import { changePriority } from '../core/priorities.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -30,7 +34,7 @@ import { SpoolError, taskNotFound } from '../spool-error.js';
 import { recordAudit, recordAuditOfTasks } from '../store/audit-log.js';
 import { markChanged } from '../store/changes.js';
 import { readFailedAttempts } from '../store/failed-attempts.js';
-import { readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
+import { findQueue, hasLimits, readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { searchTasks } from '../store/task-search.js';
 import { readTask, readWholeTask, type TaskRecord } from '../store/task-views.js';
 import { readThread } from '../store/thread-views.js';
@@ -84,15 +88,18 @@ export class TasksService {
       const thread = task.threadKey === null ? null : await readThread(sql, task.threadKey);
       const current = thread?.inProgress ?? thread?.head ?? task;
       const causes = [...causesOfWaiting(task, current), ...(await causesOf(sql, current))];
-      const next = toNextStepResponse(thread?.head ?? task, thread?.inProgress ?? null, caller);
-      return { state, phase, causes: causes.map((cause) => hideCause(cause, current, caller)), next };
+      const shown = causes.map((cause) => hideCause(cause, current, caller));
+      const next =
+        nextStepOfLimits(shown) ??
+        toNextStepResponse(thread?.head ?? task, thread?.inProgress ?? null, caller);
+      return { state, phase, causes: shown, next };
     });
   }
 
-  /** Gives an ENQUEUED task another time (R3). Throws `task_not_found`, `task_not_enqueued`. */
-  reschedule(id: string, scheduledAtMs: number, audit: AuditContext): Promise<Task> {
+  /** Gives an ENQUEUED task another time (R3) or priority (R20). Throws `task_not_found`, `task_not_enqueued`. */
+  reschedule(id: string, request: RescheduleRequest, audit: AuditContext): Promise<Task> {
     return this.transactions.run({ kind: 'reschedule' }, (transaction) =>
-      rescheduleIn(transaction, { id, scheduledAtMs, audit }),
+      rescheduleIn(transaction, id, request, audit),
     );
   }
 
@@ -124,7 +131,12 @@ const findWholeTask = async (sql: Sql, id: string, caller: Caller) => {
 const causesOfWaiting = (task: TaskRecord, current: TaskRecord): Cause[] => {
   if (current.id === task.id) return [];
   const paused: Cause[] = task.phase === 'paused' ? [{ code: 'queue_paused', queue: task.queue }] : [];
-  return [...paused, { code: 'behind_in_thread', taskId: current.id, queue: current.queue }];
+  const ahead = { taskId: current.id, queue: current.queue };
+  const isMoreUrgent = current.lease === null && task.priority < current.readyPriority;
+  const urgent: Cause[] = isMoreUrgent
+    ? [{ code: 'less_urgent_head', ...ahead, priority: current.readyPriority }]
+    : [];
+  return [...paused, { code: 'behind_in_thread', ...ahead }, ...urgent];
 };
 
 /** The causes for the current member of a thread, or for a task without a thread. */
@@ -139,11 +151,28 @@ const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
   if (current.phase === 'paused') causes.push({ code: 'queue_paused', taskId, queue: current.queue });
   if (current.phase === 'backoff') causes.push({ code: 'backoff', taskId, until });
   if (current.phase === 'scheduled') causes.push({ code: 'not_due', taskId, until });
+  if (current.phase === 'ready') causes.push(...(await causesOfLimits(sql, current)));
   const askedFor = await readTypesAskedFor(sql, current.queueId);
   if (askedFor === 'none') causes.push({ code: 'no_worker_seen', queue: current.queue });
   else if (askedFor !== 'all' && !askedFor.has(current.type))
     causes.push({ code: 'no_worker_for_type', taskId, queue: current.queue });
   return causes;
+};
+
+const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => {
+  const queue = await findQueue(sql, ready.queue);
+  if (queue === null || !hasLimits(queue.configuration)) return [];
+  return await (await Allowances.read(sql, queue)).explain(ready);
+};
+
+/** What a limited task waits for: a slot, else the later of its rates. Null where no limit holds it back. */
+const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
+  const slots = causes.find(({ code }) => code === 'in_progress_limit');
+  if (slots !== undefined) return { code: 'after_slot', taskId: slots.taskId };
+  const [rate] = causes
+    .filter(({ code }) => code === 'rate_limit')
+    .sort((left, right) => (right.until ?? '').localeCompare(left.until ?? ''));
+  return rate === undefined ? null : { code: 'at_time', taskId: rate.taskId, at: rate.until };
 };
 
 /** Reduces a cause in a queue that the caller may not read to its code. */
@@ -154,10 +183,11 @@ const hideCause = (cause: Cause, current: TaskRecord, caller: Caller): Cause => 
 
 const rescheduleIn = async (
   transaction: TaskTransaction,
-  request: { readonly id: string; readonly scheduledAtMs: number; readonly audit: AuditContext },
+  id: string,
+  { scheduledAt: scheduledAtMs, priority }: RescheduleRequest,
+  audit: AuditContext,
 ): Promise<Task> => {
   const { sql } = transaction;
-  const { id, scheduledAtMs, audit } = request;
   const seen = await findTask(sql, id, audit.caller);
   if (seen.threadId !== null && seen.threadKey === threadKeyOf(0, seen.threadId))
     requireSharedThreads(audit.caller);
@@ -171,15 +201,21 @@ const rescheduleIn = async (
     );
   }
   const { attempt, queueId } = task;
-  await changeTasks(transaction, locked, [{ kind: 'returned', id, scheduledAtMs, attempt }]);
+  if (scheduledAtMs !== undefined)
+    await changeTasks(transaction, locked, [{ kind: 'returned', id, scheduledAtMs, attempt }]);
+  if (priority !== undefined) await changePriority(transaction, task, queueOf(locked, task), priority);
+  const { task: changed, texts } = await findWholeTask(sql, id, audit.caller);
+  const requestedOf = (state: Pick<TaskRecord, 'scheduledAtMs' | 'priority'>) => ({
+    ...(scheduledAtMs === undefined ? {} : { scheduledAt: isoTime(state.scheduledAtMs) }),
+    ...(priority === undefined ? {} : { priority: state.priority }),
+  });
   await markChanged(sql, 'tasks', [queueId]);
   recordAudit(sql, audit, {
     target: { type: 'task', id },
     queue: seen.queue,
-    before: { scheduledAt: isoTime(task.scheduledAtMs) },
-    after: { scheduledAt: isoTime(scheduledAtMs) },
+    before: requestedOf(task),
+    after: requestedOf(changed),
   });
-  const { task: changed, texts } = await findWholeTask(sql, id, audit.caller);
   return toTaskResponse(changed, texts);
 };
 

@@ -136,6 +136,31 @@ describe('a queue', () => {
     expect(faults).toEqual([]);
   });
 
+  it('is limited by its form, shows the use, and explains a task that is held back', async () => {
+    const { queues, tasks } = stage.client;
+    await queues.put('limited', { keepaliveTimeoutMs: 3_600_000 });
+    const first = await tasks.enqueue('limited', { payload: 1, limitKey: 'acme' });
+    const second = await tasks.enqueue('limited', { payload: 2, limitKey: 'acme' });
+    await tasks.dequeue('limited', { workerId: 'limited-worker' });
+    const { page, faults } = await stage.open('/queues/limited?edit=yes');
+    await page.getByRole('group', { name: 'Limits of each key' }).getByLabel('Tasks in progress').fill('1');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(page.getByText('acme (1 of 1)'));
+    expect((await queues.get('limited')).limits).toEqual({ perKey: { maxInProgress: 1 } });
+
+    await page.goto(new URL(`/tasks/${second.id}`, page.url()).href);
+    await expectShown(
+      page.getByText(`key acme is at its limit of 1 in progress (${first.id} on limited-worker)`),
+    );
+    await page.getByRole('button', { name: 'Prioritize' }).click();
+    await page.getByRole('combobox', { name: 'Priority' }).selectOption('0');
+    await page.getByRole('button', { name: 'Set priority' }).click();
+    await expectShown(page.getByText(`${second.id} has priority 0`));
+    expect(await tasks.get(second.id)).toMatchObject({ priority: 0 });
+    expect(faults).toEqual([]);
+    await tasks.deleteBatch([first.id, second.id]);
+  });
+
   it('is configured, unless it was changed meanwhile', async () => {
     await stage.client.queues.put('configured', {});
     const { page } = await stage.open('/queues/configured');

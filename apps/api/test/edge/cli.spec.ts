@@ -310,6 +310,10 @@ describe('The command line: queues, tasks and threads', () => {
       code: 1,
       stderr: expect.stringMatching(/\/maxAttempts: .*\n.*\(validation_failed, request /),
     });
+    await cli.json('queues', 'set', 'made', '--max-in-progress', '10', '--key-rate', '100/1m+20');
+    expect(await cli.json('queues', 'set', 'made', '--max-in-progress', 'none')).toHaveProperty('limits', {
+      perKey: { rate: { tasks: 100, perMs: 60_000, burst: 20 } },
+    });
     await cli.run(['queues', 'pause', 'made', '--reason', 'a bad release']);
     const { stdout } = await cli.run(['queue', 'show', 'made']);
     expect(stdout).toMatch(/^paused +a bad release$/m);

@@ -156,6 +156,7 @@ let service: ReturnType<typeof connect>;
 
 beforeAll(async () => {
   await store.addQueue('copies');
+  await store.addQueue('limited', { inheritPriority: true, limits: { perKey: { maxInProgress: 1 } } });
   await store.addQueue('forwarding', { deadLetter: { mode: 'forward', queue: 'copies' } });
   await store.addQueue('brief', { retention: { completedMs: 1, deadMs: 1 } });
 });
@@ -210,6 +211,7 @@ const transitions: Record<
     async () => {
       await enqueue([{ threadId: 'a', dedupKey: 'once' }, { threadId: 'a' }, {}]);
       await enqueue([{ threadId: 'a', scheduledAt: '2001-01-01T00:00:00Z' }]);
+      await enqueue([{ threadId: 'b', limitKey: 'a' }], 'limited');
     },
     'queues',
     'dedup_keys',
@@ -270,6 +272,13 @@ const transitions: Record<
       const complete = (await dequeue(1, 'forwarding')).map(({ id, leaseToken }) => ({ id, leaseToken }));
       const request = exchangeRequest.parse({ complete, dequeue: { workerId: 'worker', max: 10 } });
       await service.exchanges.exchange('forwarding', request, claimantOf());
+      await enqueue([{ threadId: 'b' }]);
+      await enqueue([{ limitKey: 'a' }], 'limited');
+      await service.exchanges.exchange(
+        'limited',
+        { ...request, complete: [...(await dequeue(1))] },
+        claimantOf(),
+      );
     },
     'queues',
     'threads',
@@ -287,7 +296,7 @@ const transitions: Record<
   reschedule: [
     async () => {
       const [, second = ''] = await enqueue([{ threadId: 'a' }, { threadId: 'a' }]);
-      await service.tasks.reschedule(second, 0, audit);
+      await service.tasks.reschedule(second, { scheduledAt: 0, priority: 1 }, audit);
     },
     'threads',
     'tasks',

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { enqueuedTask, type NewTaskInput, type Problem } from '@spool/contracts';
 import { z } from 'zod';
-import { deleteExpiredKeys } from '../../src/store/dedup-keys.js';
+import { deletionOfExpired } from '../../src/store/sql.js';
 import { sweepOnce } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
 import { idsOf, readAnswer, setUpReplicas, TaskCalls } from '../support/task-calls.js';
@@ -191,7 +191,9 @@ describe('A dedupKey', () => {
     const { id } = await here.enqueue(queue, { dedupKey: 'a' });
     const deleted = await spool.database.write(async (sql) => {
       const [row] = await sql.rows<{ id: number }>('SELECT id FROM queues WHERE name = ?', [queue]);
-      return await sql.change(deleteExpiredKeys, [row?.id, [Buffer.from('a')]]);
+      return await sql.change(
+        ...deletionOfExpired('dedup_keys', 'dedup_key')(row?.id ?? 0, [Buffer.from('a')]),
+      );
     });
     expect(deleted.affectedRows).toBe(0);
     expect((await send(here, queue, { dedupKey: 'a' })).task.id).toBe(id);

@@ -239,3 +239,14 @@ describe('Types that no worker asks for', () => {
     expect(await numbersOf(queue)).toMatchObject({ workers: 2, unhandledTasks: 0 });
   });
 });
+
+it.each([0, 2_000])(
+  'a dequeue by type fills its response with payloads of %d characters',
+  async (characters) => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, repeat(100, { type: 'mail', payload: 'x'.repeat(characters) }));
+    const held = await here.dequeue(queue, { types: ['mail'], max: 100 });
+    expect(held).toHaveLength(100);
+    await here.complete(held);
+  },
+);

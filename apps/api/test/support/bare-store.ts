@@ -176,9 +176,10 @@ const configuration = (settings: Parameters<typeof queueConfiguration.parse>[0] 
 const threadInsertOf = (queue: QueueRecord, { thread, scheduledAtMs }: PlainTask): ThreadInsert => {
   const scopeQueueId = threadScopeOf(queue);
   return {
-    queueId: queue.id,
+    queue,
     type: null,
-    ordering: queue.configuration.ordering,
+    priority: 5,
+    limitKey: null,
     thread:
       thread === undefined
         ? null
@@ -203,4 +204,6 @@ const plainRow = (queue: QueueRecord, task: PlainTask, threadKey: string | null)
   restartedFrom: null,
   deadLetter: null,
   schedule: null,
+  priority: 5,
+  limitKey: null,
 });

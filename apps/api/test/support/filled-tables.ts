@@ -63,6 +63,13 @@ const copies = [
      100, NOW(3), NOW(3) FROM tasks t`,
   `INSERT INTO schedule_runs (schedule_id, due_at, number, outcome)
    SELECT 1 + t.id DIV 100, '2026-01-01' + INTERVAL t.id SECOND, 1 + t.id % 100, 3 FROM tasks t`,
+  `INSERT INTO lanes (queue_id, lane, ready_priority, ready_at, id)
+   SELECT t.queue_id, t.id, t.id % 10, t.scheduled_at, t.id FROM tasks t`,
+  `INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at, expires_at)
+   SELECT t.queue_id, t.id, 1, NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
+  // In front of the ready tasks: urgent ones that are not due, and parked ones.
+  'UPDATE tasks SET priority = 0, ready_priority = 0 WHERE ready_at > NOW(3)',
+  `UPDATE tasks SET limit_key = 'a', lane = 'a' WHERE ready_at <= NOW(3) AND id % 3 = 0`,
   `INSERT INTO workers (worker_id, queue_id, last_call_at) SELECT t.id, t.queue_id, NOW(3) FROM tasks t`,
 ];
 const filledTables = [
@@ -88,6 +95,8 @@ const filledTables = [
   'operation_counts',
   'schedules',
   'schedule_runs',
+  'lanes',
+  'rate_buckets',
 ];
 
 /** Half of the tasks have no thread, half are in threads of twenty; some are due, some much later. */

@@ -22,10 +22,16 @@ const carriedColumns =
   'queue_id, thread_key, thread_id, type, attempt, max_attempts, backoff, scheduled_at, enqueued_at, payload, ' +
   'payload_bytes, traceparent, restarted_from, dead_letter';
 
+const {
+  limits: _limits,
+  inheritPriority: _inheritPriority,
+  ...firstConfiguration
+} = queueConfiguration.parse({});
+
 /** Rows of each state: free, in progress with a waiting sibling, failed once, dead, completed, restarted. */
 const statements = [
   `INSERT INTO queues (id, name, configuration, created_at, updated_at)
-   VALUES (1, 'orders', '${JSON.stringify(queueConfiguration.parse({}))}', ${time}, ${time})`,
+   VALUES (1, 'orders', '${JSON.stringify(firstConfiguration)}', ${time}, ${time})`,
   `INSERT INTO tasks (id, ready_at, ${carriedColumns}) VALUES (1, ${time}, ${carried(null, 0)}),
    (2, NULL, ${carried(heldLease.threadId, 1)}), (3, NULL, ${carried(heldLease.threadId, 0)}),
    (4, ${time}, ${carried('retried', 1)}), (8, ${time}, ${carried(null, 0)})`,

@@ -27,7 +27,7 @@ const splitPacket = (packet: string, parameters: readonly unknown[]): RecordedSt
 const shapeOf = (text: string): string =>
   text
     .replaceAll(/(\((?:[^()]|\([^()]*\))*\))(?:, ?\1)+/g, '$1')
-    .replaceAll(/(SELECT .+?)(?: UNION ALL ?\1)+/g, '$1');
+    .replaceAll(/(\(?SELECT .+?)(?: UNION ALL ?\1)+/g, '$1');
 
 const encode = (value: unknown): unknown => {
   if (Buffer.isBuffer(value)) return { bytes: value.toString('hex') };

@@ -26,6 +26,8 @@ interface EnqueueOptions {
   readonly delay?: number;
   readonly at?: string;
   readonly maxAttempts?: number;
+  readonly priority?: number;
+  readonly limitKey?: string;
   readonly dedupKey?: string;
   readonly dedupPrefix?: string;
   readonly batch: number;
@@ -191,13 +193,22 @@ class BulkEnqueue {
 }
 
 const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFormat => {
-  const { thread, type, delay, at, maxAttempts, dedupKey, dedupPrefix } = options;
+  const { thread, type, delay, at, maxAttempts, priority, limitKey, dedupKey, dedupPrefix } = options;
   if (dedupKey !== undefined && payloads.length !== 1)
     throw usageError('--dedup-key goes with one payload: give many a --dedup-prefix.');
   return {
     isWholeTask: options.tasks === true,
     dedupPrefix: dedupPrefix ?? null,
-    defaults: { threadId: thread, type, delayMs: delay, scheduledAt: at, maxAttempts, dedupKey },
+    defaults: {
+      threadId: thread,
+      type,
+      delayMs: delay,
+      scheduledAt: at,
+      maxAttempts,
+      priority,
+      limitKey,
+      dedupKey,
+    },
   };
 };
 
@@ -279,6 +290,8 @@ export const addEnqueue = (program: Command): void => {
     .option('--type <type>', 'the default type')
     .option('--delay <duration>', 'not before so long from now', durationArgument)
     .addOption(new Option('--at <time>', 'not before this time').argParser(timeArgument).conflicts('delay'))
+    .option('--priority <number>', '0 (most urgent) to 9; 5 by default', wholeNumberArgument)
+    .option('--limit-key <key>', 'the key whose limits apply')
     .option('--max-attempts <number>', 'instead of the queue’s', wholeNumberArgument)
     .option('--dedup-key <key>', 'the dedup key of one payload: a second enqueue returns the first task')
     .option('--dedup-prefix <text>', 'the prefix of dedup keys, which end with the number of the line')

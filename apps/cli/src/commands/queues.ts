@@ -1,5 +1,12 @@
-import type { Queue, QueueConfiguration, QueueDetail, QueuePatch, UnhandledType } from '@spool/contracts';
-import { Option, type Command } from 'commander';
+import type {
+  Queue,
+  QueueConfiguration,
+  QueueDetail,
+  QueueLimits,
+  QueuePatch,
+  UnhandledType,
+} from '@spool/contracts';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import {
   durationArgument,
   listCommand,
@@ -31,7 +38,24 @@ interface QueueOptions {
   readonly ordering?: string;
   readonly threadScope?: string;
   readonly description?: string;
+  readonly inheritPriority?: boolean;
+  readonly maxInProgress?: number | 'none';
+  readonly rate?: Rate | 'none';
+  readonly keyMaxInProgress?: number | 'none';
+  readonly keyRate?: Rate | 'none';
 }
+
+type Rate = NonNullable<QueueLimits['rate']>;
+
+const slotsArgument = (text: string): number | 'none' => (text === 'none' ? text : wholeNumberArgument(text));
+
+const rateArgument = (text: string): Rate | 'none' => {
+  if (text === 'none') return text;
+  const [, tasks, window, burst = '0'] = /^(\d+)\/(\w+)(?:\+(\d+))?$/.exec(text) ?? [];
+  if (window === undefined)
+    throw new InvalidArgumentError('A rate is such as 100/1m, or 100/1m+20 with a burst.');
+  return { tasks: Number(tasks), perMs: durationArgument(window), burst: Number(burst) };
+};
 
 const withQueueOptions = (command: Command): Command =>
   command
@@ -59,6 +83,12 @@ const withQueueOptions = (command: Command): Command =>
     .addOption(
       new Option('--thread-scope <scope>', 'the scope of thread ids').choices(['installation', 'queue']),
     )
+    .option('--inherit-priority', 'a head takes the most urgent priority of its thread')
+    .option('--no-inherit-priority', 'a head keeps its own priority')
+    .option('--max-in-progress <number>', 'the tasks that run at once; none removes the limit', slotsArgument)
+    .option('--rate <rate>', 'such as 100/1m, or 100/1m+20 with a burst; none removes it', rateArgument)
+    .option('--key-max-in-progress <number>', 'as --max-in-progress, for each limit key', slotsArgument)
+    .option('--key-rate <rate>', 'as --rate, for each limit key', rateArgument)
     .option('--description <text>', 'the purpose of the queue');
 
 type Settings = Record<string, unknown>;
@@ -87,6 +117,18 @@ const definedSettings = (settings: Settings): Settings | undefined => {
 const merged = (base: unknown, changes: Settings | undefined): unknown =>
   changes === undefined ? base : { ...(isObject(base) ? base : {}), ...changes };
 
+const limitsOf = (ofFile: unknown, options: QueueOptions): unknown => {
+  const limitOf = (slots: unknown, rate: unknown): Settings => ({
+    maxInProgress: slots === 'none' ? null : slots,
+    rate: rate === 'none' ? null : rate,
+  });
+  const perKey = merged(
+    isObject(ofFile) ? ofFile['perKey'] : undefined,
+    definedSettings(limitOf(options.keyMaxInProgress, options.keyRate)),
+  );
+  return merged(ofFile, definedSettings({ ...limitOf(options.maxInProgress, options.rate), perKey }));
+};
+
 /** The settings of the file and of the options, as in the REST API. */
 const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
   const file = await readConfig(options.config);
@@ -108,6 +150,8 @@ const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
     retention: merged(file['retention'], definedSettings(retention)),
     dedupWindowMs: options.dedupWindow,
     ordering: options.ordering,
+    inheritPriority: options.inheritPriority,
+    limits: limitsOf(file['limits'], options),
     threadScope: options.threadScope,
     description: options.description,
   };
@@ -137,6 +181,12 @@ const describeBackoff = ({
   const growth = type === 'fixed' ? 'always' : `times ${factor} each, ${formatDuration(maxMs)} at most;`;
   return `${formatDuration(initialMs)} ${growth} jitter ${jitter}`;
 };
+
+const describeLimit = ({ maxInProgress, rate }: QueueLimits = {}): string =>
+  [
+    ...(maxInProgress === undefined ? [] : [`${maxInProgress} in progress`]),
+    ...(rate === undefined ? [] : [`${rate.tasks} in ${formatDuration(rate.perMs)}, burst ${rate.burst}`]),
+  ].join('; ') || 'none';
 
 const describeUnhandled = (types: readonly UnhandledType[]): string =>
   types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
@@ -175,6 +225,9 @@ const showQueue = async (
     ['keeps dead', formatDuration(queue.retention.deadMs)],
     ['dedup window', formatDuration(queue.dedupWindowMs)],
     ['ordering', queue.ordering],
+    ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
+    ['limit', describeLimit(queue.limits)],
+    ['limit of a key', describeLimit(queue.limits.perKey)],
     ['thread scope', queue.threadScope],
     ['version', queue.version],
     ['changed', formatTime(queue.updatedAt)],

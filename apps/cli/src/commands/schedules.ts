@@ -51,6 +51,8 @@ const showSchedule = async ({ output }: CommandContext, schedule: Schedule): Pro
     ['thread', task.threadId],
     ['payload', JSON.stringify(task.payload)],
     ['attempts', task.maxAttempts],
+    ['priority', task.priority],
+    ['limit key', task.limitKey],
     ['version', schedule.version],
     ['changed', formatTime(schedule.updatedAt)],
     ...schedule.lastRuns.map(({ dueAt, outcome }) => ['run', `${formatTime(dueAt)} ${outcome}`] as const),

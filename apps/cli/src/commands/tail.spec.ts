@@ -11,6 +11,7 @@ const task = (id: string, state: TaskSummary['state'], attempt = 0): TaskSummary
   phase: null,
   attempt,
   maxAttempts: 5,
+  priority: 5,
   scheduledAt: '2026-11-30T01:00:00.000Z',
   enqueuedAt: '2026-11-30T01:00:00.000Z',
 });

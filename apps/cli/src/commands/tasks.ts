@@ -10,7 +10,14 @@ import {
   type TaskSummary,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
-import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../arguments.js';
+import {
+  listCommand,
+  printList,
+  subcommand,
+  timeArgument,
+  wholeNumberArgument,
+  type PagingOptions,
+} from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
 import {
@@ -54,6 +61,8 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['type', task.type],
     ['state', task.phase === null ? task.state : `${task.state}, ${task.phase}`],
     ['attempts', `${task.attempt} of ${task.maxAttempts}`],
+    ['priority', task.priority],
+    ['limit key', task.limitKey],
     ['scheduled', formatTime(task.scheduledAt)],
     ['enqueued', formatTime(task.enqueuedAt)],
     ['finished', formatTime(task.finishedAt)],
@@ -87,12 +96,16 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
       return taskId === undefined ? 'after the task in progress' : `after task ${taskId}`;
     case 'after_resume':
       return 'when its queue is resumed';
+    case 'after_slot':
+      return 'when a slot is free';
     case 'none':
       return 'never';
   }
 };
 
-const describeCause = ({ code, taskId, workerId, queue, until, hidden }: Cause): string => {
+const describeCause = (cause: Cause): string => {
+  const { code, taskId, workerId, queue, until, hidden, limitKey, holders = [] } = cause;
+  const limited = limitKey === undefined ? `The queue ${queue ?? ''}` : `The key ${limitKey}`;
   if (hidden === true) return 'It waits for a task that you may not see.';
   switch (code) {
     case 'not_due':
@@ -105,6 +118,12 @@ const describeCause = ({ code, taskId, workerId, queue, until, hidden }: Cause):
       return `Task ${taskId ?? ''} is in progress at ${workerId ?? ''}${withTime(', leased until', until)}.`;
     case 'queue_paused':
       return `The queue ${queue ?? ''} is paused.`;
+    case 'in_progress_limit':
+      return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ')}.`;
+    case 'rate_limit':
+      return `${limited} ${withTime('is at its rate until', until)}.`;
+    case 'less_urgent_head':
+      return `It is more urgent than task ${taskId ?? ''}, which waits with priority ${cause.priority ?? ''}.`;
     case 'no_worker_seen':
       return `No worker has dequeued from ${queue ?? 'the queue'} in the last minutes.`;
     case 'no_worker_for_type':
@@ -145,6 +164,8 @@ interface TaskListOptions extends PagingOptions {
   readonly thread?: string;
   readonly type?: string;
   readonly worker?: string;
+  readonly priority?: string;
+  readonly limitKey?: string;
   readonly from?: string;
   readonly to?: string;
 }
@@ -157,13 +178,26 @@ const addListCommand = (tasks: Command): void => {
     .option('--thread <id>', 'of this thread')
     .option('--type <type>', 'of this type')
     .option('--worker <id>', 'in progress at this worker')
+    .option('--priority <number>', 'of this priority')
+    .option('--limit-key <key>', 'of this limit key')
     .option('--from <time>', 'enqueued at this time or later', timeArgument)
     .option('--to <time>', 'enqueued before this time', timeArgument)
     .addHelpText('after', '\nExample:\n  spool tasks --queue orders --state ENQUEUED --from -1h')
     .action(
       withContext((context, options: TaskListOptions) => {
-        const { queue, state, phase, thread, type, worker, from, to } = options;
-        const query = { queue, state, phase, threadId: thread, type, workerId: worker, from, to };
+        const { queue, state, phase, thread, type, worker, priority, limitKey, from, to } = options;
+        const query = {
+          queue,
+          state,
+          phase,
+          threadId: thread,
+          type,
+          workerId: worker,
+          priority,
+          limitKey,
+          from,
+          to,
+        };
         return printList(context, taskColumns, options, (paging) =>
           context.client.tasks.list({ ...query, ...paging }),
         );
@@ -211,6 +245,19 @@ const addChangeCommands = (tasks: Command): void => {
       await output.result(task, `Task ${id} is scheduled for ${formatTime(task.scheduledAt)}.`);
     }),
   );
+  subcommand(
+    tasks,
+    'prioritize <id> <priority>',
+    'Give an ENQUEUED task a priority, 0 (most urgent) to 9',
+  ).action(
+    withContext(async ({ client, output }, id: string, priority: string) => {
+      const task = await client.tasks.setPriority(id, wholeNumberArgument(priority));
+      await output.result(task, `Task ${id} has priority ${task.priority}.`);
+    }),
+  );
+};
+
+const addRemovalCommands = (tasks: Command): void => {
   subcommand(tasks, 'take-back <ids...>', 'Take tasks back from their workers, 1,000 at most')
     .option('--keep-attempt', 'do not count the attempts')
     .option('--reason <text>', 'the reason, for the audit log')
@@ -250,4 +297,5 @@ export const addTasks = (program: Command): void => {
   addListCommand(tasks);
   addReadCommands(tasks);
   addChangeCommands(tasks);
+  addRemovalCommands(tasks);
 };

@@ -1,12 +1,22 @@
-import { SimpleGrid, Textarea, TextInput } from '@mantine/core';
-import { dedupKey, limits, taskType, threadId, type Queue, type TaskDetail } from '@spool/contracts';
+import { NativeSelect, SimpleGrid, Textarea, TextInput } from '@mantine/core';
+import {
+  dedupKey,
+  defaultPriority,
+  limitKey,
+  limits,
+  priorityText,
+  taskType,
+  threadId,
+  type Queue,
+  type TaskDetail,
+} from '@spool/contracts';
 import { z } from 'zod';
 import { useEnqueue, useTask } from '../../api/tasks.js';
 import { QueryResult } from '../../components/error-notice.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { TaskLink } from '../../components/links.js';
 import { SidePanel } from '../../components/side-panel.js';
-import { findPayloadIssue } from '../../components/task-actions.js';
+import { findPayloadIssue, priorityChoices } from '../../components/task-actions.js';
 import { zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
@@ -36,6 +46,8 @@ const enqueueForm = z.object({
   scheduledAt: optional(localTime),
   maxAttempts: optional(attempts),
   dedupKey: optional(dedupKey),
+  priority: priorityText,
+  limitKey: optional(limitKey),
 });
 
 const defaultsOf = (copied: TaskDetail | undefined) => ({
@@ -45,7 +57,51 @@ const defaultsOf = (copied: TaskDetail | undefined) => ({
   scheduledAt: '',
   maxAttempts: '',
   dedupKey: '',
+  priority: String(copied?.priority ?? defaultPriority),
+  limitKey: copied?.limitKey ?? '',
 });
+
+const useEnqueueForm = (copied: TaskDetail | undefined) => useSchemaForm(enqueueForm, defaultsOf(copied));
+
+interface OptionFieldsProps extends Pick<ReturnType<typeof useEnqueueForm>, 'field'> {
+  readonly queue: Queue;
+}
+
+const OptionFields = ({ queue: { maxAttempts, dedupWindowMs, threadScope }, field }: OptionFieldsProps) => (
+  <SimpleGrid cols={2} spacing="sm">
+    <TextInput label="Type" autoComplete="off" {...field('type')} />
+    <TextInput
+      label="Thread"
+      description={threadScope === 'queue' ? 'A thread of this queue' : 'A thread spans all queues'}
+      autoComplete="off"
+      {...field('threadId')}
+    />
+    <TextInput
+      label="Run at"
+      description={`Empty for now; ${zoneName('local')}`}
+      type="datetime-local"
+      step={1}
+      {...field('scheduledAt')}
+    />
+    <TextInput
+      label="Attempts"
+      description="Before it is dead"
+      placeholder={String(maxAttempts)}
+      inputMode="numeric"
+      {...field('maxAttempts')}
+    />
+    <NativeSelect label="Priority" data={priorityChoices} {...field('priority')} />
+    <TextInput label="Limit key" autoComplete="off" {...field('limitKey')} />
+    <TextInput
+      label="Dedup key"
+      description={
+        dedupWindowMs === 0 ? 'This queue keeps no keys' : `Kept for ${formatExactDuration(dedupWindowMs)}`
+      }
+      autoComplete="off"
+      {...field('dedupKey')}
+    />
+  </SimpleGrid>
+);
 
 interface EnqueueFormProps {
   readonly queue: Queue;
@@ -54,8 +110,8 @@ interface EnqueueFormProps {
 }
 
 const EnqueueForm = ({ queue, copied, onClose }: EnqueueFormProps) => {
-  const { name, maxAttempts, dedupWindowMs, threadScope, paused } = queue;
-  const { field, submit } = useSchemaForm(enqueueForm, defaultsOf(copied));
+  const { name, paused } = queue;
+  const { field, submit } = useEnqueueForm(copied);
   const enqueue = useEnqueue(name);
   const save = submit((task) =>
     enqueue.run(task, {
@@ -86,39 +142,7 @@ const EnqueueForm = ({ queue, copied, onClose }: EnqueueFormProps) => {
         classNames={{ input: 'json-input' }}
         {...field('payload')}
       />
-      <SimpleGrid cols={2} spacing="sm">
-        <TextInput label="Type" autoComplete="off" {...field('type')} />
-        <TextInput
-          label="Thread"
-          description={threadScope === 'queue' ? 'A thread of this queue' : 'A thread spans all queues'}
-          autoComplete="off"
-          {...field('threadId')}
-        />
-        <TextInput
-          label="Run at"
-          description={`Empty for now; ${zoneName('local')}`}
-          type="datetime-local"
-          step={1}
-          {...field('scheduledAt')}
-        />
-        <TextInput
-          label="Attempts"
-          description="Before it is dead"
-          placeholder={String(maxAttempts)}
-          inputMode="numeric"
-          {...field('maxAttempts')}
-        />
-        <TextInput
-          label="Dedup key"
-          description={
-            dedupWindowMs === 0
-              ? 'This queue keeps no keys'
-              : `Kept for ${formatExactDuration(dedupWindowMs)}`
-          }
-          autoComplete="off"
-          {...field('dedupKey')}
-        />
-      </SimpleGrid>
+      <OptionFields queue={queue} field={field} />
     </PanelForm>
   );
 };

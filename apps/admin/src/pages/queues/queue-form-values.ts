@@ -1,4 +1,4 @@
-import { queueConfiguration, type QueueConfiguration } from '@spool/contracts';
+import { queueConfiguration, type QueueConfiguration, type QueueLimits } from '@spool/contracts';
 import { z } from 'zod';
 import { formatExactDuration, parseDuration } from '../../format.js';
 
@@ -22,6 +22,28 @@ const number = z.string().transform((text, context) => {
 
 const choice = z.string();
 
+/** A number whose field may be empty. */
+const optionalNumber = z
+  .string()
+  .transform((text) => (text.trim() === '' ? undefined : text))
+  .pipe(number.optional());
+
+const limit = z.object({
+  maxInProgress: optionalNumber,
+  rate: z
+    .object({ tasks: optionalNumber, perMs: duration, burst: optionalNumber })
+    .transform((rate) => (rate.tasks === undefined ? undefined : rate)),
+});
+
+const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.input<typeof limit> => ({
+  maxInProgress: String(maxInProgress ?? ''),
+  rate: {
+    tasks: String(rate?.tasks ?? ''),
+    perMs: formatExactDuration(rate?.perMs ?? 60_000),
+    burst: String(rate?.burst ?? ''),
+  },
+});
+
 /** A queue's configuration as texts of a form. They are parsed and then validated by the schema of the contract. */
 export const configurationForm = z
   .object({
@@ -35,6 +57,12 @@ export const configurationForm = z
     retention: z.object({ completedMs: duration, deadMs: duration }),
     dedupWindowMs: duration,
     ordering: choice,
+    inheritPriority: choice.transform((text) => text === 'true'),
+    limits: limit.extend({
+      perKey: limit.transform((given) =>
+        (given.maxInProgress ?? given.rate) === undefined ? undefined : given,
+      ),
+    }),
     threadScope: choice,
     description: z.string(),
   })
@@ -63,6 +91,8 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   },
   dedupWindowMs: formatExactDuration(configuration.dedupWindowMs),
   ordering: configuration.ordering,
+  inheritPriority: String(configuration.inheritPriority),
+  limits: { ...limitValuesOf(configuration.limits), perKey: limitValuesOf(configuration.limits.perKey) },
   threadScope: configuration.threadScope,
   description: configuration.description,
 });

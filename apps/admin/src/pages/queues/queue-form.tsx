@@ -59,6 +59,25 @@ const deadLetterModes = [
   { value: 'forward', label: 'forwarded to a queue' },
   { value: 'discard', label: 'discarded' },
 ];
+const headPriorities = [
+  { value: 'false', label: 'its own' },
+  { value: 'true', label: 'the most urgent of its thread' },
+];
+
+const LimitFields = ({
+  title,
+  path,
+}: {
+  readonly title: string;
+  readonly path: 'limits' | 'limits.perKey';
+}) => (
+  <FieldGroup title={title}>
+    <TextField name={`${path}.maxInProgress`} label="Tasks in progress" placeholder="no limit" />
+    <TextField name={`${path}.rate.tasks`} label="Dequeues in a period" placeholder="no limit" />
+    <TextField name={`${path}.rate.perMs`} label="Period" />
+    <TextField name={`${path}.rate.burst`} label="Burst beyond that" placeholder="0" />
+  </FieldGroup>
+);
 
 const ConfigurationFields = () => {
   const { control } = useFormContext<ConfigurationValues>();
@@ -103,7 +122,15 @@ const ConfigurationFields = () => {
         <ChoiceField name="ordering" label="Order" data={orderings} />
         <ChoiceField name="threadScope" label="Scope of thread ids" data={threadScopes} />
         <TextField name="dedupWindowMs" label="Dedup window" description="How long a dedupKey is kept" />
+        <ChoiceField
+          name="inheritPriority"
+          label="Priority of a head"
+          description="Among the ready tasks"
+          data={headPriorities}
+        />
       </FieldGroup>
+      <LimitFields title="Limits of the queue" path="limits" />
+      <LimitFields title="Limits of each key" path="limits.perKey" />
       <Textarea label="Description" autosize minRows={2} {...useField('description')} />
     </>
   );

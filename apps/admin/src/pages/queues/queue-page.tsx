@@ -6,6 +6,8 @@ import {
   type DeadTaskGroup,
   type Page as ListPage,
   type Queue,
+  type QueueDetail,
+  type QueueLimits,
   type Worker,
 } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
@@ -241,13 +243,54 @@ const Configuration = ({ queue }: QueueProps) => (
         'Dedup window': formatExactDuration(queue.dedupWindowMs),
         Order: queue.ordering === 'fair' ? 'fair: threads take turns' : 'earliest first',
         'Scope of thread ids': queue.threadScope === 'queue' ? 'this queue' : 'the whole installation',
+        'Priority of a head': queue.inheritPriority ? 'the most urgent of its thread' : 'its own',
         Changed: <RelativeTime at={queue.updatedAt} />,
       }}
     />
   </Section>
 );
 
-interface QueueDetailsProps extends QueueProps {
+const describeRate = (rate: QueueLimits['rate']): string | null => {
+  if (rate === undefined) return null;
+  const pace = `${formatCount(rate.tasks)} in ${formatExactDuration(rate.perMs)}`;
+  return rate.burst === 0 ? pace : `${pace}, with a burst of ${formatCount(rate.burst)}`;
+};
+
+const describeSlots = (used: number, most: number | undefined): string =>
+  most === undefined ? formatCount(used) : `${formatCount(used)} of ${formatCount(most)}`;
+
+/** The use of a queue's limits (L7); nothing for a queue without limits. */
+const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
+  if (queue.limitUsage === undefined) return null;
+  const { inProgress, rateFreeAt, busiestKeys } = queue.limitUsage;
+  const { maxInProgress, rate, perKey } = queue.limits;
+  return (
+    <Section title="Limits">
+      <Facts
+        facts={{
+          'In progress': describeSlots(inProgress, maxInProgress),
+          Rate: describeRate(rate),
+          'Next dequeue': rate && (rateFreeAt === null ? 'allowed now' : <RelativeTime at={rateFreeAt} />),
+          'Slots of a key': perKey?.maxInProgress,
+          'Rate of a key': describeRate(perKey?.rate),
+          'Busiest keys':
+            perKey &&
+            (busiestKeys.length === 0
+              ? 'none has a task in progress'
+              : busiestKeys.map((key, index) => (
+                  <span key={key.limitKey}>
+                    {index > 0 && ', '}
+                    <bdi>{key.limitKey}</bdi> ({describeSlots(key.inProgress, perKey.maxInProgress)})
+                  </span>
+                ))),
+        }}
+      />
+    </Section>
+  );
+};
+
+interface QueueDetailsProps {
+  readonly queue: QueueDetail;
   readonly search: QueueSearch;
   readonly onSearch: (search: QueueSearch) => void;
 }
@@ -269,6 +312,7 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
         oldestReadyMs={queue.oldestReadyAt === null ? null : Date.parse(queue.oldestReadyAt)}
         queue={name}
       />
+      <Limits queue={queue} />
       <QueueStatistics queue={name} shown={search} onChange={onSearch} />
       <div className="section-columns">
         <Section title="Workers">

@@ -23,6 +23,17 @@ interface ExplanationContext {
 const possessive = (taskId: string | undefined, context: ExplanationContext): string =>
   taskId === undefined || taskId === context.taskId ? 'its' : `task ${taskId}’s`;
 
+/** Describes the limit that holds a task back, and who has its slots. */
+export const describeLimit = (
+  { code, queue, limitKey, limit, holders = [], until }: Cause,
+  nowMs: number,
+): string => {
+  const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
+  if (code === 'rate_limit') return `the rate of ${limited} allows the next task${timeLabel(until, nowMs)}`;
+  const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
+  return `${limited} is at its limit of ${limit ?? ''} in progress (${named})`;
+};
+
 const describeCause = (cause: Cause, context: ExplanationContext): string => {
   const { nowMs } = context;
   if (cause.hidden === true) return 'it is behind a task in a queue that you may not read';
@@ -39,6 +50,11 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
         : `${taskLabel(cause.taskId)} is in progress on ${cause.workerId}`;
     case 'queue_paused':
       return `queue ${cause.queue ?? ''} is paused`;
+    case 'in_progress_limit':
+    case 'rate_limit':
+      return describeLimit(cause, nowMs);
+    case 'less_urgent_head':
+      return `${taskLabel(cause.taskId)} waits with the less urgent priority ${cause.priority ?? ''}`;
     case 'no_worker_seen':
       return cause.queue === undefined
         ? 'no worker was seen in the last minutes'
@@ -62,6 +78,8 @@ export const describeNextStep = (next: NextStep, context: ExplanationContext): s
       return `The next task runs as soon as ${taskLabel(next.taskId)} leaves the thread.`;
     case 'after_resume':
       return `${subjectOf(next.taskId, context)} runs when its queue is resumed.`;
+    case 'after_slot':
+      return `${subjectOf(next.taskId, context)} may run when a slot is free.`;
     case 'none':
       return '';
   }

@@ -14,6 +14,7 @@ const taskWith = (given: Partial<TaskDetail>): TaskDetail => ({
   phase: 'ready',
   attempt: 0,
   maxAttempts: 5,
+  priority: 5,
   scheduledAt: at(100),
   enqueuedAt: at(100),
   payload: null,

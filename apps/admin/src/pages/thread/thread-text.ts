@@ -1,6 +1,7 @@
 import type { Cause, DeadTask, FailureForecast, NextStep, TaskSummary, ThreadRun } from '@spool/contracts';
 import type { MemberRow } from '../../api/threads.js';
 import { formatPreciseDuration, formatRelativeTime, formatTime, formatTimeOfDay } from '../../format.js';
+import { describeLimit } from '../tasks/explanation.js';
 
 /** The current time, and the name of the zone of times in sentences. */
 export interface TimeContext {
@@ -94,13 +95,16 @@ export const describeHeadStep = (next: NextStep, head: TaskSummary, context: Tim
         : `${head.id} runs at ${formatBriefTime(next.at, context)} (${formatRelativeTime(next.at, context.nowMs)}).`;
     case 'after_resume':
       return `${head.id} runs when queue ${head.queue} is resumed.`;
+    case 'after_slot':
+      return `${head.id} may run when a slot is free.`;
     case 'after_task':
     case 'none':
       return '';
   }
 };
 
-const describeIdleCause = ({ code, queue, until }: Cause, head: TaskSummary, nowMs: number): string => {
+const describeIdleCause = (cause: Cause, head: TaskSummary, nowMs: number): string => {
+  const { code, queue, until } = cause;
   const when = until === undefined ? 'later' : formatRelativeTime(until, nowMs);
   switch (code) {
     case 'queue_paused':
@@ -113,6 +117,10 @@ const describeIdleCause = ({ code, queue, until }: Cause, head: TaskSummary, now
       return `no worker called for tasks of ${queue ?? head.queue} in the last minutes`;
     case 'no_worker_for_type':
       return `no worker of ${queue ?? head.queue} asks for the type of the head, ${head.id}`;
+    case 'in_progress_limit':
+    case 'rate_limit':
+      return describeLimit(cause, nowMs);
+    case 'less_urgent_head':
     case 'behind_in_thread':
     case 'in_progress':
       return '';

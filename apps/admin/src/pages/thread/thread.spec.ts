@@ -22,6 +22,7 @@ const taskWith = (change: Partial<TaskSummary>): TaskSummary => ({
   phase: 'waiting',
   attempt: 0,
   maxAttempts: 5,
+  priority: 5,
   scheduledAt: '2026-11-30T10:02:11.000Z',
   enqueuedAt: '2026-11-30T10:02:11.000Z',
   ...change,

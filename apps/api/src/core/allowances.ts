@@ -1,0 +1,159 @@
+import { type Cause, type LimitUsage, limits } from '@spool/contracts';
+import {
+  admitByKey,
+  allowanceOf,
+  type Bucket,
+  freeSlots,
+  type Limit,
+  rateFreeAtMs,
+  takeTokens,
+  type Usage,
+} from '@spool/thread-engine';
+import type { Sql } from '../database/pipelined-session.js';
+import { findLanes, type Lane } from '../store/lanes.js';
+import { countLeases, findSlotHolders, readBuckets, storeBuckets, wholeQueue } from '../store/limit-usage.js';
+import type { QueueRecord } from '../store/queues.js';
+import { firstPosition } from '../store/ready-index.js';
+import { groupBy, readClock } from '../store/sql.js';
+
+interface Keyed {
+  readonly limitKey: string | null;
+}
+
+const lanesPerPage = { first: 50, later: 1_000 } as const;
+
+/** How many tasks the limits of a queue let start at one instant: of the queue, and of each key (L1 to L3). */
+export class Allowances {
+  /** The buckets that were read; null for a full one. */
+  private readonly buckets = new Map<string, Bucket | null>();
+
+  private constructor(
+    private readonly sql: Sql,
+    private readonly queue: QueueRecord,
+    private readonly leases: ReadonlyMap<string, number>,
+    private readonly nowMs: number,
+  ) {}
+
+  /** Reads what a queue has used. The allowances stay true only under `lockLimits`. */
+  static async read(sql: Sql, queue: QueueRecord): Promise<Allowances> {
+    const [leases, buckets, nowMs] = await Promise.all([
+      countLeases(sql, queue.id),
+      readBuckets(sql, queue.id, [wholeQueue]),
+      readClock(sql),
+    ]);
+    const allowances = new Allowances(sql, queue, leases, nowMs);
+    allowances.buckets.set(wholeQueue, buckets.get(wholeQueue) ?? null);
+    return allowances;
+  }
+
+  /** Reads the buckets of keys. A key must be loaded before anything is asked about it. */
+  async load(keyed: readonly Keyed[]): Promise<void> {
+    if (this.queue.configuration.limits.perKey?.rate === undefined) return;
+    const unread = keyed.flatMap(({ limitKey }) => limitKey ?? []).filter((key) => !this.buckets.has(key));
+    const found = await readBuckets(this.sql, this.queue.id, unread);
+    for (const key of unread) this.buckets.set(key, found.get(key) ?? null);
+  }
+
+  /** The allowance of a key, or of the `wholeQueue`. */
+  of(key: string): number {
+    return allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
+  }
+
+  /** Of tasks in order, those that their keys allow. */
+  admit<Task extends Keyed>(tasks: readonly Task[]): Task[] {
+    return admitByKey(tasks, (key) => this.of(key));
+  }
+
+  /** The lanes whose keys allow a task, in order, at most `count` at a time. */
+  async *openLanes(count: number): AsyncGenerator<Lane[]> {
+    let after = firstPosition;
+    for (let entries = Math.max(count, lanesPerPage.first); ; entries = lanesPerPage.later) {
+      const lanes = await findLanes(this.sql, { queueId: this.queue.id, after, entries });
+      await this.load(lanes);
+      const open = this.admit(lanes);
+      while (open.length > 0) yield open.splice(0, count);
+      const last = lanes[entries - 1];
+      if (last === undefined) return;
+      after = last;
+    }
+  }
+
+  /** The time until the first of the empty buckets that were read has a token; undefined if none is empty. */
+  get retryInMs(): number | undefined {
+    let firstMs = Infinity;
+    for (const key of this.buckets.keys()) firstMs = Math.min(firstMs, this.rateFreeAtMsOf(key) ?? Infinity);
+    return firstMs === Infinity ? undefined : firstMs - this.nowMs;
+  }
+
+  /** Takes the tokens of tasks whose leases start at a time. Their slots are the leases themselves (L5). */
+  spend(tasks: readonly Keyed[], startedAtMs: number): void {
+    const spenders = groupBy(
+      tasks.flatMap(({ limitKey }) => (limitKey === null ? [wholeQueue] : [wholeQueue, limitKey])),
+      (key) => key,
+    );
+    const buckets = [...spenders].flatMap(([limitKey, { length }]) => {
+      const { rate } = this.limitOf(limitKey);
+      return rate === undefined
+        ? []
+        : [{ limitKey, ...takeTokens(rate, this.usageOf(limitKey).bucket, length, startedAtMs) }];
+    });
+    storeBuckets(this.sql, this.queue.id, buckets);
+  }
+
+  /** The limits that hold a ready task back, those of its key first (L7). */
+  async explain(task: Keyed & { readonly id: string }): Promise<Cause[]> {
+    await this.load([task]);
+    const causes: Cause[] = [];
+    for (const key of task.limitKey === null ? [wholeQueue] : [task.limitKey, wholeQueue]) {
+      const subject = {
+        taskId: task.id,
+        queue: this.queue.name,
+        ...(key === wholeQueue ? {} : { limitKey: key }),
+      };
+      if (freeSlots(this.limitOf(key), this.usageOf(key)) === 0)
+        causes.push({ ...(await this.explainSlots(key)), ...subject });
+      const freeAtMs = this.rateFreeAtMsOf(key);
+      if (freeAtMs !== null)
+        causes.push({ code: 'rate_limit', ...subject, until: new Date(freeAtMs).toISOString() });
+    }
+    return causes;
+  }
+
+  /** The use of the limits, for operators (L7). */
+  get usage(): LimitUsage {
+    const freeAtMs = this.rateFreeAtMsOf(wholeQueue);
+    return {
+      inProgress: this.usageOf(wholeQueue).inProgress,
+      rateFreeAt: freeAtMs === null ? null : new Date(freeAtMs).toISOString(),
+      busiestKeys: [...this.leases]
+        .filter(([limitKey]) => limitKey !== wholeQueue)
+        .map(([limitKey, inProgress]) => ({ limitKey, inProgress }))
+        .sort((left, right) => right.inProgress - left.inProgress)
+        .slice(0, limits.namedInUse),
+    };
+  }
+
+  /** The caller reads in one snapshot, so a limit without a free slot has holders. */
+  private async explainSlots(key: string): Promise<Cause> {
+    const holders = await findSlotHolders(this.sql, this.queue.id, key, limits.namedInUse);
+    return {
+      code: 'in_progress_limit',
+      limit: this.limitOf(key).maxInProgress,
+      holders: holders.map(({ taskId, workerId }) => ({ taskId, workerId })),
+      until: new Date(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))).toISOString(),
+    };
+  }
+
+  private rateFreeAtMsOf(key: string): number | null {
+    return rateFreeAtMs(this.limitOf(key), this.usageOf(key), this.nowMs);
+  }
+
+  private limitOf(key: string): Limit {
+    const { limits: ofQueue } = this.queue.configuration;
+    return key === wholeQueue ? ofQueue : (ofQueue.perKey ?? {});
+  }
+
+  private usageOf(key: string): Usage {
+    return { inProgress: this.leases.get(key) ?? 0, bucket: this.buckets.get(key) ?? null };
+  }
+}

@@ -1,0 +1,142 @@
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import type { Sql } from '../database/pipelined-session.js';
+import { findKeyed, findLanes, findParked, type ParkedEntry, parkTasks } from '../store/lanes.js';
+import { lockLimits, wholeQueue } from '../store/limit-usage.js';
+import { findQueueNow, hasLimits, type QueueRecord } from '../store/queues.js';
+import { firstPosition, lockReady, type ReadyTask } from '../store/ready-index.js';
+import { groupBy, idsOf } from '../store/sql.js';
+import { Allowances } from './allowances.js';
+import { type Demand, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
+import type { TaskTransaction } from './task-transactions.js';
+
+const parkedPerStep = 1_000;
+/** One transaction parks no more steps than this: the other claims of its queue wait for it. */
+const parkingSteps = 5;
+const depthGrowth = 4;
+
+/**
+ * Locks the first ready tasks that the limits of their queue allow, and takes their tokens (L1 to L4). The claims of a
+ * limited queue take turns, so each counts the leases of all before it.
+ */
+export const lockWithinLimits = async (
+  transaction: TaskTransaction,
+  demand: Demand,
+): Promise<LockedReady> => {
+  const { sql } = transaction;
+  const { queue } = demand;
+  if (!hasLimits(queue.configuration) && !(await hasLanes(sql, queue)))
+    return await lockInMainLane(transaction, demand);
+  lockLimits(sql, queue.id);
+  const allowances = await Allowances.read(sql, queue);
+  const wanted = Math.min(demand.wanted, allowances.of(wholeQueue));
+  const tasks =
+    wanted === 0 ? [] : await new LaneMerge(transaction, { ...demand, wanted }, allowances).lock();
+  const queueNow = await findQueueNow(sql, queue.name);
+  if (tasks !== null && queueNow !== null) allowances.spend(tasks, queueNow.nowMs);
+  return { tasks: tasks ?? [], queueNow, isUnfinished: tasks === null, retryInMs: allowances.retryInMs };
+};
+
+const hasLanes = async (sql: Sql, { id }: QueueRecord): Promise<boolean> =>
+  (await findLanes(sql, { queueId: id, after: firstPosition, entries: 1 })).length > 0;
+
+/** Where the limits of a queue let a claim look now. It reads without a lock, for callers that wait (L6). */
+export const findOpening = async (sql: Sql, queue: QueueRecord): Promise<'none' | 'main-lane' | 'parked'> => {
+  const allowances = await Allowances.read(sql, queue);
+  if (allowances.of(wholeQueue) === 0) return 'none';
+  return (await allowances.openLanes(1).next()).done === true ? 'main-lane' : 'parked';
+};
+
+/** Merges the main lane of a queue with the lanes of keys that are not saturated, in the order of the queue. */
+class LaneMerge {
+  /** The first allowed tasks of all that were read, in order; at most as many as are wanted. */
+  private chosen: (ReadyTask | ParkedEntry)[] = [];
+  /** The keys of the tasks that this claim parked: the rows of their lanes do not lead to them yet. */
+  private readonly parkedKeys = new Set<string>();
+
+  constructor(
+    private readonly transaction: TaskTransaction,
+    private readonly demand: Demand,
+    private readonly allowances: Allowances,
+  ) {}
+
+  /** Locks the tasks. Returns null when the main lane needs more than one transaction. */
+  async lock(): Promise<ReadyTask[] | null> {
+    const { queue, wanted } = this.demand;
+    if (!(await this.readMainLane())) return null;
+    const newLanes = [...this.parkedKeys].map((limitKey) => ({ limitKey }));
+    await this.allowances.load(newLanes);
+    await this.readLanes(this.allowances.admit(newLanes));
+    for await (const lanes of this.allowances.openLanes(wanted)) {
+      await this.readLanes(lanes.filter((lane) => this.hasRoomAfter(lane)));
+      if (!lanes.every((lane) => this.hasRoomAfter(lane))) break;
+    }
+    const chosen = fittingResponse(this.chosen);
+    const parked = await lockReady(
+      this.transaction.sql,
+      queue.id,
+      idsOf(chosen.filter((task) => !isLocked(task))),
+    );
+    return [...chosen.filter(isLocked), ...parked].sort(comparePositions);
+  }
+
+  /** Chooses the first tasks of the main lane, once none of them is refused. Returns whether it got that far. */
+  private async readMainLane(): Promise<boolean> {
+    for (let step = 0; step < parkingSteps; step += 1) {
+      const { tasks, isUnfinished } = await lockInMainLane(this.transaction, this.demand);
+      await this.allowances.load(tasks);
+      const admitted = this.allowances.admit(tasks);
+      const refused = tasks.find((task, index) => task !== admitted[index]);
+      if (refused === undefined) {
+        this.chosen = admitted;
+        return !isUnfinished;
+      }
+      await this.parkFrom(refused);
+    }
+    return false;
+  }
+
+  /** Parks a task and those with keys behind it, so that no claim passes them again. */
+  private async parkFrom(first: ReadyPosition): Promise<void> {
+    const { sql, lanes } = this.transaction;
+    const queueId = this.demand.queue.id;
+    const behind = await findKeyed(sql, { queueId, after: first, entries: parkedPerStep });
+    for (const limitKey of await parkTasks(sql, [first.id, ...behind])) {
+      this.parkedKeys.add(limitKey);
+      lanes.add(queueId, limitKey);
+    }
+  }
+
+  /** Reads an even share from each lane, then more from those whose next tasks may be among the first. */
+  private async readLanes(lanes: readonly { readonly limitKey: string }[]): Promise<void> {
+    const { queue, wanted, types } = this.demand;
+    let keys = lanes.map(({ limitKey }) => limitKey);
+    for (const key of keys) this.transaction.lanes.add(queue.id, key);
+    for (let depth = Math.ceil(wanted / keys.length); keys.length > 0; depth *= depthGrowth) {
+      const reads = keys.map((limitKey) => ({
+        limitKey,
+        depth: Math.min(depth, wanted, this.allowances.of(limitKey)),
+      }));
+      const found = await findParked(this.transaction.sql, queue.id, reads, types?.list);
+      this.choose(found);
+      keys = [...groupBy(found, ({ limitKey }) => limitKey)]
+        .filter(([key, { length }]) => length === depth && length < this.allowances.of(key))
+        .filter(([, tasks]) => tasks.every((task) => this.hasRoomAfter(task)))
+        .map(([key]) => key);
+    }
+  }
+
+  private choose(found: readonly ParkedEntry[]): void {
+    const byId = new Map([...found, ...this.chosen].map((task) => [task.id, task]));
+    this.chosen = this.allowances
+      .admit([...byId.values()].sort(comparePositions))
+      .slice(0, this.demand.wanted);
+  }
+
+  /** Whether a task right after a position would be among the chosen ones. */
+  private hasRoomAfter(position: ReadyPosition): boolean {
+    const last = this.chosen[this.demand.wanted - 1];
+    return last === undefined || comparePositions(position, last) < 0;
+  }
+}
+
+const isLocked = (task: ReadyTask | ParkedEntry): task is ReadyTask => 'payload' in task;

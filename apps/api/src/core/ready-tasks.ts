@@ -1,0 +1,182 @@
+import { limits } from '@spool/contracts';
+import { comparePositions } from '@spool/thread-engine';
+import { countWithin } from '../batches.js';
+import type { Sql } from '../database/pipelined-session.js';
+import { findQueueNow, type QueueNow, type QueueRecord } from '../store/queues.js';
+import {
+  findReady,
+  findReadyOfTypes,
+  firstPosition,
+  lockFirstReady,
+  lockReady,
+  type ReadyEntry,
+  type ReadyTask,
+} from '../store/ready-index.js';
+import { idsOf } from '../store/sql.js';
+import type { TaskTransaction } from './task-transactions.js';
+import { exactTasks, type TypeFilter, type TypeWalk } from './type-walks.js';
+
+const smallestPage = 20;
+/** The most that a task adds to a response beside its payload. */
+const envelopeBytes = 1_500;
+
+/** So many tasks fit into a response whatever their payloads are. */
+const alwaysFitting = Math.floor(limits.responseBytes / (limits.payloadBytes + envelopeBytes));
+
+/** The tasks that a claim asks for. */
+export interface Demand {
+  /** As it was seen last. */
+  readonly queue: QueueRecord;
+  readonly wanted: number;
+  readonly types: TypeFilter | undefined;
+}
+
+/** Locked tasks in order, and their queue as it was after that; null if it was gone. */
+export interface LockedReady {
+  readonly tasks: readonly ReadyTask[];
+  readonly queueNow: QueueNow | null;
+  /** Whether the search found nothing so far, and the next goes on behind the tasks that it passed. */
+  readonly isUnfinished: boolean;
+  /** The time until a rate allows a task that it holds back now (L6). */
+  readonly retryInMs?: number | undefined;
+}
+
+/** Locks the first ready tasks of a queue's main lane, as many as are wanted and fit into a response. */
+export const lockInMainLane = (
+  transaction: TaskTransaction,
+  { queue, wanted, types }: Demand,
+): Promise<LockedReady> =>
+  types === undefined
+    ? lockReadyTasks(transaction.sql, queue, wanted)
+    : lockReadyOfTypes(transaction, queue, types, wanted);
+
+/** The first of these tasks, as far as they fit into a response. */
+export const fittingResponse = <Entry extends ReadyEntry>(entries: readonly Entry[]): Entry[] =>
+  entries.slice(0, countWithin(entries, limits.responseBytes, sizeOf));
+
+/** Locks up to `wanted` ready tasks that fit into a response: a few with one packet, more page by page. */
+const lockReadyTasks = async (sql: Sql, queue: QueueRecord, wanted: number): Promise<LockedReady> => {
+  if (wanted > alwaysFitting) return await lockByPages(new ReadyLocks(sql, queue, wanted));
+  const [tasks, queueNow] = await Promise.all([
+    lockFirstReady(sql, queue.id, wanted),
+    findQueueNow(sql, queue.name),
+  ]);
+  // Rows that a stalled replica has locked must not hide the rest.
+  if (tasks.length < wanted) return await lockByPages(new ReadyLocks(sql, queue, wanted, queueNow));
+  return { tasks: tasks.sort(comparePositions), queueNow, isUnfinished: false };
+};
+
+const sizeOf = ({ payloadBytes }: { readonly payloadBytes: number }): number => payloadBytes + envelopeBytes;
+
+/** Locks ready tasks up to a number, as many as fit into a response. */
+class ReadyLocks {
+  private readonly tasks: ReadyTask[] = [];
+  private bytesLeft: number = limits.responseBytes;
+
+  constructor(
+    readonly sql: Sql,
+    readonly queue: QueueRecord,
+    private readonly wanted: number,
+    private queueNow: QueueNow | null = null,
+  ) {}
+
+  /** How many more tasks are wanted. */
+  get missing(): number {
+    return this.wanted - this.tasks.length;
+  }
+
+  get isEmpty(): boolean {
+    return this.tasks.length === 0;
+  }
+
+  /** Locks those of a page that are wanted and fit. Returns the last that it tried, null when the first does not fit. */
+  async lock(page: readonly ReadyEntry[]): Promise<ReadyEntry | null> {
+    const { sql, queue } = this;
+    const [next] = page;
+    if (next === undefined || sizeOf(next) > this.bytesLeft) return null;
+    const wantedOfPage = page.slice(0, this.missing);
+    const chosen = wantedOfPage.slice(0, countWithin(wantedOfPage, this.bytesLeft, sizeOf));
+    const [tasks, now] = await Promise.all([
+      lockReady(sql, queue.id, idsOf(chosen)),
+      findQueueNow(sql, queue.name),
+    ]);
+    this.queueNow = now;
+    this.tasks.push(...tasks);
+    for (const { payload } of tasks) this.bytesLeft -= sizeOf({ payloadBytes: Buffer.byteLength(payload) });
+    return chosen.at(-1) ?? next;
+  }
+
+  /** The locked tasks, and the queue as it was after that. */
+  async result(isUnfinished = false): Promise<LockedReady> {
+    const queueNow = this.queueNow ?? (await findQueueNow(this.sql, this.queue.name));
+    return { tasks: this.tasks.sort(comparePositions), queueNow, isUnfinished };
+  }
+}
+
+/** Reads the ready index page by page, to its end if need be, and locks what fits into a response. */
+const lockByPages = async (locks: ReadyLocks): Promise<LockedReady> => {
+  const { sql, queue } = locks;
+  const pageSize = Math.max(locks.missing, smallestPage);
+  let position = firstPosition;
+  for (;;) {
+    const page = await findReady(sql, { queueId: queue.id, after: position, entries: pageSize });
+    const last = await locks.lock(page);
+    if (last === null || locks.missing === 0) break;
+    if (last === page.at(-1) && page.length < pageSize) break;
+    position = last;
+  }
+  return await locks.result();
+};
+
+const largestStep = 4_000;
+const stepGrowth = 4;
+/** One transaction passes no more tasks of other types than this. */
+const mostPassed = 20_000;
+
+/**
+ * Walks the ready index in steps, past the tasks of other types, and locks tasks of these types as far as they fit into
+ * a response. Behind `exactTasks` tasks it is content with what it has. A walk that has found nothing in `mostPassed` ends
+ * unfinished, and the next one goes on.
+ */
+const lockReadyOfTypes = async (
+  { sql, remembered: { typeWalks } }: TaskTransaction,
+  queue: QueueRecord,
+  types: TypeFilter,
+  wanted: number,
+): Promise<LockedReady> => {
+  const locks = new ReadyLocks(sql, queue, wanted);
+  const walk = typeWalks.begin(queue.id, types, performance.now());
+  let isFinished = false;
+  try {
+    isFinished = await walkReady(locks, walk, Math.max(wanted, smallestPage));
+  } finally {
+    typeWalks.end(walk, isFinished, performance.now());
+  }
+  return await locks.result(!isFinished);
+};
+
+/** Returns whether it is finished: it has found a task, or the end of the index, or it could not pass one. */
+const walkReady = async (locks: ReadyLocks, walk: TypeWalk, firstStep: number): Promise<boolean> => {
+  let after = walk.position;
+  let entries = firstStep;
+  for (let seen = 0; seen < mostPassed; entries = Math.min(entries * stepGrowth, largestStep)) {
+    const startedAtMs = performance.now();
+    const step = { queueId: walk.queueId, after, entries };
+    const limit = locks.missing;
+    const { found, end } = await findReadyOfTypes(locks.sql, step, walk.filter.list, limit);
+    seen += entries;
+    if (found.length > 0) {
+      const last = await locks.lock(found);
+      if (last === null || locks.missing === 0) return true;
+      if (last !== found.at(-1) || found.length === limit) {
+        after = last;
+        continue;
+      }
+    } else if (end !== null && locks.isEmpty && walk.position === after) {
+      walk.pass(end, entries, performance.now() - startedAtMs);
+    }
+    if (end === null || (!locks.isEmpty && seen > exactTasks)) return true;
+    after = end;
+  }
+  return !locks.isEmpty || walk.position !== after;
+};

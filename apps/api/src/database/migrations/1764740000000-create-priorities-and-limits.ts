@@ -1,0 +1,78 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** A limit key with parked tasks. None of them is before the position of the row. */
+const createLanes = `
+CREATE TABLE IF NOT EXISTS lanes (
+  queue_id       INT UNSIGNED NOT NULL,
+  lane           VARBINARY(255) NOT NULL,
+  ready_priority TINYINT UNSIGNED NOT NULL,
+  ready_at       DATETIME(3) NOT NULL,
+  id             BIGINT NOT NULL,
+  PRIMARY KEY (queue_id, lane),
+  KEY lanes_by_position (queue_id, ready_priority, ready_at, id)
+) ENGINE=InnoDB`;
+
+/** The empty key is the queue itself: its row is the lock of the queue's claims, and does not expire. */
+const createRateBuckets = `
+CREATE TABLE IF NOT EXISTS rate_buckets (
+  queue_id       INT UNSIGNED NOT NULL,
+  limit_key      VARBINARY(255) NOT NULL,
+  missing_tokens DOUBLE NOT NULL,
+  counted_at     DATETIME(3) NOT NULL,
+  expires_at     DATETIME(3) NULL,
+  claims         BIGINT UNSIGNED NOT NULL DEFAULT 0,
+  PRIMARY KEY (queue_id, limit_key),
+  KEY rate_buckets_by_expiry (expires_at)
+) ENGINE=InnoDB`;
+
+const addCarried =
+  'ADD COLUMN priority TINYINT UNSIGNED NOT NULL DEFAULT 5, ADD COLUMN limit_key VARBINARY(255) NULL';
+const dropCarried = 'DROP COLUMN priority, DROP COLUMN limit_key';
+
+/** Each table changes with one statement, so `column` tells whether it has. */
+const alterations = [
+  { table: 'dead_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
+  { table: 'finished_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
+  {
+    table: 'queues',
+    column: 'had_limits',
+    up: 'ADD COLUMN had_limits TINYINT NOT NULL DEFAULT 0',
+    down: 'DROP COLUMN had_limits',
+  },
+  {
+    table: 'leases',
+    column: 'limit_key',
+    up: 'ADD COLUMN limit_key VARBINARY(255) NULL, ADD KEY leases_by_queue (queue_id, limit_key)',
+    down: 'DROP KEY leases_by_queue, DROP COLUMN limit_key',
+  },
+  {
+    table: 'tasks',
+    column: 'limit_key',
+    up: `${addCarried}, ADD COLUMN lane VARBINARY(255) NOT NULL DEFAULT '',
+      ADD COLUMN ready_priority TINYINT UNSIGNED NOT NULL DEFAULT 5,
+      DROP KEY tasks_ready, ADD KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)`,
+    down: `DROP KEY tasks_ready, ADD KEY tasks_ready (queue_id, ready_at, id, attempt),
+      DROP COLUMN lane, DROP COLUMN ready_priority, ${dropCarried}`,
+  },
+];
+
+/** Orders the ready index by lane and priority, and keeps what the limits of queues need (ADR 37). */
+export class CreatePrioritiesAndLimits1764740000000 implements MigrationInterface {
+  readonly name = 'CreatePrioritiesAndLimits1764740000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createLanes);
+    await runner.query(createRateBuckets);
+    for (const { table, column, up } of alterations)
+      if (!(await runner.hasColumn(table, column))) await runner.query(`ALTER TABLE ${table} ${up}`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    // The version before refuses to change a configuration with settings that it does not know.
+    await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.limits', '$.inheritPriority')
+      WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.limits')`);
+    for (const { table, column, down } of alterations)
+      if (await runner.hasColumn(table, column)) await runner.query(`ALTER TABLE ${table} ${down}`);
+    await runner.query('DROP TABLE IF EXISTS rate_buckets, lanes');
+  }
+}

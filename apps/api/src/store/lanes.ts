@@ -1,0 +1,140 @@
+import type { ReadyPosition } from '@spool/thread-engine';
+import type { Sql } from '../database/pipelined-session.js';
+import {
+  fromReadyAfter,
+  isAfterPosition,
+  isDue,
+  positionColumns,
+  positionOf,
+  type PositionRow,
+  type ReadyEntry,
+  type ReadyStep,
+  stepValues,
+  typeCondition,
+} from './ready-index.js';
+import { deletionInQueue, idsOf, idValues, selectEach, sortedBytes } from './sql.js';
+
+/*
+ * A ready task with a limit key can be parked: it moves from the main lane of the ready index to the lane of its key, where
+ * a claim passes all tasks of a saturated key at once (L3, ADR 37). It stays ready and keeps its position.
+ *
+ * A row of `lanes` has a position that no task of its lane is before. A task may therefore leave a lane unannounced, but
+ * the transaction that parks one must add the lane to its `ChangedLanes`.
+ */
+
+/** The lane of a limit key. */
+export interface Lane extends ReadyPosition {
+  readonly limitKey: string;
+}
+
+/** A parked task, read without a lock. */
+export type ParkedEntry = ReadyEntry & Lane;
+
+interface LaneRow extends PositionRow {
+  lane: Buffer;
+}
+
+const selectLanes = `
+  SELECT lane, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
+  WHERE queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?`;
+const fromLane = 'FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ?';
+const selectParked = (isOfTypes: string): string => `
+  (SELECT lane, ${positionColumns}, payload_bytes ${fromLane} AND ${isDue} AND ${isOfTypes}
+    ORDER BY ${positionColumns} LIMIT ?)`;
+const selectFirstParked = `
+  (SELECT lane, ${positionColumns} ${fromLane} AND ready_at IS NOT NULL ORDER BY ${positionColumns} LIMIT 1)`;
+const selectKeyed = `
+  SELECT r.id FROM (SELECT id, limit_key ${fromReadyAfter} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
+const lockForParking = `
+  SELECT id, limit_key FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+const parkById =
+  'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
+const insertLanes = `INSERT INTO lanes (queue_id, lane, ${positionColumns}) VALUES ? ON DUPLICATE KEY UPDATE`;
+const lockLanes = `${insertLanes} id = id`;
+const storeLanes = `${insertLanes} ready_priority = VALUES(ready_priority), ready_at = VALUES(ready_at), id = VALUES(id)`;
+const deleteLanes = deletionInQueue('lanes', 'lane');
+const deleteLanesOfQueue = 'DELETE /* scan: the lanes of a deleted queue */ FROM lanes WHERE queue_id = ?';
+
+/** The parked tasks of a queue; its parameter is the queue's id. */
+export const fromParked = "FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane > ''";
+/** The condition for a parked task `t` that no claim finds, because no row leads to it. */
+export const isOutsideItsLane = `t.lane <> '' AND t.ready_at IS NOT NULL AND NOT EXISTS (
+  SELECT 1 FROM lanes n FORCE INDEX (PRIMARY) WHERE n.queue_id = t.queue_id AND n.lane = t.lane
+  AND (n.ready_priority, n.ready_at, n.id) <= (t.ready_priority, t.ready_at, t.id))`;
+
+const laneOf = (row: LaneRow): Lane => ({ ...positionOf(row), limitKey: row.lane.toString('utf8') });
+
+/** The lanes of a queue after a position, in order. */
+export const findLanes = async (sql: Sql, step: ReadyStep): Promise<Lane[]> =>
+  (await sql.rows<LaneRow>(selectLanes, stepValues(step))).map(laneOf);
+
+/** The first `depth` tasks of each of these lanes, in no order; with `types`, the first of those types. */
+export const findParked = async (
+  sql: Sql,
+  queueId: number,
+  lanes: readonly { readonly limitKey: string; readonly depth: number }[],
+  types?: readonly (string | null)[],
+): Promise<ParkedEntry[]> => {
+  const [isOfTypes, ...typeValues] = types === undefined ? ['TRUE'] : typeCondition(types);
+  const rows = await selectEach<LaneRow & { payload_bytes: number }>(
+    sql,
+    selectParked(isOfTypes),
+    lanes.map(({ limitKey, depth }) => [queueId, Buffer.from(limitKey, 'utf8'), ...typeValues, depth]),
+  );
+  return rows.map((row) => ({ ...laneOf(row), payloadBytes: row.payload_bytes }));
+};
+
+/** The ids of the tasks with a limit key in a step of the main lane. */
+export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<string[]> =>
+  idsOf(await sql.rows<{ id: string }>(selectKeyed, stepValues(step)));
+
+/** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys. */
+export const parkTasks = async (sql: Sql, ids: readonly string[]): Promise<string[]> => {
+  const rows = await sql.rows<{ id: string; limit_key: Buffer }>(lockForParking, [idValues(ids)]);
+  if (rows.length > 0) sql.defer(parkById, [idValues(idsOf(rows))]);
+  return rows.map((row) => row.limit_key.toString('utf8'));
+};
+
+/**
+ * Gives lanes the positions of their first tasks, and deletes the empty ones. It locks before it reads, so of two
+ * transactions the later one sees the tasks of both.
+ */
+const refreshLanes = async (sql: Sql, queueId: number, limitKeys: Iterable<string>): Promise<void> => {
+  const lanes = sortedBytes(limitKeys);
+  sql.defer(lockLanes, [lanes.map((lane) => [queueId, lane, 0, new Date(0), 0])]);
+  const firsts = await selectEach<LaneRow>(
+    sql,
+    selectFirstParked,
+    lanes.map((lane) => [queueId, lane]),
+  );
+  const filled = new Set(firsts.map(({ lane }) => lane.toString('utf8')));
+  const empty = lanes.filter((lane) => !filled.has(lane.toString('utf8')));
+  if (firsts.length > 0)
+    sql.defer(storeLanes, [
+      firsts.map((row) => [queueId, row.lane, row.ready_priority, row.ready_at, row.id]),
+    ]);
+  if (empty.length > 0) sql.defer(...deleteLanes(queueId, empty));
+};
+
+/** The lanes whose first task a transaction may have changed. It locks them all at once, at its end. */
+export class ChangedLanes {
+  private readonly byQueue = new Map<number, Set<string>>();
+
+  get isEmpty(): boolean {
+    return this.byQueue.size === 0;
+  }
+
+  /** Adds the lane of a key. */
+  add(queueId: number, limitKey: string): void {
+    this.byQueue.set(queueId, (this.byQueue.get(queueId) ?? new Set<string>()).add(limitKey));
+  }
+
+  /** Writes the rows of the lanes. */
+  async refresh(sql: Sql): Promise<void> {
+    for (const [queueId, limitKeys] of [...this.byQueue].sort(([left], [right]) => left - right))
+      await refreshLanes(sql, queueId, limitKeys);
+  }
+}
+
+/** Deletes the lanes of a deleted queue. */
+export const removeLanes = (sql: Sql, queueId: number): void => sql.defer(deleteLanesOfQueue, [queueId]);

@@ -1,0 +1,262 @@
+import { limits } from '@spool/contracts';
+import { rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
+import type { Sql } from '../database/pipelined-session.js';
+import { type Condition, groupBy, idValues, selectEach, textOrNull } from './sql.js';
+import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
+
+/*
+ * The ready index has the eligible tasks of a queue by lane, priority, time and id (ADR 37). The main lane, whose name is
+ * empty, has all tasks except the parked ones: see `lanes.ts`.
+ */
+
+const priorities = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => priority);
+
+/** With this list a condition on `ready_at` is one range a priority: the servers skip what waits or is not due. */
+export const everyPriority = `ready_priority IN (${priorities.join(', ')})`;
+/** The condition for the main lane of a queue; a range of `ready_at` may follow. */
+export const inMainLane = `lane = '' AND ${everyPriority}`;
+/** The range of `ready_at` of ready tasks. Without its lower end it begins at the waiting tasks. */
+export const isDue = "ready_at >= '1000-01-01' AND ready_at <= NOW(3)";
+/** The columns of a position, in the order of the index. */
+export const positionColumns = 'ready_priority, ready_at, id';
+/** The condition for entries after a position; its parameters are {@link positionValues}. */
+export const isAfterPosition =
+  '(ready_priority > ? OR ready_priority = ? AND ready_at >= ? AND (ready_at > ? OR ready_at = ? AND id > ?))';
+/** The tasks of a queue's main lane; its parameter is the queue's id. */
+export const fromMainLane = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND ${inMainLane}`;
+/** The first ready tasks of the main lane; its parameters are the queue's id and their number. */
+export const fromFirstReady = `${fromMainLane} AND ${isDue} ORDER BY ${positionColumns} LIMIT ?`;
+/** The ready tasks of the main lane after a position, in order; its parameters are the queue's id and the position. */
+export const fromReadyAfter = `${fromMainLane} AND ${isDue} AND ${isAfterPosition} ORDER BY ${positionColumns}`;
+
+/** The start of the ready index. */
+export const firstPosition: ReadyPosition = { rank: 0, id: '0' };
+
+/** The parameters of {@link isAfterPosition}. */
+export const positionValues = ({ rank, id }: ReadyPosition): unknown[] => {
+  const { priority, eligibleAtMs } = splitRank(rank);
+  const time = new Date(eligibleAtMs);
+  return [priority, priority, time, time, time, BigInt(id)];
+};
+
+/** A row with {@link positionColumns}. */
+export interface PositionRow {
+  ready_priority: number;
+  ready_at: Date;
+  id: string;
+}
+
+/** The position that a row has. */
+export const positionOf = (row: PositionRow): ReadyPosition => ({
+  rank: rankOf(row.ready_priority, row.ready_at.getTime()),
+  id: row.id,
+});
+
+/** An entry of the ready index, read without a lock: the task may be deleted before it is locked. */
+export interface ReadyEntry extends ReadyPosition {
+  readonly payloadBytes: number;
+}
+
+/** A ready task that is locked to be claimed, before it is. */
+export interface ReadyTask extends LiveTask, ReadyEntry {
+  readonly enqueuedAtMs: number;
+  readonly payload: string;
+}
+
+interface ReadyRow extends LiveTaskRow {
+  ready_at: Date;
+  enqueued_at: Date;
+  payload: string;
+}
+
+const selectReady = `SELECT ${positionColumns}, payload_bytes ${fromReadyAfter} LIMIT ?`;
+/**
+ * A step of a walk: so many entries of the ready index, whatever their types are. Only the condition outside reads the
+ * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
+ */
+const stepEntries = `SELECT ${positionColumns}, payload_bytes, type ${fromReadyAfter} LIMIT ?`;
+const stepEnd = (columns: string): string => `(SELECT ${columns} ${fromReadyAfter} LIMIT 1 OFFSET ?)`;
+const selectReadyOfTypes = (isOfTypes: string): string => `
+  (SELECT ${positionColumns}, payload_bytes FROM (${stepEntries}) r
+    WHERE ${isOfTypes} ORDER BY ${positionColumns} LIMIT ?)
+  UNION ALL ${stepEnd(`${positionColumns}, NULL`)}`;
+const selectReadyTypes = `
+  (SELECT r.type, r.ready_priority, MIN(r.ready_at) AS first_at, MAX(r.ready_at) AS last_at, NULL AS end_id
+    FROM (${stepEntries}) r GROUP BY r.type, r.ready_priority)
+  UNION ALL ${stepEnd('NULL, ready_priority, ready_at, ready_at, id')}`;
+const lockReadyById = `
+  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+/** The derived table is read without locks; the rows are locked by primary key and checked again. */
+const lockFirstReadyRows = `
+  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM (SELECT id ${fromFirstReady}) r
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id
+  WHERE t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+const markClaimedById = `
+  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
+const selectWait = `
+  SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
+    SELECT ready_at ${fromMainLane} AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits
+  FROM queues q WHERE q.id = ? AND q.paused = 0`;
+const selectFirstFromPriority = `
+  (SELECT queue_id, ${positionColumns} ${fromMainLane} AND ${isDue} AND ready_priority >= ?
+    ORDER BY ${positionColumns} LIMIT 1)
+  UNION ALL (SELECT queue_id, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
+    WHERE queue_id = ? AND ready_priority >= ? ORDER BY ${positionColumns} LIMIT 1)`;
+
+const readyTaskOf = (row: ReadyRow): ReadyTask =>
+  Object.assign(liveTaskOf(row), {
+    rank: rankOf(row.ready_priority, row.ready_at.getTime()),
+    enqueuedAtMs: row.enqueued_at.getTime(),
+    payload: row.payload,
+  });
+
+/** A step of a walk along the main lane of a queue: up to `entries` ready tasks after a position. */
+export interface ReadyStep {
+  readonly queueId: number;
+  readonly after: ReadyPosition;
+  readonly entries: number;
+}
+
+/** The parameters of {@link fromReadyAfter} and of the number that follows it. */
+export const stepValues = ({ queueId, after, entries }: ReadyStep, limitOrOffset = entries): unknown[] => [
+  queueId,
+  ...positionValues(after),
+  limitOrOffset,
+];
+
+/** The entries of a step, in order; without a lock. */
+export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]> =>
+  (await sql.rows<ReadyRow>(selectReady, stepValues(step))).map((row) => ({
+    rank: rankOf(row.ready_priority, row.ready_at.getTime()),
+    id: row.id,
+    payloadBytes: row.payload_bytes,
+  }));
+
+/** The condition for tasks of these types; null stands for tasks without a type. */
+export const typeCondition = (types: readonly (string | null)[]): Condition => {
+  const named = types.filter((type) => type !== null).map((type) => Buffer.from(type, 'utf8'));
+  if (named.length === 0) return ['type IS NULL'];
+  return [named.length < types.length ? '(type IN (?) OR type IS NULL)' : 'type IN (?)', named];
+};
+
+/**
+ * The first `limit` entries of one step that have one of these types. `end` is the last entry of the step, or null when
+ * the lane ends in it. Without a lock.
+ */
+export const findReadyOfTypes = async (
+  sql: Sql,
+  step: ReadyStep,
+  types: readonly (string | null)[],
+  limit: number,
+): Promise<{ readonly found: ReadyEntry[]; readonly end: ReadyPosition | null }> => {
+  const [isOfTypes, ...typeValues] = typeCondition(types);
+  // On MariaDB the union of an unsigned number and NULL is a decimal, which arrives as text.
+  const rows = await sql.rows<PositionRow & { payload_bytes: number | string | null }>(
+    selectReadyOfTypes(isOfTypes),
+    [...stepValues(step), ...typeValues, limit, ...stepValues(step, step.entries - 1)],
+  );
+  const found: ReadyEntry[] = [];
+  let end: ReadyPosition | null = null;
+  for (const row of rows) {
+    if (row.payload_bytes === null) end = positionOf(row);
+    else found.push({ ...positionOf(row), payloadBytes: Number(row.payload_bytes) });
+  }
+  return { found, end };
+};
+
+/** The types in one step, each with its first rank. */
+export interface SeenTypes {
+  readonly types: ReadonlyMap<string | null, number>;
+  /** The last rank of all, 0 for none. */
+  readonly lastRank: number;
+  /** As of {@link findReadyOfTypes}. */
+  readonly end: ReadyPosition | null;
+}
+
+/** Reads the types in one step, without a lock. */
+export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTypes> => {
+  const rows = await sql.rows<{
+    type: Buffer | null;
+    ready_priority: number;
+    first_at: Date;
+    last_at: Date;
+    end_id: string | null;
+  }>(selectReadyTypes, [...stepValues(step), ...stepValues(step, step.entries - 1)]);
+  const types = new Map<string | null, number>();
+  let lastRank = 0;
+  let end: ReadyPosition | null = null;
+  for (const row of rows) {
+    const type = textOrNull(row.type);
+    const rank = rankOf(row.ready_priority, row.first_at.getTime());
+    lastRank = Math.max(lastRank, rankOf(row.ready_priority, row.last_at.getTime()));
+    if (row.end_id === null) types.set(type, Math.min(rank, types.get(type) ?? Infinity));
+    else end = { id: row.end_id, rank };
+  }
+  return { types, lastRank, end };
+};
+
+/** Locks those of these tasks that are still ready and that no other transaction is claiming. */
+export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<ReadyTask[]> =>
+  ids.length === 0
+    ? []
+    : (await sql.rows<ReadyRow>(lockReadyById, [idValues(ids), queueId])).map(readyTaskOf);
+
+/** Locks the first ready tasks of the main lane, except those that another transaction is claiming. */
+export const lockFirstReady = async (sql: Sql, queueId: number, limit: number): Promise<ReadyTask[]> =>
+  (await sql.rows<ReadyRow>(lockFirstReadyRows, [queueId, limit, queueId])).map(readyTaskOf);
+
+/** Counts an attempt of these tasks, and removes them from the ready index. */
+export const markClaimed = (sql: Sql, ids: readonly string[]): void => {
+  sql.defer(markClaimedById, [idValues(ids)]);
+};
+
+/** When the callers that wait in a queue may find a task. */
+export interface QueueWait {
+  /** The time until a task of the main lane is due: 0 when one is, Infinity when none is soon. */
+  readonly waitMs: number;
+  readonly hasHadLimits: boolean;
+}
+
+/** Looks `aheadMs` into the main lanes of queues; without paused ones. */
+export const readWaits = async (
+  sql: Sql,
+  queueIds: readonly number[],
+  aheadMs: number,
+): Promise<Map<number, QueueWait>> => {
+  const rows = await selectEach<{ queue_id: number; wait_ms: string | number | null; had_limits: number }>(
+    sql,
+    selectWait,
+    queueIds.map((id) => [id, aheadMs * 1_000, id]),
+  );
+  return new Map(
+    rows.map((row) => [
+      row.queue_id,
+      { waitMs: Math.max(0, Number(row.wait_ms ?? Infinity)), hasHadLimits: row.had_limits === 1 },
+    ]),
+  );
+};
+
+/** Since when the oldest ready task of each queue is ready. It reads the first task and lane of each priority in use. */
+export const readOldestReady = async (
+  sql: Sql,
+  queueIds: readonly number[],
+): Promise<Map<number, number>> => {
+  const oldestMs = new Map<number, number>();
+  let unread = queueIds.map((id) => ({ id, priority: 0 }));
+  while (unread.length > 0) {
+    const rows = await selectEach<PositionRow & { queue_id: number }>(
+      sql,
+      selectFirstFromPriority,
+      unread.map(({ id, priority }) => [id, priority, id, priority]),
+    );
+    for (const { queue_id: id, ready_at: readyAt } of rows)
+      oldestMs.set(id, Math.min(readyAt.getTime(), oldestMs.get(id) ?? Infinity));
+    unread = [...groupBy(rows, (row) => row.queue_id)].map(([id, firsts]) => ({
+      id,
+      priority: Math.min(...firsts.map((row) => row.ready_priority)) + 1,
+    }));
+  }
+  return oldestMs;
+};
