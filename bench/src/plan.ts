@@ -38,6 +38,9 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'W6', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.5, full: 1 } },
   { workload: 'W7', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.25, full: 1 } },
   { workload: 'W8', sides: spoolAndFloor, rounds: { short: 1, full: 5 }, size: { short: 0.5, full: 1 } },
+  { workload: 'W9', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W10', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 1, full: 1 } },
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */

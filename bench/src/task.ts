@@ -5,6 +5,7 @@ export interface BenchTask {
   readonly threadId: string | null;
   /** Position in its thread, from 0; 0 for tasks without a thread. */
   readonly sequence: number;
+  readonly limitKey?: string;
   /** Pads the payload to the size of a small order. */
   readonly note: string;
 }

@@ -91,9 +91,10 @@ export class PlainSqlSide implements Side {
 }
 
 const threadInsertOf = ({ threadId }: BenchTask, queue: QueueRecord): ThreadInsert => ({
-  queueId: queue.id,
+  queue,
   type: null,
-  ordering: queue.configuration.ordering,
+  priority: 5,
+  limitKey: null,
   thread: threadId === null ? null : { key: threadKeyOf(0, threadId), threadId, scopeQueueId: 0 },
   kind: 'arrival',
   requestedAtMs: null,
@@ -117,5 +118,7 @@ const rowOf = (task: BenchTask, queue: QueueRecord, { thread }: ThreadInsert, pl
     restartedFrom: null,
     deadLetter: null,
     schedule: null,
+    priority: 5,
+    limitKey: null,
   };
 };

@@ -10,7 +10,8 @@ import { readTask, type BenchTask, type Outcome } from '../task.js';
 import type { Endpoint } from './catalogue.js';
 import { sendBatches, untilAborted, type Consumer, type Load, type Side } from './side.js';
 
-const queue = 'bench';
+/** The queue of every workload. */
+export const queue = 'bench';
 const retryAfterMs = 100;
 const deadPageSize = 200;
 const pollWaitMs = 20_000;
@@ -19,6 +20,9 @@ const pollWaitMs = 20_000;
 export class SpoolSide implements Side {
   readonly keepsOrder = true;
   private readonly replicas: ApiProcess[];
+  /** The clients that producers and workers take in turn. */
+  private readonly balanced: SpoolClient[];
+  private turn = 0;
 
   private constructor(
     readonly endpoint: Endpoint,
@@ -26,6 +30,7 @@ export class SpoolSide implements Side {
     readonly client: SpoolClient,
   ) {
     this.replicas = [api];
+    this.balanced = [client];
   }
 
   /** Starts the API on an empty database and creates the queue with the default configuration. */
@@ -43,6 +48,11 @@ export class SpoolSide implements Side {
     return new SpoolClient({ url: replica.url, apiKey: replica.apiKey });
   }
 
+  /** Starts another replica, which shares the producers and workers from now on. */
+  async scaleOut(): Promise<void> {
+    this.balanced.push(await this.openReplica());
+  }
+
   get serviceIds(): readonly number[] {
     return this.replicas.map(({ processId }) => processId);
   }
@@ -50,8 +60,9 @@ export class SpoolSide implements Side {
   async enqueue(tasks: readonly BenchTask[], load: Load): Promise<void> {
     await sendBatches(tasks, load, async (batch) => {
       const [only] = batch;
-      if (batch.length === 1 && only !== undefined) await this.client.tasks.enqueue(queue, taskInput(only));
-      else await this.client.tasks.enqueueBatch(queue, batch.map(taskInput));
+      if (batch.length === 1 && only !== undefined)
+        await this.nextClient().tasks.enqueue(queue, taskInput(only));
+      else await this.nextClient().tasks.enqueueBatch(queue, batch.map(taskInput));
     });
   }
 
@@ -62,7 +73,7 @@ export class SpoolSide implements Side {
   async drain(consumer: Consumer): Promise<void> {
     const errors: unknown[] = [];
     const workers = Array.from({ length: consumer.load.inFlight }, () =>
-      startWorker(this.client, consumer, errors),
+      startWorker(this.nextClient(), consumer, errors),
     );
     await untilAborted(consumer.finished);
     await Promise.all(workers.map((worker) => worker.stop()));
@@ -95,10 +106,16 @@ export class SpoolSide implements Side {
   async close(): Promise<void> {
     await Promise.all(this.replicas.map((replica) => replica.stop()));
   }
+
+  private nextClient(): SpoolClient {
+    this.turn += 1;
+    return this.balanced[this.turn % this.balanced.length] ?? this.client;
+  }
 }
 
 const taskInput = (task: BenchTask) => ({
   payload: task,
+  limitKey: task.limitKey,
   ...(task.threadId === null ? {} : { threadId: task.threadId }),
 });
 

@@ -3,7 +3,16 @@ import type { Side } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { idle, mixed } from './latency.js';
-import { failures, freeTasks, hotThread, singles, threads } from './throughput.js';
+import {
+  failures,
+  freeTasks,
+  hotThread,
+  lapses,
+  replicas,
+  saturatedKey,
+  singles,
+  threads,
+} from './throughput.js';
 import type { Workload, WorkloadRun } from './workload.js';
 
 /** A workload with a `run` that opens its side and closes it afterwards. */
@@ -39,6 +48,9 @@ export const workloads = {
   W6: onAnySide(longThread),
   W7: onSpool(failures),
   W8: onAnySide(singles),
+  W9: onSpool(saturatedKey),
+  W10: onSpool(replicas),
+  W11: onSpool(lapses),
 };
 
 /** The name of a workload. */

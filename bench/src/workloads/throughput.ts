@@ -1,10 +1,20 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
 import { startProcessorTime } from '../processor-time.js';
 import type { Side } from '../sides/side.js';
-import type { SpoolSide } from '../sides/spool-side.js';
+import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { TaskGenerator, type BenchTask, type Outcome } from '../task.js';
-import { Drain, fillAndDrain, rateOf, scaled, warmUp, type Loads, type Workload } from './workload.js';
+import {
+  Drain,
+  fillAndDrain,
+  rateOf,
+  scaled,
+  warmUp,
+  type Loads,
+  type Workload,
+  type WorkloadRun,
+} from './workload.js';
 
 const threadCount = 1_000;
 /** 1,000 concurrent tasks in total: with 1,000 threads no more can run. */
@@ -30,6 +40,14 @@ const measure = async ({ side, tasks, loads, serverId }: Run) => {
   const enqueued: Reading = { metric: 'enqueued', unit: 'tasks/s', value: enqueuedPerSecond };
   return { readings: [drained, enqueued, ...processorTime(tasks.length)], violations };
 };
+
+/** Several runs as one, with the name of each in its metrics. */
+const sideBySide = (runs: Readonly<Record<string, WorkloadRun>>): WorkloadRun => ({
+  readings: Object.entries(runs).flatMap(([name, { readings }]) =>
+    readings.map((reading) => ({ ...reading, metric: `${reading.metric}, ${name}` })),
+  ),
+  violations: Object.values(runs).flatMap(({ violations }) => violations),
+});
 
 /** W1 and W2 differ in their threads only. */
 const bulkWorkload = (title: string, purpose: string, threads: number): Workload => ({
@@ -144,13 +162,77 @@ export const singles: Workload = {
     const threaded = await measure({ side, tasks, loads: singleTasks, serverId });
     const withoutThreads = generator.spread(count, 0);
     const free = await measure({ side, tasks: withoutThreads, loads: singleTasks, serverId });
-    const named = (suffix: string) => (reading: Reading) => ({
-      ...reading,
-      metric: `${reading.metric}, ${suffix}`,
-    });
+    return sideBySide({ threads: threaded, free });
+  },
+};
+
+/** W9. */
+export const saturatedKey: Workload<SpoolSide> = {
+  title: 'W9: 1,000 limited keys behind 100,000 tasks of a saturated one',
+  purpose: 'Whether a saturated key delays the others: it must not.',
+  async run(side, size, serverId) {
+    const generator = new TaskGenerator();
+    const keyed = (count: number, keyOf: (index: number) => string): BenchTask[] =>
+      generator.spread(count, 0).map((task, index) => ({ ...task, limitKey: keyOf(index) }));
+    const measureOthers = () =>
+      measure({
+        side,
+        tasks: keyed(scaled(10_000, size), (index) => `key-${index % 1_000}`),
+        loads: batches,
+        serverId,
+      });
+    await side.client.queues.patch(queue, { limits: { perKey: { maxInProgress: 1 } } });
+    await measureOthers();
+    const alone = await measureOthers();
+    await side.enqueue(
+      keyed(scaled(100_000, size), () => 'saturated'),
+      batches.enqueue,
+    );
+    await side.client.tasks.dequeue(queue, { workerId: 'holder', keepaliveTimeoutMs: 3_600_000 });
+    return sideBySide({ alone, behind: await measureOthers() });
+  },
+};
+
+/** W10. */
+export const replicas: Workload<SpoolSide> = {
+  title: 'W10: the tasks of W1 on one replica and on three',
+  purpose: 'What further replicas on one database gain and cost.',
+  async run(side, size, serverId) {
+    const generator = new TaskGenerator();
+    const measureOnce = async () => {
+      await fillAndDrain(
+        side,
+        generator.spread(scaled(15_000, size), threadCount, `warm-up-${side.serviceIds.length}`),
+        batches,
+      );
+      const tasks = generator.spread(scaled(50_000, size), threadCount, `of-${side.serviceIds.length}`);
+      return await measure({ side, tasks, loads: batches, serverId });
+    };
+    const one = await measureOnce();
+    await side.scaleOut();
+    await side.scaleOut();
+    return sideBySide({ one, three: await measureOnce() });
+  },
+};
+
+/** W11. */
+export const lapses: Workload<SpoolSide> = {
+  title: 'W11: 10,000 leases that lapse at one instant',
+  purpose: 'How soon the threads of a fleet that has died move on.',
+  async run(side, size) {
+    const { tasks, queues } = side.client;
+    const count = scaled(10_000, size);
+    await side.enqueue(new TaskGenerator().spread(count, count), batches.enqueue);
+    const lapsesAtMs = Date.now() + 2_000 + count;
+    for (let held = 0; held < count;) {
+      const request = { workerId: 'dying', max: 500, keepaliveTimeoutMs: lapsesAtMs - Date.now() };
+      held += (await tasks.dequeue(queue, request)).tasks.length;
+    }
+    await pause(lapsesAtMs - Date.now());
+    while ((await queues.get(queue)).counts.inProgress > 0) await pause(50);
     return {
-      readings: [...threaded.readings.map(named('threads')), ...free.readings.map(named('free'))],
-      violations: [...threaded.violations, ...free.violations],
+      readings: [{ metric: 'until the last is swept', unit: 'ms', value: Date.now() - lapsesAtMs }],
+      violations: [],
     };
   },
 };
