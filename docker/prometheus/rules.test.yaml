@@ -23,7 +23,18 @@ tests:
       - { series: 'spool_queue_oldest_ready_age_seconds{queue="manned"}', values: '0+60x20' }
       - { series: 'spool_queue_oldest_ready_age_seconds{queue="alone"}', values: '0+60x20' }
       - { series: 'spool_schedules_late{instance="a"}', values: '0x5 3x20' }
+      - { series: 'spool_queue_tasks{queue="manned",phase="in_progress"}', values: '10x20' }
+      - { series: 'spool_queue_limit{queue="manned",scope="queue",limit="in_progress"}', values: '10x20' }
     alert_rule_test:
+      - { alertname: SpoolQueueAtItsLimit, eval_time: 10m, exp_alerts: [] }
+      - alertname: SpoolQueueAtItsLimit
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: { severity: warning, queue: manned }
+            exp_annotations:
+              summary: The queue manned is at its limit
+              description: Its limit holds tasks back for more than five minutes. More workers do not help.
+              runbook: docs/runbooks.md#a-queue-is-at-its-limit
       - { alertname: SpoolSchedulesLate, eval_time: 7m, exp_alerts: [] }
       - alertname: SpoolSchedulesLate
         eval_time: 8m

@@ -44,6 +44,22 @@ groups:
           description: 'Tasks wait behind one that has run for {{ $value | humanizeDuration }}. Find it among the tasks in progress, longest first, and ask its worker what it does.'
           runbook: docs/runbooks.md#a-thread-is-held-up
 
+      - alert: SpoolQueueAtItsLimit
+        expr: |
+          (
+            max by (queue) (spool_queue_tasks{phase="in_progress"})
+              >= 0.9 * max by (queue) (spool_queue_limit{scope="queue", limit="in_progress"})
+            or sum by (queue) (rate(spool_tasks_dequeued_total[5m]))
+              >= 0.9 * max by (queue) (spool_queue_limit{scope="queue", limit="rate"})
+          )
+          and max by (queue) (spool_queue_oldest_ready_age_seconds) > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The queue {{ $labels.queue }} is at its limit'
+          description: 'Its limit holds tasks back for more than five minutes. More workers do not help.'
+          runbook: docs/runbooks.md#a-queue-is-at-its-limit
+
       - alert: SpoolSchedulesLate
         expr: max(spool_schedules_late) > 0
         for: 2m
