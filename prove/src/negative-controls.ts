@@ -227,8 +227,8 @@ const runModified = async (
 
 /** All controls take minutes. A run with less time than this tries one. */
 const longMs = 100_000;
-/** A few seconds of traffic may miss a bug; two tries find each of these. */
-const maxTries = 2;
+/** A few seconds of traffic may miss a bug; on a busy machine two tries did. */
+const maxTries = 5;
 /** The number of controls that run at the same time, because each waits most of its time. */
 const concurrency = 2;
 

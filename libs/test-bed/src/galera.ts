@@ -51,7 +51,8 @@ export const findGaleraPrograms = async (): Promise<GaleraPrograms> => {
     installer: installer.path,
     provider: provider.path,
     serverOptions: mariadbd.root === undefined ? [] : [`--basedir=${path.join(mariadbd.root, 'usr')}`],
-    environment: { ...mariadbd.environment, PATH: folders.join(path.delimiter) },
+    // An unpacked rsync needs its libraries also where the server is installed.
+    environment: { ...mariadbd.environment, ...transfer.environment, PATH: folders.join(path.delimiter) },
   };
 };
 
