@@ -64,14 +64,15 @@ export class Allowances {
     return admitByKey(tasks, (key) => this.of(key));
   }
 
-  /** The lanes whose keys allow a task, in order, at most `count` at a time. */
+  /** The lanes whose keys allow a task, in order: up to `count` at first, then ever more at a time. */
   async *openLanes(count: number): AsyncGenerator<Lane[]> {
     let after = firstPosition;
+    let size = count;
     for (let entries = Math.max(count, lanesPerPage.first); ; entries = lanesPerPage.later) {
       const lanes = await findLanes(this.sql, { queueId: this.queue.id, after, entries });
       await this.load(lanes);
       const open = this.admit(lanes);
-      while (open.length > 0) yield open.splice(0, count);
+      for (; open.length > 0; size *= 2) yield open.splice(0, size);
       const last = lanes[entries - 1];
       if (last === undefined) return;
       after = last;

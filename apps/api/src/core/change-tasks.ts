@@ -89,8 +89,7 @@ export const changeTasks = async (
     ...changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
     ...[...promotions].map(([threadKey, { queue }]) => ({ threadKey, queue })),
   ]);
-  for (const { task, queue } of changes)
-    if (task.lease !== null && queue.hasHadLimits) transaction.ready.addFreedSlot(queue.id);
+  noteLimits(work);
   recordStats(work);
   recordSteps(work);
   return promotions;
@@ -494,6 +493,15 @@ const writeOtherThreads = ({ transaction, locked, threadPlans }: Work, promotion
   }
   deleteThreads(transaction.sql, ended);
   updateThreads(transaction.sql, updates);
+};
+
+/** Notes the slots that were freed (L6), and the lanes that tasks may have left. */
+const noteLimits = ({ transaction: { ready, lanes }, changes }: Work): void => {
+  for (const { task, queue } of changes) {
+    if (!queue.hasHadLimits) continue;
+    if (task.lease !== null) ready.addFreedSlot(queue.id);
+    else if (task.limitKey !== null && task.eligibleAtMs !== null) lanes.add(queue.id, task.limitKey);
+  }
 };
 
 /** Counts how attempts ended, and how long they ran. */

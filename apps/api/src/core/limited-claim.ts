@@ -13,6 +13,7 @@ const parkedPerStep = 1_000;
 /** One transaction parks no more steps than this: the other claims of its queue wait for it. */
 const parkingSteps = 5;
 const depthGrowth = 4;
+const mostMerges = 5;
 
 /**
  * Locks the first ready tasks that the limits of their queue allow, and takes their tokens (L1 to L4). The claims of a
@@ -52,6 +53,8 @@ class LaneMerge {
   private chosen: (ReadyTask | ParkedEntry)[] = [];
   /** The keys of the tasks that this claim parked: the rows of their lanes do not lead to them yet. */
   private readonly parkedKeys = new Set<string>();
+  /** Parked tasks that another transaction has locked. They must not hide the rest. */
+  private readonly skippedIds = new Set<string>();
 
   constructor(
     private readonly transaction: TaskTransaction,
@@ -61,22 +64,27 @@ class LaneMerge {
 
   /** Locks the tasks. Returns null when the main lane needs more than one transaction. */
   async lock(): Promise<ReadyTask[] | null> {
-    const { queue, wanted } = this.demand;
-    if (!(await this.readMainLane())) return null;
+    for (let merges = 1; ; merges += 1) {
+      if (!(await this.readMainLane())) return null;
+      await this.readOpenLanes();
+      const chosen = fittingResponse(this.chosen);
+      const parkedIds = idsOf(chosen.filter((task) => !isLocked(task)));
+      const parked = await lockReady(this.transaction.sql, this.demand.queue.id, parkedIds);
+      if (parked.length === parkedIds.length || merges === mostMerges)
+        return [...chosen.filter(isLocked), ...parked].sort(comparePositions);
+      const lockedIds = new Set(idsOf(parked));
+      for (const id of parkedIds) if (!lockedIds.has(id)) this.skippedIds.add(id);
+    }
+  }
+
+  private async readOpenLanes(): Promise<void> {
     const newLanes = [...this.parkedKeys].map((limitKey) => ({ limitKey }));
     await this.allowances.load(newLanes);
     await this.readLanes(this.allowances.admit(newLanes));
-    for await (const lanes of this.allowances.openLanes(wanted)) {
+    for await (const lanes of this.allowances.openLanes(this.demand.wanted)) {
       await this.readLanes(lanes.filter((lane) => this.hasRoomAfter(lane)));
       if (!lanes.every((lane) => this.hasRoomAfter(lane))) break;
     }
-    const chosen = fittingResponse(this.chosen);
-    const parked = await lockReady(
-      this.transaction.sql,
-      queue.id,
-      idsOf(chosen.filter((task) => !isLocked(task))),
-    );
-    return [...chosen.filter(isLocked), ...parked].sort(comparePositions);
   }
 
   /** Chooses the first tasks of the main lane, once none of them is refused. Returns whether it got that far. */
@@ -110,16 +118,18 @@ class LaneMerge {
   private async readLanes(lanes: readonly { readonly limitKey: string }[]): Promise<void> {
     const { queue, wanted, types } = this.demand;
     let keys = lanes.map(({ limitKey }) => limitKey);
-    for (const key of keys) this.transaction.lanes.add(queue.id, key);
+    // A lane without tasks of some types need not be empty.
+    if (types === undefined) for (const key of keys) this.transaction.lanes.add(queue.id, key);
     for (let depth = Math.ceil(wanted / keys.length); keys.length > 0; depth *= depthGrowth) {
       const reads = keys.map((limitKey) => ({
         limitKey,
-        depth: Math.min(depth, wanted, this.allowances.of(limitKey)),
+        depth: Math.min(depth, wanted, this.allowances.of(limitKey)) + this.skippedIds.size,
       }));
       const found = await findParked(this.transaction.sql, queue.id, reads, types?.list);
-      this.choose(found);
+      for (const { limitKey } of found) this.transaction.lanes.add(queue.id, limitKey);
+      this.choose(found.filter(({ id }) => !this.skippedIds.has(id)));
       keys = [...groupBy(found, ({ limitKey }) => limitKey)]
-        .filter(([key, { length }]) => length === depth && length < this.allowances.of(key))
+        .filter(([key, { length }]) => length >= depth && depth < this.allowances.of(key))
         .filter(([, tasks]) => tasks.every((task) => this.hasRoomAfter(task)))
         .map(([key]) => key);
     }

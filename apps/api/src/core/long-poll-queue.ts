@@ -6,7 +6,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { Metrics } from '../monitoring/metrics.js';
 import { currentTraces, inTraces } from '../monitoring/tracing.js';
 import { Shutdown } from '../shutdown.js';
-import { readQueues } from '../store/queues.js';
+import { type QueueRecord, readQueues } from '../store/queues.js';
 import { readReadyTypes, readWaits } from '../store/ready-index.js';
 import type { ClaimRequest, ClaimedTask, ClaimResult } from './claim.js';
 import { findOpening } from './limited-claim.js';
@@ -85,6 +85,9 @@ export class Waiter {
   }
 }
 
+const restFactor = 5;
+const longestRestMs = 5_000;
+
 /**
  * The callers of dequeue on one queue, in the order of their arrival: those that take every task, or those of the same
  * types, so that a task of another type wakes none of them. One transaction runs at a time and the callers
@@ -94,11 +97,14 @@ export class Waiter {
 export class LongPollQueue {
   /** The queue's id, once a transaction has read it. */
   queueId: number | null = null;
+  /** The queue's name while it has a limit of tasks in progress: its callers may be waiting for a slot. */
+  slotsOf: string | null = null;
   private readonly waiters = new Set<Waiter>();
   private batch: ReadonlySet<Waiter> = new Set();
   private isServing = false;
   private mustPoll = false;
   private isClosing = false;
+  private restsUntilMs = 0;
   private retryTimer: NodeJS.Timeout | undefined;
 
   /** `onWaiting` is called when a caller begins to wait for a task. `types` is undefined for callers that take all. */
@@ -120,6 +126,17 @@ export class LongPollQueue {
   /** The number of callers for which a transaction has found nothing. */
   get waitingCount(): number {
     return [...this.waiters].filter(({ hasFoundNothing }) => hasFoundNothing).length;
+  }
+
+  /** Whether the search leaves a limited queue alone for now: a look past many keys must stay a small part of the load. */
+  get isResting(): boolean {
+    return this.isServing || performance.now() < this.restsUntilMs;
+  }
+
+  /** Rests in proportion to a look or a claim that began at a time of `performance.now()`. */
+  restAfter(startedAtMs: number): void {
+    const nowMs = performance.now();
+    this.restsUntilMs = nowMs + Math.min(longestRestMs, restFactor * (nowMs - startedAtMs));
   }
 
   /** Adds a caller. */
@@ -161,6 +178,7 @@ export class LongPollQueue {
         countWithin(present, limits.dequeueTasks, ({ request }) => request.max),
       );
       this.batch = new Set(batch);
+      const startedAtMs = performance.now();
       try {
         this.distribute(present, batch, await this.claimFor(batch));
       } catch (error) {
@@ -169,6 +187,7 @@ export class LongPollQueue {
         this.mustPoll = true;
       }
       this.batch = new Set();
+      this.restAfter(startedAtMs);
     }
     this.isServing = false;
   }
@@ -186,6 +205,7 @@ export class LongPollQueue {
     { queue, shares, isUnfinished, retryInMs }: ClaimResult,
   ): void {
     this.queueId = queue?.id ?? null;
+    this.slotsOf = queue !== null && hasSlots(queue) ? queue.name : null;
     const served = batch.filter((waiter, index) => {
       const share = queue === null ? null : (shares[index] ?? []);
       if (share !== null && share.length === 0) return false;
@@ -259,6 +279,13 @@ export class LongPollQueues implements OnApplicationShutdown {
     return this.byKey.get(keyOf(queueName, types));
   }
 
+  /** Whether callers that take other types than these may be waiting for a slot of a queue. */
+  hasRivals(queueName: string, types: TypeFilter): boolean {
+    return this.queues().some(
+      (one) => one.slotsOf === queueName && one.types?.key !== types.key && one.length > 0,
+    );
+  }
+
   /** Waits in a queue for the caller's response; `claim` serves it and those that wait with it. */
   async waitIn(queueName: string, waiter: Waiter, claim: ClaimForAll): Promise<Share> {
     const { types } = waiter.request;
@@ -304,8 +331,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.isSearching = true;
     let nextMs = pollEveryMs;
     try {
-      const { waits, withParked } = await this.database.read((sql) => readOpenings(sql, queueIds));
-      for (const queue of waiting) if (withParked.has(queue.queueId) && !queue.isEmpty) queue.poll();
+      const waits = await this.database.read((sql) => this.readWaitsWithinLimits(sql, waiting, queueIds));
       for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
       const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
       for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
@@ -315,6 +341,32 @@ export class LongPollQueues implements OnApplicationShutdown {
     }
     this.isSearching = false;
     this.searchIn(nextMs);
+  }
+
+  /** The time until each main lane has a task that limits allow. Callers for whom a parked task may be are polled. */
+  private async readWaitsWithinLimits(
+    sql: Sql,
+    waiting: readonly LongPollQueue[],
+    queueIds: readonly number[],
+  ): Promise<Map<number, number>> {
+    const found = await readWaits(sql, queueIds, pollEveryMs);
+    const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
+    const limited = await readQueues(
+      sql,
+      queueIds.filter((id) => found.get(id)?.hasHadLimits),
+    );
+    const lookInto = async (queue: QueueRecord): Promise<void> => {
+      const callers = waiting.filter(({ queueId, isResting }) => queueId === queue.id && !isResting);
+      const startedAtMs = performance.now();
+      const opening = callers.length === 0 ? 'none' : await findOpening(sql, queue);
+      if (opening === 'none') waits.delete(queue.id);
+      for (const one of callers) {
+        one.restAfter(startedAtMs);
+        if (opening === 'parked' && !one.isEmpty) one.poll();
+      }
+    };
+    await Promise.all([...limited.values()].map(lookInto));
+    return waits;
   }
 
   /** Notifies of the types that are ready in the queues of these callers, in turn as far as the time allows. */
@@ -334,24 +386,8 @@ export class LongPollQueues implements OnApplicationShutdown {
   }
 }
 
-/** The time until the main lane of each queue has a task that its limits allow, and the queues with such a parked task. */
-const readOpenings = async (sql: Sql, queueIds: readonly number[]) => {
-  const found = await readWaits(sql, queueIds, pollEveryMs);
-  const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
-  const withParked = new Set<number | null>();
-  const limited = await readQueues(
-    sql,
-    queueIds.filter((id) => found.get(id)?.hasHadLimits),
-  );
-  await Promise.all(
-    [...limited.values()].map(async (queue) => {
-      const opening = await findOpening(sql, queue);
-      if (opening === 'none') waits.delete(queue.id);
-      if (opening === 'parked') withParked.add(queue.id);
-    }),
-  );
-  return { waits, withParked };
-};
+const hasSlots = ({ configuration }: QueueRecord): boolean =>
+  (configuration.limits.maxInProgress ?? configuration.limits.perKey?.maxInProgress) !== undefined;
 
 const keyOf = (queueName: string, types: TypeFilter | undefined): string =>
   types === undefined ? queueName : `${queueName} ${types.key}`;

@@ -45,6 +45,8 @@ export class TypeSearch {
     const isWalking = startedAtMs >= search.nextAtMs;
     if (!isWalking || search.position !== firstPosition) await look({ rank: search.lastRank, id: '0' });
     if (!isWalking) return seen;
+    // The last task of the walk before may have been less urgent than all that are left.
+    if (search.position === firstPosition) search.lastRank = 0;
     const end = await look(search.position);
     search.position = end ?? firstPosition;
     search.spentMs += now() - startedAtMs;

@@ -73,6 +73,11 @@ export class DequeueService {
     return [];
   }
 
+  /** Whether an exchange may take the slots that it frees. A worker of some types would keep them from all others. */
+  mayRetakeSlots(queueName: string, { types }: ClaimRequest): boolean {
+    return types === undefined || !this.longPolls.hasRivals(queueName, types);
+  }
+
   private async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
     const purpose = { kind: 'dequeue', callers: requests.length } as const;
     try {
@@ -161,7 +166,8 @@ export class ExchangeService {
   async exchange(queueName: string, request: ExchangeRequest, claimant: Claimant): Promise<Exchanged> {
     const { audit, disconnected } = claimant;
     const items = [...completeItems(request.complete, audit), ...failItems(request.fail, audit)];
-    const claim = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, audit);
+    const wanted = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, audit);
+    const claim = wanted !== null && this.dequeues.mayRetakeSlots(queueName, wanted) ? wanted : null;
     const { settled, tasks } =
       items.length === 0
         ? { settled: [], tasks: [] }

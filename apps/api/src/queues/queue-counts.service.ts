@@ -4,8 +4,9 @@ import { CallBatcher } from '../core/call-batcher.js';
 import { Database } from '../database/database.js';
 import { type CountedQueue, countQueues } from '../store/counters.js';
 
-/** Counts that take less time than this are never cached. */
+/** Counts that take less time, or walk fewer tasks, are never cached: a busy machine alone makes none stale. */
 const cheapCountMs = 50;
+const cheapCountTasks = 1_000;
 /** Other counts are cached for this many times their duration, so that counting stays a small part of the load. */
 const cacheFactor = 10;
 const maxCacheMs = 4_500;
@@ -48,7 +49,12 @@ export class QueueCountsService {
     if (stale.length > 0) {
       const counts = await this.database.read((sql) => countQueues(sql, stale));
       const durationMs = performance.now() - startedMs;
-      const cacheMs = durationMs < cheapCountMs ? 0 : Math.min(maxCacheMs, durationMs * cacheFactor);
+      const walked = [...counts.values()].reduce(
+        (sum, one) => sum + one.counts.scheduled + one.counts.backoff,
+        0,
+      );
+      const isCheap = durationMs < cheapCountMs || walked < cheapCountTasks;
+      const cacheMs = isCheap ? 0 : Math.min(maxCacheMs, durationMs * cacheFactor);
       for (const [id, counted] of counts) this.cache.set(id, { counted, freshUntilMs: startedMs + cacheMs });
     }
     return new Map(

@@ -117,6 +117,16 @@ describe('L3: the limits of keys', () => {
     expect(await take(queue)).toEqual(['urgent', 'head', 'usual']);
   });
 
+  it('pass a parked task that another transaction has locked', async () => {
+    const queue = await makeQueue({ limits: oneEach });
+    const { id } = await here.enqueue(queue, { limitKey: 'a' });
+    await here.enqueue(queue, { limitKey: 'a', payload: 'next' });
+    await spool.database.write(async (sql) => {
+      await sql.rows('SELECT id FROM tasks WHERE id = ? FOR UPDATE', [id]);
+      expect(await take(queue, 1)).toEqual(['next']);
+    });
+  });
+
   it('L5: lose no task with the row of its lane', async () => {
     const queue = await makeQueue({ limits: oneEach });
     const { id } = await here.enqueue(queue, { limitKey: 'lost' });
@@ -148,6 +158,19 @@ describe('L1: the slots of a queue', () => {
       expect(held).toHaveLength(3);
       await here.complete(held);
     }
+  });
+
+  it('are not kept by exchanges from a waiting worker of another type', async () => {
+    const queue = await makeQueue({ limits: { maxInProgress: 1 } });
+    await here.enqueueBatch(queue, [{ type: 'mail' }, { type: 'bill' }, { type: 'mail' }]);
+    const { id, leaseToken } = await here.takeOne(queue);
+    const waiting = here.takeOne(queue, { waitMs: 30_000 });
+    await untilWaiting(spool, queue, 1);
+    const { tasks } = await here.exchange(queue, {
+      complete: [{ id, leaseToken }],
+      dequeue: { workerId: 'w', types: ['mail'] },
+    });
+    expect([tasks, (await waiting).type]).toEqual([[], 'bill']);
   });
 
   it('are freed however a lease ends, and taken again by an exchange', async () => {
