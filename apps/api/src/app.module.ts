@@ -59,6 +59,8 @@ import { QueuesService } from './queues/queues.service.js';
 import { ScheduleRunsService } from './schedules/schedule-runs.service.js';
 import { SchedulesController } from './schedules/schedules.controller.js';
 import { SchedulesService } from './schedules/schedules.service.js';
+import { SearchController } from './search/search.controller.js';
+import { SearchService } from './search/search.service.js';
 import { IdentityProvider } from './sessions/identity-provider.js';
 import { ProviderSignInService } from './sessions/provider-sign-in.service.js';
 import { ProviderSignInController, SessionsController } from './sessions/sessions.controller.js';
@@ -86,6 +88,7 @@ const controllers = [
   DeadTasksController,
   OperationsController,
   SchedulesController,
+  SearchController,
   WorkersController,
   EventsController,
   StatisticsController,
@@ -133,6 +136,7 @@ const services: Provider[] = [
   RefusedLeases,
   ScheduleRunsService,
   SchedulesService,
+  SearchService,
   SessionsService,
   SettleService,
   SignInThrottle,

@@ -3,6 +3,7 @@ import { DeadTasks, Operations } from './dead-tasks.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
 import { Queues } from './queues.js';
 import { Schedules } from './schedules.js';
+import { Search } from './search.js';
 import { Tasks } from './tasks.js';
 import { Threads } from './threads.js';
 import { Transport, type SpoolClientOptions } from './transport.js';
@@ -21,6 +22,7 @@ export class SpoolClient {
   readonly deadTasks: DeadTasks;
   readonly operations: Operations;
   readonly schedules: Schedules;
+  readonly search: Search;
   readonly session: CurrentSession;
   readonly sessions: Sessions;
   readonly apiKeys: ApiKeys;
@@ -40,6 +42,7 @@ export class SpoolClient {
     this.deadTasks = new DeadTasks(transport);
     this.operations = new Operations(transport);
     this.schedules = new Schedules(transport);
+    this.search = new Search(transport);
     this.session = new CurrentSession(transport);
     this.sessions = new Sessions(transport);
     this.apiKeys = new ApiKeys(transport);

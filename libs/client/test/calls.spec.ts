@@ -83,6 +83,8 @@ const everyCall: Record<string, () => Promise<unknown>> = {
     client.schedules.backfill('nightly', { from: '2026-11-30T00:00:00Z', to: '2026-12-01T00:00:00Z' }),
   deleteSchedule: () => client.schedules.delete('nightly'),
   previewSchedule: () => client.schedules.preview({ specs: [{ cron: '@daily' }] }),
+  searchTasks: () => client.search.tasks({ q: 'state:dead order-7' }),
+  getSuggestions: () => client.search.suggestions('order-7'),
   signIn: () => client.session.signIn({ username: 'admin', password: 'secret' }),
   getSession: () => client.session.get(),
   signOut: () => client.session.signOut(),

@@ -12,6 +12,7 @@ export * from './route.js';
 export * from './routes.js';
 export * from './scalars.js';
 export * from './schedule.js';
+export * from './search.js';
 export * from './session.js';
 export * from './task.js';
 export * from './thread.js';

@@ -8,6 +8,7 @@ import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
 import { queueRoutes } from './queue.js';
 import { scheduleRoutes } from './schedule.js';
+import { searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
 import { taskRoutes } from './task.js';
 import { threadRoutes } from './thread.js';
@@ -21,6 +22,7 @@ export const routes = {
   ...deadTaskRoutes,
   ...operationRoutes,
   ...scheduleRoutes,
+  ...searchRoutes,
   ...sessionRoutes,
   ...apiKeyRoutes,
   ...operatorRoutes,

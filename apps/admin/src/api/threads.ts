@@ -47,15 +47,6 @@ export const useOldestThreads = (limit: number) =>
     },
   );
 
-/** The first threads whose ids begin with a text, as a search finds them: read once. */
-export const useFoundThreads = (prefix: string, limit: number) =>
-  useQuery({
-    queryKey: ['threads', 'found', prefix, limit],
-    queryFn: ({ signal }) => client.threads.list({ prefix, limit }, { signal }),
-    enabled: prefix !== '',
-    meta: { isLive: false },
-  });
-
 /** A thread: its running member, its head and what runs next. */
 export const useThread = ({ threadId, queue }: ThreadKey) =>
   useRead(

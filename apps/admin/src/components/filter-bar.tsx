@@ -1,7 +1,13 @@
 import { Combobox, Pill, PillsInput, useCombobox, type ComboboxStore } from '@mantine/core';
+import {
+  formatFilter,
+  formatFilterPart,
+  parseFilter,
+  type FilterIssue,
+  type FilterPart,
+} from '@spool/contracts';
 import { IconFilter } from '@tabler/icons-react';
 import { useState, type KeyboardEvent } from 'react';
-import { formatFilter, formatFilterPart, parseFilter, type FilterPart } from './task-filter.js';
 import './filters.css';
 
 interface DraftFieldProps {
@@ -29,7 +35,7 @@ const DraftField = (props: DraftFieldProps) => {
       <PillsInput.Field
         data-filter-bar
         aria-label={label}
-        placeholder={isFirst ? 'Filter: state:dead type:email thread:order-*' : ''}
+        placeholder={isFirst ? 'An id, a word, or state:dead thread:order-*' : ''}
         autoComplete="off"
         spellCheck={false}
         value={draft}
@@ -62,8 +68,7 @@ interface FilterBarProps {
   readonly value: string | undefined;
   readonly onChange: (value: string | undefined) => void;
   readonly fields: readonly FilterField[];
-  /** Returns why a part is not valid; null when it is. */
-  readonly issueOf: (part: FilterPart) => string | null;
+  readonly issues: readonly FilterIssue[];
 }
 
 const maxSuggestions = 12;
@@ -125,7 +130,7 @@ const useFilterDraft = ({ value = '', onChange }: Pick<FilterBarProps, 'value' |
 };
 
 /** The bar of a filter. Its parts are chips; keys and values of the next part are suggested. */
-export const FilterBar = ({ label, value, onChange, fields, issueOf }: FilterBarProps) => {
+export const FilterBar = ({ label, value, onChange, fields, issues }: FilterBarProps) => {
   const { draft, setDraft, parts, commit, removeAt } = useFilterDraft({ value, onChange });
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
   const suggestions = suggestionsFor(draft, fields);
@@ -144,7 +149,7 @@ export const FilterBar = ({ label, value, onChange, fields, issueOf }: FilterBar
                 <Chip
                   key={`${formatFilterPart(part)} ${index}`}
                   part={part}
-                  issue={issueOf(part)}
+                  issue={issues.find((issue) => issue.index === index)?.message ?? null}
                   onRemove={() => removeAt(index)}
                 />
               ))}

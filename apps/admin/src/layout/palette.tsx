@@ -6,15 +6,13 @@ import {
   type SpotlightActionData,
   type SpotlightActionGroupData,
 } from '@mantine/spotlight';
+import { formatFilterPart, type SuggestedThread, type TaskSummary } from '@spool/contracts';
 import { IconSearch } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
-import { useQueueNames } from '../api/queues.js';
-import { useFoundTask } from '../api/tasks.js';
-import { useFoundThreads } from '../api/threads.js';
+import { filterOf, useFirstMatches, useSuggestions } from '../api/search.js';
 import { usePageCommands } from '../components/page-actions.js';
 import { setZone, useZone, zoneName } from '../components/time.js';
-import { formatFilterPart } from '../components/task-filter.js';
 import { statusOf } from '../components/task-status.js';
 import { formatCounted } from '../format.js';
 import { openKeyHelp } from '../keys.js';
@@ -24,9 +22,7 @@ import { navigationItems } from './navigation.js';
 import '@mantine/spotlight/styles.css';
 
 const taskIdPattern = /^[1-9][0-9]{0,18}$/;
-const mostQueues = 5;
-const mostThreads = 5;
-const typingPauseMs = 100;
+const typingPauseMs = 150;
 
 type Action = SpotlightActionData;
 type Group = SpotlightActionGroupData;
@@ -45,36 +41,41 @@ const useOpening = () => {
     queue: (queue: string) => () => void navigate({ to: '/queues/$queue', params: { queue } }),
     thread: (threadId: string, queue?: string) => () =>
       void navigate({ to: '/threads/line', search: { threadId, queue } }),
-    tasksOfThread: (threadId: string) => () =>
-      void navigate({ to: '/tasks', search: { q: formatFilterPart({ key: 'thread', value: threadId }) } }),
+    tasks: (q: string) => () => void navigate({ to: '/tasks', search: { q } }),
     threads: (prefix: string) => () => void navigate({ to: '/threads', search: { prefix } }),
   };
 };
 
-/** What the service has for a text: the task with this id, threads that begin with it, queues that contain it. */
-const useFoundActions = (text: string): Action[] => {
+const describeTask = (task: TaskSummary): string =>
+  [`${statusOf(task)} in ${task.queue}`, task.type, task.threadId, task.error?.type]
+    .filter(Boolean)
+    .join(' · ');
+
+/** The results of the service for a text: those that it names, threads that it may mean, and tasks that match it. */
+const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', Action[]> => {
   const opening = useOpening();
-  const [searched] = useDebouncedValue(text, typingPauseMs);
-  const names = useQueueNames();
-  const { data: task } = useFoundTask(taskIdPattern.test(searched) ? searched : null);
-  const { data: threads } = useFoundThreads(searched, mostThreads);
-  if (text === '') return [];
-  const queues = names.filter((name) => name.toLowerCase().includes(text.toLowerCase()));
-  return [
-    ...(task?.id === text
-      ? [action(`Task ${text}`, opening.task(text), `${statusOf(task)} in ${task.queue}`)]
-      : []),
-    ...queues.slice(0, mostQueues).map((name) => action(`Queue ${name}`, opening.queue(name))),
-    ...(threads?.items ?? [])
-      .filter(({ threadId }) => threadId.startsWith(text))
-      .map(({ threadId, queue, size }) =>
-        action(
-          `Thread ${threadId}`,
-          opening.thread(threadId, queue ?? undefined),
-          `${formatCounted(size, 'task')}${queue === null ? '' : ` in ${queue}`}`,
-        ),
-      ),
-  ];
+  const [paused] = useDebouncedValue(text, typingPauseMs);
+  const searched = paused === text ? text : '';
+  const { data: suggested } = useSuggestions(searched);
+  const { data: matches } = useFirstMatches(searched);
+  if (suggested === undefined) return { found: [], meant: [], matching: [] };
+  const ofTask = (task: TaskSummary) => action(`Task ${task.id}`, opening.task(task.id), describeTask(task));
+  const ofThread = ({ threadId, queue, size }: SuggestedThread) =>
+    action(
+      `Thread ${threadId}`,
+      opening.thread(threadId, queue ?? undefined),
+      `${formatCounted(size, 'task')}${queue === null ? '' : ` in ${queue}`}`,
+    );
+  const { task, queues, threads } = suggested;
+  return {
+    found: [
+      ...(task === null ? [] : [ofTask(task)]),
+      ...queues.map((name) => action(`Queue ${name}`, opening.queue(name))),
+      ...threads.filter(({ match }) => match === 'prefix').map(ofThread),
+    ],
+    meant: threads.filter(({ match }) => match !== 'prefix').map(ofThread),
+    matching: (matches?.items ?? []).filter(({ id }) => id !== text).map(ofTask),
+  };
 };
 
 /** Pages for a text as an id, whether or not it exists: a deleted task and a finished thread have pages too. */
@@ -83,8 +84,9 @@ const useIdActions = (text: string, found: readonly Action[]): Action[] => {
   if (text === '') return [];
   const all = [
     ...(taskIdPattern.test(text) ? [action(`Task ${text}`, opening.task(text))] : []),
+    action(`Search tasks for ${filterOf(text)}`, opening.tasks(filterOf(text))),
     action(`Thread ${text}`, opening.thread(text)),
-    action(`Tasks of thread ${text}`, opening.tasksOfThread(text)),
+    action(`Tasks of thread ${text}`, opening.tasks(formatFilterPart({ key: 'thread', value: text }))),
     action(`Threads with prefix ${text}`, opening.threads(text)),
   ];
   return all.filter(({ label }) => found.every((other) => other.label !== label));
@@ -152,11 +154,11 @@ const useFirstSelected = (shown: string): void => {
   }, [shown]);
 };
 
-/** The command palette: what exists, then the commands that contain the text, then the text as an id. */
+/** The command palette: direct results, the commands that contain the text, further results, then the text as an id. */
 export const Palette = ({ opening }: { readonly opening: number }) => {
   const [query, setQuery] = useState('');
   const text = query.trim();
-  const found = useFoundActions(text);
+  const { found, meant, matching } = useFoundActions(text);
   const commands = useCommandActions();
   const ids = useIdActions(text, found);
   useEffect(() => {
@@ -165,6 +167,8 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
   const groups = [
     { group: 'Found', actions: found },
     ...filterCommands(commands, text),
+    { group: 'Did you mean', actions: meant },
+    { group: 'Matching tasks', actions: matching },
     { group: 'Go to', actions: ids },
   ];
   useFirstSelected(text === '' ? '' : groups.flatMap(({ actions }) => actions.map(({ id }) => id)).join());

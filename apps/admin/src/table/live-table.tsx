@@ -14,6 +14,8 @@ interface LiveTableProps<Row> extends Pick<
   /** Whether a filter is set; an empty list then reports that nothing matches. */
   readonly isFiltered?: boolean;
   readonly emptyText: ReactNode;
+  /** Shown below the notice that a filter has no match. */
+  readonly noMatchHint?: ReactNode;
   /** Fills the page and scrolls by itself; otherwise the list scrolls with the page. */
   readonly isFullHeight?: boolean;
 }
@@ -89,7 +91,7 @@ const LoadMore = <Row,>({ list }: { readonly list: LiveList<Row> }) => {
 };
 
 const LoadedRows = <Row,>(props: LiveTableProps<Row> & { readonly isHovered: boolean }) => {
-  const { list, isFiltered = false, emptyText, isHovered, ...table } = props;
+  const { list, isFiltered = false, emptyText, noMatchHint, isHovered, ...table } = props;
   const keepsRemoved = isHovered && list.removed.size < list.rows.length;
   const rows =
     keepsRemoved || list.removed.size === 0
@@ -106,9 +108,13 @@ const LoadedRows = <Row,>(props: LiveTableProps<Row> & { readonly isHovered: boo
       />
     );
   if (list.hasMore)
-    return <EmptyNotice title="No match so far">The list has not been searched to its end.</EmptyNotice>;
+    return (
+      <EmptyNotice title="No match so far">
+        The list has not been searched to its end.{noMatchHint}
+      </EmptyNotice>
+    );
   return isFiltered ? (
-    <EmptyNotice title="Nothing matches">Remove a filter to see more.</EmptyNotice>
+    <EmptyNotice title="Nothing matches">Remove a filter to see more.{noMatchHint}</EmptyNotice>
   ) : (
     <EmptyNotice title="Nothing here yet">{emptyText}</EmptyNotice>
   );

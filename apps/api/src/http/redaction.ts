@@ -90,6 +90,11 @@ export class Redaction {
     this.paths = paths.flatMap((path) => [parseRedactionPath(path) ?? []]);
   }
 
+  /** Whether any path is configured. */
+  get hidesValues(): boolean {
+    return this.paths.length > 0;
+  }
+
   /** A JSON text with the mark in place of each hidden value. */
   redact(text: string): string {
     if (this.paths.length === 0) return text;

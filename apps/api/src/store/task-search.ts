@@ -1,10 +1,11 @@
-import type { TaskQuery, TaskState } from '@spool/contracts';
+import type { SearchedText, TaskQuery, TaskState } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { searchBudgetMs } from './dead-task-search.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
+import { textCondition } from './text-search.js';
 
 /** A page of tasks: the filters, the id that the page ends below, the number of rows. */
 export interface TaskSelection extends Omit<TaskQuery, 'queue' | 'threadId' | 'limit' | 'cursor'> {
@@ -12,6 +13,9 @@ export interface TaskSelection extends Omit<TaskQuery, 'queue' | 'threadId' | 'l
   readonly queueIds: readonly number[] | null;
   /** The keys of one thread id in each scope; null for any thread. */
   readonly threadKeys: readonly string[] | null;
+  readonly texts?: readonly SearchedText[];
+  /** The time after which a part of the search starts no further statement; {@link searchBudgetMs} by default. */
+  readonly budgetMs?: number;
   readonly belowId: string | null;
   readonly rows: number;
 }
@@ -29,9 +33,21 @@ interface TaskSource {
   readonly conditions: readonly Condition[];
 }
 
-/** All tables draw ids from one sequence, so a window of ids is at most as many rows in all tables together. */
-const idsPerWindow = 5_000n;
-const idsPerChunk = 1_000;
+/** The rows that a part of a search found, and the lowest id searched if the part ended early. */
+interface SearchedRows {
+  readonly found: readonly TaskViewRow[];
+  readonly searchedDownTo: string | null;
+}
+
+/**
+ * The ids of one statement: fewer where a row costs more. All tables draw ids from one sequence, so a window of ids is
+ * at most as many rows in all tables together.
+ */
+const stepOf = ({ texts = [] }: TaskSelection): { idsPerWindow: bigint; idsPerChunk: number } => {
+  if (texts.some(({ field }) => field === 'payload')) return { idsPerWindow: 500n, idsPerChunk: 500 };
+  return { idsPerWindow: texts.length > 0 ? 2_000n : 5_000n, idsPerChunk: 1_000 };
+};
+
 /** A selection with more candidates than this in its index is found by walking the primary key instead. */
 const maxCandidates = 5_000;
 
@@ -42,21 +58,22 @@ const maxCandidates = 5_000;
 export const searchTasks = async (sql: Sql, selection: TaskSelection): Promise<FoundTasks> => {
   const { queueIds, belowId, rows } = selection;
   if (queueIds?.length === 0) return { rows: [], searchedDownTo: null };
-  const found: TaskViewRow[] = [];
+  const parts: SearchedRows[] = [];
   const unindexed: TaskSource[] = [];
-  for (const source of sourcesOf(selection)) {
-    if (isDense(selection)) {
+  for (const source of sourcesOf(selection).map((one) => withTexts(one, selection))) {
+    if (isDense(selection) && !hasTexts(selection)) {
       const below: Condition[] = belowId === null ? [] : [['t.id < ?', belowId]];
-      found.push(...(await read(sql, source, below, rows)));
+      parts.push({ found: await read(sql, source, below, rows), searchedDownTo: null });
       continue;
     }
     const candidates = await findCandidates(sql, source.table, selection);
     if (candidates === null) unindexed.push(source);
-    else found.push(...(await readCandidates(sql, source, candidates, selection)));
+    else parts.push(await readCandidates(sql, source, candidates, selection));
   }
-  const walked = await walk(sql, unindexed, selection);
-  const { searchedDownTo } = walked;
-  const newest = [...found, ...walked.found]
+  parts.push(await walk(sql, unindexed, selection));
+  const searchedDownTo = sortedIds(parts.flatMap((part) => part.searchedDownTo ?? [])).at(-1) ?? null;
+  const newest = parts
+    .flatMap(({ found }) => found)
     .filter(({ id }) => searchedDownTo === null || compareTaskIds(id, searchedDownTo) >= 0)
     .sort((left, right) => compareTaskIds(right.id, left.id))
     .slice(0, rows);
@@ -118,6 +135,13 @@ const sourcesOf = (selection: TaskSelection): TaskSource[] => {
     });
   return sources;
 };
+
+const hasTexts = ({ texts = [] }: TaskSelection): boolean => texts.length > 0;
+
+const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: TaskSelection): TaskSource => ({
+  table,
+  conditions: [...conditions, ...texts.map((text) => textCondition(table, text, state))],
+});
 
 const denseStates = new Set<TaskQuery['state']>([undefined, 'ENQUEUED', 'COMPLETED', 'DEAD']);
 
@@ -196,21 +220,26 @@ const findCandidates = async (
   return rows.length > maxCandidates ? null : rows.map((row) => row.id);
 };
 
-/** Reads the newest candidates that meet the conditions, a chunk at a time. */
+/** Reads the newest candidates that meet the conditions, a chunk at a time. Texts are compared for a bounded time. */
 const readCandidates = async (
   sql: Sql,
   source: TaskSource,
   ids: readonly string[],
-  { belowId, rows }: TaskSelection,
-): Promise<TaskViewRow[]> => {
+  selection: TaskSelection,
+): Promise<SearchedRows> => {
+  const { belowId, rows, budgetMs = searchBudgetMs } = selection;
+  const { idsPerChunk } = stepOf(selection);
+  const deadlineMs = hasTexts(selection) ? performance.now() + budgetMs : Infinity;
   const eligible = belowId === null ? ids : ids.filter((id) => compareTaskIds(id, belowId) < 0);
   const newestFirst = sortedIds(eligible).toReversed();
   const found: TaskViewRow[] = [];
   for (let from = 0; from < newestFirst.length && found.length < rows; from += idsPerChunk) {
+    const searchedDownTo = newestFirst[from - 1];
+    if (searchedDownTo !== undefined && performance.now() > deadlineMs) return { found, searchedDownTo };
     const chunk: Condition = ['t.id IN (?)', newestFirst.slice(from, from + idsPerChunk)];
     found.push(...(await read(sql, source, [chunk], rows)));
   }
-  return found;
+  return { found, searchedDownTo: null };
 };
 
 const highestId = async (
@@ -233,16 +262,22 @@ const highestId = async (
 const walk = async (
   sql: Sql,
   sources: readonly TaskSource[],
-  { belowId, rows }: TaskSelection,
-): Promise<{ found: TaskViewRow[]; searchedDownTo: string | null }> => {
+  selection: TaskSelection,
+): Promise<SearchedRows> => {
+  const { belowId, rows, budgetMs = searchBudgetMs } = selection;
+  const { idsPerWindow } = stepOf(selection);
   const found: TaskViewRow[] = [];
-  const deadlineMs = performance.now() + searchBudgetMs;
+  const deadlineMs = performance.now() + budgetMs;
   let below = belowId === null ? null : BigInt(belowId);
   for (;;) {
     const top = await highestId(sql, sources, below);
     if (top === null) return { found, searchedDownTo: null };
     const floor = top - idsPerWindow;
-    const window: Condition = ['t.id > ? AND t.id <= ?', String(floor), String(top)];
+    const window: Condition = [
+      '/* scan: a window of ids */ t.id > ? AND t.id <= ?',
+      String(floor),
+      String(top),
+    ];
     for (const source of sources) found.push(...(await read(sql, source, [window], rows)));
     if (floor <= 0n) return { found, searchedDownTo: null };
     below = floor + 1n;

@@ -161,3 +161,19 @@ export const selectThreads = async (sql: Sql, selection: ThreadSelection): Promi
   );
   return await toViews(sql, found);
 };
+
+const selectIdsAround = `
+  (SELECT thread_id FROM threads ${prefixIndex} WHERE thread_id >= ? ORDER BY thread_id LIMIT ?) UNION ALL
+  (SELECT thread_id FROM threads ${prefixIndex} WHERE thread_id < ? ORDER BY thread_id DESC LIMIT ?)`;
+
+/** The thread ids of every scope that sort next to a text, up to so many on each side. */
+export const readThreadIdsAround = async (sql: Sql, text: string, eachSide: number): Promise<string[]> => {
+  const bytes = Buffer.from(text, 'utf8');
+  const rows = await sql.rows<Pick<ThreadRow, 'thread_id'>>(selectIdsAround, [
+    bytes,
+    eachSide,
+    bytes,
+    eachSide,
+  ]);
+  return [...new Set(rows.map((row) => row.thread_id.toString('utf8')))];
+};

@@ -47,24 +47,29 @@ describe('the filter of tasks', () => {
     await filterField(page).fill('state:unknown');
     await filterField(page).press('Enter');
 
-    await expectShown(page.getByTitle(/A state is one of/));
+    await expectShown(toast(page, 'state:unknown is not valid. A state is one of'));
+    expect(await rowsOf(page).count()).toBe(0);
   });
 
-  it.each([
-    ['thread:parcel-*', 'by-thread'],
-    ['error:"no answer"', 'by-error'],
-    ['age:<1h state:dead', 'by-age'],
-    ['type:ship*', 'by-type'],
-  ])('finds by %s', async (filter, queue) => {
-    await stage.client.queues.put(queue, {});
-    const item = { payload: 1, threadId: 'parcel-9', type: 'shipping' };
-    const found = await makeDeadTask(stage.client, queue, item, failure);
-    const other = await enqueue(stage.client, queue, { payload: 2, threadId: 'letter-1' });
-    const { page } = await stage.open(`/tasks?q=${encodeURIComponent(`queue:${queue} ${filter}`)}`);
+  it('opens a task by its id, corrects a thread, and is the search of the palette', async () => {
+    await stage.client.queues.put('searched', {});
+    const error = { ...failure, message: 'No postalCode' };
+    const id = await makeDeadTask(stage.client, 'searched', { payload: 1 }, error);
+    const member = await enqueue(stage.client, 'searched', { payload: 2, threadId: 'parcel-nine' });
+    const { page, faults } = await stage.open(`/tasks?q=${id}`);
+    await panel(page, id).waitFor();
 
-    await expectShown(rowWith(page, 'Tasks', found));
+    await page.goto(`${stage.spool.url}/tasks?q=thread:pacrel-nine`);
+    await page.getByRole('link', { name: 'parcel-nine' }).click();
+    await rowWith(page, 'Tasks', member).waitFor();
 
-    expect(await rowWith(page, 'Tasks', other).count()).toBe(0);
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill('postalcode');
+    await page.getByText('dead in searched').waitFor();
+    await page.getByText('Search tasks for postalcode').click();
+
+    await expectShown(rowWith(page, 'Tasks', id));
+    expect(faults).toEqual([]);
   });
 
   it('is saved under a name in this browser', async () => {

@@ -46,6 +46,11 @@ describe('A redacted value', () => {
     expect(result).toEqual({ secret: '[redacted]', sent: true });
   });
 
+  it('cannot be guessed by a search in payloads', async () => {
+    const { status, body } = await spool.call<Problem>('GET', '/v1/search?q=payload:4111');
+    expect([status, body.detail]).toEqual([400, expect.stringContaining('SPOOL_REDACTED_PATHS')]);
+  });
+
   it('is hidden from an operator who dequeues a task', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue, { payload });

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { pageOf, taskSummary } from '@spool/contracts';
+import { pageOf, type Problem, suggestions, taskSummary } from '@spool/contracts';
 import {
   type DeadTaskPosition,
   type FoundDeadTasks,
@@ -7,6 +7,7 @@ import {
 } from '../../src/store/dead-task-search.js';
 import { searchTasks, type TaskSelection } from '../../src/store/task-search.js';
 import { setUpStore } from '../support/bare-store.js';
+import { callerForQueues } from '../support/callers.js';
 import { fillTables } from '../support/filled-tables.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
@@ -19,11 +20,11 @@ beforeAll(async () => {
   await fillTables(store, 20_000);
 });
 
-const allIds = async (query: string, limit: number): Promise<string[]> => {
+const allIds = async (query: string, limit: number, path = '/v1/tasks'): Promise<string[]> => {
   const ids: string[] = [];
   let cursor = '';
   for (;;) {
-    const { body } = await spool.call('GET', `/v1/tasks?limit=${limit}&${query}${cursor}`);
+    const { body } = await spool.call('GET', `${path}?limit=${limit}&${query}${cursor}`);
     const { items, nextCursor } = pageOf(taskSummary).parse(body);
     ids.push(...items.map(({ id }) => id));
     if (nextCursor === null) return ids;
@@ -134,5 +135,102 @@ describe('A list of tasks', () => {
       ),
     );
     expect(rows.map(({ id }) => id).join(',')).toBe(top?.ids);
+  });
+});
+
+describe('The search', () => {
+  it('finds tasks in every state by words, patterns, past attempts and payloads', async () => {
+    await calls.putQueue('parcels');
+    const made = await calls.enqueueBatch('parcels', [
+      { threadId: 'Köln-North', payload: { street: 'Straße_A' } },
+      { type: 'print_label' },
+      { type: 'print-label' },
+      { threadId: 'depot:south', delayMs: 600_000 },
+    ]);
+    const [done = '', dead = '', running = '', later = ''] = made.map(({ id }) => id);
+    const first = await calls.dequeue('parcels', { max: 3, workerId: 'early' });
+    await calls.fail(
+      first.filter(({ id }) => id === dead),
+      { error: { type: 'Invalid', message: 'No postalCode' }, retryable: false },
+    );
+    await calls.fail(
+      first.filter(({ id }) => id !== dead),
+      { error: { message: 'Timed out' }, retryAfterMs: 0 },
+    );
+    const second = await calls.dequeue('parcels', { max: 2, workerId: 'late' });
+    await calls.complete(second.filter(({ id }) => id === done));
+    const expected = {
+      [`queue:parcels ${dead}`]: [dead],
+      KÖLN: [done],
+      '"depot:so"': [later],
+      'print timed': [running],
+      'thread:köln-*': [done],
+      'thread:north*': [],
+      'type:print_*': [dead],
+      'queue:parc* state:scheduled age:<1h': [later],
+      'queue:parcels age:>999999d': [],
+      'error:postalcode': [dead],
+      'error:"timed out"': [running, done],
+      'worker:early': [running, dead, done],
+      'worker:lat*': [running, done],
+      'state:running worker:early': [],
+      'state:running worker:late': [running],
+      'payload:Straße_A': [done],
+      Straße_A: [],
+    };
+    for (const [q, ids] of Object.entries(expected))
+      expect([q, await allIds(`q=${encodeURIComponent(q)}`, 2, '/v1/search')]).toEqual([q, ids]);
+    const stranger = await callerForQueues(spool, ['others']);
+    expect((await stranger('GET', '/v1/search?q=print')).body).toEqual({ items: [], nextCursor: null });
+    const { status, body } = await spool.call<Problem>('GET', '/v1/search?q=stat:dead');
+    expect([status, body.detail]).toEqual([400, expect.stringContaining('There is no filter "stat"')]);
+  });
+
+  it('compares 500 payloads of a table when its time is over, and continues without a gap', async () => {
+    const rare = ['2001500', '1001501', '1001500', '1001'];
+    for (const table of ['tasks', 'dead_tasks', 'finished_tasks'])
+      await store.byHand(`UPDATE ${table} SET payload = '"needle"' WHERE id IN (?)`, [rare]);
+    const search = (queueIds: number[] | null, belowId: string | null) =>
+      store.database.read((sql) =>
+        searchTasks(sql, {
+          queueIds,
+          belowId,
+          threadKeys: null,
+          rows: 10,
+          budgetMs: 0,
+          texts: [{ field: 'payload', text: 'needle' }],
+        }),
+      );
+    expect((await search(null, '10001')).searchedDownTo).toBe('9501');
+    const invoices = [2];
+    const pages = [await search(invoices, null)];
+    for (const { searchedDownTo } of pages)
+      if (searchedDownTo !== null) pages.push(await search(invoices, searchedDownTo));
+    expect(pages[0]?.searchedDownTo).toBe('2011501');
+    expect(pages.flatMap(({ rows }) => rows.map(({ id }) => id))).toEqual(rare);
+  });
+
+  it('suggests a task, queues and five threads, of the queues that the caller covers', async () => {
+    await calls.putQueue('accounts');
+    await calls.enqueueBatch(
+      'accounts',
+      [1, 2, 3, 4, 5].map((number) => ({ threadId: `account-420${number}` })),
+    );
+    const { id } = await calls.enqueue('accounts', { threadId: 'account-42' });
+    const suggest = async (text: string, call = spool.call) =>
+      suggestions.parse((await call('GET', `/v1/search/suggestions?text=${text}`)).body);
+    const meant = { threadId: 'account-42', queue: null, size: 1 };
+    expect((await suggest(id)).task?.id).toBe(id);
+    expect((await suggest('COUNT')).queues).toEqual(['accounts']);
+    for (const [text, match] of Object.entries({ 'account-42': 'prefix', 'UNT-42': 'part' })) {
+      const { threads } = await suggest(text);
+      expect([threads[0], threads.length]).toEqual([{ ...meant, match }, 5]);
+    }
+    for (const text of ['acount-42', 'acccount-42', 'account_42', 'accuont-42'])
+      expect((await suggest(text)).threads).toEqual([{ ...meant, match: 'similar' }]);
+    await calls.putQueue('unrelated');
+    const stranger = await callerForQueues(spool, ['unrelated']);
+    for (const text of [id, 'account', 'acount-42'])
+      expect(await suggest(text, stranger)).toEqual({ task: null, queues: [], threads: [] });
   });
 });

@@ -188,6 +188,8 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   resumeOperation: { params: byOperation, body: {} },
   cancelOperation: { params: byOperation, body: {} },
   undoOperation: { params: byOperation, body: {} },
+  searchTasks: { query: { q: 'state:dead broken', ...paged } },
+  getSuggestions: { query: { text: 'customer-42' } },
   signIn: { body: { username: 'nobody', password: 'nothing' } },
   getSession: {},
   signOut: {},

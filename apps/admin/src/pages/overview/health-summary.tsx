@@ -1,11 +1,15 @@
 import { Button } from '@mantine/core';
-import type { HealthProblem, HealthProblemKind, HealthProblems } from '@spool/contracts';
+import {
+  formatFilterPart,
+  type HealthProblem,
+  type HealthProblemKind,
+  type HealthProblems,
+} from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { PartResult } from '../../components/error-notice.js';
 import { TaskLink } from '../../components/links.js';
-import { formatFilterPart } from '../../components/task-filter.js';
 import { StatusIcon, type TaskStatus } from '../../components/task-status.js';
 import { UntrustedText } from '../../components/text.js';
 import { formatCounted } from '../../format.js';

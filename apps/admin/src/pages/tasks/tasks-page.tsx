@@ -1,27 +1,26 @@
 import { ActionIcon, Button, TextInput } from '@mantine/core';
-import type { TaskSummary } from '@spool/contracts';
+import {
+  compileFilter,
+  type FilterIssue,
+  filterStates,
+  formatFilter,
+  parseFilter,
+  type TaskSummary,
+} from '@spool/contracts';
 import { IconBookmark, IconTrash } from '@tabler/icons-react';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import { useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { z } from 'zod';
 import { useQueueNames } from '../../api/queues.js';
-import { useTasks } from '../../api/tasks.js';
+import { useSuggestions, useTasks } from '../../api/search.js';
 import { useWorkerIds } from '../../api/workers.js';
 import { FilterBar, type FilterField } from '../../components/filter-bar.js';
 import { QueueLink, threadColumn } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { PopoverAction, PopoverList } from '../../components/popover-list.js';
 import { TaskPanel } from '../../components/task-details.js';
-import {
-  compileFilterPart,
-  compileTaskFilter,
-  type FilterPart,
-  parseFilter,
-  statusQueries,
-} from '../../components/task-filter.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
 import { Dash, UntrustedText } from '../../components/text.js';
-import { useNow } from '../../components/time.js';
 import { storedObservable, useObservable } from '../../observable.js';
 import type { TasksSearch } from '../../routes/search.js';
 import { type Column, timeColumn } from '../../table/column.js';
@@ -170,17 +169,44 @@ const columns: readonly Column<TaskSummary>[] = [
   timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt),
 ];
 
-const issueOf = (part: FilterPart): string | null => {
-  const compiled = compileFilterPart(part, 0);
-  return 'issue' in compiled ? compiled.issue : null;
+const FilterIssues = ({ issues }: { readonly issues: readonly FilterIssue[] }) => (
+  <div className="notice" role="alert">
+    <h2>Correct the filter</h2>
+    {issues.map(({ index, message }) => (
+      <p key={index}>{message}</p>
+    ))}
+  </div>
+);
+
+/** Links to the same filter with the threads that its first thread or word may mean. */
+const MeantThreads = ({ q }: { readonly q: string }) => {
+  const parts = parseFilter(q);
+  const part = parts.find(({ key }) => key === 'thread' || key === '');
+  const { data } = useSuggestions(part?.value ?? '');
+  const ids = [...new Set(data?.threads.map(({ threadId }) => threadId))];
+  if (part === undefined || ids.length === 0 || ids.includes(part.value)) return null;
+  const filterWith = (value: string) =>
+    formatFilter(parts.map((one) => (one === part ? { key: 'thread', value } : one)));
+  return (
+    <p className="meant-threads">
+      Did you mean the thread
+      {ids.map((id) => (
+        <Link key={id} to="/tasks" search={{ q: filterWith(id) }}>
+          <UntrustedText text={id} />
+        </Link>
+      ))}
+    </p>
+  );
 };
 
-/** Compiles the filter with ages relative to the time at which it was set, so that the list stays the same list. */
-const useTaskFilter = (q: string | undefined) => {
-  const nowMs = useNow();
-  const [current, setCurrent] = useState({ q, setAtMs: nowMs });
-  if (current.q !== q) setCurrent({ q, setAtMs: nowMs });
-  return useMemo(() => compileTaskFilter(parseFilter(q ?? ''), current.setAtMs), [q, current.setAtMs]);
+/** Opens the task whose id is the filter, once, unless a task is open. */
+const useOpenedById = (q: string | undefined, first: TaskSummary | undefined): void => {
+  const navigate = route.useNavigate();
+  const id = first?.id === q ? q : undefined;
+  useEffect(() => {
+    if (id !== undefined)
+      void navigate({ search: (before) => ({ ...before, open: before.open ?? id }), replace: true });
+  }, [id, navigate]);
 };
 
 const maxTypeRows = 500;
@@ -191,12 +217,13 @@ const typesOf = (tasks: readonly TaskSummary[]): string[] => {
 };
 
 const useFilterFields = (types: readonly string[]): FilterField[] => [
-  { key: 'state', hint: 'status of the task', values: Object.keys(statusQueries) },
+  { key: 'state', hint: 'status of the task', values: [...filterStates.keys()] },
   { key: 'queue', hint: 'queue name', values: useQueueNames() },
   { key: 'type', hint: 'task type', values: types },
   { key: 'thread', hint: 'thread id; * matches any text', values: [] },
-  { key: 'worker', hint: 'worker id', values: useWorkerIds() },
+  { key: 'worker', hint: 'worker of any attempt', values: useWorkerIds() },
   { key: 'error', hint: 'error type or message', values: [] },
+  { key: 'payload', hint: 'exact text; newest tasks first', values: [] },
   {
     key: 'age',
     hint: 'time since the enqueue',
@@ -208,7 +235,9 @@ const useFilterFields = (types: readonly string[]): FilterField[] => [
 export const TasksPage = () => {
   const { q, open, tab } = route.useSearch();
   const navigate = route.useNavigate();
-  const list = useTasks(useTaskFilter(q), q ?? '');
+  const list = useTasks(q ?? '');
+  const { issues } = compileFilter(q ?? '');
+  useOpenedById(q, list.rows[0]);
   const fields = useFilterFields(typesOf(list.rows));
   const show = (change: Partial<TasksSearch>, replace: boolean) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace });
@@ -234,20 +263,25 @@ export const TasksPage = () => {
           value={q}
           onChange={(value) => show({ q: value }, false)}
           fields={fields}
-          issueOf={issueOf}
+          issues={issues}
         />
         <ViewsMenu filter={q} onSelect={(filter) => show({ q: filter }, false)} />
       </div>
-      <LiveTable
-        isFullHeight
-        label="Tasks"
-        columns={columns}
-        list={list}
-        isFiltered={q !== undefined}
-        emptyText="No task was enqueued yet."
-        openKey={open}
-        onOpen={({ id }) => show({ open: id }, open !== undefined)}
-      />
+      {issues.length > 0 ? (
+        <FilterIssues issues={issues} />
+      ) : (
+        <LiveTable
+          isFullHeight
+          label="Tasks"
+          columns={columns}
+          list={list}
+          isFiltered={q !== undefined}
+          emptyText="No task was enqueued yet."
+          openKey={open}
+          onOpen={({ id }) => show({ open: id }, open !== undefined)}
+          noMatchHint={<MeantThreads q={q ?? ''} />}
+        />
+      )}
     </Page>
   );
 };

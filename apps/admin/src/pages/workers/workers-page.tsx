@@ -1,9 +1,8 @@
-import type { Worker } from '@spool/contracts';
+import { formatFilterPart, type Worker } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useWorkerList } from '../../api/workers.js';
 import { QueueLink } from '../../components/links.js';
 import { Page } from '../../components/page.js';
-import { formatFilterPart } from '../../components/task-filter.js';
 import { UntrustedText } from '../../components/text.js';
 import { RelativeTime, useNow } from '../../components/time.js';
 import { formatCount } from '../../format.js';

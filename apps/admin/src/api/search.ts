@@ -1,0 +1,73 @@
+import {
+  compileFilter,
+  formatFilterPart,
+  limits,
+  taskId,
+  type Page,
+  type TaskSummary,
+} from '@spool/contracts';
+import { useQuery } from '@tanstack/react-query';
+import { pageSize, useLiveList } from '../live/live-list.js';
+import { client, idOf } from './client.js';
+
+/** A response may contain few matches: so many calls are made for one page, and more until a text has a match. */
+const maxCalls = { usual: 5, withoutMatch: 15 };
+/** A search for a text reads many rows, so it is repeated less often. */
+const textRefreshMs = 15_000;
+
+const hasTexts = (q: string): boolean => compileFilter(q).texts.length > 0;
+
+/**
+ * Fetches until a page is full, the list ends or enough was searched. The cursor continues the search. The task whose
+ * id is the filter comes first, however old it is.
+ */
+const searchPage = async (
+  q: string,
+  cursor: string | undefined,
+  signal: AbortSignal,
+): Promise<Page<TaskSummary>> => {
+  const isFirstOfId = cursor === undefined && taskId.safeParse(q).success;
+  const task = isFirstOfId ? (await client.search.suggestions(q, { signal })).task : null;
+  const items = task === null ? [] : [task];
+  for (let calls = 1, from = cursor; ; calls += 1) {
+    const request = { q, limit: pageSize - items.length, cursor: from };
+    const { items: found, nextCursor } = await client.search.tasks(request, { signal });
+    items.push(...found.filter(({ id }) => id !== q));
+    const most = items.length === 0 && hasTexts(q) ? maxCalls.withoutMatch : maxCalls.usual;
+    if (nextCursor === null || items.length >= pageSize || calls >= most) return { items, nextCursor };
+    from = nextCursor;
+  }
+};
+
+/** The tasks that match a filter, newest first. */
+export const useTasks = (q: string) => {
+  const { queue, state } = compileFilter(q).values;
+  return useLiveList(['tasks', 'list', q], ({ cursor }, { signal }) => searchPage(q, cursor, signal), idOf, {
+    changes: ['tasks'],
+    queue,
+    minIntervalMs: hasTexts(q) && state !== 'IN_PROGRESS' ? textRefreshMs : undefined,
+  });
+};
+
+/** The task, queues and threads that a text may mean: read once, and not for an empty text. */
+export const useSuggestions = (text: string) =>
+  useQuery({
+    queryKey: ['search', 'suggestions', text],
+    queryFn: ({ signal }) => client.search.suggestions(text, { signal }),
+    enabled: text !== '',
+    meta: { isLive: false },
+  });
+
+/** A typed text as a filter: itself if it is one, else one word, such as the id `order:7`. */
+export const filterOf = (text: string): string =>
+  compileFilter(text).issues.length === 0 ? text : formatFilterPart({ key: '', value: text });
+
+/** The newest tasks that one call finds for a typed text: read once, and not for an empty text. */
+export const useFirstMatches = (text: string) =>
+  useQuery({
+    queryKey: ['search', 'first', text],
+    queryFn: ({ signal }) =>
+      client.search.tasks({ q: filterOf(text), limit: limits.suggestions }, { signal }),
+    enabled: text !== '',
+    meta: { isLive: false },
+  });

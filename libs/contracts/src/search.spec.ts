@@ -1,0 +1,79 @@
+import { describe, expect, it } from '@jest/globals';
+import { assert, property, string } from 'fast-check';
+import { compileFilter, filterText, formatFilter, formatFilterPart, parseFilter } from './search.js';
+
+describe('the text of a filter', () => {
+  it('is split at spaces', () => {
+    expect(parseFilter('state:dead  type:email thread:order-* age:>2h word')).toEqual([
+      { key: 'state', value: 'dead' },
+      { key: 'type', value: 'email' },
+      { key: 'thread', value: 'order-*' },
+      { key: 'age', value: '>2h' },
+      { key: '', value: 'word' },
+    ]);
+  });
+
+  it('quotes values with spaces; the closing quote is optional', () => {
+    expect(parseFilter('thread:"a \\"b\\" c" x')).toEqual([
+      { key: 'thread', value: 'a "b" c' },
+      { key: '', value: 'x' },
+    ]);
+    expect(parseFilter('thread:"a b')).toEqual([{ key: 'thread', value: 'a b' }]);
+  });
+
+  it('is undefined when it has no parts', () => {
+    expect(parseFilter('   ')).toEqual([]);
+    expect(formatFilter([])).toBeUndefined();
+  });
+
+  it('is parsed to the value that it was formatted from', () => {
+    assert(
+      property(string({ minLength: 1 }), (value) => {
+        for (const key of ['', 'thread'])
+          expect(parseFilter(formatFilterPart({ key, value }))).toEqual([{ key, value }]);
+      }),
+    );
+  });
+});
+
+describe('a filter of tasks', () => {
+  it('has exact values, and texts that no index finds', () => {
+    expect(compileFilter('state:backoff queue:orders thread:a type:e* age:>30m age:<2h "order:7"')).toEqual({
+      values: {
+        state: 'ENQUEUED',
+        phase: 'backoff',
+        queue: 'orders',
+        threadId: 'a',
+        minAgeMs: 1_800_000,
+        maxAgeMs: 7_200_000,
+      },
+      texts: [
+        { field: 'type', text: 'e*' },
+        { field: 'word', text: 'order:7' },
+      ],
+      issues: [],
+    });
+  });
+
+  it.each([
+    ['stat:dead', 'stat:dead is not valid. There is no filter "stat".'],
+    ['State:dead', 'There is no filter "State".'],
+    ['state:constructor', 'A state is one of ready,'],
+    ['age:2h', 'Write an age such as >2h'],
+    ['queue:"a b"', 'A queue name has'],
+    ['type: mail', 'The value is missing.'],
+    ['state:dead state:done', 'state:done is not valid. The filter already has "state"'],
+    ['1 2 3 4 5 6 7 8 9 10 11', '11 is not valid. A filter has at most 10 parts.'],
+  ])('refuses %s', (text, message) => {
+    expect(filterText.safeParse(text).error?.issues).toMatchObject([
+      { message: expect.stringContaining(message) },
+    ]);
+  });
+
+  it('has at most 1,000 characters', () => {
+    expect([1_000, 1_001].map((length) => filterText.safeParse('x'.repeat(length)).success)).toEqual([
+      true,
+      false,
+    ]);
+  });
+});

@@ -1,0 +1,206 @@
+import { z } from 'zod';
+import { route } from './route.js';
+import { limits, pageOf, paging, queueName, taskType, threadId, workerId } from './scalars.js';
+import { type TaskQuery, taskSummary } from './task.js';
+
+/** One part of a filter: `state:dead`, or a word. */
+export interface FilterPart {
+  /** The text before the colon; empty for a word. */
+  readonly key: string;
+  readonly value: string;
+}
+
+const partPattern = /(?=\S)(?:([A-Za-z]+):)?(?:"((?:[^"\\]|\\.)*)"?|(\S*))/g;
+const needsQuotes = /[\s"]|^$|^[A-Za-z]+:/;
+
+const unquote = (quoted: string): string => quoted.replaceAll(/\\(.)/g, '$1');
+
+/** Parses a filter. Parts are separated by spaces; a value with spaces is quoted. */
+export const parseFilter = (text: string): FilterPart[] =>
+  [...text.matchAll(partPattern)].map(([, key = '', quoted, plain = '']) => ({
+    key,
+    value: quoted === undefined ? plain : unquote(quoted),
+  }));
+
+/** Formats a part as it is typed. */
+export const formatFilterPart = ({ key, value }: FilterPart): string => {
+  const text = needsQuotes.test(value) ? `"${value.replaceAll(/["\\]/g, '\\$&')}"` : value;
+  return key === '' ? text : `${key}:${text}`;
+};
+
+/** Formats a filter; undefined for an empty one. */
+export const formatFilter = (parts: readonly FilterPart[]): string | undefined =>
+  parts.length === 0 ? undefined : parts.map(formatFilterPart).join(' ');
+
+type StateQuery = Pick<TaskQuery, 'state' | 'phase'>;
+
+/** The values of `state:`, with the tasks that each selects. */
+export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, StateQuery>([
+  ['ready', { state: 'ENQUEUED', phase: 'ready' }],
+  ['scheduled', { state: 'ENQUEUED', phase: 'scheduled' }],
+  ['backoff', { state: 'ENQUEUED', phase: 'backoff' }],
+  ['waiting', { state: 'ENQUEUED', phase: 'waiting' }],
+  ['paused', { state: 'ENQUEUED', phase: 'paused' }],
+  ['running', { state: 'IN_PROGRESS' }],
+  ['done', { state: 'COMPLETED' }],
+  ['dead', { state: 'DEAD' }],
+  ['restarted', { state: 'RESTARTED' }],
+  ['forwarded', { state: 'FORWARDED' }],
+]);
+
+/** A text that is compared with each task, because no index finds it. */
+export interface SearchedText {
+  readonly field: 'word' | 'queue' | 'type' | 'thread' | 'worker' | 'error' | 'payload';
+  readonly text: string;
+}
+
+/** The exact values of a filter. Ages count from the enqueue. */
+interface FilterValues extends StateQuery {
+  readonly queue?: string;
+  readonly type?: string;
+  readonly threadId?: string;
+  readonly minAgeMs?: number;
+  readonly maxAgeMs?: number;
+}
+
+/** A part of a filter that is not valid, by its position. */
+export interface FilterIssue {
+  readonly index: number;
+  readonly message: string;
+}
+
+/** A compiled filter. A task must match every value and every text. A filter with issues must not be used. */
+export interface TaskFilter {
+  readonly values: FilterValues;
+  readonly texts: readonly SearchedText[];
+  readonly issues: readonly FilterIssue[];
+}
+
+type CompiledPart = { readonly values: FilterValues } | SearchedText | { readonly issue: string };
+
+const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const agePattern = /^([<>])(\d{1,6})([smhd])$/;
+
+const compileAge = (value: string): CompiledPart => {
+  const [, sign, count, unit = ''] = agePattern.exec(value) ?? [];
+  if (sign === undefined) return { issue: 'Write an age such as >2h or <30m, with s, m, h or d.' };
+  const ageMs = Number(count) * (unitMs[unit] ?? 0);
+  return { values: sign === '>' ? { minAgeMs: ageMs } : { maxAgeMs: ageMs } };
+};
+
+const compileState = (value: string): CompiledPart => {
+  const values = filterStates.get(value);
+  return values === undefined
+    ? { issue: `A state is one of ${[...filterStates.keys()].join(', ')}.` }
+    : { values };
+};
+
+const nameSchemas = { queue: queueName, type: taskType, thread: threadId, worker: workerId };
+
+const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPart => {
+  if (text.includes('*')) return { field, text };
+  const issue = nameSchemas[field].safeParse(text).error?.issues[0]?.message;
+  if (issue !== undefined) return { issue };
+  if (field === 'worker') return { field, text };
+  return { values: field === 'thread' ? { threadId: text } : { [field]: text } };
+};
+
+const compilePart = ({ key, value }: FilterPart): CompiledPart => {
+  if (value === '') return { issue: 'The value is missing.' };
+  switch (key) {
+    case '':
+      return { field: 'word', text: value };
+    case 'error':
+    case 'payload':
+      return { field: key, text: value };
+    case 'state':
+      return compileState(value);
+    case 'age':
+      return compileAge(value);
+    case 'queue':
+    case 'type':
+    case 'thread':
+    case 'worker':
+      return compileName(key, value);
+    default:
+      return {
+        issue:
+          `There is no filter "${key}". Use state, queue, type, thread, worker, error, payload or age, ` +
+          'or put a text with a colon in quotes.',
+      };
+  }
+};
+
+/** Compiles the text of a filter. Each part that cannot take effect has an issue that names it. */
+export const compileFilter = (text: string): TaskFilter => {
+  const values: FilterValues = {};
+  const texts: SearchedText[] = [];
+  const issues: FilterIssue[] = [];
+  for (const [index, part] of parseFilter(text).entries()) {
+    const refuse = (reason: string) =>
+      issues.push({ index, message: `${formatFilterPart(part)} is not valid. ${reason}` });
+    const compiled = compilePart(part);
+    if (index >= limits.filterParts) refuse(`A filter has at most ${limits.filterParts} parts.`);
+    else if ('issue' in compiled) refuse(compiled.issue);
+    else if ('field' in compiled) texts.push(compiled);
+    else if (Object.keys(compiled.values).some((name) => name in values))
+      refuse(`The filter already has "${part.key}": remove one of the two.`);
+    else Object.assign(values, compiled.values);
+  }
+  return { values, texts, issues };
+};
+
+/** The text of a filter without issues. */
+export const filterText = z
+  .string()
+  .max(limits.filterCharacters, {
+    error: `A filter has at most ${limits.filterCharacters} characters.`,
+    abort: true,
+  })
+  .refine((text) => text.isWellFormed(), 'A filter must be well-formed text.')
+  .superRefine((text, context) => {
+    for (const { message } of compileFilter(text).issues) context.addIssue(message);
+  })
+  .meta({
+    description: 'Words and `key:value` parts.',
+    examples: ['state:dead thread:order-* error:timeout'],
+  });
+
+/** A search for tasks. */
+export const searchQuery = z.strictObject({ q: filterText.default(''), ...paging });
+export type SearchQuery = z.output<typeof searchQuery>;
+
+/** A thread with members whose id begins with a text, contains it, or differs from it by one typing error. */
+export const suggestedThread = z.object({
+  threadId: z.string(),
+  queue: queueName
+    .nullable()
+    .meta({ description: 'The queue whose own thread it is; null for the installation.' }),
+  size: z.int(),
+  match: z.enum(['prefix', 'part', 'similar']),
+});
+export type SuggestedThread = z.infer<typeof suggestedThread>;
+
+/** The task whose id is a text, and the queues and threads that the text may mean, the closest first. */
+export const suggestions = z.object({
+  task: taskSummary.nullable(),
+  queues: z.array(queueName).max(limits.suggestions),
+  threads: z.array(suggestedThread).max(limits.suggestions),
+});
+export type Suggestions = z.infer<typeof suggestions>;
+
+/** The routes of the search. */
+export const searchRoutes = {
+  searchTasks: route('GET', '/v1/search', {
+    permission: ['read'],
+    summary: 'Search tasks by words and filters, newest first',
+    query: searchQuery,
+    responses: { 200: pageOf(taskSummary) },
+  }),
+  getSuggestions: route('GET', '/v1/search/suggestions', {
+    permission: ['read'],
+    summary: 'The task, queues and threads that a text may mean',
+    query: z.strictObject({ text: z.string().min(1).max(limits.filterCharacters) }),
+    responses: { 200: suggestions },
+  }),
+};
