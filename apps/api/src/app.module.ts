@@ -59,6 +59,7 @@ import { QueuesService } from './queues/queues.service.js';
 import { ScheduleRunsService } from './schedules/schedule-runs.service.js';
 import { SchedulesController } from './schedules/schedules.controller.js';
 import { SchedulesService } from './schedules/schedules.service.js';
+import { SavedViewsService } from './search/saved-views.service.js';
 import { SearchController } from './search/search.controller.js';
 import { SearchService } from './search/search.service.js';
 import { IdentityProvider } from './sessions/identity-provider.js';
@@ -134,6 +135,7 @@ const services: Provider[] = [
   RateLimits,
   Readiness,
   RefusedLeases,
+  SavedViewsService,
   ScheduleRunsService,
   SchedulesService,
   SearchService,

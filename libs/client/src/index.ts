@@ -11,7 +11,7 @@ export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from '
 export type { PutCondition, Queues } from './queues.js';
 export type { RetryOptions } from './retry.js';
 export type { Schedules } from './schedules.js';
-export type { Search } from './search.js';
+export type { Search, Views } from './search.js';
 export { SpoolClient } from './spool-client.js';
 export type { Tasks } from './tasks.js';
 export type { Threads, ThreadView } from './threads.js';

@@ -1,5 +1,5 @@
 import { routes } from '@spool/contracts';
-import type { CallOptions, QueryOf, Transport } from './transport.js';
+import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
 
 /** The search of the console. */
 export class Search {
@@ -13,5 +13,25 @@ export class Search {
   /** The task whose id is the text, and the queues and threads that the text may mean. */
   suggestions(text: string, options?: CallOptions) {
     return this.transport.call(routes.getSuggestions, { query: { text } }, options);
+  }
+}
+
+/** The saved searches of operators. These calls need a session. */
+export class Views {
+  constructor(private readonly transport: Transport) {}
+
+  /** The operator's views and those that others share, by name. */
+  list(options?: CallOptions) {
+    return this.transport.call(routes.listViews, {}, options);
+  }
+
+  /** Saves a view, or replaces the operator's view of that name. */
+  save(view: BodyOf<typeof routes.saveView>, options?: CallOptions) {
+    return this.transport.call(routes.saveView, { body: view }, options);
+  }
+
+  /** Deletes a view of the operator; an administrator of every queue also deletes shared ones. */
+  delete(id: string, options?: CallOptions) {
+    return this.transport.call(routes.deleteView, { params: { id } }, options);
   }
 }

@@ -3,7 +3,7 @@ import { DeadTasks, Operations } from './dead-tasks.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
 import { Queues } from './queues.js';
 import { Schedules } from './schedules.js';
-import { Search } from './search.js';
+import { Search, Views } from './search.js';
 import { Tasks } from './tasks.js';
 import { Threads } from './threads.js';
 import { Transport, type SpoolClientOptions } from './transport.js';
@@ -23,6 +23,7 @@ export class SpoolClient {
   readonly operations: Operations;
   readonly schedules: Schedules;
   readonly search: Search;
+  readonly views: Views;
   readonly session: CurrentSession;
   readonly sessions: Sessions;
   readonly apiKeys: ApiKeys;
@@ -43,6 +44,7 @@ export class SpoolClient {
     this.operations = new Operations(transport);
     this.schedules = new Schedules(transport);
     this.search = new Search(transport);
+    this.views = new Views(transport);
     this.session = new CurrentSession(transport);
     this.sessions = new Sessions(transport);
     this.apiKeys = new ApiKeys(transport);

@@ -21,6 +21,7 @@ export const auditTarget = z.object({
     'session',
     'api-key',
     'operator',
+    'view',
   ]),
   id: z.string().nullable(),
 });

@@ -10,6 +10,7 @@ export * from './problem.js';
 export * from './queue.js';
 export * from './route.js';
 export * from './routes.js';
+export * from './saved-view.js';
 export * from './scalars.js';
 export * from './schedule.js';
 export * from './search.js';

@@ -47,6 +47,8 @@ export const auditAction = z.enum([
   'operator.create',
   'operator.update',
   'operator.delete',
+  'view.save',
+  'view.delete',
 ]);
 export type AuditAction = z.infer<typeof auditAction>;
 

@@ -7,6 +7,7 @@ import { monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
 import { queueRoutes } from './queue.js';
+import { savedViewRoutes } from './saved-view.js';
 import { scheduleRoutes } from './schedule.js';
 import { searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
@@ -23,6 +24,7 @@ export const routes = {
   ...operationRoutes,
   ...scheduleRoutes,
   ...searchRoutes,
+  ...savedViewRoutes,
   ...sessionRoutes,
   ...apiKeyRoutes,
   ...operatorRoutes,

@@ -41,6 +41,8 @@ export const limits = {
   filterCharacters: 1_000,
   filterParts: 10,
   suggestions: 5,
+  ownViews: 50,
+  sharedViews: 200,
   queuePatterns: 50,
   keyOverlapMs: 30 * 86_400_000,
   defaultKeyOverlapMs: 86_400_000,
@@ -174,6 +176,8 @@ const label = (name: string, rule: TextRule = plainText) =>
 export const username = label('username', plainName).meta({ examples: ['ann'] });
 /** The name of an API key. */
 export const apiKeyName = label('name', plainName).meta({ examples: ['billing'] });
+/** The name of a saved view. */
+export const viewName = label('name', plainName).meta({ examples: ['Dead invoices'] });
 /** The type of a task; workers choose its handler by it. */
 export const taskType = label('type').meta({ examples: ['send-webhook'] });
 /** A key that makes an enqueue idempotent within the queue's dedup window. */

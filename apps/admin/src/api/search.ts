@@ -3,12 +3,13 @@ import {
   formatFilterPart,
   limits,
   taskId,
+  type NewView,
   type Page,
   type TaskSummary,
 } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { pageSize, useLiveList } from '../live/live-list.js';
-import { client, idOf } from './client.js';
+import { client, idOf, useChange, useRead } from './client.js';
 
 /** A response may contain few matches: so many calls are made for one page, and more until a text has a match. */
 const maxCalls = { usual: 5, withoutMatch: 15 };
@@ -71,3 +72,12 @@ export const useFirstMatches = (text: string) =>
     enabled: text !== '',
     meta: { isLive: false },
   });
+
+/** The operator's saved views, and those that others share. */
+export const useViews = () => useRead(['views'], (options) => client.views.list(options), { changes: [] });
+
+/** Saves a view, or replaces the operator's view of that name. */
+export const useSaveView = () => useChange((view: NewView) => client.views.save(view));
+
+/** Deletes a saved view. */
+export const useDeleteView = (id: string) => useChange(() => client.views.delete(id));

@@ -20,6 +20,7 @@ import {
   storePassword,
   storeRights,
 } from '../store/operators.js';
+import { deleteViews, readOwnViews } from '../store/saved-views.js';
 import { deleteSessionsOf } from '../store/sessions.js';
 
 const nameValue = textValue(/^[^]+$/);
@@ -111,6 +112,7 @@ export class OperatorsService {
       const all = await lockOperators(sql);
       const before = findIn(all, id);
       requireAdministrator(all, id, null);
+      deleteViews(sql, await readOwnViews(sql, id));
       await deleteOperator(sql, id);
       await deleteSessionsOf(sql, before.username);
       recordAudit(sql, audit, { target: { type: 'operator', id }, before: toAuditState(before) });

@@ -124,6 +124,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
     await untilShown(page, 'resize');
     await page.getByRole('button', { name: 'Views' }).click();
     await page.getByLabel('Name of the view').waitFor();
+    await page.getByLabel('Saved views: loading').waitFor({ state: 'detached' });
     await expectNoBarrier(page);
     await page.keyboard.press('Escape');
     await page.getByLabel('Name of the view').waitFor({ state: 'detached' });

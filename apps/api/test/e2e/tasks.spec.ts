@@ -72,12 +72,16 @@ describe('the filter of tasks', () => {
     expect(faults).toEqual([]);
   });
 
-  it('is saved under a name in this browser', async () => {
-    const { page } = await stage.open('/tasks?q=state:backoff');
-    await page.getByRole('button', { name: 'Views' }).click();
-    await page.getByLabel('Name of the view').fill('My retries');
-    await page.getByRole('button', { name: 'Save' }).click();
-    await page.goto(`${stage.spool.url}/tasks`);
+  it('is saved under a name, and is there in another browser', async () => {
+    const { page: first } = await stage.open('/tasks?q=state:backoff');
+    await first.getByRole('button', { name: 'Views' }).click();
+    await first.getByLabel('Name of the view').waitFor();
+    await first.getByLabel('Saved views: loading').waitFor({ state: 'detached' });
+    await first.getByLabel('Name of the view').fill('My retries');
+    await first.getByLabel('Share with others').check();
+    await first.getByRole('button', { name: 'Save' }).click();
+    await first.getByText('shared', { exact: true }).waitFor();
+    const { page } = await stage.open('/tasks');
     await page.getByRole('button', { name: 'Views' }).click();
 
     await page.getByRole('button', { name: 'My retries', exact: true }).click();

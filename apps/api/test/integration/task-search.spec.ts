@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { pageOf, type Problem, suggestions, taskSummary } from '@spool/contracts';
+import { pageOf, type Problem, type SavedView, suggestions, taskSummary } from '@spool/contracts';
+import type { Call } from '@spool/test-bed/caller.js';
 import {
   type DeadTaskPosition,
   type FoundDeadTasks,
@@ -7,7 +8,7 @@ import {
 } from '../../src/store/dead-task-search.js';
 import { searchTasks, type TaskSelection } from '../../src/store/task-search.js';
 import { setUpStore } from '../support/bare-store.js';
-import { callerForQueues } from '../support/callers.js';
+import { callerForQueues, makeOperator, signInAdmin, signInNew } from '../support/callers.js';
 import { fillTables } from '../support/filled-tables.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
@@ -232,5 +233,59 @@ describe('The search', () => {
     const stranger = await callerForQueues(spool, ['unrelated']);
     for (const text of [id, 'account', 'acount-42'])
       expect(await suggest(text, stranger)).toEqual({ task: null, queues: [], threads: [] });
+  });
+});
+
+describe('A saved view', () => {
+  const save = (call: Call, name: string, shared = false, filter = 'state:dead') =>
+    call<SavedView & Problem>('POST', '/v1/views', { name, filter, shared });
+  const namesFor = async (call: Call): Promise<string[]> =>
+    (await call<{ items: SavedView[] }>('GET', '/v1/views')).body.items.map(({ name }) => name);
+
+  it('is private until it is shared, and is deleted by its owner, an administrator, or with its owner', async () => {
+    const ann = await signInNew(spool);
+    const bob = await signInNew(spool, { queues: ['mail'] });
+    const admin = await signInAdmin(spool);
+    const { id } = (await save(ann.call, 'Dead 💀')).body;
+    const remove = async (call: Call) => (await call('DELETE', `/v1/views/${id}`)).status;
+    expect([await namesFor(admin.call), await remove(admin.call)]).toEqual([[], 404]);
+
+    expect((await save(ann.call, 'Dead 💀', true, 'error:late')).body.id).toBe(id);
+    await save(ann.call, 'Bills', true, 'queue:bills');
+    await save(ann.call, 'Mine');
+    const owner = ann.operator.username;
+    expect((await bob.call('GET', '/v1/views')).body).toEqual({
+      items: [
+        { id, name: 'Dead 💀', filter: 'error:late', shared: true, owner, own: false, deletable: false },
+      ],
+    });
+    expect([await remove(bob.call), await remove(spool.call), await remove(admin.call)]).toEqual([
+      403, 403, 204,
+    ]);
+    expect((await save(ann.call, 'Wrong', false, 'stat:dead')).status).toBe(400);
+    expect(await namesFor(ann.call)).toEqual(['Bills', 'Mine']);
+
+    await spool.call('DELETE', `/v1/operators/${ann.operator.id}`);
+    expect(await spool.database.read((sql) => sql.rows('SELECT id FROM saved_views'))).toEqual([]);
+  });
+
+  it('is refused beyond 50 of an operator and 200 shared ones, also in concurrent calls', async () => {
+    const { operator, call } = await signInNew(spool);
+    const other = await makeOperator(spool);
+    const rows = Array.from({ length: 200 }, (_, index) => [
+      index < 49 ? operator.id : other.id,
+      `v${index}`,
+      '',
+      1,
+    ]);
+    await spool.database.write((sql) =>
+      sql.change('INSERT INTO saved_views (operator_id, name, filter, shared) VALUES ?', [rows]),
+    );
+    expect((await save(call, 'a', true)).body.detail).toContain('At most 200 views are shared');
+    const both = await Promise.all([save(call, 'a'), save(call, 'b')]);
+    expect(both.filter(({ status }) => status !== 200).map(({ body }) => body.detail)).toEqual([
+      'An operator has at most 50 views: delete one first.',
+    ]);
+    expect((await save(call, 'v0', true)).status).toBe(200);
   });
 });

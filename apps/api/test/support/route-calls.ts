@@ -190,6 +190,9 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   undoOperation: { params: byOperation, body: {} },
   searchTasks: { query: { q: 'state:dead broken', ...paged } },
   getSuggestions: { query: { text: 'customer-42' } },
+  listViews: {},
+  saveView: { body: { name: 'Dead', filter: 'state:dead', shared: true } },
+  deleteView: { params: { id: '999999' } },
   signIn: { body: { username: 'nobody', password: 'nothing' } },
   getSession: {},
   signOut: {},
@@ -445,6 +448,15 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
     const { call } = await signInNew(given.spool);
     const { body } = await call<{ items: OwnSession[] }>('GET', '/v1/sessions');
     return { as: call, params: { id: body.items[0]?.id ?? '' } };
+  },
+  saveView: async (given) => ({
+    as: (await signInNew(given.spool)).call,
+    body: { name: 'Dead', filter: 'state:dead' },
+  }),
+  deleteView: async (given) => {
+    const { call } = await signInNew(given.spool);
+    const { body } = await call<{ id: string }>('POST', '/v1/views', { name: 'Dead', filter: 'state:dead' });
+    return { as: call, params: { id: body.id } };
   },
   createApiKey: async () => ({ body: { name: 'a service', scopes: ['read'] } }),
   rotateApiKey: async (given) => ({ params: { id: await given.apiKey() }, body: {} }),

@@ -23,6 +23,7 @@ const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
   session: 'session',
   'api-key': 'key',
   operator: 'operator',
+  view: 'view',
 };
 
 /** The target of an action, as a link where it has a page. */

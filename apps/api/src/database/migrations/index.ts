@@ -21,6 +21,7 @@ import { CreateOperationCreations1764700004000 } from './1764700004000-create-op
 import { KeepTypesOfWorkers1764710000000 } from './1764710000000-keep-types-of-workers.js';
 import { KeepTimesOfPausesAndKeepalives1764710001000 } from './1764710001000-keep-times-of-pauses-and-keepalives.js';
 import { CreateSchedules1764720000000 } from './1764720000000-create-schedules.js';
+import { CreateSavedViews1764730000000 } from './1764730000000-create-saved-views.js';
 
 /** A migration's class; `name` ends with its time and is what the database remembers. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -49,4 +50,5 @@ export const migrations: readonly Migration[] = [
   KeepTypesOfWorkers1764710000000,
   KeepTimesOfPausesAndKeepalives1764710001000,
   CreateSchedules1764720000000,
+  CreateSavedViews1764730000000,
 ];
