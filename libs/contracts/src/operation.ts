@@ -213,6 +213,7 @@ export const operationPreview = z.object({
   notEligible: z.array(ineligibility),
   queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
   withoutThread: count,
+  threadCount: count.meta({ description: 'The threads of the eligible tasks, over all pages of `threads`.' }),
   lookedBackTo: timestampOut.nullable().meta({
     description: 'How far back `ranPast` has read; null if it has read all.',
   }),

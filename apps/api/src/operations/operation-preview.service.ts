@@ -15,6 +15,7 @@ import { readLeases } from '../store/leases.js';
 import {
   countByQueue,
   countRanPast,
+  countThreadsTouched,
   type OperationSelection,
   readSurroundings,
   type SelectedOfQueue,
@@ -54,10 +55,12 @@ export class OperationPreviewService {
       const queueIds =
         (await visibleQueueIds(sql, caller, undefined)) ?? (await listQueues(sql)).map(({ id }) => id);
       const { threads, lookedBackTo } = await previewThreads(sql, { selection, queueIds, nowMs }, items);
+      const hasEveryThread = page.after === null && nextCursor === null;
       return {
         action,
         takenAt: isoTime(nowMs),
         ...toTotals(counted),
+        threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
         lookedBackTo,
         threads: { items: threads, nextCursor },
       };

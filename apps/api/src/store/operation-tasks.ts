@@ -426,6 +426,17 @@ export const countByQueue = async (sql: Sql, selection: OperationSelection): Pro
   }));
 };
 
+/** Counts the threads that a selection touches. A thread that spans queues counts once. */
+export const countThreadsTouched = async (sql: Sql, selection: OperationSelection): Promise<number> => {
+  if (selection.queueIds?.length === 0) return 0;
+  const { index, condition, parameters } = searchOf(selection);
+  const statement = `
+    SELECT /* scan: every dead task that the filter selects */ COUNT(DISTINCT t.thread_key) AS count
+    FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition} AND NOT ${isTaken}`;
+  const [row] = await sql.rows<{ count: string | number }>(statement, parameters);
+  return Number(row?.count ?? 0);
+};
+
 /** A thread's dead tasks are next to each other in one index; where few of all are wanted, their own is read instead. */
 const threadIndex = ({ threadKeys, group }: OperationSelection, own: string): string =>
   threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;

@@ -511,6 +511,7 @@ describe('A dry run', () => {
     );
     expect([...page.threads.items, ...next.threads.items]).toEqual(threads);
     expect(next.threads.nextCursor).toBeNull();
+    expect([preview, page, next].map(({ threadCount }) => threadCount)).toEqual([2, 2, 2]);
     const foreign = { action: 'restart', filter: {}, dryRun: true };
     expect((await stage.spool.call('POST', `/v1/operations?cursor=${cursor}`, foreign)).status).toBe(400);
     expect(await tasks.deadTasks({ queue })).toHaveLength(4);

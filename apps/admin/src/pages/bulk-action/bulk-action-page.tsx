@@ -37,10 +37,10 @@ const PreviewQueues = ({ queues }: Pick<OperationPreview, 'queues'>) => (
 );
 
 const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => {
-  const { action, eligible, total, notEligible, queues, withoutThread, threads } = preview;
+  const { action, eligible, total, notEligible, queues, withoutThread, threadCount } = preview;
   const sums = {
     [action === 'restart' ? 'would be restarted' : 'would be deleted']: formatCount(eligible),
-    'threads affected': `${threads.items.length}${threads.nextCursor === null ? '' : '+'}`,
+    'threads affected': formatCount(threadCount),
     'without a thread': formatCount(withoutThread),
     excluded: formatCount(total - eligible),
   };
@@ -116,13 +116,14 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
 ];
 
 /** Whether later members have already run past the tasks: above the button that starts the restart. */
-const Overtaken = ({ threads }: Pick<AffectedThreadsProps, 'threads'>) => {
+const Overtaken = ({ threads, hasMore }: Pick<AffectedThreadsProps, 'threads' | 'hasMore'>) => {
+  const which = hasMore ? `the first ${formatCount(threads.length)} threads` : 'these threads';
   const overtaken = threads.filter(({ ranPast }) => ranPast > 0).length;
   return (
     <p className={overtaken === 0 ? 'section-text' : 'section-text overtaken'}>
       {overtaken === 0
-        ? 'No later member of these threads has completed since.'
-        : `In ${overtaken} of these threads, later members have already completed: the restarted tasks would run after them.`}
+        ? `No later member of ${which} has completed since.`
+        : `In ${overtaken} of ${which}, later members have already completed: the restarted tasks would run after them.`}
     </p>
   );
 };
@@ -194,7 +195,9 @@ export const BulkActionPage = () => {
           <Section title="2. Preview">
             <PreviewSummary preview={preview} />
           </Section>
-          {operation.action === 'restart' && threads.length > 0 && <Overtaken threads={threads} />}
+          {operation.action === 'restart' && threads.length > 0 && (
+            <Overtaken threads={threads} hasMore={query.hasNextPage} />
+          )}
           <BulkActionForm operation={operation} preview={preview} />
           {operation.action === 'restart' && threads.length > 0 && (
             <AffectedThreads
