@@ -8,6 +8,7 @@ export const healthProblemKind = z.enum([
   'silent-worker',
   'blocked-thread',
   'rising-error',
+  'late-schedule',
   'falling-behind',
   'long-wait',
   'long-lease',
@@ -23,7 +24,7 @@ export type HealthProblemSeverity = z.infer<typeof healthProblemSeverity>;
 
 /** What has a problem. */
 export const healthProblemSubject = z.object({
-  type: z.enum(['queue', 'thread', 'worker', 'dead-task-group']),
+  type: z.enum(['queue', 'thread', 'worker', 'dead-task-group', 'schedule']),
   id: z.string(),
   scope: queueName
     .nullable()
@@ -50,7 +51,8 @@ export const healthProblems = z.object({
   items: z.array(healthProblem).max(limits.problems),
   more: z.int().meta({ description: 'How many further problems were found and are not listed.' }),
   complete: z.boolean().meta({
-    description: 'False when the installation has more leases or failing error groups than are looked at.',
+    description:
+      'False when the installation has more leases, late schedules or failing error groups than are looked at.',
   }),
   checkedAt: timestampOut,
 });

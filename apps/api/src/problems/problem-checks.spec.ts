@@ -43,9 +43,15 @@ const errorWith = (given: Partial<ErrorFacts['group']>, ...lastHours: number[]):
 });
 
 const kindsOf = (facts: Partial<ProblemFacts>): string[] =>
-  findProblems({ nowMs, queues: [], leases: [], errors: [], isComplete: true, ...facts }).map(
-    ({ kind, severity }) => `${kind} ${severity}`,
-  );
+  findProblems({
+    nowMs,
+    queues: [],
+    leases: [],
+    errors: [],
+    lateSchedules: [],
+    isComplete: true,
+    ...facts,
+  }).map(({ kind, severity }) => `${kind} ${severity}`);
 
 describe('The bounds of a lease', () => {
   it('follow the usual run and the keepalive timeout, and are at least a minute', () => {
@@ -96,5 +102,20 @@ describe('An error', () => {
     ['recurs', errorWith({ resolvedAtMs: nowMs - hourMs }, 0, 1), ['regressed-error warning']],
   ])('that %s', (_what, error, kinds) => {
     expect(kindsOf({ errors: [error] })).toEqual(kinds);
+  });
+});
+
+describe('A late schedule', () => {
+  it('is critical from five minutes on, and is hidden with its queue', () => {
+    const lateSchedules = [4, 5].map((minutes) => ({
+      name: 'nightly',
+      queueId: 1,
+      runAtMs: nowMs - minutes * minuteMs,
+    }));
+    expect(kindsOf({ lateSchedules, queues: [queueWith({})] })).toEqual([
+      'late-schedule critical',
+      'late-schedule warning',
+    ]);
+    expect(kindsOf({ lateSchedules })).toEqual([]);
   });
 });

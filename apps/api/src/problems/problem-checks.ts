@@ -44,6 +44,8 @@ const minRisingDeaths = 3;
 const risingFactor = 2;
 /** A pause is a problem after this time, if tasks wait. */
 const longPauseMs = hourMs;
+/** A schedule that is this late does not catch up by itself. */
+const criticalLatenessMs = 5 * minuteMs;
 
 type Check = (facts: ProblemFacts) => readonly HealthProblem[];
 
@@ -358,12 +360,35 @@ const findRegressedErrors: Check = ({ errors }) =>
     });
   });
 
+/** Only schedules of the given queues count, which are those that the caller covers. */
+const findLateSchedules: Check = ({ lateSchedules, queues, nowMs }) => {
+  const names = new Map(queues.map(({ id, name }) => [id, name]));
+  return lateSchedules.flatMap(({ name, queueId, runAtMs }): HealthProblem[] => {
+    const queue = names.get(queueId);
+    if (queue === undefined) return [];
+    const lateMs = nowMs - runAtMs;
+    return [
+      {
+        kind: 'late-schedule',
+        severity: lateMs >= criticalLatenessMs ? 'critical' : 'warning',
+        since: isoTime(runAtMs),
+        queue,
+        subject: { type: 'schedule', id: name, scope: null },
+        taskId: null,
+        message: `Schedule ${name} is ${inWords(lateMs)} late: its task has not been enqueued to ${queue}.`,
+        numbers: { lateMs },
+      },
+    ];
+  });
+};
+
 /** One check a kind. A new kind is added here, and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': findNoWorkers,
   'silent-worker': findSilentWorkers,
   'blocked-thread': findBlockedThreads,
   'rising-error': findRisingErrors,
+  'late-schedule': findLateSchedules,
   'falling-behind': findFallingBehind,
   'long-wait': findLongWaits,
   'long-lease': findLongLeases,

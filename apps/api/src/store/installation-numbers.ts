@@ -43,7 +43,8 @@ export interface InstallationNumbers {
 const walkLimit = { first: 2_000, second: 20_000 } as const;
 const queuesAtOnce = 100;
 const maxLeases = 1_000;
-const lateSeconds = 10;
+/** A schedule is late this long after its time. */
+export const lateSeconds = 10;
 const mostLate = 1_000;
 
 const selectQueues = 'SELECT id, name, paused FROM queues ORDER BY id';

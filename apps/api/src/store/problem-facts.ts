@@ -1,6 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './error-groups.js';
-import { type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
+import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import {
   emptyHistogram,
   type Histogram,
@@ -9,6 +9,7 @@ import {
   statisticsWidths,
 } from './queue-stats.js';
 import { listQueues, pausedSinceMs } from './queues.js';
+import { type LateSchedule, readLateSchedules } from './schedules.js';
 import { groupBy, readClock, textOrNull } from './sql.js';
 
 /** The recent flow of a queue's tasks. */
@@ -61,7 +62,8 @@ export interface ProblemFacts {
   readonly queues: readonly QueueFacts[];
   readonly leases: readonly LeaseFacts[];
   readonly errors: readonly ErrorFacts[];
-  /** Whether every lease and every lately failing group was looked at. */
+  readonly lateSchedules: readonly LateSchedule[];
+  /** Whether every lease, every late schedule and every lately failing group was looked at. */
   readonly isComplete: boolean;
 }
 
@@ -71,8 +73,8 @@ export interface LeaseBounds {
   readonly silentMs: number;
 }
 
-/** How much is looked at: of the oldest leases, of those that are too long, and of error groups with deaths. */
-const most = { leases: 20_000, longLeases: 1_000, groupHours: 2_000 } as const;
+/** How much is looked at: of the oldest leases, of those that are too long, of error groups with deaths, of schedules. */
+const most = { leases: 20_000, longLeases: 1_000, groupHours: 2_000, lateSchedules: 1_000 } as const;
 const flowMs = 600_000;
 const runsMs = 86_400_000;
 const hourMs = 3_600_000;
@@ -292,8 +294,12 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
   });
   const leases = await readLongLeases(sql, queues, nowMs);
   const errors = await readErrors(sql, nowMs);
+  const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const inProgress = numbers.reduce((sum, { tasks }) => sum + tasks.in_progress, 0);
   const isComplete =
-    inProgress <= most.leases && leases.length < most.longLeases && errors.length < most.groupHours;
-  return { nowMs, queues, leases, errors, isComplete };
+    inProgress <= most.leases &&
+    leases.length < most.longLeases &&
+    errors.length < most.groupHours &&
+    lateSchedules.length < most.lateSchedules;
+  return { nowMs, queues, leases, errors, lateSchedules, isComplete };
 };

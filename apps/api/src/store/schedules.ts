@@ -123,6 +123,9 @@ const lockDue = `
 const countLate = `
   SELECT COUNT(*) AS late FROM (SELECT 1 FROM schedules FORCE INDEX (schedules_by_run)
     WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?) l`;
+const selectLate = `
+  SELECT name, queue_id, run_at FROM schedules FORCE INDEX (schedules_by_run)
+  WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?`;
 const insertOne = `
   INSERT INTO schedules (name, queue_id, configuration, payload, payload_bytes, paused, note, tick_at, run_at,
     created_at, updated_at)
@@ -308,6 +311,23 @@ export const lockDueSchedules = async (sql: Sql, ids: readonly number[]): Promis
 export const countLateSchedules = async (sql: Sql, seconds: number, limit: number): Promise<number> => {
   const [row] = await sql.rows<{ late: string | number }>(countLate, [seconds, limit]);
   return Number(row?.late ?? 0);
+};
+
+/** A schedule whose time has come and has not been acted on. */
+export interface LateSchedule {
+  readonly name: string;
+  readonly queueId: number;
+  readonly runAtMs: number;
+}
+
+/** The schedules that are so many seconds late, the longest delay first, up to a limit. */
+export const readLateSchedules = async (
+  sql: Sql,
+  seconds: number,
+  limit: number,
+): Promise<LateSchedule[]> => {
+  const rows = await sql.rows<{ name: string; queue_id: number; run_at: Date }>(selectLate, [seconds, limit]);
+  return rows.map((row) => ({ name: row.name, queueId: row.queue_id, runAtMs: row.run_at.getTime() }));
 };
 
 /** Stores what a turn changed of schedules. */

@@ -146,6 +146,20 @@ describe('The problems', () => {
     expect(problem).toMatchObject({ severity: 'warning', numbers: { backlog: 1 } });
   });
 
+  it('have a schedule that cannot be run', async () => {
+    const queue = await here.makeQueue();
+    const name = freshName('late');
+    const schedule = { queue, task: { payload: 1 }, specs: [{ cron: '@yearly' }] };
+    await spool.call('PUT', `/v1/schedules/${name}`, schedule);
+    await change(
+      "UPDATE schedules SET configuration = 'corrupt', run_at = NOW(3) - INTERVAL 1 HOUR WHERE name = ?",
+      [name],
+    );
+    const [problem] = await untilKinds(queue, 'late-schedule');
+    await change('DELETE FROM schedules WHERE name = ?', [name]);
+    expect(problem).toMatchObject({ severity: 'critical', subject: { type: 'schedule', id: name } });
+  });
+
   it('have a pause with its age, which is a warning after an hour', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue);

@@ -39,6 +39,12 @@ const ProblemLink = ({ problem: { subject, queue, message } }: { readonly proble
         </Link>
       );
     }
+    case 'schedule':
+      return (
+        <Link to="/schedules/$schedule" params={{ schedule: subject.id }}>
+          {sentence}
+        </Link>
+      );
     case 'dead-task-group':
       return (
         <Link to="/dlq" search={{ queue, group: subject.id }}>
@@ -53,6 +59,7 @@ const problemIcons: Record<HealthProblemKind, TaskStatus> = {
   'silent-worker': 'running',
   'blocked-thread': 'waiting',
   'rising-error': 'dead',
+  'late-schedule': 'scheduled',
   'falling-behind': 'ready',
   'long-wait': 'ready',
   'long-lease': 'running',
