@@ -99,7 +99,15 @@ export const taskAttempt = z.object({
 export type TaskAttempt = z.infer<typeof taskAttempt>;
 
 /** A task with its attempts. */
-export const taskDetail = z.object({ ...task.shape, history: z.array(taskAttempt) });
+export const taskDetail = z.object({
+  ...task.shape,
+  history: z.array(taskAttempt),
+  traceId: z.string().optional().meta({ description: 'The trace of its `traceparent`.' }),
+  traceUrl: z
+    .string()
+    .optional()
+    .meta({ description: 'The page of that trace, where `SPOOL_TRACE_URL` is set.' }),
+});
 export type TaskDetail = z.infer<typeof taskDetail>;
 
 /**

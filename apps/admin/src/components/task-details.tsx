@@ -39,7 +39,7 @@ const CopiedId = ({ label, text, children }: CopiedIdProps) => (
 
 /** The facts of a task. */
 export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
-  const { lease, restartedFrom, restartedAs, forwardedAs, deadLetter } = task;
+  const { lease, restartedFrom, restartedAs, forwardedAs, deadLetter, traceId, traceUrl } = task;
   return (
     <Facts
       facts={{
@@ -62,6 +62,15 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         'Restarted as': restartedAs !== undefined && <TaskLink id={restartedAs} />,
         'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,
         'Dead letter of': deadLetter !== undefined && <TaskLink id={deadLetter.taskId} />,
+        Trace: traceId !== undefined && (
+          <CopiedId label="trace id" text={traceId}>
+            {traceUrl === undefined ? null : (
+              <a href={traceUrl} target="_blank" rel="noreferrer" title={traceId}>
+                Open the trace
+              </a>
+            )}
+          </CopiedId>
+        ),
       }}
     />
   );

@@ -39,6 +39,10 @@ describe('The settings', () => {
     expect(() => readConfig({})).toThrow('DATABASE_URL is required');
   });
 
+  it.each(['javascript:open("{traceId}")', 'https://traces.example/'])('refuse the trace URL %s', (url) => {
+    expect(problemOf({ SPOOL_TRACE_URL: url })).toContain('an http or https URL with {traceId}');
+  });
+
   it('are read from the environment', () => {
     const config = readConfig({
       DATABASE_URL: databaseUrl,

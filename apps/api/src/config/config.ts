@@ -255,6 +255,9 @@ const environmentSchema = z
     )
       .default('1')
       .describe('Fraction of the traces begun here that is recorded; traces of callers keep their own flag'),
+    SPOOL_TRACE_URL: optional(
+      text('an http or https URL with {traceId}', (value) => isHttpUrl(value) && value.includes('{traceId}')),
+    ).describe('The page of a trace, to which the console links a task'),
     SPOOL_METRICS_QUEUES: wholeNumber(1, 5_000)
       .default(200)
       .describe('Queues with metrics of their own, the oldest first; the others share one series'),
@@ -312,6 +315,7 @@ const configOf = (environment: Environment) => ({
   slowRequestMs: environment.SPOOL_SLOW_REQUEST_MS,
   tracesEndpoint: environment.OTEL_EXPORTER_OTLP_ENDPOINT,
   tracesRatio: environment.OTEL_TRACES_SAMPLER_ARG,
+  traceUrl: environment.SPOOL_TRACE_URL,
   metricsQueues: environment.SPOOL_METRICS_QUEUES,
   expireLeasesIntervalMs: environment.SPOOL_EXPIRE_LEASES_INTERVAL_MS,
 });

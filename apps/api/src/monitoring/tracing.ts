@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { IncomingHttpHeaders } from 'node:http';
-import { type NewTask, type Route, routes, traceparent } from '@spool/contracts';
+import { type NewTask, type Route, routes, type TaskDetail, traceparent } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Logger } from 'pino';
 import { type Config, spoolVersion } from '../config/config.js';
@@ -105,6 +105,12 @@ export const noTracing: Tracing = {
   recordSteps: () => undefined,
   close: () => Promise.resolve(),
 };
+
+/** Gives a task that has a trace the address of that trace, from the template of `SPOOL_TRACE_URL`. */
+export const withTraceUrl = (task: TaskDetail, template: string | null): TaskDetail =>
+  template === null || task.traceId === undefined
+    ? task
+    : { ...task, traceUrl: template.replaceAll('{traceId}', task.traceId) };
 
 /** Gives tasks without a `traceparent` that of the request; a malformed header is ignored. */
 export const withTraceparent = (

@@ -189,10 +189,14 @@ export const readTask = async (sql: Sql, id: string): Promise<TaskRecord | null>
   (await readFrom(sql, 'dead_tasks', id)) ??
   (await readFrom(sql, 'finished_tasks', id));
 
+interface StoredTexts extends TaskTexts {
+  readonly traceparent: string | null;
+}
+
 const selectTexts = {
-  tasks: 'SELECT payload, NULL AS result FROM tasks WHERE id = ?',
-  dead_tasks: 'SELECT payload, NULL AS result FROM dead_tasks WHERE id = ?',
-  finished_tasks: 'SELECT payload, result FROM finished_tasks WHERE id = ?',
+  tasks: 'SELECT payload, traceparent, NULL AS result FROM tasks WHERE id = ?',
+  dead_tasks: 'SELECT payload, traceparent, NULL AS result FROM dead_tasks WHERE id = ?',
+  finished_tasks: 'SELECT payload, traceparent, result FROM finished_tasks WHERE id = ?',
 } as const;
 
 const tableOf = (state: TaskState): TaskTable => {
@@ -204,11 +208,11 @@ const tableOf = (state: TaskState): TaskTable => {
 export const readWholeTask = async (
   sql: Sql,
   id: string,
-): Promise<{ readonly task: TaskRecord; readonly texts: TaskTexts } | null> => {
+): Promise<{ readonly task: TaskRecord; readonly texts: StoredTexts } | null> => {
   for (;;) {
     const task = await readTask(sql, id);
     if (task === null) return null;
-    const [texts] = await sql.rows<TaskTexts>(selectTexts[tableOf(task.state)], [id]);
+    const [texts] = await sql.rows<StoredTexts>(selectTexts[tableOf(task.state)], [id]);
     if (texts !== undefined) return { task, texts };
   }
 };

@@ -1,7 +1,8 @@
-import { Controller } from '@nestjs/common';
+import { Controller, Inject } from '@nestjs/common';
 import { routes } from '@spool/contracts';
+import { type Config, CONFIG } from '../config/config.js';
 import { type Call, Serves } from '../http/serves.js';
-import { withTraceparent } from '../monitoring/tracing.js';
+import { withTraceparent, withTraceUrl } from '../monitoring/tracing.js';
 import { EnqueueService } from './enqueue.service.js';
 import { TasksService } from './tasks.service.js';
 
@@ -11,6 +12,7 @@ export class TasksController {
   constructor(
     private readonly enqueues: EnqueueService,
     private readonly tasks: TasksService,
+    @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   @Serves(routes.enqueueTask)
@@ -33,8 +35,8 @@ export class TasksController {
   }
 
   @Serves(routes.getTask)
-  get({ params, caller }: Call<typeof routes.getTask>) {
-    return this.tasks.get(params.id, caller);
+  async get({ params, caller }: Call<typeof routes.getTask>) {
+    return withTraceUrl(await this.tasks.get(params.id, caller), this.config.traceUrl);
   }
 
   @Serves(routes.explainTask)

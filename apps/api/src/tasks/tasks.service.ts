@@ -26,6 +26,7 @@ import {
   toTaskResponse,
   toTaskSummaryResponse,
 } from '../http/task-presenter.js';
+import { readTraceparent } from '../monitoring/tracing.js';
 import { SpoolError, taskNotFound } from '../spool-error.js';
 import { recordAudit, recordAuditOfTasks } from '../store/audit-log.js';
 import { markChanged } from '../store/changes.js';
@@ -53,7 +54,12 @@ export class TasksService {
     return this.database.readSnapshot(async (sql) => {
       const { task, texts } = await findWholeTask(sql, id, caller);
       const history = toAttemptResponses(task, await readFailedAttempts(sql, id));
-      return { ...toTaskResponse(task, texts), history };
+      const trace = readTraceparent(texts.traceparent ?? '');
+      return {
+        ...toTaskResponse(task, texts),
+        history,
+        ...(trace === null ? {} : { traceId: trace.traceId }),
+      };
     });
   }
 

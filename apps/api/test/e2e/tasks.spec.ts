@@ -164,15 +164,19 @@ describe('a task', () => {
     expect(why).toContain('worker-9');
   });
 
-  it('shows its times, its error, and its payload as a tree and raw', async () => {
+  it('shows its times, its trace, its error, and its payload as a tree and raw', async () => {
     await stage.client.queues.put('detailed', {});
-    const id = await makeDeadTask(stage.client, 'detailed', { payload: { order: { id: 77 } } }, failure);
+    const traceId = '0af7651916cd43dd8448eb211c80319c';
+    const task = { payload: { order: { id: 77 } }, traceparent: `00-${traceId}-b7ad6b7169203331-01` };
+    const id = await makeDeadTask(stage.client, 'detailed', task, failure);
     const { page, faults } = await stage.open(`/tasks/${id}`);
     await page
       .getByRole('list', { name: 'Waterfall' })
       .getByText(/failed/)
       .waitFor();
     await page.getByText(failure.stack).waitFor();
+    const trace = page.getByRole('link', { name: 'Open the trace' });
+    expect(await trace.getAttribute('href')).toBe(`https://traces.example/trace/${traceId}`);
 
     await page.getByRole('tab', { name: 'Payload' }).click();
     await page.getByText('order', { exact: true }).waitFor();

@@ -186,7 +186,7 @@ const setUpBrowser = (): (() => Browser) => {
 export const setUpConsole = (prepare?: (stage: ConsoleStage) => Promise<void>): ConsoleStage => {
   // The browser ends first, so that no page is open when the installation ends.
   const browser = setUpBrowser();
-  const spool = setUpSpool();
+  const spool = setUpSpool({ environment: { SPOOL_TRACE_URL: 'https://traces.example/trace/{traceId}' } });
   const stage: ConsoleStage = {
     spool,
     get client() {
