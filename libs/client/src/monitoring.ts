@@ -1,7 +1,7 @@
 import { changeEvent, endEvent, routes, type ChangeEvent } from '@spool/contracts';
 import { SpoolConnectionError } from './errors.js';
 import { isTransient, jitteredDelayMs, wait } from './retry.js';
-import type { CallOptions, QueryOf, Transport } from './transport.js';
+import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
 
 /** One event of a stream of server-sent events. */
 export interface StreamedEvent {
@@ -110,6 +110,11 @@ export class Statistics {
   /** The statistics of a queue, or of all queues of the caller; by default of the last hour. */
   get(query: QueryOf<typeof routes.getStatistics> = {}, options?: CallOptions) {
     return this.transport.call(routes.getStatistics, { query }, options);
+  }
+
+  /** Notes a deploy of one queue's workers, or of all, at the current time. */
+  noteDeploy(deploy: BodyOf<typeof routes.createDeploy>, options?: CallOptions) {
+    return this.transport.call(routes.createDeploy, { body: deploy }, options);
   }
 
   /** Lists queues with their rates of the last minute and their depths of the last hour. */

@@ -113,6 +113,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   listWorkers: () => client.workers.list(),
   getStatistics: () => client.statistics.get({ queue: 'orders', step: '1m' }),
   listQueueActivity: () => client.statistics.queues({ limit: 5 }),
+  createDeploy: () => client.statistics.noteDeploy({ note: 'billing 2.4.1' }),
   live: () => client.health.live(),
   ready: () => client.health.ready(),
 };

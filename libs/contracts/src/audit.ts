@@ -22,6 +22,7 @@ export const auditTarget = z.object({
     'api-key',
     'operator',
     'view',
+    'deploy',
   ]),
   id: z.string().nullable(),
 });

@@ -1,6 +1,15 @@
 import { z } from 'zod';
 import { listQuery, noMembers, route } from './route.js';
-import { durationText, limits, pageOf, queueName, timeRange, timestampOut } from './scalars.js';
+import {
+  decimalId,
+  deployNote,
+  durationText,
+  limits,
+  pageOf,
+  queueName,
+  timeRange,
+  timestampOut,
+} from './scalars.js';
 
 /** The queue and time range of statistics. The default is all queues of the caller, and the last hour in sixty steps. */
 export const statisticsQuery = z.strictObject({
@@ -30,12 +39,29 @@ export const statisticsPoint = z.object({
 });
 export type StatisticsPoint = z.infer<typeof statisticsPoint>;
 
+/** A deploy that happens now. Without a queue it concerns every queue. */
+export const newDeploy = z.strictObject({ note: deployNote, queue: queueName.optional() });
+export type NewDeploy = z.output<typeof newDeploy>;
+
+/** A deploy, which charts mark. */
+export const deploy = z.object({
+  id: decimalId('A deploy id'),
+  at: timestampOut,
+  note: z.string(),
+  queue: queueName.nullable(),
+});
+export type Deploy = z.infer<typeof deploy>;
+
 /** Rates, latencies and queue depth over time. */
 export const statistics = z.object({
   from: timestampOut,
   to: timestampOut,
   stepMs: z.int(),
   points: z.array(statisticsPoint).max(limits.statisticsPoints),
+  deploys: z
+    .array(deploy)
+    .max(limits.statisticsDeploys)
+    .meta({ description: 'The latest deploys of the range, newest first.' }),
 });
 export type Statistics = z.infer<typeof statistics>;
 
@@ -112,6 +138,14 @@ export const monitoringRoutes = {
     summary: 'List queues with their rates of the last minute and their depths of the last hour',
     query: listQuery,
     responses: { 200: pageOf(queueActivity) },
+  }),
+  createDeploy: route('POST', '/v1/deploys', {
+    permission: ['operate'],
+    action: 'deploy.create',
+    summary: 'Note a deploy, which the statistics and their charts show',
+    query: noMembers,
+    body: newDeploy,
+    responses: { 201: deploy },
   }),
   streamEvents: route('GET', '/v1/events', {
     permission: ['read'],

@@ -49,6 +49,7 @@ export const auditAction = z.enum([
   'operator.delete',
   'view.save',
   'view.delete',
+  'deploy.create',
 ]);
 export type AuditAction = z.infer<typeof auditAction>;
 

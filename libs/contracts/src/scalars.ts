@@ -36,6 +36,7 @@ export const limits = {
   eventStreamsPerCaller: 50,
   eventQueues: 1_000,
   statisticsPoints: 1_000,
+  statisticsDeploys: 100,
   activityDepths: 12,
   problems: 200,
   filterCharacters: 1_000,
@@ -178,6 +179,8 @@ export const username = label('username', plainName).meta({ examples: ['ann'] })
 export const apiKeyName = label('name', plainName).meta({ examples: ['billing'] });
 /** The name of a saved view. */
 export const viewName = label('name', plainName).meta({ examples: ['Dead invoices'] });
+/** The note of a deploy. */
+export const deployNote = label('note', plainName).meta({ examples: ['billing 2.4.1'] });
 /** The type of a task; workers choose its handler by it. */
 export const taskType = label('type').meta({ examples: ['send-webhook'] });
 /** A key that makes an enqueue idempotent within the queue's dedup window. */

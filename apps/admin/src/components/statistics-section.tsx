@@ -4,7 +4,13 @@ import { useMissingPermission } from '../api/session.js';
 import { formatCount } from '../format.js';
 import { Section } from './page.js';
 import type { TimeSpan } from './time-axis.js';
-import { TimeChart, type ChartMark, type ChartSeries, type ChartSteps } from './time-chart.js';
+import {
+  TimeChart,
+  type ChartEvent,
+  type ChartMark,
+  type ChartSeries,
+  type ChartSteps,
+} from './time-chart.js';
 import './charts.css';
 
 const minuteMs = 60_000;
@@ -61,10 +67,19 @@ const shownSteps = (statistics: Statistics | undefined, span: StatisticsSpan) =>
   return { points, steps: { fromMs, toMs: fromMs + Math.max(1, points.length) * stepMs, stepMs } };
 };
 
+/** A deploy in the unfinished step, which is not drawn, is marked at the end of the chart. */
+const deploysOf = (statistics: Statistics | undefined, { toMs }: ChartSteps): ChartEvent[] =>
+  (statistics?.deploys ?? []).map(({ id, at, note, queue }) => ({
+    id,
+    atMs: Math.min(Date.parse(at), toMs - 1),
+    label: queue === null ? `Deploy: ${note}` : `Deploy of ${queue}: ${note}`,
+  }));
+
 interface ChartsProps {
   readonly points: readonly StatisticsPoint[];
   readonly steps: ChartSteps;
   readonly marks?: readonly ChartMark[] | undefined;
+  readonly events: readonly ChartEvent[];
   readonly onZoom?: ((span: TimeSpan) => void) | undefined;
 }
 
@@ -142,13 +157,15 @@ export const StatisticsSection = () => {
   const span = spanOf({});
   const { data } = useStatistics(span);
   const { points, steps } = shownSteps(data, span);
+  const events = deploysOf(data, steps);
   return (
     <Section title={ranges['1h'].title}>
       <div className="charts">
-        <Throughput points={points} steps={steps} />
+        <Throughput points={points} steps={steps} events={events} />
         <TimeChart
           kind="duration"
           title="Latency, p95"
+          events={events}
           steps={steps}
           series={[
             {
@@ -196,7 +213,7 @@ interface QueueStatisticsProps extends RangeChoiceProps {
   readonly queue: string;
 }
 
-/** Charts of one queue over a range, with its pauses. Selecting a span in a chart zooms all of them. */
+/** Charts of one queue over a range, with its pauses and deploys. Selecting a span in a chart zooms all of them. */
 export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps) => {
   const span = spanOf(shown);
   const { data } = useStatistics(span, queue);
@@ -217,6 +234,7 @@ export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps
         points={points}
         steps={steps}
         marks={marks}
+        events={deploysOf(data, steps)}
         onZoom={({ fromMs, toMs }) =>
           onChange({
             range: shown.range,

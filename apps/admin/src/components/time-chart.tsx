@@ -27,6 +27,13 @@ export interface ChartMark extends TimeSpan {
   readonly label: string;
 }
 
+/** A marked moment within the span of a chart, such as a deploy. */
+export interface ChartEvent {
+  readonly id: string;
+  readonly atMs: number;
+  readonly label: string;
+}
+
 /** The span of all charts of a page, in steps. */
 export interface ChartSteps extends TimeSpan {
   readonly stepMs: number;
@@ -38,6 +45,7 @@ interface TimeChartProps {
   readonly steps: ChartSteps;
   readonly series: readonly ChartSeries[];
   readonly marks?: readonly ChartMark[] | undefined;
+  readonly events?: readonly ChartEvent[] | undefined;
   /** Called with the span that the operator has selected with the pointer. */
   readonly onZoom?: ((span: TimeSpan) => void) | undefined;
 }
@@ -118,14 +126,15 @@ const usePointer = (steps: ChartSteps, onZoom: TimeChartProps['onZoom']) => {
 
 const percent = (part: number): string => `${part * 100}%`;
 
-interface TooltipProps extends Pick<TimeChartProps, 'kind' | 'series' | 'steps'> {
+interface TooltipProps extends Pick<TimeChartProps, 'kind' | 'series' | 'steps' | 'events'> {
   readonly index: number;
   readonly x: number;
   readonly mark: ChartMark | undefined;
 }
 
 /** The values of every series at one step. */
-const ChartTooltip = ({ kind, series, steps, index, x, mark }: TooltipProps) => {
+const ChartTooltip = ({ kind, series, steps, index, x, mark, events = [] }: TooltipProps) => {
+  const ofStep = events.filter(({ atMs }) => Math.floor((atMs - steps.fromMs) / steps.stepMs) === index);
   const zone = zoneName(useZone());
   return (
     <div
@@ -144,6 +153,11 @@ const ChartTooltip = ({ kind, series, steps, index, x, mark }: TooltipProps) => 
         );
       })}
       {mark !== undefined && <bdi className="chart-tooltip-mark">{mark.label}</bdi>}
+      {ofStep.map(({ id, label }) => (
+        <bdi className="chart-tooltip-event" key={id}>
+          {label}
+        </bdi>
+      ))}
     </div>
   );
 };
@@ -208,20 +222,25 @@ const Plot = ({ series, steps: { fromMs, toMs, stepMs }, marks, ticks }: PlotPro
   );
 };
 
-const describe = ({ title, kind, series }: TimeChartProps): string =>
+const EventLines = ({ events = [], steps: { fromMs, toMs } }: Pick<TimeChartProps, 'events' | 'steps'>) =>
+  events.map(({ id, atMs }) => (
+    <i key={id} className="chart-event" style={{ left: percent((atMs - fromMs) / (toMs - fromMs)) }} />
+  ));
+
+const describe = ({ title, kind, series, events = [] }: TimeChartProps): string =>
   `${title}: ${series
     .map(({ name, values }) => {
       const known = values.filter((value) => value !== null);
       return known.length === 0 ? `${name} none` : `${name} at most ${formats[kind](Math.max(...known))}`;
     })
-    .join(', ')}`;
+    .join(', ')}${events.map(({ label }) => `. ${label}`).join('')}`;
 
 const offsetOf = (zone: 'utc' | 'local', atMs: number): number =>
   zone === 'utc' ? 0 : -new Date(atMs).getTimezoneOffset() * 60_000;
 
 /** A chart of values over time, with round ticks, a tooltip and a selection that zooms. */
 export const TimeChart = (props: TimeChartProps) => {
-  const { title, kind, steps, series, marks = [], onZoom } = props;
+  const { title, kind, steps, series, marks = [], events, onZoom } = props;
   const { fromMs, toMs, stepMs } = steps;
   const zone = useZone();
   const { plot, at, brush, handlers } = usePointer(steps, onZoom);
@@ -244,6 +263,7 @@ export const TimeChart = (props: TimeChartProps) => {
         </div>
         <div className="chart-plot" ref={plot} data-zooms={onZoom !== undefined} {...handlers}>
           <Plot series={series} steps={steps} marks={marks} ticks={ticks} />
+          <EventLines events={events} steps={steps} />
           {brush !== null && (
             <i
               className="chart-brush"
@@ -262,6 +282,7 @@ export const TimeChart = (props: TimeChartProps) => {
                 steps={steps}
                 index={index}
                 x={x}
+                events={events}
                 mark={marks.find((mark) => mark.fromMs <= atMs && atMs < mark.toMs)}
               />
             </>

@@ -13,6 +13,11 @@ export class StatisticsController {
     return this.statistics.get(query, caller);
   }
 
+  @Serves(routes.createDeploy)
+  noteDeploy({ body, audit }: Call<typeof routes.createDeploy>) {
+    return this.statistics.noteDeploy(body, audit);
+  }
+
   @Serves(routes.listQueueActivity)
   listActivity({ query, caller }: Call<typeof routes.listQueueActivity>) {
     return this.statistics.listActivity(query, caller);

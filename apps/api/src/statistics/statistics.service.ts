@@ -1,18 +1,22 @@
 import { Injectable } from '@nestjs/common';
 import {
+  type Deploy,
   limits,
+  type NewDeploy,
   type Page,
   type QueueActivity,
   type Statistics,
   type StatisticsPoint,
   type StatisticsQuery,
 } from '@spool/contracts';
-import { type Caller, coversQueue } from '../auth/caller.js';
+import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../auth/caller.js';
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import { Cursors, queueNameValue } from '../http/cursor.js';
 import { isoTime } from '../http/json.js';
-import { validationFailed } from '../spool-error.js';
+import { SpoolError, validationFailed } from '../spool-error.js';
+import { recordAudit } from '../store/audit-log.js';
+import { type DeployRecord, insertDeploy, readDeploys } from '../store/deploys.js';
 import {
   type Activity,
   emptyHistogram,
@@ -29,7 +33,7 @@ import {
 import { listQueues, visibleQueueIds } from '../store/queues.js';
 import { groupBy, readClock } from '../store/sql.js';
 
-/** Reads rates, durations and depths of queues over time. */
+/** Reads rates, durations and depths of queues over time, and notes the deploys among them. */
 @Injectable()
 export class StatisticsService {
   constructor(
@@ -42,11 +46,26 @@ export class StatisticsService {
   async get(query: StatisticsQuery, caller: Caller): Promise<Statistics> {
     await this.recorder.flushIfStale();
     return await this.database.read(async (sql) => {
-      const queueIds = (await visibleQueueIds(sql, caller, query.queue)) ?? [everyQueueId];
+      const visibleIds = await visibleQueueIds(sql, caller, query.queue);
+      const queueIds = visibleIds ?? [everyQueueId];
       const steps = stepsOf(query, await readClock(sql));
       const { fromMs, toMs, stepMs } = steps;
       const points = toPointResponses(steps, await readStatistics(sql, { ...steps, queueIds }));
-      return { from: isoTime(fromMs), to: isoTime(toMs), stepMs, points };
+      const deploys = (await readDeploys(sql, { fromMs, toMs, queueIds: visibleIds })).map(toDeployResponse);
+      return { from: isoTime(fromMs), to: isoTime(toMs), stepMs, points, deploys };
+    });
+  }
+
+  /** Notes a deploy now. Throws `queue_not_found`, and `forbidden` without a queue unless the caller covers all. */
+  async noteDeploy({ note, queue }: NewDeploy, audit: AuditContext): Promise<Deploy> {
+    if (queue === undefined && !coversEveryQueue(audit.caller))
+      throw new SpoolError('forbidden', 'You do not cover every queue: send the "queue" of the deploy.');
+    return await this.database.write(async (sql) => {
+      const queueId = (await visibleQueueIds(sql, audit.caller, queue))?.[0] ?? null;
+      const atMs = await readClock(sql);
+      const id = await insertDeploy(sql, { atMs, queueId, note });
+      recordAudit(sql, audit, { target: { type: 'deploy', id }, queue: queue ?? null, after: { note } });
+      return toDeployResponse({ id, atMs, note, queue: queue ?? null });
     });
   }
 
@@ -71,6 +90,13 @@ export class StatisticsService {
     });
   }
 }
+
+const toDeployResponse = ({ id, atMs, note, queue }: DeployRecord): Deploy => ({
+  id,
+  at: isoTime(atMs),
+  note,
+  queue,
+});
 
 const noActivity: Activity = { enqueuedPerSecond: 0, finishedPerSecond: 0, depths: [] };
 

@@ -86,8 +86,9 @@ describe('queues', () => {
 });
 
 describe('a queue', () => {
-  it('shows a range of its charts, the span that is selected in one, and its pauses', async () => {
+  it('shows a range of its charts, the span that is selected in one, its pauses and deploys', async () => {
     await stage.client.queues.put('charted', {});
+    await stage.client.statistics.noteDeploy({ queue: 'charted', note: 'v2' });
     await stage.client.queues.pause('charted', { reason: 'A move' });
     await stage.spool.database.write((sql) =>
       sql.change("UPDATE audit_log SET at = at - INTERVAL 1 HOUR WHERE target = 'queue:charted'", []),
@@ -96,6 +97,10 @@ describe('a queue', () => {
     await page.getByRole('button', { name: '6 h' }).click();
     await page.getByRole('heading', { name: 'The last 6 hours' }).waitFor();
     await page.locator('.chart-mark').first().waitFor({ state: 'attached' });
+    await page
+      .getByRole('figure', { name: /^Depth.*Deploy of charted: v2/ })
+      .locator('.chart-event')
+      .waitFor();
 
     const plot = page.locator('.chart-plot').first();
     const { x = 0, y = 0, width = 0, height = 0 } = (await plot.boundingBox()) ?? {};

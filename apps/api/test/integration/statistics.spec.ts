@@ -260,3 +260,37 @@ describe('Metrics', () => {
     expect(body).toContain('process_resident_memory_bytes');
   });
 });
+
+describe('A deploy', () => {
+  const note = (body: object, call: Call = spool.call) => call('POST', '/v1/deploys', body);
+  const notesOf = async (query: string, call?: Call) =>
+    (await read(query, call)).deploys.map((one) => one.note);
+
+  it('is in the statistics of its queue and time, for callers that cover the queue', async () => {
+    const [queue, other] = [await here.makeQueue(), await here.makeQueue()];
+    const stranger = await callerForQueues(spool, [other]);
+    await note({ note: 'all' });
+    expect((await note({ note: 'one', queue })).body).toMatchObject({ note: 'one', queue });
+    expect((await note({ note: 'x' }, stranger)).status).toBe(403);
+    expect((await note({ note: 'x'.repeat(101) })).status).toBe(400);
+    expect(await notesOf('')).toEqual(['one', 'all']);
+    expect(await notesOf(`queue=${queue}`)).toEqual(['one', 'all']);
+    expect(await notesOf('', stranger)).toEqual(['all']);
+    expect(await notesOf(`to=${new Date(Date.now() - 3_600_000).toISOString()}`)).toEqual([]);
+  });
+
+  it('is listed among the latest hundred, and deletes those older than eight days', async () => {
+    const rows = [...Array.from({ length: 100 }, () => 0.01), 7, 9, 10].map((days) => [
+      new Date(Date.now() - days * 86_400_000),
+      `${days} days`,
+    ]);
+    await spool.database.write((sql) => sql.change('INSERT INTO deploys (at, note) VALUES ?', [rows]));
+    await note({ note: 'latest' });
+    const notes = await notesOf('');
+    expect([notes[0], notes.length]).toEqual(['latest', 100]);
+    const old = await spool.database.read((sql) =>
+      sql.rows('SELECT note FROM deploys WHERE at < NOW() - INTERVAL 1 DAY'),
+    );
+    expect(old).toEqual([{ note: '7 days' }]);
+  });
+});

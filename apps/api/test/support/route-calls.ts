@@ -229,6 +229,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
     query: { queue: 'orders', from: aDayAgo, to: anHourAgo, step: '1h' },
   },
   listQueueActivity: { query: paged },
+  createDeploy: { body: { note: 'billing 2.4.1', queue: 'orders' } },
   streamEvents: {},
   live: {},
   ready: {},
@@ -458,6 +459,7 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
     const { body } = await call<{ id: string }>('POST', '/v1/views', { name: 'Dead', filter: 'state:dead' });
     return { as: call, params: { id: body.id } };
   },
+  createDeploy: async () => ({ body: { note: 'billing 2.4.1' } }),
   createApiKey: async () => ({ body: { name: 'a service', scopes: ['read'] } }),
   rotateApiKey: async (given) => ({ params: { id: await given.apiKey() }, body: {} }),
   deleteApiKey: async (given) => ({ params: { id: await given.apiKey() } }),

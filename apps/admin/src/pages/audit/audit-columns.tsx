@@ -24,6 +24,7 @@ const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
   'api-key': 'key',
   operator: 'operator',
   view: 'view',
+  deploy: 'deploy',
 };
 
 /** The target of an action, as a link where it has a page. */

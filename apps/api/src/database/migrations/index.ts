@@ -22,6 +22,7 @@ import { KeepTypesOfWorkers1764710000000 } from './1764710000000-keep-types-of-w
 import { KeepTimesOfPausesAndKeepalives1764710001000 } from './1764710001000-keep-times-of-pauses-and-keepalives.js';
 import { CreateSchedules1764720000000 } from './1764720000000-create-schedules.js';
 import { CreateSavedViews1764730000000 } from './1764730000000-create-saved-views.js';
+import { CreateDeploys1764730001000 } from './1764730001000-create-deploys.js';
 
 /** A migration's class; `name` ends with its time and is what the database remembers. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -51,4 +52,5 @@ export const migrations: readonly Migration[] = [
   KeepTimesOfPausesAndKeepalives1764710001000,
   CreateSchedules1764720000000,
   CreateSavedViews1764730000000,
+  CreateDeploys1764730001000,
 ];
