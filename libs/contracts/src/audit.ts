@@ -21,6 +21,8 @@ export const auditTarget = z.object({
     'session',
     'api-key',
     'operator',
+    'view',
+    'deploy',
   ]),
   id: z.string().nullable(),
 });

@@ -47,6 +47,9 @@ export const auditAction = z.enum([
   'operator.create',
   'operator.update',
   'operator.delete',
+  'view.save',
+  'view.delete',
+  'deploy.create',
 ]);
 export type AuditAction = z.infer<typeof auditAction>;
 

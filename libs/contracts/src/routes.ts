@@ -7,7 +7,9 @@ import { monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
 import { queueRoutes } from './queue.js';
+import { savedViewRoutes } from './saved-view.js';
 import { scheduleRoutes } from './schedule.js';
+import { searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
 import { taskRoutes } from './task.js';
 import { threadRoutes } from './thread.js';
@@ -21,6 +23,8 @@ export const routes = {
   ...deadTaskRoutes,
   ...operationRoutes,
   ...scheduleRoutes,
+  ...searchRoutes,
+  ...savedViewRoutes,
   ...sessionRoutes,
   ...apiKeyRoutes,
   ...operatorRoutes,

@@ -48,7 +48,8 @@ export interface InstallationNumbers {
 /** The walk of a queue reads so many tasks before and after now, and workers; the second walk is for queues with more tasks on both sides. */
 const walkLimit = { first: 2_000, second: 20_000 } as const;
 const maxLeases = 1_000;
-const lateSeconds = 10;
+/** A schedule is late this long after its time. */
+export const lateSeconds = 10;
 const mostLate = 1_000;
 
 const selectQueues = 'SELECT id, name, paused, had_limits FROM queues ORDER BY id';

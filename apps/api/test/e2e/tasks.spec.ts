@@ -47,32 +47,41 @@ describe('the filter of tasks', () => {
     await filterField(page).fill('state:unknown');
     await filterField(page).press('Enter');
 
-    await expectShown(page.getByTitle(/A state is one of/));
+    await expectShown(toast(page, 'state:unknown is not valid. A state is one of'));
+    expect(await rowsOf(page).count()).toBe(0);
   });
 
-  it.each([
-    ['thread:parcel-*', 'by-thread'],
-    ['error:"no answer"', 'by-error'],
-    ['age:<1h state:dead', 'by-age'],
-    ['type:ship*', 'by-type'],
-  ])('finds by %s', async (filter, queue) => {
-    await stage.client.queues.put(queue, {});
-    const item = { payload: 1, threadId: 'parcel-9', type: 'shipping' };
-    const found = await makeDeadTask(stage.client, queue, item, failure);
-    const other = await enqueue(stage.client, queue, { payload: 2, threadId: 'letter-1' });
-    const { page } = await stage.open(`/tasks?q=${encodeURIComponent(`queue:${queue} ${filter}`)}`);
+  it('opens a task by its id, corrects a thread, and is the search of the palette', async () => {
+    await stage.client.queues.put('searched', {});
+    const error = { ...failure, message: 'No postalCode' };
+    const id = await makeDeadTask(stage.client, 'searched', { payload: 1 }, error);
+    const member = await enqueue(stage.client, 'searched', { payload: 2, threadId: 'parcel-nine' });
+    const { page, faults } = await stage.open(`/tasks?q=${id}`);
+    await panel(page, id).waitFor();
 
-    await expectShown(rowWith(page, 'Tasks', found));
+    await page.goto(`${stage.spool.url}/tasks?q=thread:pacrel-nine`);
+    await page.getByRole('link', { name: 'parcel-nine' }).click();
+    await rowWith(page, 'Tasks', member).waitFor();
 
-    expect(await rowWith(page, 'Tasks', other).count()).toBe(0);
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill('postalcode');
+    await page.getByText('dead in searched').waitFor();
+    await page.getByText('Search tasks for postalcode').click();
+
+    await expectShown(rowWith(page, 'Tasks', id));
+    expect(faults).toEqual([]);
   });
 
-  it('is saved under a name in this browser', async () => {
-    const { page } = await stage.open('/tasks?q=state:backoff');
-    await page.getByRole('button', { name: 'Views' }).click();
-    await page.getByLabel('Name of the view').fill('My retries');
-    await page.getByRole('button', { name: 'Save' }).click();
-    await page.goto(`${stage.spool.url}/tasks`);
+  it('is saved under a name, and is there in another browser', async () => {
+    const { page: first } = await stage.open('/tasks?q=state:backoff');
+    await first.getByRole('button', { name: 'Views' }).click();
+    await first.getByLabel('Name of the view').waitFor();
+    await first.getByLabel('Saved views: loading').waitFor({ state: 'detached' });
+    await first.getByLabel('Name of the view').fill('My retries');
+    await first.getByLabel('Share with others').check();
+    await first.getByRole('button', { name: 'Save' }).click();
+    await first.getByText('shared', { exact: true }).waitFor();
+    const { page } = await stage.open('/tasks');
     await page.getByRole('button', { name: 'Views' }).click();
 
     await page.getByRole('button', { name: 'My retries', exact: true }).click();
@@ -155,15 +164,19 @@ describe('a task', () => {
     expect(why).toContain('worker-9');
   });
 
-  it('shows its times, its error, and its payload as a tree and raw', async () => {
+  it('shows its times, its trace, its error, and its payload as a tree and raw', async () => {
     await stage.client.queues.put('detailed', {});
-    const id = await makeDeadTask(stage.client, 'detailed', { payload: { order: { id: 77 } } }, failure);
+    const traceId = '0af7651916cd43dd8448eb211c80319c';
+    const task = { payload: { order: { id: 77 } }, traceparent: `00-${traceId}-b7ad6b7169203331-01` };
+    const id = await makeDeadTask(stage.client, 'detailed', task, failure);
     const { page, faults } = await stage.open(`/tasks/${id}`);
     await page
       .getByRole('list', { name: 'Waterfall' })
       .getByText(/failed/)
       .waitFor();
     await page.getByText(failure.stack).waitFor();
+    const trace = page.getByRole('link', { name: 'Open the trace' });
+    expect(await trace.getAttribute('href')).toBe(`https://traces.example/trace/${traceId}`);
 
     await page.getByRole('tab', { name: 'Payload' }).click();
     await page.getByText('order', { exact: true }).waitFor();

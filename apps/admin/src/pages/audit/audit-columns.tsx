@@ -23,6 +23,8 @@ const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
   session: 'session',
   'api-key': 'key',
   operator: 'operator',
+  view: 'view',
+  deploy: 'deploy',
 };
 
 /** The target of an action, as a link where it has a page. */

@@ -21,6 +21,8 @@ import { CreateOperationCreations1764700004000 } from './1764700004000-create-op
 import { KeepTypesOfWorkers1764710000000 } from './1764710000000-keep-types-of-workers.js';
 import { KeepTimesOfPausesAndKeepalives1764710001000 } from './1764710001000-keep-times-of-pauses-and-keepalives.js';
 import { CreateSchedules1764720000000 } from './1764720000000-create-schedules.js';
+import { CreateSavedViews1764730000000 } from './1764730000000-create-saved-views.js';
+import { CreateDeploys1764730001000 } from './1764730001000-create-deploys.js';
 import { CreatePrioritiesAndLimits1764740000000 } from './1764740000000-create-priorities-and-limits.js';
 
 /** A migration's class; `name` ends with its time and is what the database remembers. */
@@ -50,5 +52,7 @@ export const migrations: readonly Migration[] = [
   KeepTypesOfWorkers1764710000000,
   KeepTimesOfPausesAndKeepalives1764710001000,
   CreateSchedules1764720000000,
+  CreateSavedViews1764730000000,
+  CreateDeploys1764730001000,
   CreatePrioritiesAndLimits1764740000000,
 ];

@@ -1,0 +1,37 @@
+import { routes } from '@spool/contracts';
+import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
+
+/** The search of the console. */
+export class Search {
+  constructor(private readonly transport: Transport) {}
+
+  /** Searches tasks, newest first. A page can be short or empty; the search has ended when `nextCursor` is null. */
+  tasks(query: QueryOf<typeof routes.searchTasks>, options?: CallOptions) {
+    return this.transport.call(routes.searchTasks, { query }, options);
+  }
+
+  /** The task whose id is the text, and the queues and threads that the text may mean. */
+  suggestions(text: string, options?: CallOptions) {
+    return this.transport.call(routes.getSuggestions, { query: { text } }, options);
+  }
+}
+
+/** The saved searches of operators. These calls need a session. */
+export class Views {
+  constructor(private readonly transport: Transport) {}
+
+  /** The operator's views and those that others share, by name. */
+  list(options?: CallOptions) {
+    return this.transport.call(routes.listViews, {}, options);
+  }
+
+  /** Saves a view, or replaces the operator's view of that name. */
+  save(view: BodyOf<typeof routes.saveView>, options?: CallOptions) {
+    return this.transport.call(routes.saveView, { body: view }, options);
+  }
+
+  /** Deletes a view of the operator; an administrator of every queue also deletes shared ones. */
+  delete(id: string, options?: CallOptions) {
+    return this.transport.call(routes.deleteView, { params: { id } }, options);
+  }
+}
