@@ -1,6 +1,16 @@
 import { z } from 'zod';
 import { route } from './route.js';
-import { limits, pageOf, paging, queueName, taskType, threadId, workerId } from './scalars.js';
+import {
+  limitKey,
+  limits,
+  pageOf,
+  paging,
+  priorityText,
+  queueName,
+  taskType,
+  threadId,
+  workerId,
+} from './scalars.js';
 import { type TaskQuery, taskSummary } from './task.js';
 
 /** One part of a filter: `state:dead`, or a word. */
@@ -59,6 +69,8 @@ interface FilterValues extends StateQuery {
   readonly queue?: string;
   readonly type?: string;
   readonly threadId?: string;
+  readonly priority?: number;
+  readonly limitKey?: string;
   readonly minAgeMs?: number;
   readonly maxAgeMs?: number;
 }
@@ -105,6 +117,12 @@ const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPar
   return { values: field === 'thread' ? { threadId: text } : { [field]: text } };
 };
 
+const compileExact = (
+  name: 'priority' | 'limitKey',
+  { data, error }: z.ZodSafeParseResult<unknown>,
+): CompiledPart =>
+  error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
+
 const compilePart = ({ key, value }: FilterPart): CompiledPart => {
   if (value === '') return { issue: 'The value is missing.' };
   switch (key) {
@@ -115,6 +133,10 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
       return { field: key, text: value };
     case 'state':
       return compileState(value);
+    case 'priority':
+      return compileExact('priority', priorityText.safeParse(value));
+    case 'key':
+      return compileExact('limitKey', limitKey.safeParse(value));
     case 'age':
       return compileAge(value);
     case 'queue':
@@ -125,7 +147,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, worker, error, payload or age, ` +
+          `There is no filter "${key}". Use state, queue, type, thread, priority, key, worker, error, payload or age, ` +
           'or put a text with a colon in quotes.',
       };
   }

@@ -348,6 +348,14 @@ describe('R20: a priority', () => {
     await here.restart({ ids: idsOf(await here.fail([await here.takeOne(target)], { retryable: false })) });
     const held = await here.takeOne(target);
     await here.complete([held]);
+    for (const [filter, count] of [
+      ['priority:2', 2],
+      ['priority:3', 0],
+      ['key:other', 0],
+    ] as const)
+      expect((await here.call('GET', `/v1/search?q=queue:${target}+${filter}`)).body['items']).toHaveLength(
+        count,
+      );
     expect([held, await here.task(held.id)]).toMatchObject([kept, kept]);
   });
 });
