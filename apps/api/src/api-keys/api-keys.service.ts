@@ -6,7 +6,6 @@ import { type AuditContext, type Caller, requireEveryQueue } from '../auth/calle
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue, timeValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull } from '../http/json.js';
 import { SpoolError } from '../spool-error.js';
 import {
   type ApiKeyRecord,
@@ -18,6 +17,7 @@ import {
   storeNewSecret,
 } from '../store/api-keys.js';
 import { recordAudit } from '../store/audit-log.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 const keyIdValue = textValue(/^[a-z0-9]{1,32}$/);
 

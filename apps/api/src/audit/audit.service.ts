@@ -5,9 +5,9 @@ import { type Caller, requireEveryQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors, timeValue } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { type AuditRecord, selectAudit } from '../store/audit-log.js';
 import { selectOperationsOfTask } from '../store/operation-tasks.js';
+import { isoTime } from '../time-text.js';
 
 /** Reads the audit log. */
 @Injectable()

@@ -15,6 +15,7 @@ import { countLeases, findSlotHolders, readBuckets, storeBuckets, wholeQueue } f
 import type { QueueRecord } from '../store/queues.js';
 import { firstPosition } from '../store/ready-index.js';
 import { groupBy, readClock } from '../store/sql.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 interface Keyed {
   readonly limitKey: string | null;
@@ -114,8 +115,7 @@ export class Allowances {
       if (freeSlots(this.limitOf(key), this.usageOf(key)) === 0)
         causes.push({ ...(await this.explainSlots(key)), ...subject });
       const freeAtMs = this.rateFreeAtMsOf(key);
-      if (freeAtMs !== null)
-        causes.push({ code: 'rate_limit', ...subject, until: new Date(freeAtMs).toISOString() });
+      if (freeAtMs !== null) causes.push({ code: 'rate_limit', ...subject, until: isoTime(freeAtMs) });
     }
     return causes;
   }
@@ -125,7 +125,7 @@ export class Allowances {
     const freeAtMs = this.rateFreeAtMsOf(wholeQueue);
     return {
       inProgress: this.usageOf(wholeQueue).inProgress,
-      rateFreeAt: freeAtMs === null ? null : new Date(freeAtMs).toISOString(),
+      rateFreeAt: isoTimeOrNull(freeAtMs),
       busiestKeys: [...this.leases]
         .filter(([limitKey]) => limitKey !== wholeQueue)
         .map(([limitKey, inProgress]) => ({ limitKey, inProgress }))
@@ -141,7 +141,7 @@ export class Allowances {
       code: 'in_progress_limit',
       limit: this.limitOf(key).maxInProgress,
       holders: holders.map(({ taskId, workerId }) => ({ taskId, workerId })),
-      until: new Date(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))).toISOString(),
+      until: isoTime(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))),
     };
   }
 

@@ -146,7 +146,7 @@ const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
   const task = locked.tasks.get(outcome.id);
   if (task === undefined)
     throw new Error(`An outcome names task ${outcome.id}, which this transaction has not locked.`);
-  return { ...outcome, task, queue: queueOf(locked, task) };
+  return { task, queue: queueOf(locked, task), ...outcome };
 };
 
 const staysLive = (change: Change): change is ChangeTo<'retrying' | 'returned'> =>
@@ -300,7 +300,7 @@ const insertCompletions = async ({
     sql,
     retained
       .filter((completion) => !isPlain(completion))
-      .map(({ task, result }) => ({ ...endingOf(locked, task), state: 'COMPLETED', result })),
+      .map(({ task, result }) => ({ state: 'COMPLETED', ...endingOf(locked, task), result })),
   );
 };
 
@@ -348,7 +348,7 @@ const insertFailures = ({ transaction, locked, changes }: Work): void => {
     .filter((change) => !isForgotten(locked, change));
   insertFailedAttempts(
     transaction.sql,
-    failures.flatMap(({ task: { lease, ...task }, failure }) =>
+    failures.flatMap(({ task, task: { lease }, failure }) =>
       lease === null
         ? []
         : [

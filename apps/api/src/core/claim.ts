@@ -115,7 +115,7 @@ const leaseTasks = async (
     const leaseToken = lease === undefined ? undefined : tokens.get(lease.key);
     if (lease === undefined || leaseToken === undefined)
       throw new Error(`Task ${task.id} was claimed without a lease.`);
-    return { ...task, attempt: task.attempt + 1, leaseToken, leaseExpiresAtMs: lease.expiresAtMs };
+    return { leaseToken, leaseExpiresAtMs: lease.expiresAtMs, ...task, attempt: task.attempt + 1 };
   };
   const sharesOf = async (): Promise<ClaimShares> => {
     const tokens = await tokensOf();

@@ -116,7 +116,7 @@ export const loadLockedTasks = async (
   checkLocations(transaction, locations, tasks);
   const held = [...tasks.values()].map((task): HeldTask => {
     const lease = leases.get(leaseKeyOf(task.id, task.threadKey)) ?? null;
-    return { ...task, lease: lease?.taskId === task.id ? lease : null };
+    return { lease: lease?.taskId === task.id ? lease : null, ...task };
   });
   const heldById = new Map(held.map((task) => [task.id, task]));
   return {

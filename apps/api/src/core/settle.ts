@@ -175,7 +175,7 @@ export const withTokenStates = async <Token extends PresentedToken>(
     const hasFailedAttempt = failureTokens.has(`${id}:${leaseToken}`);
     return tokenStateOf({ currentToken, ended, hasFailedAttempt }, leaseToken);
   };
-  return tokens.map((token) => ({ ...token, state: stateOf(token) }));
+  return tokens.map((token) => ({ state: stateOf(token), ...token }));
 };
 
 interface EndedTask {

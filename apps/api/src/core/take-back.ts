@@ -1,9 +1,9 @@
 import type { ItemRefusal, TakeBackBatch, TakeBackResult } from '@spool/contracts';
 import { decideRelease, decideTakeBack } from '@spool/thread-engine';
 import { type AuditContext, coversQueue } from '../auth/caller.js';
-import { isoTime } from '../http/json.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { groupBy, idsOf } from '../store/sql.js';
+import { isoTime } from '../time-text.js';
 import { changeTasks, failedOutcome, promotedFor } from './change-tasks.js';
 import {
   type Failure,

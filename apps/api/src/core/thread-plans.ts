@@ -59,9 +59,9 @@ export const planThreads = async (
   const decide = (batch: ThreadBatch, leases: ReadonlyMap<string, Lease>): ThreadPlan =>
     decideThread(
       {
-        ...currentOf(batch, known, leases),
         earliestOther: others.get(batch.thread.key) ?? (others.has(batch.thread.key) ? null : 'not-loaded'),
         size: batch.thread.size,
+        ...currentOf(batch, known, leases),
       },
       batch.changes,
     );

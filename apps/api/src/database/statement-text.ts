@@ -1,3 +1,5 @@
+import { sqlTime } from '../time-text.js';
+
 /** From this length on, hexadecimal digits cost less than escaping. */
 const longTextCharacters = 1_024;
 
@@ -9,15 +11,6 @@ const textLiteral = (text: string): string => {
   if (isPlain(text)) return `'${text}'`;
   if (text.length < longTextCharacters) return `'${escaped(text)}'`;
   return `_utf8mb4 X'${Buffer.from(text, 'utf8').toString('hex')}'`;
-};
-
-/** The time that was written last: the rows of a statement share most of theirs. */
-let written = { ms: Number.NaN, text: '' };
-
-const timeLiteral = (time: Date): string => {
-  const ms = time.getTime();
-  if (written.ms !== ms) written = { ms, text: `'${time.toISOString().slice(0, 23).replace('T', ' ')}'` };
-  return written.text;
 };
 
 /** A list, or rows of a list: the elements in a row are in parentheses. */
@@ -39,7 +32,7 @@ const literal = (value: unknown): string => {
       break;
   }
   if (Buffer.isBuffer(value)) return `X'${value.toString('hex')}'`;
-  if (value instanceof Date) return timeLiteral(value);
+  if (value instanceof Date) return `'${sqlTime(value.getTime())}'`;
   if (Array.isArray(value)) return listLiteral(value);
   throw new TypeError(`A statement has a parameter of type ${typeof value}.`);
 };

@@ -17,7 +17,6 @@ import { type TaskTransaction, TaskTransactions } from '../core/task-transaction
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors, timeValue } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { Redaction } from '../http/redaction.js';
 import { toDeadTaskResponse } from '../http/task-presenter.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
@@ -25,6 +24,7 @@ import { selectDeadTasks } from '../store/dead-task-search.js';
 import { lockDead, readDeadPayloads } from '../store/dead-tasks.js';
 import { readFinished } from '../store/finished-tasks.js';
 import { readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
+import { isoTime } from '../time-text.js';
 
 /** Lists, restarts and deletes dead tasks. */
 @Injectable()

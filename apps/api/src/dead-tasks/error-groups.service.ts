@@ -12,7 +12,6 @@ import { ErrorGroupFolding, hourMs } from '../core/error-groups.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { hexValue, Cursors, numberValue, timeValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull } from '../http/json.js';
 import { SpoolError } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { markChanged } from '../store/changes.js';
@@ -25,6 +24,7 @@ import {
 } from '../store/error-groups.js';
 import { visibleQueueIds } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 /** Reads groups of dead tasks with the same error, and changes their status. */
 @Injectable()

@@ -59,15 +59,3 @@ export const writeJson = (value: unknown, redact: Redact = (text) => text): stri
   if (json === undefined) return 'null';
   return texts.length === 0 ? json : withTexts(json, texts);
 };
-
-/** The time that was written last: the tasks of a batch share most of theirs. */
-let written = { ms: 0, text: new Date(0).toISOString() };
-
-/** A time as the API writes it: ISO 8601 in UTC with milliseconds. */
-export const isoTime = (ms: number): string => {
-  if (written.ms !== ms) written = { ms, text: new Date(ms).toISOString() };
-  return written.text;
-};
-
-/** The same for a time that may be absent. */
-export const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null : isoTime(ms));

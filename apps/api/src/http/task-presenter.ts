@@ -13,7 +13,8 @@ import type { ClaimedTask } from '../core/claim.js';
 import { SpoolError } from '../spool-error.js';
 import type { FailedAttempt } from '../store/failed-attempts.js';
 import type { TaskRecord, TaskTexts } from '../store/task-views.js';
-import { isoTime, isoTimeOrNull, RawJson, RedactedJson } from './json.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { RawJson, RedactedJson } from './json.js';
 
 /** A property that is left out of the response when its value is null. */
 const optional = <Name extends string, Value>(

@@ -6,12 +6,12 @@ import { CallBatcher, divideByCall } from '../core/call-batcher.js';
 import { type LeaseHolder, refusalOf, withTokenStates } from '../core/settle.js';
 import { mayBeOneCallersFault, UrgentDatabase } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { isoTime } from '../http/json.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { extendLeases, type LeaseExtension, leaseKeyOf, lockLeases } from '../store/leases.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { idsOf, readClock } from '../store/sql.js';
 import { locateTasks } from '../store/tasks.js';
+import { isoTime } from '../time-text.js';
 
 type Result = KeepaliveResult | ItemRefusal;
 

@@ -12,7 +12,7 @@ import type { AuditContext } from '../auth/caller.js';
 import { CallBatcher, divideByCall, taskBatches } from '../core/call-batcher.js';
 import { settle, type SettleItem, type SettleResult } from '../core/settle.js';
 import { TaskTransactions } from '../core/task-transactions.js';
-import { isoTime } from '../http/json.js';
+import { isoTime } from '../time-text.js';
 
 /** The items of a complete call. */
 export const completeItems = (items: readonly CompleteItem[], audit: AuditContext): SettleItem[] =>

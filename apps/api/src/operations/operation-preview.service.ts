@@ -10,7 +10,6 @@ import type { Caller } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { hexValue, Cursors } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { readLeases } from '../store/leases.js';
 import {
   countByQueue,
@@ -27,6 +26,7 @@ import { listQueues, visibleQueueIds } from '../store/queues.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { readReach } from '../store/thread-runs.js';
 import { threadKeyOf } from '../store/threads.js';
+import { isoTime } from '../time-text.js';
 import { selectionOf } from './operations.service.js';
 
 /** Predicts the effect of an operation (a dry run). */

@@ -18,7 +18,6 @@ import { snapshotOf, usedUntilUsFrom } from '../core/operation-steps.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors, numberValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull } from '../http/json.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import {
@@ -44,6 +43,7 @@ import {
 } from '../store/operations.js';
 import { threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 const maxRepeatedFailures = 50;
 

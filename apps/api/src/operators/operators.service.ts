@@ -7,7 +7,6 @@ import { errorKindOf } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull } from '../http/json.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import {
@@ -22,6 +21,7 @@ import {
 } from '../store/operators.js';
 import { deleteViews, readOwnViews } from '../store/saved-views.js';
 import { deleteSessionsOf } from '../store/sessions.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 const nameValue = textValue(/^[^]+$/);
 

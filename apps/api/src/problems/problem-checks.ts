@@ -4,7 +4,6 @@ import {
   type HealthProblemKind,
   type HealthProblemSeverity,
 } from '@spool/contracts';
-import { isoTime } from '../http/json.js';
 import type {
   ErrorFacts,
   LeaseBounds,
@@ -13,6 +12,7 @@ import type {
   QueueFacts,
 } from '../store/problem-facts.js';
 import { groupBy } from '../store/sql.js';
+import { isoTime } from '../time-text.js';
 
 const secondMs = 1_000;
 const minuteMs = 60 * secondMs;

@@ -3,10 +3,10 @@ import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limit
 import { type Caller, coversQueue } from '../auth/caller.js';
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
-import { isoTime } from '../http/json.js';
 import { queueNotFound } from '../spool-error.js';
 import { type ProblemFacts, readProblemFacts, readRunP95 } from '../store/problem-facts.js';
 import { findQueue, listQueues } from '../store/queues.js';
+import { isoTime } from '../time-text.js';
 import { findProblems, leaseBoundsOf } from './problem-checks.js';
 
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */

@@ -15,7 +15,6 @@ import { TransactionConflict, errorKindOf } from '../database/database-error.js'
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, queueNameValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull } from '../http/json.js';
 import { checkPrecondition, type Precondition } from '../http/preconditions.js';
 import { validate } from '../http/serves.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
@@ -40,6 +39,7 @@ import {
 } from '../store/queues.js';
 import { findScheduleOfQueue } from '../store/schedules.js';
 import { readUnhandledTypes } from '../store/unhandled-types.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 import { QueueCountsService } from './queue-counts.service.js';
 
 /** Configures, pauses, lists and deletes queues. */

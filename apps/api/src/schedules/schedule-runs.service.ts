@@ -7,7 +7,6 @@ import { TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, timeValue } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { queueNotFound, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import {
@@ -19,6 +18,7 @@ import {
 } from '../store/schedules.js';
 import { readClock } from '../store/sql.js';
 import { readTaskStates } from '../store/task-views.js';
+import { isoTime } from '../time-text.js';
 import { findVisible, lockVisible } from './schedules.service.js';
 
 const purpose = { kind: 'schedule' } as const;

@@ -17,7 +17,7 @@ import { TransactionConflict, errorKindOf } from '../database/database-error.js'
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull, RedactedJson } from '../http/json.js';
+import { RedactedJson } from '../http/json.js';
 import { checkPrecondition, type Precondition } from '../http/preconditions.js';
 import { Redaction } from '../http/redaction.js';
 import { validate } from '../http/serves.js';
@@ -48,6 +48,7 @@ import {
   type StoredScheduleConfiguration,
 } from '../store/schedules.js';
 import { readClock } from '../store/sql.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
 const latestRuns = 5;

@@ -7,7 +7,6 @@ import { FirstCredentialsFile } from '../auth/first-credentials.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { hexValue, Cursors, timeValue } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import {
@@ -30,6 +29,7 @@ import {
   sessionIdOf,
   type SessionRecord,
 } from '../store/sessions.js';
+import { isoTime } from '../time-text.js';
 import { SignInThrottle } from './sign-in-throttle.js';
 
 /** The client of a request to sign in. */

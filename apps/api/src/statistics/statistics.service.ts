@@ -13,7 +13,6 @@ import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '.
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import { Cursors, queueNameValue } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { type DeployRecord, insertDeploy, readDeploys } from '../store/deploys.js';
@@ -32,6 +31,7 @@ import {
 } from '../store/queue-stats.js';
 import { listQueues, visibleQueueIds } from '../store/queues.js';
 import { groupBy, readClock } from '../store/sql.js';
+import { isoTime } from '../time-text.js';
 
 /** Reads rates, durations and depths of queues over time, and notes the deploys among them. */
 @Injectable()

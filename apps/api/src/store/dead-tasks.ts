@@ -1,6 +1,7 @@
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime } from '../time-text.js';
 import { noteDeaths, noteRemovals } from './error-groups.js';
-import { idList, idsOf, idTable, rowLists, rowTable, sqlTime, textOrNull } from './sql.js';
+import { idList, idsOf, idTable, rowLists, rowTable, textOrNull } from './sql.js';
 import { carriedFrom, carriedInto } from './tasks.js';
 
 /** The death of a live task that goes to the DLQ (R6). */

@@ -1,17 +1,8 @@
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import { noteReturns } from './error-groups.js';
 import { leaseKeyOfTask } from './leases.js';
-import {
-  deferRows,
-  idList,
-  idsOf,
-  idTable,
-  idValues,
-  rowLists,
-  rowTable,
-  sqlTime,
-  sqlTimeOrNull,
-} from './sql.js';
+import { deferRows, idList, idsOf, idTable, idValues, rowLists, rowTable } from './sql.js';
 import { carriedFrom, carriedInto } from './tasks.js';
 
 /** How a task ended: by completion, or out of the DLQ. The number is stored. */

@@ -62,7 +62,7 @@ export const isOutsideItsLane = `t.lane <> '' AND t.ready_at IS NOT NULL AND NOT
   SELECT 1 FROM lanes n FORCE INDEX (PRIMARY) WHERE n.queue_id = t.queue_id AND n.lane = t.lane
   AND (n.ready_priority, n.ready_at, n.id) <= (t.ready_priority, t.ready_at, t.id))`;
 
-const laneOf = (row: LaneRow): Lane => ({ ...positionOf(row), limitKey: row.lane.toString('utf8') });
+const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), ...positionOf(row) });
 
 /** The lanes of a queue after a position, in order. */
 export const findLanes = async (sql: Sql, step: ReadyStep): Promise<Lane[]> =>
@@ -81,7 +81,7 @@ export const findParked = async (
     selectParked(isOfTypes),
     lanes.map(({ limitKey, depth }) => [queueId, Buffer.from(limitKey, 'utf8'), ...typeValues, depth]),
   );
-  return rows.map((row) => ({ ...laneOf(row), payloadBytes: row.payload_bytes }));
+  return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...laneOf(row) }));
 };
 
 /** The ids of the tasks with a limit key in a step of the main lane. */

@@ -1,4 +1,5 @@
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime } from '../time-text.js';
 import {
   bytesOrNull,
   deletionByKey,
@@ -6,7 +7,6 @@ import {
   keyValues,
   deferRows,
   rowTable,
-  sqlTime,
   textOrNull,
 } from './sql.js';
 

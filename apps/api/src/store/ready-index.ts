@@ -161,7 +161,7 @@ export const findReadyOfTypes = async (
   let end: ReadyPosition | null = null;
   for (const row of rows) {
     if (row.payload_bytes === null) end = positionOf(row);
-    else found.push({ ...positionOf(row), payloadBytes: Number(row.payload_bytes) });
+    else found.push({ payloadBytes: Number(row.payload_bytes), ...positionOf(row) });
   }
   return { found, end };
 };

@@ -1,6 +1,7 @@
 import type { RunOutcome, ScheduleConfiguration } from '@spool/contracts';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import {
   EntityRows,
   FlagColumn,
@@ -9,7 +10,7 @@ import {
   SafeBigintColumn,
   TimeColumn,
 } from './columns.js';
-import { groupBy, rowTable, sqlTime, sqlTimeOrNull } from './sql.js';
+import { groupBy, rowTable } from './sql.js';
 
 /** A configuration as stored: the queue, the payload and the pause have columns of their own. */
 export interface StoredScheduleConfiguration extends Omit<

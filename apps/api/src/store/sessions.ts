@@ -1,8 +1,9 @@
 import { Entity, Not, PrimaryColumn, VirtualColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime } from '../time-text.js';
 import { BytesTextColumn, databaseTime, EntityRows, milliseconds, TimeColumn } from './columns.js';
 import { OperatorRecord } from './operators.js';
-import { bytesOrNull, keyValues, sqlTime } from './sql.js';
+import { bytesOrNull, keyValues } from './sql.js';
 
 const idleHours = 8;
 const absoluteHours = 24;

@@ -3,12 +3,6 @@ import { batchesWithin } from '../batches.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 
-/** A time as DATETIME(3) text in UTC, for statements whose rows travel as JSON. */
-export const sqlTime = (ms: number): string => new Date(ms).toISOString().replace('T', ' ').slice(0, 23);
-
-/** The same for a time that may be absent. */
-export const sqlTimeOrNull = (ms: number | null): string | null => (ms === null ? null : sqlTime(ms));
-
 /** Milliseconds since 1970 of a DATETIME(3) that may be absent. */
 export const msOrNull = (time: Date | null): number | null => (time === null ? null : time.getTime());
 

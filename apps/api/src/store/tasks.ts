@@ -2,6 +2,7 @@ import type { Backoff } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import {
   bytesOrNull,
   deletionById,
@@ -13,8 +14,6 @@ import {
   insertGeneratingAtEnd,
   msOrNull,
   rowTable,
-  sqlTime,
-  sqlTimeOrNull,
   textOrNull,
 } from './sql.js';
 

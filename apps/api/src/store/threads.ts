@@ -1,6 +1,7 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import {
   deletionByKey,
   hexOrNull,
@@ -10,8 +11,6 @@ import {
   msOrNull,
   rowTable,
   selectEach,
-  sqlTime,
-  sqlTimeOrNull,
 } from './sql.js';
 
 /** The owner of a thread id: a queue whose thread ids are its own, or 0 for the whole installation. */
@@ -21,13 +20,8 @@ const keyBytes = 16;
 
 /** A thread's key: a hash of scope and id, cut to 16 bytes, top bit 1; as hexadecimal digits. */
 export const threadKeyOf = (scope: ThreadScope, threadId: string): string => {
-  const key = createHash('sha256')
-    .update(`${scope}\0`)
-    .update(threadId, 'utf8')
-    .digest()
-    .subarray(0, keyBytes);
-  key.writeUInt8(key.readUInt8(0) | 0x80, 0);
-  return key.toString('hex');
+  const digest = hash('sha256', `${scope}\0${threadId}`, 'hex');
+  return (Number.parseInt(digest.charAt(0), 16) | 8).toString(16) + digest.slice(1, 2 * keyBytes);
 };
 
 /** A thread as stored. */
@@ -129,7 +123,7 @@ export const readThreadsWithCurrent = async (
   const rows = await sql.rows<ThreadRow & CurrentMemberRow>(selectThreadsWithCurrent, [keyValues(keys)]);
   const threads = rows.map(recordOf);
   const members = rows.flatMap((row) =>
-    row.member_id === null ? [] : [memberOf({ ...row, id: row.member_id, thread_key: row.member_key })],
+    row.member_id === null ? [] : [memberOf({ id: row.member_id, ...row, thread_key: row.member_key })],
   );
   return {
     threads: new Map(threads.map((record) => [record.key, record])),

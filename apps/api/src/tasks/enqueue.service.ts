@@ -8,7 +8,7 @@ import { insertTasks, type Placement, type ThreadInsert } from '../core/insert.j
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { isoTime, RawJson } from '../http/json.js';
+import { RawJson } from '../http/json.js';
 import { toTaskResponse } from '../http/task-presenter.js';
 import { queueNotFound, SpoolError } from '../spool-error.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
@@ -17,6 +17,7 @@ import { lockQueueShared, type QueueRecord, threadScopeOf } from '../store/queue
 import { readWholeTask } from '../store/task-views.js';
 import { insertTaskRows, insertTaskRowsAtEnd, knownIds, type TaskInsert } from '../store/tasks.js';
 import { threadKeyOf } from '../store/threads.js';
+import { isoTime } from '../time-text.js';
 
 interface EnqueueCall {
   readonly tasks: readonly NewTask[];

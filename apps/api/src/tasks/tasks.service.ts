@@ -23,7 +23,6 @@ import { type TaskTransaction, TaskTransactions } from '../core/task-transaction
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import {
   toAttemptResponses,
   toNextStepResponse,
@@ -42,6 +41,7 @@ import { readThread } from '../store/thread-views.js';
 import { threadKeyOf } from '../store/threads.js';
 import { readTypesAskedFor } from '../store/unhandled-types.js';
 import { WorkersSeen } from '../store/workers.js';
+import { isoTime } from '../time-text.js';
 
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()

@@ -16,7 +16,6 @@ import { type Caller, coversQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { hexValue, idValue, Cursors, numberValue, timeValue } from '../http/cursor.js';
-import { isoTime, isoTimeOrNull } from '../http/json.js';
 import { toNextStepResponse, toTaskSummaryResponse } from '../http/task-presenter.js';
 import { SpoolError } from '../spool-error.js';
 import {
@@ -46,6 +45,7 @@ import {
   type ThreadView,
 } from '../store/thread-views.js';
 import { threadKeyOf } from '../store/threads.js';
+import { isoTime, isoTimeOrNull } from '../time-text.js';
 
 /** Reads threads, their members and their history. */
 @Injectable()

@@ -3,9 +3,9 @@ import type { Page, Worker } from '@spool/contracts';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import { Cursors, textValue } from '../http/cursor.js';
-import { isoTime } from '../http/json.js';
 import { listQueues } from '../store/queues.js';
 import { readWorkersSeen, WorkersSeen } from '../store/workers.js';
+import { isoTime } from '../time-text.js';
 
 const workerIdValue = textValue(/^[^]{0,400}$/);
 

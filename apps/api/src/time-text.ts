@@ -1,0 +1,26 @@
+const mostTexts = 256;
+
+/** Writing a time costs more than a microsecond, and the tasks of a batch share most of theirs. */
+const cached = (write: (ms: number) => string): ((ms: number) => string) => {
+  const texts = new Map<number, string>();
+  return (ms) => {
+    const known = texts.get(ms);
+    if (known !== undefined) return known;
+    if (texts.size === mostTexts) texts.clear();
+    const text = write(ms);
+    texts.set(ms, text);
+    return text;
+  };
+};
+
+/** A time as the API writes it: ISO 8601 in UTC with milliseconds. */
+export const isoTime = cached((ms) => new Date(ms).toISOString());
+
+/** The same for a time that may be absent. */
+export const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null : isoTime(ms));
+
+/** A time as the text of a DATETIME(3) in UTC. */
+export const sqlTime = cached((ms) => new Date(ms).toISOString().replace('T', ' ').slice(0, 23));
+
+/** The same for a time that may be absent. */
+export const sqlTimeOrNull = (ms: number | null): string | null => (ms === null ? null : sqlTime(ms));
