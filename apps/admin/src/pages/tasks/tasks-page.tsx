@@ -106,6 +106,8 @@ const useFilterFields = (types: readonly string[]): FilterField[] => [
   { key: 'type', hint: 'task type', values: types },
   { key: 'thread', hint: 'thread id; * matches any text', values: [] },
   { key: 'worker', hint: 'worker of any attempt', values: useWorkerIds() },
+  { key: 'priority', hint: '0 (most urgent) to 9', values: [] },
+  { key: 'key', hint: 'limit key', values: [] },
   { key: 'error', hint: 'error type or message', values: [] },
   { key: 'payload', hint: 'exact text; newest tasks first', values: [] },
   {
