@@ -2,7 +2,7 @@ import type { SideName } from './sides/catalogue.js';
 import type { WorkloadName } from './workloads/catalogue.js';
 
 /** The unit of a figure. */
-export type Unit = 'tasks/s' | 'ms' | 'MB' | 'µs/task';
+export type Unit = 'tasks/s' | 'ms' | 'MB' | 'µs/task' | 'per task';
 
 /** One measured value of one run. */
 export interface Reading {
@@ -77,6 +77,7 @@ export const figuresOf = (workload: WorkloadName, results: readonly RunResult[])
 export const formatValue = (value: number, unit: Unit): string => {
   switch (unit) {
     case 'tasks/s':
+    case 'per task':
       return Number(value.toPrecision(3)).toLocaleString('en');
     case 'ms':
       return value.toFixed(value < 10 ? 2 : 0);

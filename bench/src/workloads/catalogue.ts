@@ -25,7 +25,7 @@ const runnable = <Needed extends Side>(
   async run(name: SideName, endpoint: Endpoint, size: number): Promise<WorkloadRun> {
     const side = await open(name, endpoint);
     try {
-      return await workload.run(side, size, endpoint.serverId);
+      return await workload.run(side, size, endpoint);
     } finally {
       await side.close();
     }

@@ -1,7 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { startDatabaseTraffic } from '../database-traffic.js';
 import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
 import { startProcessorTime } from '../processor-time.js';
+import type { Endpoint } from '../sides/catalogue.js';
 import type { Side } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { TaskGenerator, type BenchTask, type Outcome } from '../task.js';
@@ -28,17 +30,20 @@ interface Run {
   readonly side: Side;
   readonly tasks: readonly BenchTask[];
   readonly loads: Loads;
-  /** The process of the side's database. */
-  readonly serverId: number;
+  readonly endpoint: Endpoint;
 }
 
-/** Enqueues and drains tasks; returns both rates and the processor time. */
-const measure = async ({ side, tasks, loads, serverId }: Run) => {
-  const processorTime = startProcessorTime({ database: serverId, service: side.serviceIds ?? [] });
+/** Enqueues and drains tasks; returns both rates, the processor time, packets and statements. */
+const measure = async ({ side, tasks, loads, endpoint }: Run) => {
+  const traffic = await startDatabaseTraffic(endpoint.url);
+  const processorTime = startProcessorTime({ database: endpoint.serverId, service: side.serviceIds ?? [] });
   const { drainedPerSecond, enqueuedPerSecond, violations } = await fillAndDrain(side, tasks, loads);
   const drained: Reading = { metric: 'drained', unit: 'tasks/s', value: drainedPerSecond };
   const enqueued: Reading = { metric: 'enqueued', unit: 'tasks/s', value: enqueuedPerSecond };
-  return { readings: [drained, enqueued, ...processorTime(tasks.length)], violations };
+  return {
+    readings: [drained, enqueued, ...processorTime(tasks.length), ...(await traffic(tasks.length))],
+    violations,
+  };
 };
 
 /** Several runs as one, with the name of each in its metrics. */
@@ -53,11 +58,11 @@ const sideBySide = (runs: Readonly<Record<string, WorkloadRun>>): WorkloadRun =>
 const bulkWorkload = (title: string, purpose: string, threads: number): Workload => ({
   title,
   purpose,
-  async run(side, size, serverId) {
+  async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, batches, Math.min(threads, 20));
     const tasks = generator.spread(scaled(50_000, size), threads);
-    return await measure({ side, tasks, loads: batches, serverId });
+    return await measure({ side, tasks, loads: batches, endpoint });
   },
 });
 
@@ -85,11 +90,11 @@ const oneByOne: Loads = {
 export const hotThread: Workload = {
   title: 'W3: one hot thread of 5,000 tasks',
   purpose: 'The speed of single file: no task runs beside another.',
-  async run(side, size, serverId) {
+  async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, oneByOne);
     const tasks = generator.spread(scaled(5_000, size), 1, 'hot');
-    const { readings, violations } = await measure({ side, tasks, loads: oneByOne, serverId });
+    const { readings, violations } = await measure({ side, tasks, loads: oneByOne, endpoint });
     return { readings: readings.filter(({ metric }) => metric !== 'enqueued'), violations };
   },
 };
@@ -154,14 +159,14 @@ const singleTasks: Loads = {
 export const singles: Workload = {
   title: 'W8: one task a request, 64 requests in flight',
   purpose: 'The effect of merging requests: plain SQL has one transaction for each task, on ten connections.',
-  async run(side, size, serverId) {
+  async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, singleTasks);
     const count = scaled(10_000, size);
     const tasks = generator.spread(count, threadCount);
-    const threaded = await measure({ side, tasks, loads: singleTasks, serverId });
+    const threaded = await measure({ side, tasks, loads: singleTasks, endpoint });
     const withoutThreads = generator.spread(count, 0);
-    const free = await measure({ side, tasks: withoutThreads, loads: singleTasks, serverId });
+    const free = await measure({ side, tasks: withoutThreads, loads: singleTasks, endpoint });
     return sideBySide({ threads: threaded, free });
   },
 };
@@ -170,7 +175,7 @@ export const singles: Workload = {
 export const saturatedKey: Workload<SpoolSide> = {
   title: 'W9: 1,000 limited keys behind 100,000 tasks of a saturated one',
   purpose: 'Whether a saturated key delays the others: it must not.',
-  async run(side, size, serverId) {
+  async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     const keyed = (count: number, keyOf: (index: number) => string): BenchTask[] =>
       generator.spread(count, 0).map((task, index) => ({ ...task, limitKey: keyOf(index) }));
@@ -179,7 +184,7 @@ export const saturatedKey: Workload<SpoolSide> = {
         side,
         tasks: keyed(scaled(10_000, size), (index) => `key-${index % 1_000}`),
         loads: batches,
-        serverId,
+        endpoint,
       });
     await side.client.queues.patch(queue, { limits: { perKey: { maxInProgress: 1 } } });
     await measureOthers();
@@ -197,7 +202,7 @@ export const saturatedKey: Workload<SpoolSide> = {
 export const replicas: Workload<SpoolSide> = {
   title: 'W10: the tasks of W1 on one replica and on three',
   purpose: 'What further replicas on one database gain and cost.',
-  async run(side, size, serverId) {
+  async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     const measureOnce = async () => {
       await fillAndDrain(
@@ -206,7 +211,7 @@ export const replicas: Workload<SpoolSide> = {
         batches,
       );
       const tasks = generator.spread(scaled(50_000, size), threadCount, `of-${side.serviceIds.length}`);
-      return await measure({ side, tasks, loads: batches, serverId });
+      return await measure({ side, tasks, loads: batches, endpoint });
     };
     const one = await measureOnce();
     await side.scaleOut();

@@ -1,5 +1,6 @@
 import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
+import type { Endpoint } from '../sides/catalogue.js';
 import type { Consumer, Load, Side } from '../sides/side.js';
 import type { BenchTask, Outcome, TaskGenerator } from '../task.js';
 
@@ -11,14 +12,14 @@ export interface WorkloadRun {
 }
 
 /**
- * Work for a side, measured and checked; `size` is a factor on the numbers of tasks and on durations, `serverId` the
- * process of the side's database.
+ * Work for a side, measured and checked; `size` is a factor on the numbers of tasks and on durations, `endpoint` the
+ * side's database.
  */
 export interface Workload<Needed extends Side = Side> {
   readonly title: string;
   /** What the figures show, in a sentence. */
   readonly purpose: string;
-  run(side: Needed, size: number, serverId: number): Promise<WorkloadRun>;
+  run(side: Needed, size: number, endpoint: Endpoint): Promise<WorkloadRun>;
 }
 
 /** The loads of the producers and of the workers. */
