@@ -57,12 +57,12 @@ export const fittingResponse = <Entry extends ReadyEntry>(entries: readonly Entr
 /** Locks up to `wanted` ready tasks that fit into a response: a few with one packet, more page by page. */
 const lockReadyTasks = async (sql: Sql, queue: QueueRecord, wanted: number): Promise<LockedReady> => {
   if (wanted > alwaysFitting) return await lockByPages(new ReadyLocks(sql, queue, wanted));
-  const [tasks, queueNow] = await Promise.all([
+  const [{ tasks, hasSkipped }, queueNow] = await Promise.all([
     lockFirstReady(sql, queue.id, wanted),
     findQueueNow(sql, queue.name),
   ]);
   // Rows that a stalled replica has locked must not hide the rest.
-  if (tasks.length < wanted) return await lockByPages(new ReadyLocks(sql, queue, wanted, queueNow));
+  if (hasSkipped) return await lockByPages(new ReadyLocks(sql, queue, wanted, queueNow));
   return { tasks: tasks.sort(comparePositions), queueNow, isUnfinished: false };
 };
 

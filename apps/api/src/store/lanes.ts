@@ -78,7 +78,7 @@ export const findParked = async (
   const [isOfTypes, ...typeValues] = types === undefined ? ['TRUE'] : typeCondition(types);
   const rows = await selectEach<LaneRow & { payload_bytes: number }>(
     sql,
-    selectParked(isOfTypes),
+    selectParked(types === undefined ? isOfTypes : `/* scan: parked tasks of other types */ ${isOfTypes}`),
     lanes.map(({ limitKey, depth }) => [queueId, Buffer.from(limitKey, 'utf8'), ...typeValues, depth]),
   );
   return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...laneOf(row) }));

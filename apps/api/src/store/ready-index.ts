@@ -87,11 +87,10 @@ const selectReadyTypes = `
 const lockReadyById = `
   SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
-/** The derived table is read without locks; the rows are locked by primary key and checked again. */
+/** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
 const lockFirstReadyRows = `
   SELECT ${liveColumns}, t.enqueued_at, t.payload FROM (SELECT id ${fromFirstReady}) r
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id
-  WHERE t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 const markClaimedById = `
   UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
 const selectWait = `
@@ -203,9 +202,16 @@ export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[
     ? []
     : (await sql.rows<ReadyRow>(lockReadyById, [idValues(ids), queueId])).map(readyTaskOf);
 
-/** Locks the first ready tasks of the main lane, except those that another transaction is claiming. */
-export const lockFirstReady = async (sql: Sql, queueId: number, limit: number): Promise<ReadyTask[]> =>
-  (await sql.rows<ReadyRow>(lockFirstReadyRows, [queueId, limit, queueId])).map(readyTaskOf);
+/** Locks the first ready tasks of the main lane, except those that another transaction has locked or taken. */
+export const lockFirstReady = async (
+  sql: Sql,
+  queueId: number,
+  limit: number,
+): Promise<{ readonly tasks: ReadyTask[]; readonly hasSkipped: boolean }> => {
+  const rows = await sql.rows<ReadyRow | { id: null }>(lockFirstReadyRows, [queueId, limit]);
+  const tasks = rows.filter((row) => row.id !== null).map(readyTaskOf);
+  return { tasks, hasSkipped: tasks.length < rows.length };
+};
 
 /** Counts an attempt of these tasks, and removes them from the ready index. */
 export const markClaimed = (sql: Sql, ids: readonly string[]): void => {

@@ -117,15 +117,18 @@ describe('L3: the limits of keys', () => {
     expect(await take(queue)).toEqual(['urgent', 'head', 'usual']);
   });
 
-  it('pass a parked task that another transaction has locked', async () => {
-    const queue = await makeQueue({ limits: oneEach });
-    const { id } = await here.enqueue(queue, { limitKey: 'a' });
-    await here.enqueue(queue, { limitKey: 'a', payload: 'next' });
-    await spool.database.write(async (sql) => {
-      await sql.rows('SELECT id FROM tasks WHERE id = ? FOR UPDATE', [id]);
-      expect(await take(queue, 1)).toEqual(['next']);
-    });
-  });
+  it.each([oneEach, {}])(
+    'pass a task that another transaction has locked, parked or not: %j',
+    async (limits) => {
+      const queue = await makeQueue({ limits });
+      const { id } = await here.enqueue(queue, { limitKey: 'a' });
+      await here.enqueue(queue, { limitKey: 'a', payload: 'next' });
+      await spool.database.write(async (sql) => {
+        await sql.rows('SELECT id FROM tasks WHERE id = ? FOR UPDATE', [id]);
+        expect(await take(queue, 1)).toEqual(['next']);
+      });
+    },
+  );
 
   it('L5: lose no task with the row of its lane', async () => {
     const queue = await makeQueue({ limits: oneEach });
@@ -386,4 +389,15 @@ it('refuses priorities, keys and limits out of their bounds, by their paths', as
     'rate/burst',
     'perKey/maxInProgress',
   ]);
+});
+
+it('a queue without limits finds fewer tasks than are wanted with one packet, and reads no limit', async () => {
+  const queue = await makeQueue();
+  const packets = countStatements(
+    spool.database,
+    /t\.enqueued_at, t\.payload FROM|leases_by_queue|INTO lanes/,
+  );
+  await here.enqueue(queue, { limitKey: 'a' });
+  await here.complete(await here.dequeue(queue, { max: 10 }));
+  expect(packets()).toBe(1);
 });
