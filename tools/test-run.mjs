@@ -32,7 +32,7 @@ import path from 'node:path';
 import { runVisibly } from './processes.mjs';
 
 /** Much longer than a part takes; ends a part that hangs. */
-const partTimeoutMs = 3_600_000;
+const partTimeoutMs = 4_500_000;
 const proverMinutes = 2;
 /** Tests wait for timers and for the database, so two cores can run three files at a time. */
 const workers = 3;
