@@ -233,7 +233,7 @@ describe('A batch', () => {
     ['a date as a number', { scheduledAt: 1_770_000_000_000 }, '/tasks/1/scheduledAt'],
     ['a date without an offset', { scheduledAt: '2026-11-30T00:00:00' }, '/tasks/1/scheduledAt'],
     ['a time and a delay', { scheduledAt: '2026-11-30T00:00:00Z', delayMs: 1 }, '/tasks/1/delayMs'],
-    ['an unknown member', { priority: 1 }, '/tasks/1/priority'],
+    ['an unknown member', { urgency: 1 }, '/tasks/1/urgency'],
     [
       'a backoff that ends before it begins',
       { backoff: { initialMs: 10, maxMs: 5 } },
