@@ -28,14 +28,15 @@
  * @property {AbortSignal} signal
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { runVisibly } from './processes.mjs';
 
 /** Much longer than a part takes; ends a part that hangs. */
 const partTimeoutMs = 4_500_000;
 const proverMinutes = 2;
-/** Tests wait for timers and for the database, so two cores can run three files at a time. */
-const workers = 3;
+/** Each file has its replicas, its database or its browser beside it. Three on two cores miss the deadlines that they test. */
+const workers = availableParallelism() > 2 ? 3 : 2;
 /** Jest's workers leak memory from file to file. */
 const workerMemory = '1200MB';
 const slowestCount = 10;

@@ -1,7 +1,8 @@
+import { once } from 'node:events';
+import { request } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { SpoolClient } from '@spool/client';
-import type { LeasedTask } from '@spool/contracts';
+import { type LeasedTask, limits } from '@spool/contracts';
 import { expectConsistent } from '../support/consistency.js';
 import { countStatements } from '../support/database-faults.js';
 import { until } from '../support/eventually.js';
@@ -177,14 +178,17 @@ describe('A thousand waiting callers', () => {
 
   afterAll(() => alone.close());
 
-  const startWaiting = (count: number): Promise<{ tasks: LeasedTask[] }>[] => {
-    const client = new SpoolClient({ url: alone.url, apiKey: alone.apiKey });
-    const request = { workerId: 'worker-1', waitMs };
-    return Array.from({ length: count }, () => {
-      const hangUp = new AbortController();
-      hangUps.push(hangUp);
-      return client.tasks.dequeue('busy', request, { signal: hangUp.signal });
+  /** By `node:http`: on a busy machine a thousand calls of `fetch` take longer to start than the first may wait. */
+  const waitUntilHangUp = (): Promise<unknown> => {
+    const hangUp = new AbortController();
+    hangUps.push(hangUp);
+    const headers = { authorization: `Bearer ${alone.apiKey}`, 'content-type': 'application/json' };
+    const call = request(`${alone.url}/v1/queues/busy/dequeue`, {
+      method: 'POST',
+      headers,
+      signal: hangUp.signal,
     });
+    return once(call.end(JSON.stringify({ workerId: 'worker-1', waitMs: limits.waitMs })), 'response');
   };
 
   const countInAWindow = async (): Promise<{ statements: number; looks: number }> => {
@@ -195,12 +199,12 @@ describe('A thousand waiting callers', () => {
 
   it('cost no more statements than one, are woken one a task, and leave nothing when they disconnect', async () => {
     expect((await countInAWindow()).looks).toBe(0);
-    const [first] = startWaiting(1);
+    const first = calls.dequeue('busy', { waitMs: limits.waitMs });
     await untilWaiting(alone, 'busy', 1);
     const withOne = await countInAWindow();
     expect(withOne.looks).toBeGreaterThan(0);
 
-    const others = startWaiting(callers - 1);
+    const others = Array.from({ length: callers - 1 }, waitUntilHangUp);
     await untilWaiting(alone, 'busy', callers);
     const withAll = await countInAWindow();
     expect(withAll.looks).toBeLessThanOrEqual(windowMs / 50);
@@ -208,7 +212,7 @@ describe('A thousand waiting callers', () => {
 
     const before = statements();
     await calls.enqueue('busy');
-    await calls.complete((await first)?.tasks ?? []);
+    await calls.complete(await first);
     expect(statements() - before).toBeLessThanOrEqual(2 * statementsOfJobs);
     await untilWaiting(alone, 'busy', callers - 1);
 

@@ -42,6 +42,8 @@ afterAll(async () => {
 /** Silence of 5 s, a probe of 3 s, and a margin for a loaded machine. */
 const longestMs = 9_500;
 const atOnceMs = 500;
+/** A call that waits for a probe takes 3 s at least. */
+const withoutProbeMs = 2_000;
 
 const unavailable = { status: 503, code: 'unavailable', mayBeRetried: true };
 
@@ -77,7 +79,7 @@ describe('A silent database', () => {
       expect(tookMs).toBeLessThan(longestMs);
     }
     const later = await Promise.all(Array.from({ length: 20 }, () => timed('/v1/tasks/complete', lease)));
-    const refused = later.filter(({ tookMs }) => tookMs < atOnceMs);
+    const refused = later.filter(({ tookMs }) => tookMs < withoutProbeMs);
     expect(later.map(({ answer }) => answer)).toEqual(later.map(() => unavailable));
     // The calls that probe the database take longer.
     expect(refused.length).toBeGreaterThan(later.length / 2);
