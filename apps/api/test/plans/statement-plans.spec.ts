@@ -26,7 +26,8 @@ const withExistingKeys = ({ text, parameters }: RecordedStatement): RecordedStat
     if (Buffer.isBuffer(value) && value.length === 16 && (value[0] ?? 0) >= 0x80)
       return Buffer.from(next(threadKeys), 'hex');
     if (Buffer.isBuffer(value) && value.length === 8) return Buffer.from(next(groups), 'hex');
-    if (typeof value !== 'string') return value;
+    // A task id of sixteen digits is no group.
+    if (typeof value !== 'string' || /^\[[\d,]*\]$/.test(value)) return value;
     return value
       .replaceAll(/\b[89a-f][\da-f]{31}\b/g, () => next(threadKeys))
       .replaceAll(/(?<![\da-f])[\da-f]{16}(?![\da-f])/g, () => next(groups));
