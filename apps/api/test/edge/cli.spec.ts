@@ -339,6 +339,12 @@ describe('The command line: queues, tasks and threads', () => {
 
     const later = await cli.json<TaskSummary>('task', 'reschedule', ids[0] ?? '', '+1h');
     expect(Date.parse(later.scheduledAt) - Date.now()).toBeGreaterThan(3_000_000);
+    expect(await cli.json('task', 'prioritize', later.id, '0')).toMatchObject({ priority: 0 });
+    for (const command of ['reschedule', 'prioritize'])
+      expect(await cli.run(['task', command, later.id, 'soon'])).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining("'soon'"),
+      });
     expect(await cli.json('thread', 'show', 'line-1')).toMatchObject({ head: { id: ids[1] } });
     const members = await cli.run(['threads', 'members', 'line-1']);
     expect(

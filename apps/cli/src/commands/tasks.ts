@@ -235,26 +235,22 @@ interface TakeBackOptions extends ConfirmOptions {
 }
 
 const addChangeCommands = (tasks: Command): void => {
-  subcommand(
-    tasks,
-    'reschedule <id> <time>',
-    'Reschedule an ENQUEUED task: ISO 8601, now, or from now, such as +10m',
-  ).action(
-    withContext(async ({ client, output }, id: string, time: string) => {
-      const task = await client.tasks.reschedule(id, timeArgument(time));
-      await output.result(task, `Task ${id} is scheduled for ${formatTime(task.scheduledAt)}.`);
-    }),
-  );
-  subcommand(
-    tasks,
-    'prioritize <id> <priority>',
-    'Give an ENQUEUED task a priority, 0 (most urgent) to 9',
-  ).action(
-    withContext(async ({ client, output }, id: string, priority: string) => {
-      const task = await client.tasks.setPriority(id, wholeNumberArgument(priority));
-      await output.result(task, `Task ${id} has priority ${task.priority}.`);
-    }),
-  );
+  subcommand(tasks, 'reschedule <id>', 'Reschedule an ENQUEUED task')
+    .argument('<time>', 'ISO 8601, now, or from now, such as +10m', timeArgument)
+    .action(
+      withContext(async ({ client, output }, id: string, time: string) => {
+        const task = await client.tasks.reschedule(id, time);
+        await output.result(task, `Task ${id} is scheduled for ${formatTime(task.scheduledAt)}.`);
+      }),
+    );
+  subcommand(tasks, 'prioritize <id>', 'Give an ENQUEUED task another priority')
+    .argument('<priority>', '0 (most urgent) to 9', wholeNumberArgument)
+    .action(
+      withContext(async ({ client, output }, id: string, priority: number) => {
+        const task = await client.tasks.setPriority(id, priority);
+        await output.result(task, `Task ${id} has priority ${task.priority}.`);
+      }),
+    );
 };
 
 const addRemovalCommands = (tasks: Command): void => {
