@@ -171,6 +171,12 @@ export const taskQuery = z.strictObject({
 });
 export type TaskQuery = z.output<typeof taskQuery>;
 
+/** The ENQUEUED tasks that a bulk change is about: the filters of their list, or ids. */
+export const liveTaskFilter = taskQuery
+  .omit({ state: true, workerId: true, limit: true, cursor: true })
+  .extend({ ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
+export type LiveTaskFilter = z.output<typeof liveTaskFilter>;
+
 /** A new time, a new priority, or both, for an ENQUEUED task. */
 export const rescheduleRequest = z
   .strictObject({ scheduledAt: timestampIn.optional(), priority: priority.optional() })
