@@ -75,6 +75,7 @@ import { WorkersSeen } from './store/workers.js';
 import { EnqueueService } from './tasks/enqueue.service.js';
 import { TasksController } from './tasks/tasks.controller.js';
 import { TasksService } from './tasks/tasks.service.js';
+import { ThreadHoldsService } from './threads/thread-holds.service.js';
 import { ThreadsController } from './threads/threads.controller.js';
 import { ThreadsService } from './threads/threads.service.js';
 import { WorkersController } from './workers/workers.controller.js';
@@ -147,6 +148,7 @@ const services: Provider[] = [
   StreamCallers,
   TakeBackService,
   TasksService,
+  ThreadHoldsService,
   ThreadsService,
   UnknownRoutes,
   WorkersSeen,
@@ -184,14 +186,18 @@ const jobs = [
 /** The scheduled jobs. Those that are one call of a service have no class of their own. */
 const jobsProvider: Provider = {
   provide: JOBS,
-  inject: [QueueStatsRecorder, WorkersSeen, FirstCredentialsFile, ...jobs],
+  inject: [QueueStatsRecorder, WorkersSeen, FirstCredentialsFile, ThreadHoldsService, ...jobs],
   useFactory: (
-    statistics: QueueStatsRecorder,
-    workers: WorkersSeen,
-    credentials: FirstCredentialsFile,
-    ...others: readonly Job[]
+    ...[statistics, workers, credentials, holds, ...others]: [
+      QueueStatsRecorder,
+      WorkersSeen,
+      FirstCredentialsFile,
+      ThreadHoldsService,
+      ...Job[],
+    ]
   ): readonly Job[] => [
     ...others,
+    { name: 'expire-holds', intervalMs: 500, run: () => holds.releaseExpired() },
     { name: 'record-statistics', intervalMs: 5_000, run: () => statistics.flush() },
     { name: 'record-workers', intervalMs: 1_000, run: () => workers.flush() },
     { name: 'forget-first-password', intervalMs: 5_000, run: () => credentials.removeChangedPassword() },

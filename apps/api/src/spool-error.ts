@@ -59,6 +59,10 @@ export const queueNotFound = (name: string): SpoolError =>
 export const taskNotFound = (id: string): SpoolError =>
   new SpoolError('task_not_found', `There is no task ${id}.`);
 
+/** The thread has no member that the caller may read (R10). */
+export const threadNotFound = (threadId: string): SpoolError =>
+  new SpoolError('thread_not_found', `Thread "${threadId}" has no member, so it does not exist.`);
+
 /** The database cannot be reached or is too busy; the caller may try again. */
 export const unavailable = (detail: string, cause?: unknown): SpoolError =>
   new SpoolError('unavailable', detail, { retryAfterSeconds: 1, cause });

@@ -1,6 +1,6 @@
 import { routes, type Thread, type ThreadSummary } from '@spool/contracts';
 import { SpoolProblem } from './errors.js';
-import { isDotSegment, type CallOptions, type QueryOf, type Transport } from './transport.js';
+import { isDotSegment, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
 
 /** A thread. `next` and `deadCount` are missing for the ids `.` and `..`, which only the list returns. */
 export type ThreadView = ThreadSummary & Partial<Pick<Thread, 'next' | 'ifItFails' | 'deadCount'>>;
@@ -17,7 +17,10 @@ const threadNotFound = (threadId: string): SpoolProblem =>
     taskId: null,
   });
 
-/** Threads, their members and their history. */
+/** `queue` names a queue with its own threads. */
+type Scoped<Body> = Body & QueryOf<typeof routes.getThread>;
+
+/** Threads, their members, their history and their holds. */
 export class Threads {
   constructor(private readonly transport: Transport) {}
 
@@ -56,5 +59,41 @@ export class Threads {
       return this.transport.call(routes.listThreadHistoryByQuery, { query: ofThread }, options);
     }
     return this.transport.call(routes.listThreadHistory, { params: { threadId }, query }, options);
+  }
+
+  /** Lists held threads, oldest hold first. */
+  holds(query: QueryOf<typeof routes.listThreadHolds> = {}, options?: CallOptions) {
+    return this.transport.call(routes.listThreadHolds, { query }, options);
+  }
+
+  /** Holds a thread: what runs, runs on, and no other member is dequeued (R22). */
+  hold(threadId: string, request: Scoped<BodyOf<typeof routes.holdThread>>, options?: CallOptions) {
+    const { queue, ...body } = request;
+    const query = { queue };
+    return isDotSegment(threadId)
+      ? this.transport.call(routes.holdThreadByBody, { query, body: { ...body, threadId } }, options)
+      : this.transport.call(routes.holdThread, { params: { threadId }, query, body }, options);
+  }
+
+  /** Ends the hold of a thread, if it has one. */
+  release(
+    threadId: string,
+    request: Scoped<BodyOf<typeof routes.releaseThread>> = {},
+    options?: CallOptions,
+  ) {
+    const { queue, ...body } = request;
+    const query = { queue };
+    return isDotSegment(threadId)
+      ? this.transport.call(routes.releaseThreadByBody, { query, body: { ...body, threadId } }, options)
+      : this.transport.call(routes.releaseThread, { params: { threadId }, query, body }, options);
+  }
+
+  /** Retries in front, skips or drops the dead task that holds a thread (R23). */
+  resolve(threadId: string, request: Scoped<BodyOf<typeof routes.resolveThread>>, options?: CallOptions) {
+    const { queue, ...body } = request;
+    const query = { queue };
+    return isDotSegment(threadId)
+      ? this.transport.call(routes.resolveThreadByBody, { query, body: { ...body, threadId } }, options)
+      : this.transport.call(routes.resolveThread, { params: { threadId }, query, body }, options);
   }
 }

@@ -15,6 +15,7 @@ export const auditTarget = z.object({
   type: z.enum([
     'queue',
     'task',
+    'thread',
     'dead-task-group',
     'schedule',
     'operation',
@@ -59,7 +60,7 @@ export const auditQuery = z.strictObject({
   action: auditAction.optional(),
   target: z
     .string()
-    .regex(/^[a-z-]{1,20}:.{1,100}$/su, 'A target is its type, a colon and its id, such as task:4812.')
+    .regex(/^[a-z-]{1,20}:.{1,255}$/su, 'A target is its type, a colon and its id, such as task:4812.')
     .optional()
     .meta({ description: 'A type, a colon and an id, such as `task:4812`.', examples: ['queue:orders'] }),
   ...timeRange,

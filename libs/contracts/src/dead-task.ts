@@ -24,7 +24,8 @@ export const deadTask = z.object({
 });
 export type DeadTask = z.infer<typeof deadTask>;
 
-const group = z.string().regex(/^[0-9a-f]{16}$/, 'A group is 16 hexadecimal digits.');
+/** The id of an error group. */
+export const errorGroupId = z.string().regex(/^[0-9a-f]{16}$/, 'A group is 16 hexadecimal digits.');
 const errorType = z.string().min(1).max(200);
 
 /** The filter of a list of dead tasks; `from` and `to` bound `diedAt`. */
@@ -33,7 +34,7 @@ export const deadTaskQuery = z.strictObject({
   threadId: threadId.optional(),
   type: taskType.optional(),
   errorType: errorType.optional(),
-  group: group.optional(),
+  group: errorGroupId.optional(),
   ...timeRange,
   ...paging,
 });
@@ -65,7 +66,7 @@ export const deadTaskGroup = z.object({
 export type DeadTaskGroup = z.infer<typeof deadTaskGroup>;
 
 /** The path parameters of an error group's routes. */
-export const groupParams = z.object({ group });
+export const groupParams = z.object({ group: errorGroupId });
 
 /** Resolves or reopens an error group. A note that is left out stays as it was. */
 export const deadTaskGroupPatch = z.strictObject({

@@ -16,4 +16,5 @@ export * from './schedule.js';
 export * from './search.js';
 export * from './session.js';
 export * from './task.js';
+export * from './thread-hold.js';
 export * from './thread.js';

@@ -21,6 +21,8 @@ describe('A queue’s configuration', () => {
       retention: { completedMs: dayMs, deadMs: 30 * dayMs },
       dedupWindowMs: 600_000,
       ordering: 'scheduled',
+      retryOrder: 'compete',
+      onDeath: 'advance',
       limits: {},
       inheritPriority: false,
       threadScope: 'installation',

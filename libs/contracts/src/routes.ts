@@ -12,6 +12,7 @@ import { scheduleRoutes } from './schedule.js';
 import { searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
 import { taskRoutes } from './task.js';
+import { threadHoldRoutes } from './thread-hold.js';
 import { threadRoutes } from './thread.js';
 
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */
@@ -20,6 +21,7 @@ export const routes = {
   ...taskRoutes,
   ...leaseRoutes,
   ...threadRoutes,
+  ...threadHoldRoutes,
   ...deadTaskRoutes,
   ...operationRoutes,
   ...scheduleRoutes,

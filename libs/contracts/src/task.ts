@@ -188,7 +188,7 @@ export type RescheduleRequest = z.output<typeof rescheduleRequest>;
 
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
 export const nextStep = z.object({
-  code: z.enum(['ready', 'at_time', 'after_task', 'after_resume', 'after_slot', 'none']),
+  code: z.enum(['ready', 'at_time', 'after_task', 'after_resume', 'after_release', 'after_slot', 'none']),
   taskId: taskId.optional(),
   at: timestampOut.optional(),
 });
@@ -200,6 +200,8 @@ export const cause = z.object({
     'not_due',
     'backoff',
     'behind_in_thread',
+    'blocking_retry',
+    'thread_held',
     'in_progress',
     'queue_paused',
     'no_worker_seen',
@@ -212,6 +214,7 @@ export const cause = z.object({
   workerId: z.string().optional(),
   queue: queueName.optional(),
   until: timestampOut.optional(),
+  reason: z.string().optional().meta({ description: 'The reason of a hold.' }),
   limitKey: z.string().optional().meta({ description: 'Set where the limit is that of a key.' }),
   limit: z.int().optional().meta({ description: 'The number of slots.' }),
   holders: z

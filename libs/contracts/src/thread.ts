@@ -9,6 +9,17 @@ export const hiddenMember = z.object({ hidden: z.literal(true) });
 export const threadMember = z.union([taskSummary, hiddenMember]);
 export type ThreadMember = z.infer<typeof threadMember>;
 
+/** The hold of a thread (R22). The hold of a death names the dead task and its error group (R23). */
+export const threadHold = z.object({
+  reason: z.string(),
+  until: timestampOut.nullable(),
+  heldAt: timestampOut,
+  heldBy: z.string().meta({ description: '`operator:NAME`, `key:ID`, or `system` after a death.' }),
+  deadTaskId: taskId.optional(),
+  group: z.string().optional(),
+});
+export type ThreadHold = z.infer<typeof threadHold>;
+
 /** A thread in a list. */
 export const threadSummary = z.object({
   threadId: z.string(),
@@ -19,6 +30,7 @@ export const threadSummary = z.object({
   since: timestampOut.meta({ description: 'When its first member arrived; it has had members ever since.' }),
   inProgress: threadMember.nullable(),
   head: threadMember.nullable(),
+  hold: threadHold.nullable(),
 });
 export type ThreadSummary = z.infer<typeof threadSummary>;
 
@@ -28,8 +40,9 @@ export const failureForecast = z.union([
     outcome: z.literal('retrying'),
     attempt: z.int(),
     at: timestampOut.meta({ description: 'When the next attempt is due, at the latest.' }),
+    blocksThread: z.literal(true).optional().meta({ description: 'No member passes it meanwhile (R24).' }),
   }),
-  z.object({ outcome: z.literal('dead') }),
+  z.object({ outcome: z.literal('dead'), holdsThread: z.literal(true).optional() }),
 ]);
 export type FailureForecast = z.infer<typeof failureForecast>;
 

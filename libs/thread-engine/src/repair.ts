@@ -6,7 +6,7 @@ import { decideThread, type ThreadChange } from './thread.js';
 export const repairKinds = [
   /** A task is eligible although its thread, or itself, is leased. */
   'leased_candidate',
-  /** A second member of a thread is eligible. */
+  /** A second member of a thread is eligible, or a member of a held thread. */
   'second_candidate',
   /** A member that is not the head is eligible, and the head is not. */
   'wrong_head',
@@ -41,7 +41,12 @@ export interface StoredMember extends Member {
 /** A thread as its row has it, beside what its members say. */
 export interface StoredThread {
   /** Null where the row is missing. */
-  readonly row: { readonly currentId: string | null; readonly size: number } | null;
+  readonly row: {
+    readonly currentId: string | null;
+    readonly size: number;
+    readonly isPinned?: boolean;
+  } | null;
+  readonly isHeld?: boolean;
   readonly earliestId: string | null;
   readonly size: number;
 }
@@ -112,25 +117,35 @@ const correctTask = (members: readonly StoredMember[], holder: StoredMember | nu
   };
 };
 
-/** Elects the current member: the earliest member returns to the thread unless it is the head already. */
+/** Elects the current member: the pinned or earliest member returns to the thread unless it is the head already. */
 const elect = (
   members: readonly StoredMember[],
   holder: StoredMember | null,
-  { row, earliestId, size }: StoredThread,
+  { row, earliestId, size, isHeld = false }: StoredThread,
 ) => {
   const eligible = members.filter(({ isEligible }) => isEligible);
   const head =
     holder === null ? (eligible.find(({ id }) => id === row?.currentId) ?? eligible[0] ?? null) : null;
-  const earliest = members.find(({ id }) => id === earliestId);
+  const pinned = members.find(({ id }) => row?.isPinned === true && id === row.currentId);
+  const earliest = pinned ?? members.find(({ id }) => id === earliestId);
   if (earliest === undefined) throw new Error('The earliest member of a thread is not among its members.');
   const changes: ThreadChange[] =
     holder === null && head?.id !== earliest.id
-      ? [{ kind: 'returns', id: earliest.id, scheduledAtMs: earliest.scheduledAtMs }]
+      ? [
+          {
+            kind: 'returns',
+            id: earliest.id,
+            scheduledAtMs: earliest.scheduledAtMs,
+            isPinned: earliest === pinned,
+          },
+        ]
       : [];
-  const plan = decideThread({ inProgress: holder, head, earliestOther: 'not-loaded', size }, changes);
+  const plan = decideThread({ inProgress: holder, head, earliestOther: 'not-loaded', size }, changes, isHeld);
   if (plan.current?.kind !== 'member') throw new Error('A thread with members has no current member.');
   const currentId = plan.current.id;
-  const demotedIds = eligible.map(({ id }) => id).filter((id) => holder !== null || id !== currentId);
+  const demotedIds = eligible
+    .map(({ id }) => id)
+    .filter((id) => holder !== null || isHeld || id !== currentId);
   return { currentId, demotedIds, promotedId: plan.promoted?.kind === 'member' ? plan.promoted.id : null };
 };
 

@@ -49,6 +49,10 @@ export const scheduleArrival = (arrival: Arrival): ScheduledArrival => {
 export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): number =>
   Math.max(requestedAtMs ?? nowMs, nowMs);
 
+/** Schedules the restart of the task whose death holds its thread (R23): it keeps its time, unless another is requested. */
+export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member): number =>
+  requestedAtMs ?? dead.scheduledAtMs;
+
 /** How a queue orders its eligible tasks. */
 export type Ordering = 'scheduled' | 'fair';
 
@@ -102,7 +106,7 @@ export type Phase = 'paused' | 'waiting' | 'backoff' | 'scheduled' | 'ready';
 /** The values that the phase of an ENQUEUED task depends on. */
 export interface EnqueuedTask {
   readonly isQueuePaused: boolean;
-  /** The time from which the task may be dequeued; null while it is behind another member of its thread. */
+  /** The time from which the task may be dequeued; null while it is behind another member, or held. */
   readonly eligibleAtMs: number | null;
   readonly attempt: number;
   readonly nowMs: number;

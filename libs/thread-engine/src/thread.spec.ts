@@ -58,6 +58,7 @@ describe('A change of a thread', () => {
       current: { kind: 'member', id: '7', scheduledAtMs: 10 },
       promoted: { kind: 'member', id: '7', scheduledAtMs: 10 },
       demotedId: null,
+      isPinned: false,
     });
   });
 
@@ -74,6 +75,59 @@ describe('A change of a thread', () => {
       demotedId: '7',
     });
     expect(decideThread(waiting, [leaves('7'), arrives(0, 5)])).toMatchObject({ demotedId: null });
+  });
+});
+
+const idsAfter = (given: Partial<ThreadSnapshot>, changes: ThreadChange[], isHeld?: boolean) => {
+  const plan = decideThread(snapshot({ earliestOther: member('8'), size: 2, ...given }), changes, isHeld);
+  const [current, promoted] = [plan.current, plan.promoted].map(
+    (one) => one && (one.kind === 'member' ? one.id : 'new'),
+  );
+  return [current, promoted, plan.demotedId, plan.isPinned];
+};
+
+describe('R22: a hold', () => {
+  const head = { head: member('7') };
+  const running = { inProgress: member('7') };
+
+  // The results are: current, promoted, demoted.
+  it.each<[string, Partial<ThreadSnapshot>, ThreadChange[], boolean, unknown[]]>([
+    ['demotes the head', head, [], true, ['7', null, '7']],
+    ['lets a member run on', running, [], true, ['7', null, null]],
+    ['begins with a death', running, [leaves('7')], true, ['8', null, null]],
+    ['orders arrivals', { ...head, isHeld: true }, [arrives(0, 5)], true, ['new', null, null]],
+    ['ends with a promotion', { ...head, isHeld: true }, [], false, ['7', '7', null]],
+    ['ends while a member runs', { ...running, isHeld: true }, [], false, ['7', null, null]],
+  ])('%s', (...[, given, changes, isHeld, expected]) => {
+    expect(idsAfter(given, changes, isHeld).slice(0, 3)).toEqual(expected);
+  });
+});
+
+describe('R23, R24: a pinned member', () => {
+  const pinned = { head: member('7', 50), isPinned: true };
+  const retry = (isPinned: boolean): ThreadChange => ({
+    kind: 'returns',
+    id: '7',
+    scheduledAtMs: 50,
+    isPinned,
+  });
+  const restart: ThreadChange = { kind: 'arrives', arrival: 0, scheduledAtMs: 10, isPinned: true };
+
+  // The results are: current, promoted, demoted, whether the current member is pinned.
+  it.each<[string, Partial<ThreadSnapshot>, ThreadChange[], unknown[]]>([
+    ['returns to the front', { inProgress: member('7') }, [retry(true)], ['7', '7', null, true]],
+    ['arrives in front', { head: member('7') }, [restart], ['new', 'new', '7', true]],
+    ['is not displaced', pinned, [arrives(0, 5), returns('8', 5)], ['7', null, null, true]],
+    ['stays in front at another time', pinned, [returns('7', 90)], ['7', '7', null, true]],
+    ['hands no pin on', pinned, [leaves('7')], ['8', '8', null, false]],
+    [
+      'gives the front up',
+      { inProgress: member('7'), isPinned: true },
+      [retry(false)],
+      ['8', '8', null, false],
+    ],
+  ])('%s', (_what, given, changes, expected) => {
+    expect(idsAfter(given, changes)).toEqual(expected);
   });
 });
 

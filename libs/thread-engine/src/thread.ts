@@ -7,17 +7,34 @@ import { compareMembers, decideEligibleAtMs, type Member, type Ordering } from '
  */
 export interface ThreadSnapshot {
   readonly inProgress: Member | null;
-  /** The eligible member; null while one is IN_PROGRESS. */
+  /** The member that runs next, eligible unless the thread is held; null while one is IN_PROGRESS. */
   readonly head: Member | null;
   /** The earliest member besides these two and those named by a change; see {@link needsEarliestOther}. */
   readonly earliestOther: Member | null | 'not-loaded';
   readonly size: number;
+  /** Whether the thread is on hold (R22). */
+  readonly isHeld?: boolean;
+  /** Whether the current member stays in front, whatever its time (R23, R24). */
+  readonly isPinned?: boolean;
 }
 
-/** A change to a thread. Arrivals are numbered in the order in which they get their ids. */
+/**
+ * A change to a thread. Arrivals are numbered in the order in which they get their ids. With `isPinned` a member takes
+ * the front, or gives it up; without, it stays as it is.
+ */
 export type ThreadChange =
-  | { readonly kind: 'arrives'; readonly arrival: number; readonly scheduledAtMs: number }
-  | { readonly kind: 'returns'; readonly id: string; readonly scheduledAtMs: number }
+  | {
+      readonly kind: 'arrives';
+      readonly arrival: number;
+      readonly scheduledAtMs: number;
+      readonly isPinned?: boolean;
+    }
+  | {
+      readonly kind: 'returns';
+      readonly id: string;
+      readonly scheduledAtMs: number;
+      readonly isPinned?: boolean;
+    }
   | { readonly kind: 'leaves'; readonly id: string };
 
 /** A member after the changes: an existing one, or an arrival that has no id yet. */
@@ -33,14 +50,34 @@ export interface ThreadPlan {
   readonly current: MemberReference | null;
   /** The member that becomes eligible; null if the head is eligible already and keeps its time. */
   readonly promoted: MemberReference | null;
-  /** The displaced head, which is no longer eligible (R3). */
+  /** The head that is no longer eligible: it is displaced (R3) or held (R22). */
   readonly demotedId: string | null;
+  /** Whether the current member is pinned. */
+  readonly isPinned: boolean;
 }
 
 /** Thrown for a snapshot that contradicts itself: a bug of the caller. */
 export class ImpossibleSnapshot extends Error {
   override readonly name = 'ImpossibleSnapshot';
 }
+
+/** Why a member gets a new place in its thread. */
+export type ReturnCause = 'failure' | 'release' | 'reschedule';
+
+/**
+ * The change of a member that stays in its thread. With `block`, one that comes back from a worker is pinned (R24).
+ * With `compete`, one that failed competes like any other, also if it was pinned (R5).
+ */
+export const decideReturn = (
+  { id, scheduledAtMs }: Member,
+  cause: ReturnCause,
+  retryOrder: 'compete' | 'block',
+): ThreadChange => {
+  const isPinned = retryOrder === 'block' && cause !== 'reschedule';
+  return isPinned || cause === 'failure'
+    ? { kind: 'returns', id, scheduledAtMs, isPinned }
+    : { kind: 'returns', id, scheduledAtMs };
+};
 
 /** Whether a decision needs `earliestOther`: only if the current member leaves or moves. */
 export const needsEarliestOther = (
@@ -66,6 +103,11 @@ const referTo = (member: Member): MemberReference => ({
   scheduledAtMs: member.scheduledAtMs,
 });
 
+const referToChanged = (change: Exclude<ThreadChange, { kind: 'leaves' }>): MemberReference =>
+  change.kind === 'arrives'
+    ? { kind: 'arrival', arrival: change.arrival, scheduledAtMs: change.scheduledAtMs }
+    : referTo(change);
+
 const competitorsOf = (snapshot: ThreadSnapshot, changes: readonly ThreadChange[]): MemberReference[] => {
   const named = new Set(changes.map((change) => (change.kind === 'arrives' ? null : change.id)));
   const competitors: MemberReference[] = [];
@@ -78,39 +120,47 @@ const competitorsOf = (snapshot: ThreadSnapshot, changes: readonly ThreadChange[
     }
     if (snapshot.earliestOther !== null) competitors.push(referTo(snapshot.earliestOther));
   }
-  for (const change of changes) {
-    if (change.kind === 'arrives') {
-      competitors.push({ kind: 'arrival', arrival: change.arrival, scheduledAtMs: change.scheduledAtMs });
-    } else if (change.kind === 'returns') {
-      competitors.push({ kind: 'member', id: change.id, scheduledAtMs: change.scheduledAtMs });
-    }
-  }
+  for (const change of changes) if (change.kind !== 'leaves') competitors.push(referToChanged(change));
   return competitors;
 };
 
-const isUnchangedHead = (snapshot: ThreadSnapshot, elected: MemberReference): boolean =>
-  elected.kind === 'member' &&
-  snapshot.head !== null &&
-  snapshot.head.id === elected.id &&
-  snapshot.head.scheduledAtMs === elected.scheduledAtMs;
+/** The member that takes the front, else the pinned one unless it gives the front up. */
+const pinnedOf = (
+  snapshot: ThreadSnapshot,
+  changes: readonly ThreadChange[],
+): MemberReference | undefined => {
+  for (const change of changes)
+    if (change.kind !== 'leaves' && change.isPinned === true) return referToChanged(change);
+  const current = snapshot.inProgress ?? snapshot.head;
+  if (snapshot.isPinned !== true || current === null) return undefined;
+  const own = changes.find((change) => change.kind !== 'arrives' && change.id === current.id);
+  if (own === undefined) return referTo(current);
+  return own.kind === 'leaves' || own.isPinned === false ? undefined : referToChanged(own);
+};
+
+const isUnchangedHead = (head: Member | null, elected: MemberReference): boolean =>
+  elected.kind === 'member' && head?.id === elected.id && head.scheduledAtMs === elected.scheduledAtMs;
 
 const demotedBy = (
-  snapshot: ThreadSnapshot,
-  elected: MemberReference,
+  head: Member | null,
+  eligible: MemberReference | null,
   changes: readonly ThreadChange[],
 ): string | null => {
-  const { head } = snapshot;
-  if (head === null || (elected.kind === 'member' && elected.id === head.id)) return null;
+  if (head === null || (eligible?.kind === 'member' && eligible.id === head.id)) return null;
   const hasLeft = changes.some((change) => change.kind === 'leaves' && change.id === head.id);
   return hasLeft ? null : head.id;
 };
 
 /**
  * Applies a batch of changes to a thread: decides its current member, which member becomes eligible and which no
- * longer is (R1, R2, R3, R5, R6, R8, R10). A member that is IN_PROGRESS is never interrupted.
- * At most one change may name a task.
+ * longer is (R1, R2, R3, R5, R6, R8, R10, R22 to R24). A member that is IN_PROGRESS is never interrupted.
+ * At most one change may name a task. `isHeld` says whether the thread is on hold after the changes.
  */
-export const decideThread = (snapshot: ThreadSnapshot, changes: readonly ThreadChange[]): ThreadPlan => {
+export const decideThread = (
+  snapshot: ThreadSnapshot,
+  changes: readonly ThreadChange[],
+  isHeld = snapshot.isHeld === true,
+): ThreadPlan => {
   if (snapshot.inProgress !== null && snapshot.head !== null) {
     throw new ImpossibleSnapshot('A thread with a member IN_PROGRESS has no eligible head.');
   }
@@ -118,20 +168,27 @@ export const decideThread = (snapshot: ThreadSnapshot, changes: readonly ThreadC
   const left = changes.filter((change) => change.kind === 'leaves').length;
   const size = snapshot.size + arrived - left;
   if (size < 0) throw new ImpossibleSnapshot('More members left than the thread had.');
-  if (size === 0) return { size, current: null, promoted: null, demotedId: null };
+  if (size === 0) return { size, current: null, promoted: null, demotedId: null, isPinned: false };
 
   const running = snapshot.inProgress;
   const keepsRunning =
     running !== null && !changes.some((change) => change.kind !== 'arrives' && change.id === running.id);
-  if (keepsRunning) return { size, current: referTo(running), promoted: null, demotedId: null };
+  if (keepsRunning) {
+    const isPinned = snapshot.isPinned === true;
+    return { size, current: referTo(running), promoted: null, demotedId: null, isPinned };
+  }
 
-  const elected = competitorsOf(snapshot, changes).toSorted(compareReferences)[0];
+  const pinned = pinnedOf(snapshot, changes);
+  const elected = pinned ?? competitorsOf(snapshot, changes).toSorted(compareReferences)[0];
   if (elected === undefined) throw new ImpossibleSnapshot('A thread with members has none to elect.');
+  const eligibleBefore = snapshot.isHeld === true ? null : snapshot.head;
+  const eligible = isHeld ? null : elected;
   return {
     size,
     current: elected,
-    promoted: isUnchangedHead(snapshot, elected) ? null : elected,
-    demotedId: demotedBy(snapshot, elected, changes),
+    promoted: isUnchangedHead(eligibleBefore, elected) ? null : eligible,
+    demotedId: demotedBy(eligibleBefore, eligible, changes),
+    isPinned: pinned !== undefined,
   };
 };
 

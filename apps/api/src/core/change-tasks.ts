@@ -5,11 +5,13 @@ import {
   decideEligibleAtMs,
   decideFailure,
   decideForward,
+  decideReturn,
   eligibleAtMsAfter,
   rankOf,
+  type ReturnCause,
   type ThreadChange,
 } from '@spool/thread-engine';
-import { type Caller, coversQueue } from '../auth/caller.js';
+import { type Caller, coversQueue, systemCaller } from '../auth/caller.js';
 import type { TaskStep } from '../monitoring/tracing.js';
 import { insertDead } from '../store/dead-tasks.js';
 import { fingerprintOf } from '../store/error-groups.js';
@@ -25,6 +27,7 @@ import {
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { deleteTasks, readPayloads, type TaskUpdate, updateTasks } from '../store/tasks.js';
+import { type HoldRecord, storeHolds } from '../store/thread-holds.js';
 import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../store/threads.js';
 import { insertCopies, type TaskCopy } from './insert.js';
 import type { Failure, HeldTask, LockedTasks, Outcome } from './locked-tasks.js';
@@ -37,6 +40,7 @@ import {
   planThreads,
   type ThreadBatch,
   type ThreadPlans,
+  writePins,
 } from './thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
@@ -64,16 +68,19 @@ export type Promotions = ReadonlyMap<string, Promotion>;
 /**
  * Applies outcomes to locked live tasks and has their threads elect: the one path by which a task leaves its thread,
  * returns to it or moves in it (R1 to R8, R10). Each task has at most one outcome. The number of statements does not
- * depend on the number of outcomes.
+ * depend on the number of outcomes. The threads of `newHolds` are held instead of moving on.
  */
 export const changeTasks = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   outcomes: readonly Outcome[],
+  newHolds: readonly HoldRecord[] = [],
 ): Promise<Promotions> => {
   if (outcomes.length === 0) return new Map();
   const changes = outcomes.map((outcome) => changeOf(locked, outcome));
-  const threadPlans = await planThreads(transaction.sql, batchesOf(locked, changes), locked);
+  const holds = [...newHolds, ...holdsOfDeaths(locked, changes)];
+  storeHolds(transaction.sql, holds);
+  const threadPlans = await planThreads(transaction.sql, batchesOf(locked, changes, holds), locked);
   const work: Work = { transaction, locked, changes, threadPlans };
   await insertDeaths(work);
   await insertCompletions(work);
@@ -85,14 +92,25 @@ export const changeTasks = async (
     changes.flatMap(({ task }) => task.lease?.key ?? []),
   );
   const promotions = await writeThreads(work);
-  await inheritPriorities(transaction, [
-    ...changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
-    ...[...promotions].map(([threadKey, { queue }]) => ({ threadKey, queue })),
-  ]);
   noteLimits(work);
   recordStats(work);
   recordSteps(work);
   return promotions;
+};
+
+/** Has all locked threads elect after their holds have changed (R22). Their current members are locked too. */
+export const electHeads = async (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  heldKeys: ReadonlySet<string>,
+): Promise<void> => {
+  const batches = [...locked.threads].map(([key, thread]) => ({
+    thread,
+    changes: [],
+    isHeld: heldKeys.has(key),
+  }));
+  const threadPlans = await planThreads(transaction.sql, batches, locked);
+  await writeThreads({ transaction, locked, changes: [], threadPlans });
 };
 
 /** The member that the batch promoted in a task's thread, unless the caller may not read its queue. */
@@ -154,16 +172,55 @@ const staysLive = (change: Change): change is ChangeTo<'retrying' | 'returned'> 
 
 const isEnding = (change: Change): change is Ending => !staysLive(change);
 
-const batchesOf = ({ threads }: LockedTasks, changes: readonly Change[]): ThreadBatch[] =>
-  [...groupBy(changes, ({ task }) => task.threadKey)].flatMap(([key, ofThread]) => {
+/** The hold that a death puts on the thread of a locked task, if the task's queue asks for one (R23). */
+export const holdOfDeath = (
+  locked: LockedTasks,
+  task: HeldTask,
+  death: { readonly id: string; readonly type: string | null; readonly group: string | null },
+): HoldRecord | null => {
+  const thread = locked.threads.get(task.threadKey ?? '');
+  if (thread === undefined || queueOf(locked, task).configuration.onDeath !== 'hold') return null;
+  return {
+    ...thread,
+    queueId: task.queueId,
+    reason: `task ${death.id} died${death.type === null ? '' : `: ${death.type}`}`,
+    heldBy: systemCaller.name,
+    heldAtMs: locked.nowMs,
+    untilMs: null,
+    deadTaskId: death.id,
+    group: death.group,
+  };
+};
+
+const holdsOfDeaths = (locked: LockedTasks, changes: readonly Change[]): HoldRecord[] =>
+  changes
+    .filter((change) => change.kind === 'dead')
+    .flatMap(({ id, task, failure }) => holdOfDeath(locked, task, { id, ...failure }) ?? []);
+
+const batchesOf = (
+  { threads }: LockedTasks,
+  changes: readonly Change[],
+  holds: readonly HoldRecord[],
+): ThreadBatch[] => {
+  const heldKeys = new Set(holds.map(({ key }) => key));
+  return [...groupBy(changes, ({ task }) => task.threadKey)].flatMap(([key, ofThread]) => {
     const thread = key === null ? undefined : threads.get(key);
-    return thread === undefined ? [] : [{ thread, changes: ofThread.map(threadChangeOf) }];
+    if (thread === undefined) return [];
+    return [
+      { thread, changes: ofThread.map(threadChangeOf), isHeld: thread.isHeld || heldKeys.has(thread.key) },
+    ];
   });
+};
 
 const threadChangeOf = (change: Change): ThreadChange =>
   staysLive(change)
-    ? { kind: 'returns', id: change.id, scheduledAtMs: change.scheduledAtMs }
+    ? decideReturn(change, returnCauseOf(change), change.queue.configuration.retryOrder)
     : { kind: 'leaves', id: change.id };
+
+const returnCauseOf = ({ kind, task }: Change): ReturnCause => {
+  if (kind === 'retrying') return 'failure';
+  return task.lease === null ? 'reschedule' : 'release';
+};
 
 const targetOf = (
   { forwardTargets }: LockedTasks,
@@ -434,6 +491,11 @@ const writeThreads = async (work: Work): Promise<Promotions> => {
     }),
   );
   writeOtherThreads(work, promotions);
+  writePins(transaction.sql, threadPlans, work.locked.threads);
+  await inheritPriorities(transaction, [
+    ...work.changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
+    ...[...promotions].map(([threadKey, { queue }]) => ({ threadKey, queue })),
+  ]);
   return promotions;
 };
 

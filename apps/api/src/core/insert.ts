@@ -1,9 +1,11 @@
 import {
   eligibleAtMsAfter,
   isLimiting,
+  type Member,
   rankOf,
   scheduleArrival,
   scheduleRestart,
+  scheduleRetryInFront,
   type ThreadChange,
   type ThreadPlan,
 } from '@spool/thread-engine';
@@ -12,6 +14,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import type { QueueRecord } from '../store/queues.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { type InsertedIds, insertTaskRows, type TaskInsert, updateTasks } from '../store/tasks.js';
+import { deleteHolds } from '../store/thread-holds.js';
 import {
   lockOrCreateThreads,
   readThreadsWithCurrent,
@@ -22,7 +25,13 @@ import {
 } from '../store/threads.js';
 import { inheritPriorities } from './priorities.js';
 import type { TaskTransaction } from './task-transactions.js';
-import { demotedMembers, planThreads, type ThreadBatch, type ThreadPlans } from './thread-plans.js';
+import {
+  demotedMembers,
+  planThreads,
+  type ThreadBatch,
+  type ThreadPlans,
+  writePins,
+} from './thread-plans.js';
 
 /** A task to be inserted into its queue and thread, and the time that it asks for. */
 export interface ThreadInsert {
@@ -33,6 +42,8 @@ export interface ThreadInsert {
   readonly thread: { readonly key: string; readonly threadId: string; readonly scopeQueueId: number } | null;
   /** `arrival`: scheduled at its arrival, unless it names a time (R4); `restart`: never before now (R9). */
   readonly kind: 'arrival' | 'restart';
+  /** The dead task that is restarted. If its death holds the thread, it returns to the front and the hold ends (R23). */
+  readonly dead?: Member;
   readonly requestedAtMs: number | null;
   readonly delayMs: number | null;
 }
@@ -68,10 +79,8 @@ export const insertTasks = async (
     readClock(sql),
   ]);
   const schedule = scheduleAll(inserts, threads, nowMs);
-  const threadPlans = await planThreads(sql, batchesOf(inserts, threads, schedule), {
-    ...nothingLocked,
-    currentMembers,
-  });
+  const batches = batchesOf(inserts, threads, schedule);
+  const threadPlans = await planThreads(sql, batches, { ...nothingLocked, currentMembers });
   const placements = inserts.map((insert, index) => placementOf(insert, index, schedule, threadPlans));
   const ids = await insertRows(placements);
   for (const [index, { queue, type, priority, limitKey }] of inserts.entries()) {
@@ -84,6 +93,11 @@ export const insertTasks = async (
     if (limitKey !== null && placements[index]?.isParked === true) lanes.add(queueId, limitKey);
   }
   writeThreads(transaction, threadPlans, schedule, ids);
+  writePins(sql, threadPlans, threads);
+  deleteHolds(
+    sql,
+    batches.filter(({ thread, isHeld }) => thread.isHeld && !isHeld).map(({ thread }) => thread.key),
+  );
   await inheritPriorities(
     transaction,
     inserts.map(({ thread, queue }) => ({ threadKey: thread?.key ?? null, queue })),
@@ -113,6 +127,12 @@ interface Schedule {
   readonly lastArrivalMs: ReadonlyMap<string, number | null>;
 }
 
+const endsHold = (
+  insert: ThreadInsert,
+  threads: ReadonlyMap<string, ThreadRecord>,
+): insert is ThreadInsert & { readonly dead: Member } =>
+  insert.dead !== undefined && insert.dead.id === threads.get(insert.thread?.key ?? '')?.deadTaskId;
+
 const scheduleAll = (
   inserts: readonly ThreadInsert[],
   threads: ReadonlyMap<string, ThreadRecord>,
@@ -122,6 +142,7 @@ const scheduleAll = (
   const scheduledAtMs = inserts.map((insert) => {
     const { kind, thread, delayMs } = insert;
     const requestedAtMs = delayMs === null ? insert.requestedAtMs : nowMs + delayMs;
+    if (endsHold(insert, threads)) return scheduleRetryInFront(requestedAtMs, insert.dead);
     if (kind === 'restart') return scheduleRestart(requestedAtMs, nowMs);
     const last = thread === null ? null : (lastArrivalMs.get(thread.key) ?? null);
     const scheduled = scheduleArrival({ requestedAtMs, nowMs, lastArrivalMs: last });
@@ -136,14 +157,18 @@ const batchesOf = (
   threads: ReadonlyMap<string, ThreadRecord>,
   { scheduledAtMs, nowMs }: Schedule,
 ): ThreadBatch[] => {
-  const arrivals = inserts.map(({ thread }, arrival) => ({ key: thread?.key, arrival }));
+  const arrivals = inserts.map((insert, arrival) => ({
+    key: insert.thread?.key,
+    arrival,
+    isPinned: endsHold(insert, threads),
+  }));
   return [...groupBy(arrivals, ({ key }) => key)].flatMap(([key, ofThread]) => {
     const thread = key === undefined ? undefined : threads.get(key);
     if (thread === undefined) return [];
-    const changes = ofThread.map(({ arrival }): ThreadChange => {
-      return { kind: 'arrives', arrival, scheduledAtMs: scheduledAtMs[arrival] ?? nowMs };
+    const changes = ofThread.map(({ arrival, isPinned }): ThreadChange => {
+      return { kind: 'arrives', arrival, scheduledAtMs: scheduledAtMs[arrival] ?? nowMs, isPinned };
     });
-    return [{ thread, changes }];
+    return [{ thread, changes, isHeld: thread.isHeld && !ofThread.some(({ isPinned }) => isPinned) }];
   });
 };
 

@@ -9,7 +9,7 @@ import type { TaskTransaction } from './task-transactions.js';
 /**
  * The order in which every transaction locks rows, so that no two wait for each other: by table in this order, and
  * by primary key within a table. The rows of a table that is left out are locked by nobody else: they are new, or
- * belong to a task that the transaction has locked. So are the rows that a task gets in `dead_tasks` and
+ * belong to a task or a thread that the transaction has locked. So are the rows that a task gets in `dead_tasks` and
  * `finished_tasks` when it moves there.
  *
  * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. In a limited
@@ -114,21 +114,28 @@ export const loadLockedTasks = async (
   remembered.noteQueues(queues.values());
   if (areHeld) checkForwardTargets(queues.values(), forwardTargets);
   checkLocations(transaction, locations, tasks);
-  const held = [...tasks.values()].map((task): HeldTask => {
-    const lease = leases.get(leaseKeyOf(task.id, task.threadKey)) ?? null;
-    return { lease: lease?.taskId === task.id ? lease : null, ...task };
-  });
-  const heldById = new Map(held.map((task) => [task.id, task]));
   return {
     nowMs,
     queues,
     forwardTargets: existing(forwardTargets),
     threads,
-    tasks: heldById,
+    tasks: withLeases(tasks, leases),
     leases,
     earliestOthers,
   };
 };
+
+/** Tasks by id, each with its lease if one of these leases is its own. */
+export const withLeases = (
+  tasks: ReadonlyMap<string, LiveTask>,
+  leases: ReadonlyMap<string, Lease>,
+): Map<string, HeldTask> =>
+  new Map(
+    [...tasks].map(([id, task]) => {
+      const lease = leases.get(leaseKeyOf(id, task.threadKey)) ?? null;
+      return [id, { lease: lease?.taskId === id ? lease : null, ...task }];
+    }),
+  );
 
 /** Where live tasks belong. The tasks that this replica handed out need no read. */
 const locateOrRemember = async (

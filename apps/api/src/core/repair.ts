@@ -323,7 +323,12 @@ const decide = async (
   const thread: StoredThread | null =
     row === null
       ? null
-      : { row: isRowCreated ? null : row, earliestId, size: await readSize(sql, leaseKey, row.size) };
+      : {
+          row: isRowCreated ? null : row,
+          isHeld: row.isHeld,
+          earliestId,
+          size: await readSize(sql, leaseKey, row.size),
+        };
   const plan = decideRepair({
     leasedTaskId: lease?.taskId ?? null,
     members: members.map((member) => ({ ...member, isEligible: member.eligibleAtMs !== null })),

@@ -11,10 +11,11 @@ import { type RestartedTask, storeOutcomes } from '../store/operation-tasks.js';
 import { lockQueueShared, type QueueRecord, readQueues, threadScopeOf } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
 import { knownIds } from '../store/tasks.js';
+import type { HoldRecord } from '../store/thread-holds.js';
 import { threadKeyOf } from '../store/threads.js';
-import { changeTasks } from './change-tasks.js';
+import { changeTasks, holdOfDeath } from './change-tasks.js';
 import { insertCopies, insertTasks, type Placement, type TaskCopy, type ThreadInsert } from './insert.js';
-import { type HeldTask, loadLockedTasks } from './locked-tasks.js';
+import { type HeldTask, loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /** Dead tasks that are about to be restarted, locked with their queues. */
@@ -53,7 +54,7 @@ export interface RestartResult {
 
 /**
  * Restarts locked dead tasks, in the order given: each becomes a new arrival with a new id, attempt 0, not before now,
- * and leaves the DLQ (R9).
+ * and leaves the DLQ (R9). One whose death holds its thread returns to the front, and the hold ends (R23).
  */
 export const restartDead = async (
   transaction: TaskTransaction,
@@ -81,7 +82,7 @@ export const restartDead = async (
 };
 
 const threadInsertOf = (
-  { id, queueId, threadId, type, priority, limitKey }: DeadTaskRecord,
+  { id, scheduledAtMs, queueId, threadId, type, priority, limitKey }: DeadTaskRecord,
   queues: ReadonlyMap<number, QueueRecord>,
   { requestedAtMs }: RestartOptions,
 ): ThreadInsert => {
@@ -95,6 +96,7 @@ const threadInsertOf = (
     limitKey,
     thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
     kind: 'restart',
+    dead: { id, scheduledAtMs },
     requestedAtMs,
     delayMs: null,
   };
@@ -120,6 +122,18 @@ const copyOf = (dead: DeadTaskRecord, { payload }: RestartOptions) => ({
 
 const hasNotStarted = (task: HeldTask | undefined): boolean =>
   task !== undefined && task.attempt === 0 && task.lease === null;
+
+/** A death holds its thread again when its retry in front is undone (R23). */
+const holdAfterUndo = (
+  locked: LockedTasks,
+  { taskId, newId, group }: RestartedTask,
+  errorType: string | null,
+): HoldRecord | null => {
+  const task = locked.tasks.get(newId);
+  const thread = locked.threads.get(task?.threadKey ?? '');
+  if (task === undefined || thread?.currentId !== newId || !thread.isPinned) return null;
+  return holdOfDeath(locked, task, { id: taskId, type: errorType, group });
+};
 
 /**
  * Returns restarted tasks that have not started to the DLQ (R9): each is the dead task that it was, with its id, its
@@ -161,6 +175,7 @@ export const undoRestarts = async (
     transaction,
     locked,
     returning.map(({ newId }) => ({ kind: 'deleted', id: newId })),
+    returning.flatMap((one) => holdAfterUndo(locked, one, finished.get(one.taskId)?.errorType ?? null) ?? []),
   );
   return returning.length;
 };

@@ -13,6 +13,7 @@ import {
   lockEarliestOthers,
   type MemberExclusion,
   readMembers,
+  storePinned,
   type ThreadMember,
   type ThreadRecord,
 } from '../store/threads.js';
@@ -21,6 +22,8 @@ import {
 export interface ThreadBatch {
   readonly thread: ThreadRecord;
   readonly changes: readonly ThreadChange[];
+  /** Whether the thread is on hold after them. */
+  readonly isHeld: boolean;
 }
 
 /** Rows that the transaction has locked already, so that they need not be read again. */
@@ -61,15 +64,20 @@ export const planThreads = async (
       {
         earliestOther: others.get(batch.thread.key) ?? (others.has(batch.thread.key) ? null : 'not-loaded'),
         size: batch.thread.size,
+        isHeld: batch.thread.isHeld,
+        isPinned: batch.thread.isPinned,
         ...currentOf(batch, known, leases),
       },
       batch.changes,
+      batch.isHeld,
     );
 
   const plans = new Map(batches.map((batch) => [batch.thread.key, decide(batch, locked.leases)]));
-  const uncertain = batches.filter(({ thread }) => {
-    const demotedId = plans.get(thread.key)?.demotedId ?? null;
-    return demotedId !== null && !locked.tasks.has(demotedId);
+  const uncertain = batches.filter(({ thread: { key, currentId } }) => {
+    const plan = plans.get(key);
+    const staysAsItIs =
+      plan?.current?.kind === 'member' && plan.current.id === currentId && plan.demotedId === null;
+    return currentId !== null && !staysAsItIs && !locked.tasks.has(currentId);
   });
   if (uncertain.length > 0) {
     await lockTasks(sql, currentIdsOf(uncertain));
@@ -88,11 +96,25 @@ export const memberOf = ({ members }: ThreadPlans, id: string): PlannedMember =>
   return member;
 };
 
-/** The heads that the plans displace: they wait again (R3). */
+/** The heads that the plans displace or hold: they wait again (R3, R22). */
 export const demotedMembers = (threadPlans: ThreadPlans): PlannedMember[] =>
   [...threadPlans.plans.values()].flatMap(({ demotedId }) =>
     demotedId === null ? [] : [memberOf(threadPlans, demotedId)],
   );
+
+/** Writes the pins that the plans change. Threads without a pinned member cost no statement. */
+export const writePins = (
+  sql: Sql,
+  { plans }: ThreadPlans,
+  threads: ReadonlyMap<string, ThreadRecord>,
+): void => {
+  const pinned: string[] = [];
+  const unpinned: string[] = [];
+  for (const [key, { isPinned, size }] of plans)
+    if (size > 0 && isPinned !== threads.get(key)?.isPinned) (isPinned ? pinned : unpinned).push(key);
+  storePinned(sql, pinned, true);
+  storePinned(sql, unpinned, false);
+};
 
 const currentIdsOf = (batches: readonly ThreadBatch[]): string[] =>
   batches.flatMap(({ thread }) => thread.currentId ?? []);

@@ -28,6 +28,7 @@ export const transactionKinds = [
   'delete',
   'restart',
   'delete_dead',
+  'hold',
   'expire',
   'repair',
   'operation',

@@ -7,12 +7,15 @@ import type {
   ScheduledBy,
   TaskAttempt,
   TaskSummary,
+  ThreadHold,
 } from '@spool/contracts';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import type { ClaimedTask } from '../core/claim.js';
 import { SpoolError } from '../spool-error.js';
 import type { FailedAttempt } from '../store/failed-attempts.js';
 import type { TaskRecord, TaskTexts } from '../store/task-views.js';
+import type { HoldRecord } from '../store/thread-holds.js';
+import type { ThreadView } from '../store/thread-views.js';
 import { isoTime, isoTimeOrNull } from '../time-text.js';
 import { RawJson, RedactedJson } from './json.js';
 
@@ -116,14 +119,15 @@ const lastAttempt = ({ attempt, lease, completion, endedAtMs }: TaskRecord): Tas
 
 /**
  * The event after which a thread's head (or a task without a thread) runs: the end of the task in progress, its own
- * time, the resuming of its queue, or none. The response names no task or time that the caller may not read.
+ * time, the resuming of its queue, the end of a hold, or none. The response names no task or time that the caller may
+ * not read.
  */
 export const toNextStepResponse = (
-  head: TaskRecord | null,
-  inProgress: TaskRecord | null,
+  { head, inProgress, hold }: Pick<ThreadView, 'head' | 'inProgress' | 'hold'>,
   caller: Caller,
 ): NextStep => {
   if (head === null) return { code: 'none' };
+  if (hold !== null) return { code: 'after_release', ...optional('at', isoTimeOrNull(hold.untilMs)) };
   const step = nextStepOf(head, inProgress);
   return coversQueue(caller, (inProgress ?? head).queue) ? step : { code: step.code };
 };
@@ -141,6 +145,19 @@ const nextStepOf = (head: TaskRecord, inProgress: TaskRecord | null): NextStep =
     case null:
       return { code: 'ready', taskId: head.id };
   }
+};
+
+/** A hold for a caller that covers these queues (null for all). The hold of another queue shows only its times. */
+export const toHoldResponse = (hold: HoldRecord, queueIds: readonly number[] | null): ThreadHold => {
+  const times = { until: isoTimeOrNull(hold.untilMs), heldAt: isoTime(hold.heldAtMs) };
+  if (queueIds?.includes(hold.queueId) === false) return { reason: '(hidden)', ...times, heldBy: '(hidden)' };
+  return {
+    reason: hold.reason,
+    ...times,
+    heldBy: hold.heldBy,
+    ...optional('deadTaskId', hold.deadTaskId),
+    ...optional('group', hold.group),
+  };
 };
 
 /** A claimed task for its worker. Only an operator who claims by hand gets the payload redacted. */

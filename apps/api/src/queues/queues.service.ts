@@ -38,6 +38,7 @@ import {
   storePaused,
 } from '../store/queues.js';
 import { findScheduleOfQueue } from '../store/schedules.js';
+import { deleteHoldsOfScope } from '../store/thread-holds.js';
 import { readUnhandledTypes } from '../store/unhandled-types.js';
 import { isoTime, isoTimeOrNull } from '../time-text.js';
 import { QueueCountsService } from './queue-counts.service.js';
@@ -142,6 +143,7 @@ export class QueuesService {
       await removeQueue(sql, current.id);
       removeBucket(sql, current.id);
       removeLanes(sql, current.id);
+      await deleteHoldsOfScope(sql, current.id);
       await removeCounters(sql, current.id);
       recordConfiguration(sql, audit, name, { before: current.configuration, after: null });
     });
@@ -248,6 +250,7 @@ const replaceConfiguration = async (
       '"threadScope" can change only while the queue has no live tasks: their threads would be torn apart.',
     );
   }
+  if (changesScope) await deleteHoldsOfScope(sql, current.id);
   await storeConfiguration(sql, current, configuration);
 };
 

@@ -174,11 +174,13 @@ const leaseSumChecks: readonly string[] = [
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE t.thread_key IS NOT NULL GROUP BY t.thread_key HAVING COUNT(*) > 1`,
 ];
 
-/** The page's members in the order of their threads, the earliest at place 1. */
+/** The page's members in the order of their threads, the pinned or earliest at place 1. */
 const orderedMembers = `(
-  SELECT t.id, t.thread_key, t.ready_at,
-    ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY t.scheduled_at, t.id) AS place
-  FROM tasks t WHERE ${withinPage('t.thread_key')})`;
+  SELECT t.id, t.thread_key, t.ready_at, o.thread_key IS NOT NULL AS is_held,
+    ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY p.thread_key IS NULL, t.scheduled_at, t.id) AS place
+  FROM tasks t LEFT JOIN thread_holds o ON o.thread_key = t.thread_key
+  LEFT JOIN threads p ON p.thread_key = t.thread_key AND p.front_task_id = t.id AND p.pinned = 1
+  WHERE ${withinPage('t.thread_key')})`;
 /** The current member that a thread's row must name: the one in progress, else the earliest. */
 const currentMembers = `(
   SELECT n.thread_key, COALESCE(MAX(CASE WHEN h.id IS NOT NULL THEN n.id END), MAX(CASE WHEN n.place = 1 THEN n.id END)) AS id
@@ -191,9 +193,13 @@ const memberChecks: readonly string[] = [
   // R2: where no member is in progress the head is eligible, and no other member.
   `SELECT CONCAT('Nobody runs in ', ${thread('n.thread_key')}, ', but its head, ', ${task('n.id')}, ', is not offered.') AS sentence
    FROM ${orderedMembers} n LEFT JOIN ${holders} h ON h.thread_key = n.thread_key
-   WHERE n.place = 1 AND n.ready_at IS NULL AND h.id IS NULL`,
+   WHERE n.place = 1 AND n.ready_at IS NULL AND h.id IS NULL AND NOT n.is_held`,
   `SELECT CONCAT('Offered for dequeue, but not the head of ', ${thread('n.thread_key')}, ': ', ${task('n.id')}, '.') AS sentence
    FROM ${orderedMembers} n WHERE n.place > 1 AND n.ready_at IS NOT NULL`,
+  // R22
+  `SELECT CONCAT('Offered for dequeue, but ', ${thread('t.thread_key')}, ' is held: ', ${task('t.id')}, '.') AS sentence
+   FROM thread_holds o JOIN tasks t ON t.thread_key = o.thread_key
+   WHERE ${withinPage('o.thread_key')} AND t.ready_at IS NOT NULL`,
   // R10
   `SELECT CONCAT('Without a row, but with members: ', ${thread('s.thread_key')}, '.') AS sentence
    FROM ${sizes} s WHERE NOT EXISTS (SELECT 1 FROM threads h WHERE h.thread_key = s.thread_key)`,

@@ -64,7 +64,7 @@ const copyDeadToFinished = `
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
-  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id FROM ${joinById}`;
+  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id, f.error_type FROM ${joinById}`;
 const lockFinishedById = `${selectFinishedById} FOR UPDATE`;
 const copyFinishedToDead = `
   INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token)
@@ -83,6 +83,7 @@ export interface FinishedRecord {
   readonly state: FinishedState;
   readonly settledToken: string | null;
   readonly successorId: string | null;
+  readonly errorType: string | null;
 }
 
 interface FinishedRow {
@@ -91,6 +92,7 @@ interface FinishedRow {
   state: number;
   settled_token: string | null;
   successor_id: string | null;
+  error_type: string | null;
 }
 
 const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
@@ -103,6 +105,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
         state: finishedStateOf(row.state),
         settledToken: row.settled_token,
         successorId: row.successor_id,
+        errorType: row.error_type,
       },
     ]),
   );

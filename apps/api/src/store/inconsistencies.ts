@@ -31,15 +31,17 @@ const inOrder = 'ORDER BY m.thread_key, m.scheduled_at, m.id';
 
 const selectThreadSizes =
   'SELECT thread_key, size FROM threads WHERE thread_key > ? ORDER BY thread_key LIMIT ?';
-/** The current member is the leased one, without a lease the earliest, which is eligible; the size is right. */
+/** The current member is the leased one, else the pinned or earliest, which is eligible unless held; the size is right. */
 const selectInconsistentThreads = `
   SELECT h.thread_key FROM threads h FORCE INDEX (PRIMARY)
   LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = h.thread_key
   LEFT JOIN tasks f FORCE INDEX (PRIMARY) ON f.id = h.front_task_id
+  LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = h.thread_key
   WHERE h.thread_key > ? AND h.thread_key <= ? AND NOT (
     f.id IS NOT NULL AND f.thread_key <=> h.thread_key
     AND CASE WHEN l.slot IS NULL
-      THEN f.ready_at IS NOT NULL AND f.id = (SELECT m.id ${membersOf} ${inOrder} LIMIT 1)
+      THEN (f.ready_at IS NULL) = (o.thread_key IS NOT NULL)
+        AND (h.pinned = 1 OR f.id = (SELECT m.id ${membersOf} ${inOrder} LIMIT 1))
       ELSE f.ready_at IS NULL AND f.id = l.task_id END
     AND CASE WHEN h.size <= ${countedMembers}
       THEN h.size = (SELECT COUNT(*) ${membersOf})

@@ -9,7 +9,7 @@ import { threadKeyOf, type ThreadScope } from './threads.js';
 
 /** A configuration of an earlier version lacks the settings that came later. */
 const withLaterSettings = (stored: unknown): unknown =>
-  Object.assign({ limits: {}, inheritPriority: false }, stored);
+  Object.assign({ limits: {}, inheritPriority: false, retryOrder: 'compete', onDeath: 'advance' }, stored);
 
 /** Whether a configuration has a limit that can hold a task back. */
 export const hasLimits = ({ limits }: QueueConfiguration): boolean =>

@@ -1,6 +1,7 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
 import { selectLiveTasks, type TaskRecord } from './task-views.js';
+import { type HoldRecord, readHolds } from './thread-holds.js';
 import { readEarliestOthers } from './threads.js';
 
 /** A thread with its current members. */
@@ -12,6 +13,9 @@ export interface ThreadView {
   readonly createdAtMs: number;
   readonly inProgress: TaskRecord | null;
   readonly head: TaskRecord | null;
+  /** The current member, if it stays in front whatever its time (R23, R24). */
+  readonly pinned: TaskRecord | null;
+  readonly hold: HoldRecord | null;
 }
 
 /** A page of threads: the filters, the position that the page starts after, the number of rows. */
@@ -32,9 +36,11 @@ interface ThreadRow {
   front_task_id: string;
   size: number;
   created_at: Date;
+  pinned: number;
 }
 
-const columns = 't.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, t.size, t.created_at';
+const columns =
+  't.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, t.size, t.created_at, t.pinned';
 
 const byId = (tasks: readonly TaskRecord[]): Map<string, TaskRecord> =>
   new Map(tasks.map((task) => [task.id, task]));
@@ -52,6 +58,10 @@ const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView
   );
   const headIds = [...waiting.values()].flatMap((member) => member?.id ?? []);
   const heads = byId(await selectLiveTasks(sql, headIds));
+  const holds = await readHolds(
+    sql,
+    rows.map((row) => row.thread_key.toString('hex')),
+  );
   return rows.map((row) => {
     const key = row.thread_key.toString('hex');
     const member = current.get(row.front_task_id) ?? null;
@@ -64,6 +74,8 @@ const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView
       createdAtMs: row.created_at.getTime(),
       inProgress: isRunning ? member : null,
       head: isRunning ? (heads.get(waiting.get(key)?.id ?? '') ?? null) : member,
+      pinned: row.pinned === 1 ? member : null,
+      hold: holds.get(key) ?? null,
     };
   });
 };
@@ -75,19 +87,31 @@ export const readThread = async (sql: Sql, threadKey: string): Promise<ThreadVie
   return (await toViews(sql, rows))[0] ?? null;
 };
 
+/** The queue of a thread's first member in one of these queues (null for any); null without such a member. */
+export const findQueueOfMember = async (
+  sql: Sql,
+  threadKey: string,
+  queueIds: readonly number[] | null,
+): Promise<number | null> => {
+  if (queueIds?.length === 0) return null;
+  const conditions = ofThreadIn(threadKey, queueIds);
+  const [row] = await sql.rows<{ queue_id: number }>(
+    `SELECT queue_id FROM tasks FORCE INDEX (tasks_line) WHERE ${whereOf(conditions)} LIMIT 1`,
+    valuesOf(conditions),
+  );
+  return row?.queue_id ?? null;
+};
+
 /** Whether a thread has a member in one of these queues; null for any. */
 export const hasMemberIn = async (
   sql: Sql,
   threadKey: string,
   queueIds: readonly number[] | null,
-): Promise<boolean> => {
-  if (queueIds === null) return true;
-  if (queueIds.length === 0) return false;
-  const found = await sql.rows(
-    'SELECT id FROM tasks FORCE INDEX (tasks_line) WHERE thread_key = ? AND queue_id IN (?) LIMIT 1',
-    [Buffer.from(threadKey, 'hex'), queueIds],
-  );
-  return found.length > 0;
+): Promise<boolean> => queueIds === null || (await findQueueOfMember(sql, threadKey, queueIds)) !== null;
+
+const ofThreadIn = (threadKey: string, queueIds: readonly number[] | null): Condition[] => {
+  const ofThread: Condition = ['thread_key = ?', Buffer.from(threadKey, 'hex')];
+  return queueIds === null ? [ofThread] : [ofThread, ['queue_id IN (?)', queueIds]];
 };
 
 /** The number of dead tasks of a thread in these queues; null for every queue. */
@@ -97,8 +121,7 @@ export const countDeadOfThread = async (
   queueIds: readonly number[] | null,
 ): Promise<number> => {
   if (queueIds?.length === 0) return 0;
-  const conditions: Condition[] = [['thread_key = ?', Buffer.from(threadKey, 'hex')]];
-  if (queueIds !== null) conditions.push(['queue_id IN (?)', queueIds]);
+  const conditions = ofThreadIn(threadKey, queueIds);
   const [row] = await sql.rows<{ count: number | string }>(
     `SELECT COUNT(*) AS count FROM dead_tasks FORCE INDEX (dead_tasks_by_thread) WHERE ${whereOf(conditions)}`,
     valuesOf(conditions),

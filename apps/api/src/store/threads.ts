@@ -25,17 +25,20 @@ export const threadKeyOf = (scope: ThreadScope, threadId: string): string => {
 };
 
 /** A thread as stored. */
-export interface ThreadRecord {
-  readonly key: string;
-  readonly threadId: string;
+export interface ThreadRecord extends ThreadIdentity {
   /** The IN_PROGRESS member, else the head; null for a thread that this transaction has just created. */
   readonly currentId: string | null;
   readonly size: number;
   /** The largest time given to an arrival without an explicit one (R4). */
   readonly lastArrivalMs: number | null;
+  /** Whether the current member stays in front, whatever its time (R23, R24). */
+  readonly isPinned: boolean;
+  readonly isHeld: boolean;
+  /** The task whose death holds the thread (R23). */
+  readonly deadTaskId: string | null;
 }
 
-/** A thread that gets new members. */
+/** Names a thread, whether or not it has members. */
 export interface ThreadIdentity {
   readonly key: string;
   readonly threadId: string;
@@ -57,14 +60,22 @@ interface ThreadRow {
   front_task_id: string;
   size: number;
   last_arrival_at: Date | null;
+  scope_queue_id: number;
+  pinned: number;
+  held_at: Date | null;
+  dead_task_id: string | null;
 }
 
-const columns = 't.thread_key, t.thread_id, t.front_task_id, t.size, t.last_arrival_at';
-const byKeys = 'FROM threads t FORCE INDEX (PRIMARY) WHERE t.thread_key IN (?)';
+const columns =
+  't.thread_key, t.thread_id, t.front_task_id, t.size, t.last_arrival_at, t.scope_queue_id, t.pinned, ' +
+  'o.held_at, o.dead_task_id';
+const fromThreads = `
+  FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = t.thread_key`;
+const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
 export const lockThreadsByKey = `SELECT ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
   SELECT ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.thread_key AS member_key
-  FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
+  ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
 const selectThreadsByKey = `SELECT ${columns} ${byKeys}`;
 const upsertThreads = (count: number): string => `
@@ -79,6 +90,7 @@ const updateThreadsByKey = `
   UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)' })} j
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
   SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1`;
+const pinThreadsByKey = 'UPDATE threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
 const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
 
 const noTask = '0';
@@ -89,6 +101,10 @@ const recordOf = (row: ThreadRow): ThreadRecord => ({
   currentId: row.front_task_id === noTask ? null : row.front_task_id,
   size: row.size,
   lastArrivalMs: msOrNull(row.last_arrival_at),
+  scopeQueueId: row.scope_queue_id,
+  isPinned: row.pinned === 1,
+  isHeld: row.held_at !== null,
+  deadTaskId: row.dead_task_id,
 });
 
 const findThreads = async (
@@ -154,6 +170,11 @@ export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void 
       arrival: sqlTimeOrNull(update.lastArrivalMs),
     }));
   sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
+};
+
+/** Pins or unpins the current members of locked threads. */
+export const storePinned = (sql: Sql, keys: readonly string[], isPinned: boolean): void => {
+  if (keys.length > 0) sql.defer(pinThreadsByKey, [isPinned ? 1 : 0, keyValues(keys)]);
 };
 
 /** Deletes threads whose last member has left (R10). */

@@ -25,6 +25,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors } from '../http/cursor.js';
 import {
   toAttemptResponses,
+  toHoldResponse,
   toNextStepResponse,
   toTaskResponse,
   toTaskSummaryResponse,
@@ -37,7 +38,7 @@ import { readFailedAttempts } from '../store/failed-attempts.js';
 import { findQueue, hasLimits, readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { searchTasks } from '../store/task-search.js';
 import { readTask, readWholeTask, type TaskRecord } from '../store/task-views.js';
-import { readThread } from '../store/thread-views.js';
+import { readThread, type ThreadView } from '../store/thread-views.js';
 import { threadKeyOf } from '../store/threads.js';
 import { readTypesAskedFor } from '../store/unhandled-types.js';
 import { WorkersSeen } from '../store/workers.js';
@@ -93,12 +94,16 @@ export class TasksService {
       if (state !== 'ENQUEUED') return { state, phase, causes: [], next: { code: 'none' } };
       const thread = task.threadKey === null ? null : await readThread(sql, task.threadKey);
       const current = thread?.inProgress ?? thread?.head ?? task;
-      const causes = [...causesOfWaiting(task, current), ...(await causesOf(sql, current))];
+      const causes = [
+        ...causesOfWaiting(task, current),
+        ...causesOfPin(thread),
+        ...(await causesOf(sql, current)),
+      ];
       const shown = causes.map((cause) => hideCause(cause, current, caller));
       const next =
         nextStepOfLimits(shown) ??
-        toNextStepResponse(thread?.head ?? task, thread?.inProgress ?? null, caller);
-      return { state, phase, causes: shown, next };
+        toNextStepResponse(thread ?? { head: task, inProgress: null, hold: null }, caller);
+      return { state, phase, causes: [...(await causesOfHold(sql, thread, caller)), ...shown], next };
     });
   }
 
@@ -144,6 +149,18 @@ const causesOfWaiting = (task: TaskRecord, current: TaskRecord): Cause[] => {
     : [];
   return [...paused, { code: 'behind_in_thread', ...ahead }, ...urgent];
 };
+
+const causesOfHold = async (sql: Sql, thread: ThreadView | null, caller: Caller): Promise<Cause[]> => {
+  if (!thread?.hold) return [];
+  const { reason, until, deadTaskId } = toHoldResponse(
+    thread.hold,
+    await visibleQueueIds(sql, caller, undefined),
+  );
+  return [{ code: 'thread_held', reason, taskId: deadTaskId, until: until ?? undefined }];
+};
+
+const causesOfPin = (thread: ThreadView | null): Cause[] =>
+  thread?.pinned?.phase === 'backoff' ? [{ code: 'blocking_retry', taskId: thread.pinned.id }] : [];
 
 /** The causes for the current member of a thread, or for a task without a thread. */
 const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {

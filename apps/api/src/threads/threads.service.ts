@@ -16,8 +16,8 @@ import { type Caller, coversQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { hexValue, idValue, Cursors, numberValue, timeValue } from '../http/cursor.js';
-import { toNextStepResponse, toTaskSummaryResponse } from '../http/task-presenter.js';
-import { SpoolError } from '../spool-error.js';
+import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../http/task-presenter.js';
+import { threadNotFound } from '../spool-error.js';
 import {
   listQueues,
   type QueueRecord,
@@ -68,9 +68,10 @@ export class ThreadsService {
         rows: page.rows,
       });
       const scopes = await readScopes(sql, threads);
+      const queueIds = await visibleQueueIds(sql, caller, undefined);
       return page.of(
         threads,
-        (thread) => toThreadSummaryResponse(thread, scopes, caller),
+        (thread) => toThreadSummaryResponse(thread, scopes, caller, queueIds),
         ({ size, createdAtMs, key }) => [query.sort === 'size' ? size : createdAtMs, key],
       );
     });
@@ -84,8 +85,8 @@ export class ThreadsService {
       const thread = await readThread(sql, key);
       if (thread === null || !(await hasMemberIn(sql, key, queueIds))) throw threadNotFound(threadId);
       return {
-        ...toThreadSummaryResponse(thread, await readScopes(sql, [thread]), caller),
-        next: toNextStepResponse(thread.head, thread.inProgress, caller),
+        ...toThreadSummaryResponse(thread, await readScopes(sql, [thread]), caller, queueIds),
+        next: toNextStepResponse(thread, caller),
         ...(await forecastFailure(sql, thread.inProgress, caller)),
         deadCount: await countDeadOfThread(sql, key, queueIds),
       };
@@ -97,19 +98,18 @@ export class ThreadsService {
     const page = this.cursors.page('thread-members', query, [timeValue, idValue]);
     return this.database.readSnapshot(async (sql) => {
       const threadKey = threadKeyOf(await threadScopeNamed(sql, caller, query.queue), query.threadId);
-      const members = await selectThreadMembers(sql, {
-        threadKey,
-        afterMs: page.after?.[0] ?? 0,
-        afterId: page.after?.[1] ?? '0',
-        rows: page.rows,
-      });
-      const isMissing = members.length === 0 && page.after === null;
       const queueIds = await visibleQueueIds(sql, caller, undefined);
+      const thread = await readThread(sql, threadKey);
+      const isMissing = thread === null && page.after === null;
       if (isMissing || !(await hasMemberIn(sql, threadKey, queueIds))) throw threadNotFound(query.threadId);
+      const [afterMs, afterId] = page.after ?? [0, '0'];
+      const byTime = await selectThreadMembers(sql, { threadKey, afterMs, afterId, rows: page.rows + 1 });
+      const pinned = thread?.pinned ?? null;
+      const others = byTime.filter(({ id }) => id !== pinned?.id);
       return page.of(
-        members,
+        (pinned !== null && page.after === null ? [pinned, ...others] : others).slice(0, page.rows),
         (member) => toMemberResponse(member, caller),
-        ({ scheduledAtMs, id }) => [scheduledAtMs, id],
+        ({ scheduledAtMs, id }) => (id === pinned?.id ? [0, '0'] : [scheduledAtMs, id]),
       );
     });
   }
@@ -147,9 +147,6 @@ export class ThreadsService {
   }
 }
 
-const threadNotFound = (threadId: string): SpoolError =>
-  new SpoolError('thread_not_found', `Thread "${threadId}" has no member, so it does not exist.`);
-
 /** The queues whose thread ids these threads have, by id; the ids of other threads are the installation's. */
 const readScopes = (sql: Sql, threads: readonly ThreadView[]): Promise<Map<number, QueueRecord>> =>
   readQueues(
@@ -164,6 +161,7 @@ const toThreadSummaryResponse = (
   thread: ThreadView,
   scopes: ReadonlyMap<number, QueueRecord>,
   caller: Caller,
+  queueIds: readonly number[] | null,
 ): ThreadSummary => ({
   threadId: thread.threadId,
   queue: scopes.get(thread.scopeQueueId)?.name ?? null,
@@ -171,6 +169,7 @@ const toThreadSummaryResponse = (
   since: isoTime(thread.createdAtMs),
   inProgress: thread.inProgress === null ? null : toMemberResponse(thread.inProgress, caller),
   head: thread.head === null ? null : toMemberResponse(thread.head, caller),
+  hold: thread.hold && toHoldResponse(thread.hold, queueIds),
 });
 
 /** The outcome for the task in progress if it fails now (R5, R6), unless the caller may not read it. */
@@ -193,11 +192,11 @@ const forecastFailure = async (
     // The longest delay that jitter can give.
     random: 1,
   });
-  return decision.outcome === 'dead'
-    ? { ifItFails: { outcome: 'dead' } }
-    : {
-        ifItFails: { outcome: 'retrying', attempt: attempt + 1, at: isoTime(decision.scheduledAtMs) },
-      };
+  const { onDeath, retryOrder } = queue.configuration;
+  if (decision.outcome === 'dead')
+    return { ifItFails: { outcome: 'dead', ...(onDeath === 'hold' && { holdsThread: true }) } };
+  const retry = { outcome: 'retrying', attempt: attempt + 1, at: isoTime(decision.scheduledAtMs) } as const;
+  return { ifItFails: retryOrder === 'block' ? { ...retry, blocksThread: true } : retry };
 };
 
 /** The queues that the caller covers, of those whose tasks have thread ids of this scope. */

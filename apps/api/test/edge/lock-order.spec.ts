@@ -37,6 +37,7 @@ import { threadKeyOf } from '../../src/store/threads.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 import { EnqueueService } from '../../src/tasks/enqueue.service.js';
 import { TasksService } from '../../src/tasks/tasks.service.js';
+import { ThreadHoldsService } from '../../src/threads/thread-holds.service.js';
 import { setUpStore } from '../support/bare-store.js';
 import { testAuditContext } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
@@ -136,6 +137,7 @@ const connect = () => {
     keepalives: new KeepaliveService(database),
     exchanges: new ExchangeService(transactions, dequeues, workers, refusedLeases),
     tasks: new TasksService(database, transactions, workers, cursors),
+    holds: new ThreadHoldsService(database, transactions, cursors),
     deadTasks: new DeadTasksService(database, transactions, new Redaction([]), cursors),
     operations: new OperationsService(database, notifier, cursors),
     schedules: new SchedulesService(database, cursors, new Redaction([])),
@@ -156,6 +158,7 @@ let service: ReturnType<typeof connect>;
 
 beforeAll(async () => {
   await store.addQueue('copies');
+  await store.addQueue('ledger', { onDeath: 'hold' });
   await store.addQueue('limited', { inheritPriority: true, limits: { perKey: { maxInProgress: 1 } } });
   await store.addQueue('forwarding', { deadLetter: { mode: 'forward', queue: 'copies' } });
   await store.addQueue('brief', { retention: { completedMs: 1, deadMs: 1 } });
@@ -336,6 +339,23 @@ const transitions: Record<
       await service.deadTasks.delete(await dieInThread(2), audit);
     },
     'dead_tasks',
+    'counters',
+  ],
+  hold: [
+    async () => {
+      await enqueue([{ threadId: 'a' }, { threadId: 'a' }], 'ledger');
+      await service.holds.hold({ threadId: 'a', reason: 'audit' }, audit);
+      await service.holds.release({ threadId: 'a' }, audit);
+      for (const action of ['retry', 'drop'] as const) {
+        await failForGood(1, 'ledger');
+        await service.holds.resolve({ threadId: 'a', action }, audit);
+      }
+    },
+    'queues',
+    'dead_tasks',
+    'threads',
+    'tasks',
+    'leases',
     'counters',
   ],
   expire: [

@@ -44,6 +44,9 @@ const copies = [
   `INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at)
    SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), t.id, t.queue_id, 'worker-1', NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND
    FROM tasks t`,
+  `INSERT INTO thread_holds (thread_key, thread_id, scope_queue_id, queue_id, reason, held_by, held_at, expires_at)
+   SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), t.id, 0, t.queue_id, 'audit', 'system', t.scheduled_at,
+     NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at)
    SELECT t.queue_id, t.id, t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO transaction_marks (mark, made_at) SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), NOW(3) FROM tasks t`,
@@ -76,6 +79,7 @@ const filledTables = [
   'queues',
   'tasks',
   'threads',
+  'thread_holds',
   'leases',
   'dead_tasks',
   'statistics',

@@ -23,6 +23,8 @@ const carriedColumns =
   'payload_bytes, traceparent, restarted_from, dead_letter';
 
 const {
+  retryOrder: _retryOrder,
+  onDeath: _onDeath,
   limits: _limits,
   inheritPriority: _inheritPriority,
   ...firstConfiguration

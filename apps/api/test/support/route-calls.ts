@@ -19,6 +19,7 @@ const hourMs = 3_600_000;
 const anHourAgo = new Date(Date.now() - hourMs).toISOString();
 const aDayAgo = new Date(Date.now() - 24 * hourMs).toISOString();
 const byQueue = { queue: 'orders' };
+const byThread = { threadId: 'ledger-7' };
 const byTask = { id: '1' };
 const byOperation = { id: '999999' };
 const lease = { id: '1', leaseToken: '1' };
@@ -45,6 +46,8 @@ const configuration = {
   retention: { completedMs: 1_000_000, deadMs: 1_000_000 },
   dedupWindowMs: 1_000,
   ordering: 'scheduled',
+  retryOrder: 'compete',
+  onDeath: 'advance',
   threadScope: 'installation',
   inheritPriority: false,
   limits: { maxInProgress: 1_000, perKey: { rate: { tasks: 10, perMs: 1_000, burst: 2 } } },
@@ -132,6 +135,20 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   listThreadHistoryByQuery: {
     required: { threadId: 'customer-42' },
     query: { threadId: 'customer-42', queue: 'orders', from: span.from, ...paged },
+  },
+  listThreadHolds: { query: { ...byQueue, ...byThread, group: '0123456789abcdef', ...paged } },
+  holdThread: { params: byThread, query: byQueue, body: { reason: 'audit', until: span.to } },
+  holdThreadByBody: { query: byQueue, body: { ...byThread, reason: 'audit', until: span.to } },
+  releaseThread: { params: byThread, query: byQueue, body: { reason: 'audited' } },
+  releaseThreadByBody: { query: byQueue, body: { ...byThread, reason: 'audited' } },
+  resolveThread: {
+    params: byThread,
+    query: byQueue,
+    body: { action: 'skip', deadTaskId: '1', reason: 'known' },
+  },
+  resolveThreadByBody: {
+    query: byQueue,
+    body: { ...byThread, action: 'skip', deadTaskId: '1', reason: 'known' },
   },
   listDeadTasks: {
     query: {
@@ -334,6 +351,13 @@ class Preparation {
     return id;
   }
 
+  /** A thread that a death holds. */
+  async heldThread() {
+    const thread = { threadId: freshName('ledger') };
+    await makeDead(this.tasks, await this.tasks.makeQueue({ onDeath: 'hold' }), [thread]);
+    return thread;
+  }
+
   async group(): Promise<string> {
     const queue = await this.queue();
     await makeDead(this.tasks, queue, [{}]);
@@ -463,6 +487,12 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
     const { body } = await call<{ id: string }>('POST', '/v1/views', { name: 'Dead', filter: 'state:dead' });
     return { as: call, params: { id: body.id } };
   },
+  holdThread: async () => ({ params: byThread, body: { reason: 'audit' } }),
+  holdThreadByBody: async () => ({ body: { threadId: '..', reason: 'audit' } }),
+  releaseThread: async () => ({ params: byThread }),
+  releaseThreadByBody: async () => ({ body: { threadId: '..' } }),
+  resolveThread: async (given) => ({ params: await given.heldThread(), body: { action: 'retry' } }),
+  resolveThreadByBody: async (given) => ({ body: { ...(await given.heldThread()), action: 'drop' } }),
   createDeploy: async () => ({ body: { note: 'billing 2.4.1' } }),
   createApiKey: async () => ({ body: { name: 'a service', scopes: ['read'] } }),
   rotateApiKey: async (given) => ({ params: { id: await given.apiKey() }, body: {} }),

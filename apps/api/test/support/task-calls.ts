@@ -10,6 +10,7 @@ import {
   exchangeResponse,
   explanation,
   failResult,
+  holdResult,
   keepaliveResult,
   type NewTaskInput,
   pageOf,
@@ -203,6 +204,11 @@ export class TaskCalls {
     return readAnswer(thread, 200, answer);
   }
 
+  /** Holds, releases or resolves a thread. */
+  async command(threadId: string, command: 'hold' | 'release' | 'resolve', body: object = {}) {
+    return readAnswer(holdResult, 200, await this.call('POST', `/v1/threads/${threadId}/${command}`, body));
+  }
+
   private async perItem<Result extends z.ZodType>(path: string, body: object, result: Result) {
     return readAnswer(resultsOf(result), 200, await this.call('POST', path, body)).results;
   }
@@ -338,5 +344,6 @@ export const makeListFixtures = async (tasks: TaskCalls): Promise<void> => {
     });
     for (const _ of ['once', 'twice']) await tasks.call('POST', `/v1/schedules/${name}/trigger`);
   }
+  for (const threadId of ['ledger-1', 'ledger-2']) await tasks.command(threadId, 'hold', { reason: 'audit' });
   await tasks.call('POST', '/v1/api-keys', { name: 'another', scopes: ['read'] });
 };

@@ -36,6 +36,8 @@ interface QueueOptions {
   readonly keepDead?: number;
   readonly dedupWindow?: number;
   readonly ordering?: string;
+  readonly retryOrder?: string;
+  readonly onDeath?: string;
   readonly threadScope?: string;
   readonly description?: string;
   readonly inheritPriority?: boolean;
@@ -80,6 +82,12 @@ const withQueueOptions = (command: Command): Command =>
     .option('--keep-dead <duration>', 'the retention of dead tasks', durationArgument)
     .option('--dedup-window <duration>', 'how long a dedup key counts', durationArgument)
     .addOption(new Option('--ordering <ordering>', 'the order of tasks').choices(['scheduled', 'fair']))
+    .addOption(
+      new Option('--retry-order <order>', 'whether a retry may be passed').choices(['compete', 'block']),
+    )
+    .addOption(
+      new Option('--on-death <effect>', 'what a death does to its thread').choices(['advance', 'hold']),
+    )
     .addOption(
       new Option('--thread-scope <scope>', 'the scope of thread ids').choices(['installation', 'queue']),
     )
@@ -150,6 +158,8 @@ const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
     retention: merged(file['retention'], definedSettings(retention)),
     dedupWindowMs: options.dedupWindow,
     ordering: options.ordering,
+    retryOrder: options.retryOrder,
+    onDeath: options.onDeath,
     inheritPriority: options.inheritPriority,
     limits: limitsOf(file['limits'], options),
     threadScope: options.threadScope,
@@ -225,6 +235,8 @@ const showQueue = async (
     ['keeps dead', formatDuration(queue.retention.deadMs)],
     ['dedup window', formatDuration(queue.dedupWindowMs)],
     ['ordering', queue.ordering],
+    ['retry order', queue.retryOrder],
+    ['on death', queue.onDeath],
     ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
     ['limit', describeLimit(queue.limits)],
     ['limit of a key', describeLimit(queue.limits.perKey)],

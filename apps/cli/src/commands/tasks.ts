@@ -96,6 +96,8 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
       return taskId === undefined ? 'after the task in progress' : `after task ${taskId}`;
     case 'after_resume':
       return 'when its queue is resumed';
+    case 'after_release':
+      return at === undefined ? 'when its thread is released' : withTime('when the hold ends at', at);
     case 'after_slot':
       return 'when a slot is free';
     case 'none':
@@ -114,6 +116,10 @@ const describeCause = (cause: Cause): string => {
       return `${withTime('It failed and waits until', until)}.`;
     case 'behind_in_thread':
       return `It waits behind task ${taskId ?? ''} of its thread.`;
+    case 'blocking_retry':
+      return `Task ${taskId ?? ''} waits for its own retry, and nobody passes it.`;
+    case 'thread_held':
+      return `Its thread is held: ${cause.reason ?? ''}.`;
     case 'in_progress':
       return `Task ${taskId ?? ''} is in progress at ${workerId ?? ''}${withTime(', leased until', until)}.`;
     case 'queue_paused':

@@ -17,6 +17,7 @@ export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor })
 const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
   queue: 'queue',
   task: 'task',
+  thread: 'thread',
   'dead-task-group': 'group',
   schedule: 'schedule',
   operation: 'operation',

@@ -57,6 +57,8 @@ export const configurationForm = z
     retention: z.object({ completedMs: duration, deadMs: duration }),
     dedupWindowMs: duration,
     ordering: choice,
+    retryOrder: choice,
+    onDeath: choice,
     inheritPriority: choice.transform((text) => text === 'true'),
     limits: limit.extend({
       perKey: limit.transform((given) =>
@@ -91,6 +93,8 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   },
   dedupWindowMs: formatExactDuration(configuration.dedupWindowMs),
   ordering: configuration.ordering,
+  retryOrder: configuration.retryOrder,
+  onDeath: configuration.onDeath,
   inheritPriority: String(configuration.inheritPriority),
   limits: { ...limitValuesOf(configuration.limits), perKey: limitValuesOf(configuration.limits.perKey) },
   threadScope: configuration.threadScope,

@@ -50,6 +50,14 @@ const orderings = [
   { value: 'scheduled', label: 'earliest first' },
   { value: 'fair', label: 'fair: threads take turns' },
 ];
+const retryOrders = [
+  { value: 'compete', label: 'may be passed' },
+  { value: 'block', label: 'blocks its thread' },
+];
+const deathEffects = [
+  { value: 'advance', label: 'lets its thread go on' },
+  { value: 'hold', label: 'holds its thread' },
+];
 const threadScopes = [
   { value: 'installation', label: 'the whole installation' },
   { value: 'queue', label: 'this queue' },
@@ -121,6 +129,8 @@ const ConfigurationFields = () => {
       <FieldGroup title="Order and threads">
         <ChoiceField name="ordering" label="Order" data={orderings} />
         <ChoiceField name="threadScope" label="Scope of thread ids" data={threadScopes} />
+        <ChoiceField name="retryOrder" label="A retry" data={retryOrders} />
+        <ChoiceField name="onDeath" label="A death" data={deathEffects} />
         <TextField name="dedupWindowMs" label="Dedup window" description="How long a dedupKey is kept" />
         <ChoiceField
           name="inheritPriority"

@@ -242,6 +242,8 @@ const Configuration = ({ queue }: QueueProps) => (
         'Completed tasks': `kept ${formatExactDuration(queue.retention.completedMs)}`,
         'Dedup window': formatExactDuration(queue.dedupWindowMs),
         Order: queue.ordering === 'fair' ? 'fair: threads take turns' : 'earliest first',
+        'A retry': queue.retryOrder === 'block' ? 'blocks its thread' : 'may be passed',
+        'A death': queue.onDeath === 'hold' ? 'holds its thread' : 'lets its thread go on',
         'Scope of thread ids': queue.threadScope === 'queue' ? 'this queue' : 'the whole installation',
         'Priority of a head': queue.inheritPriority ? 'the most urgent of its thread' : 'its own',
         Changed: <RelativeTime at={queue.updatedAt} />,

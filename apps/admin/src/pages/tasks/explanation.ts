@@ -44,6 +44,12 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
       return `${possessive(cause.taskId, context)} retry is due${timeLabel(cause.until, nowMs)}`;
     case 'behind_in_thread':
       return `it is behind ${taskLabel(cause.taskId)} in its thread`;
+    case 'blocking_retry':
+      return cause.taskId === context.taskId
+        ? 'it waits for its own retry'
+        : 'nobody passes a retry in this thread';
+    case 'thread_held':
+      return `its thread is held (${cause.reason ?? ''})`;
     case 'in_progress':
       return cause.workerId === undefined
         ? `${taskLabel(cause.taskId)} is in progress`
@@ -78,6 +84,8 @@ export const describeNextStep = (next: NextStep, context: ExplanationContext): s
       return `The next task runs as soon as ${taskLabel(next.taskId)} leaves the thread.`;
     case 'after_resume':
       return `${subjectOf(next.taskId, context)} runs when its queue is resumed.`;
+    case 'after_release':
+      return `The thread goes on when it is released${timeLabel(next.at, context.nowMs)}.`;
     case 'after_slot':
       return `${subjectOf(next.taskId, context)} may run when a slot is free.`;
     case 'none':

@@ -78,9 +78,10 @@ export const describeFailure = (
   const next = head === 'hidden' ? null : head;
   if (forecast.outcome === 'dead') {
     const headNext = next === null ? '' : ` ${describeHeadNext(next, context)}`;
-    return `If it fails, it is dead: this is its last attempt of ${running.maxAttempts}.${headNext}`;
+    return `If it fails, it is dead: this is its last attempt of ${running.maxAttempts}.${forecast.holdsThread ? ' The thread is held then.' : headNext}`;
   }
   const due = `If it fails, its attempt ${forecast.attempt} of ${running.maxAttempts} is due at about ${formatBriefTime(forecast.at, context)}`;
+  if (forecast.blocksThread) return `${due}, and nobody passes it.`;
   return next === null || next.scheduledAt <= forecast.at ? `${due}.` : `${due}, before ${next.id}.`;
 };
 
@@ -95,6 +96,8 @@ export const describeHeadStep = (next: NextStep, head: TaskSummary, context: Tim
         : `${head.id} runs at ${formatBriefTime(next.at, context)} (${formatRelativeTime(next.at, context.nowMs)}).`;
     case 'after_resume':
       return `${head.id} runs when queue ${head.queue} is resumed.`;
+    case 'after_release':
+      return `${head.id} waits until the hold ends.`;
     case 'after_slot':
       return `${head.id} may run when a slot is free.`;
     case 'after_task':
@@ -120,6 +123,10 @@ const describeIdleCause = (cause: Cause, head: TaskSummary, nowMs: number): stri
     case 'in_progress_limit':
     case 'rate_limit':
       return describeLimit(cause, nowMs);
+    case 'thread_held':
+      return 'the thread is held';
+    case 'blocking_retry':
+      return 'nobody passes a retry';
     case 'less_urgent_head':
     case 'behind_in_thread':
     case 'in_progress':

@@ -24,6 +24,7 @@ import { CreateSchedules1764720000000 } from './1764720000000-create-schedules.j
 import { CreateSavedViews1764730000000 } from './1764730000000-create-saved-views.js';
 import { CreateDeploys1764730001000 } from './1764730001000-create-deploys.js';
 import { CreatePrioritiesAndLimits1764740000000 } from './1764740000000-create-priorities-and-limits.js';
+import { CreateThreadHolds1764750000000 } from './1764750000000-create-thread-holds.js';
 
 /** A migration's class; `name` ends with its time and is what the database remembers. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -55,4 +56,5 @@ export const migrations: readonly Migration[] = [
   CreateSavedViews1764730000000,
   CreateDeploys1764730001000,
   CreatePrioritiesAndLimits1764740000000,
+  CreateThreadHolds1764750000000,
 ];

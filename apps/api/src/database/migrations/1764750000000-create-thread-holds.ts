@@ -1,0 +1,40 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** A hold outlives the row of its thread. `queue_id` is the queue under which it is listed, 0 for none. */
+const createThreadHolds = `
+CREATE TABLE IF NOT EXISTS thread_holds (
+  thread_key     BINARY(16) NOT NULL,
+  thread_id      VARBINARY(255) NOT NULL,
+  scope_queue_id INT UNSIGNED NOT NULL,
+  queue_id       INT UNSIGNED NOT NULL,
+  reason         VARCHAR(500) NOT NULL,
+  held_by        VARBINARY(420) NOT NULL,
+  held_at        DATETIME(3) NOT NULL,
+  expires_at     DATETIME(3) NULL,
+  dead_task_id   BIGINT NULL,
+  error_group    BINARY(8) NULL,
+  PRIMARY KEY (thread_key),
+  KEY thread_holds_by_age (held_at, thread_key),
+  KEY thread_holds_by_queue (queue_id, held_at, dead_task_id),
+  KEY thread_holds_by_expiry (expires_at)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
+
+/** Keeps the holds of threads, and whether a thread's current member is pinned (ADR 38). */
+export class CreateThreadHolds1764750000000 implements MigrationInterface {
+  readonly name = 'CreateThreadHolds1764750000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createThreadHolds);
+    if (!(await runner.hasColumn('threads', 'pinned')))
+      await runner.query('ALTER TABLE threads ADD COLUMN pinned TINYINT NOT NULL DEFAULT 0');
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    // The version before refuses to change a configuration with settings that it does not know.
+    await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.retryOrder', '$.onDeath')
+      WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.onDeath')`);
+    if (await runner.hasColumn('threads', 'pinned'))
+      await runner.query('ALTER TABLE threads DROP COLUMN pinned');
+    await runner.query('DROP TABLE IF EXISTS thread_holds');
+  }
+}

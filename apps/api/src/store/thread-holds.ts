@@ -1,0 +1,164 @@
+import type { Sql } from '../database/pipelined-session.js';
+import { type Condition, deletionByKey, hexOrNull, keyValues, msOrNull, valuesOf, whereOf } from './sql.js';
+import type { ThreadIdentity } from './threads.js';
+
+/** The hold of a thread (R22). The lock of the thread guards it. */
+export interface HoldRecord extends ThreadIdentity {
+  /** The queue under which it is listed, which a caller must cover to read or change it; 0 stands for all queues. */
+  readonly queueId: number;
+  readonly reason: string;
+  /** A caller's name. */
+  readonly heldBy: string;
+  readonly heldAtMs: number;
+  readonly untilMs: number | null;
+  /** The task whose death holds the thread, and its error group (R23). */
+  readonly deadTaskId: string | null;
+  readonly group: string | null;
+}
+
+interface HoldRow {
+  thread_key: Buffer;
+  thread_id: Buffer;
+  scope_queue_id: number;
+  queue_id: number;
+  reason: string;
+  held_by: Buffer;
+  held_at: Date;
+  expires_at: Date | null;
+  dead_task_id: string | null;
+  error_group: Buffer | null;
+}
+
+const changingColumns = [
+  'queue_id',
+  'reason',
+  'held_by',
+  'held_at',
+  'expires_at',
+  'dead_task_id',
+  'error_group',
+];
+const columns = `thread_key, thread_id, scope_queue_id, ${changingColumns.join(', ')}`;
+const upsertHolds = `
+  INSERT INTO thread_holds (${columns}) VALUES ?
+  ON DUPLICATE KEY UPDATE ${changingColumns.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
+const selectByKey = `SELECT ${columns} FROM thread_holds FORCE INDEX (PRIMARY) WHERE thread_key IN (?)`;
+const selectExpired = `
+  SELECT ${columns} FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
+  WHERE expires_at <= NOW(3) ORDER BY expires_at LIMIT ?`;
+const selectOfScope = `
+  SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
+const countByQueue = `
+  SELECT /* scan: holds are few and have no counter */ queue_id, COUNT(*) AS holds, COUNT(dead_task_id) AS deaths,
+    MIN(IF(dead_task_id IS NULL, NULL, held_at)) AS first_death_at
+  FROM thread_holds FORCE INDEX (thread_holds_by_queue) GROUP BY queue_id`;
+const deleteByKey = deletionByKey('thread_holds', 'thread_key');
+
+const recordOf = (row: HoldRow): HoldRecord => ({
+  key: row.thread_key.toString('hex'),
+  threadId: row.thread_id.toString('utf8'),
+  scopeQueueId: row.scope_queue_id,
+  queueId: row.queue_id,
+  reason: row.reason,
+  heldBy: row.held_by.toString('utf8'),
+  heldAtMs: row.held_at.getTime(),
+  untilMs: msOrNull(row.expires_at),
+  deadTaskId: row.dead_task_id,
+  group: hexOrNull(row.error_group),
+});
+
+/** Inserts or replaces the holds of locked threads. */
+export const storeHolds = (sql: Sql, holds: readonly HoldRecord[]): void => {
+  const rows = holds.map((hold) => [
+    Buffer.from(hold.key, 'hex'),
+    Buffer.from(hold.threadId, 'utf8'),
+    hold.scopeQueueId,
+    hold.queueId,
+    hold.reason,
+    Buffer.from(hold.heldBy, 'utf8'),
+    new Date(hold.heldAtMs),
+    hold.untilMs === null ? null : new Date(hold.untilMs),
+    hold.deadTaskId,
+    hold.group === null ? null : Buffer.from(hold.group, 'hex'),
+  ]);
+  if (rows.length > 0) sql.defer(upsertHolds, [rows]);
+};
+
+/** Deletes the holds of locked threads. */
+export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
+  if (keys.length > 0) sql.defer(...deleteByKey(keys));
+};
+
+/** Deletes the holds of a queue's own threads, when the queue has no live tasks and gives up its thread ids. */
+export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
+  const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
+  deleteHolds(
+    sql,
+    rows.map((row) => row.thread_key.toString('hex')),
+  );
+};
+
+/** The holds of threads, by key. */
+export const readHolds = async (sql: Sql, keys: readonly string[]): Promise<Map<string, HoldRecord>> => {
+  const rows = keys.length === 0 ? [] : await sql.rows<HoldRow>(selectByKey, [keyValues(keys)]);
+  return new Map(rows.map(recordOf).map((hold) => [hold.key, hold]));
+};
+
+/** The holds whose time has come, without a lock. */
+export const findExpiredHolds = async (sql: Sql, limit: number): Promise<HoldRecord[]> =>
+  (await sql.rows<HoldRow>(selectExpired, [limit])).map(recordOf);
+
+/** A page of holds. A filter that is null matches all. */
+export interface HoldSelection {
+  readonly queueIds: readonly number[] | null;
+  readonly keys: readonly string[] | null;
+  readonly group: string | null;
+  readonly after: Pick<HoldRecord, 'heldAtMs' | 'key'> | null;
+  readonly rows: number;
+}
+
+/** Lists holds, oldest first, and counts those of all pages. */
+export const selectHolds = async (
+  sql: Sql,
+  { queueIds, keys, group, after, rows }: HoldSelection,
+): Promise<{ readonly holds: HoldRecord[]; readonly total: number }> => {
+  if (queueIds?.length === 0) return { holds: [], total: 0 };
+  const conditions: Condition[] = [];
+  if (queueIds !== null) conditions.push(['queue_id IN (?)', queueIds]);
+  if (keys !== null) conditions.push(['thread_key IN (?)', keyValues(keys)]);
+  if (group !== null) conditions.push(['error_group = ?', Buffer.from(group, 'hex')]);
+  const matching = `/* scan: holds are few */ FROM thread_holds WHERE ${whereOf(conditions)}`;
+  const afterAt = new Date(after?.heldAtMs ?? 0);
+  const [[counted], found] = await Promise.all([
+    sql.rows<{ count: number | string }>(`SELECT COUNT(*) AS count ${matching}`, valuesOf(conditions)),
+    sql.rows<HoldRow>(
+      `SELECT ${columns} ${matching} AND held_at >= ? AND (held_at > ? OR thread_key > ?)
+       ORDER BY held_at, thread_key LIMIT ?`,
+      [...valuesOf(conditions), afterAt, afterAt, Buffer.from(after?.key ?? '', 'hex'), rows],
+    ),
+  ]);
+  return { holds: found.map(recordOf), total: Number(counted?.count ?? 0) };
+};
+
+/** The holds that are listed under a queue: all, and those of deaths with the time of the first. */
+export interface HoldCounts {
+  readonly holds: number;
+  readonly deaths: number;
+  readonly firstDeathAtMs: number | null;
+}
+
+/** Counts holds by queue id. */
+export const countHolds = async (sql: Sql): Promise<Map<number, HoldCounts>> => {
+  const rows = await sql.rows<{
+    queue_id: number;
+    holds: string;
+    deaths: string;
+    first_death_at: Date | null;
+  }>(countByQueue);
+  return new Map(
+    rows.map((row) => [
+      row.queue_id,
+      { holds: Number(row.holds), deaths: Number(row.deaths), firstDeathAtMs: msOrNull(row.first_death_at) },
+    ]),
+  );
+};

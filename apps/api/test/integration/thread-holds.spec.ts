@@ -1,0 +1,202 @@
+import { describe, expect, it } from '@jest/globals';
+import { heldThreadPage, type Page } from '@spool/contracts';
+import { callerForQueues } from '../support/callers.js';
+import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
+import { OperationCalls } from '../support/operation-calls.js';
+import { freshName } from '../support/spool.js';
+import { idsOf, readAnswer, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+
+const { spool, here, elsewhere } = setUpReplicas();
+
+const hourMs = 3_600_000;
+const longAgo = '2001-01-01T00:00:00.000Z';
+const audit = { reason: 'audit' };
+const fatal = { retryable: false, error: { type: 'HTTP_503', message: 'Away' } };
+
+/** A thread with the payloads A, B and C, which share their time. */
+const makeLedger = async (configuration: Parameters<typeof here.makeQueue>[0] = {}) => {
+  const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs, ...configuration });
+  const threadId = freshName('ledger');
+  const tasks = await here.enqueueBatch(
+    queue,
+    ['A', 'B', 'C'].map((payload) => ({ payload, threadId })),
+  );
+  const [a = '', b = '', c = ''] = idsOf(tasks);
+  return { queue, threadId, a, b, c };
+};
+
+/** Completes all that is ready; returns the payloads in their order. */
+const drain = async (queue: string): Promise<string> => {
+  const tasks = await elsewhere.dequeue(queue, { max: 10 });
+  if (tasks.length === 0) return '';
+  await elsewhere.complete(tasks);
+  return tasks.map(({ payload }) => String(payload)).join('') + (await drain(queue));
+};
+
+const holdsOf = async (query: string, { call } = here) =>
+  readAnswer(heldThreadPage, 200, await call('GET', `/v1/thread-holds?${query}`));
+
+const refusalOf = async (path: string, body: object, { call } = here) =>
+  (await call('POST', `/v1/threads/${path}`, body)).body['code'];
+
+describe('R22: a hold', () => {
+  it('lets the running task end, takes arrivals in order, and hands out nothing', async () => {
+    const { queue, threadId, a, b } = await makeLedger();
+    const running = await here.takeOne(queue);
+    const { hold } = await here.command(threadId, 'hold', audit);
+    await here.enqueue(queue, { threadId, payload: 'E', scheduledAt: longAgo });
+    expect(await here.thread(threadId)).toMatchObject({ hold, inProgress: { id: a } });
+    expect(await here.complete([running])).toEqual([{ id: a, status: 'ok' }]);
+    await sweepOnce(spool);
+    expect(await drain(queue)).toBe('');
+    const { causes, next } = await here.explain(b);
+    expect([causes[0], next]).toEqual([{ code: 'thread_held', ...audit }, { code: 'after_release' }]);
+    expect(await holdsOf(`queue=${queue}`)).toMatchObject({
+      total: 1,
+      items: [{ threadId, size: 3, ...audit }],
+    });
+    await here.command(threadId, 'release');
+    expect(await drain(queue)).toBe('EBC');
+  });
+
+  it('outlives the last member, and ends at its time', async () => {
+    const { queue, threadId, a, b, c } = await makeLedger();
+    await here.command(threadId, 'hold', { ...audit, until: '2100-01-01T00:00:00Z' });
+    await here.delete([a, b, c]);
+    expect(await here.thread(threadId)).toBeNull();
+    expect((await holdsOf(`threadId=${threadId}`)).items).toMatchObject([{ size: 0 }]);
+    expect(await here.enqueue(queue, { threadId, payload: 'D' })).toMatchObject({ phase: 'waiting' });
+    await spool.database.write((sql) =>
+      sql.change('UPDATE thread_holds SET expires_at = NOW(3) WHERE expires_at IS NOT NULL'),
+    );
+    expect(await here.takeOne(queue, { waitMs: 30_000 })).toMatchObject({ payload: 'D' });
+    expect(await refusalOf(`${threadId}/hold`, { ...audit, until: longAgo })).toBe('validation_failed');
+  });
+
+  it('holds from its response on, whatever races with it', async () => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
+    for (let round = 0; round < 20; round += 1) {
+      const threadId = freshName('racing');
+      if (round % 4 > 0) await here.enqueueBatch(queue, [{ threadId }, { threadId }]);
+      const running = round % 4 > 1 ? await here.dequeue(queue) : [];
+      await Promise.all([
+        here.command(threadId, 'hold', audit),
+        running.length > 0 ? elsewhere.complete(running) : elsewhere.dequeue(queue),
+        elsewhere.enqueue(queue, { threadId, scheduledAt: longAgo }),
+      ]);
+      expect(await drain(queue)).toBe('');
+    }
+  });
+
+  it('is hidden from a key of other queues, which cannot end it', async () => {
+    const { threadId } = await makeLedger();
+    const own = await here.makeQueue();
+    const stranger = new TaskCalls(await callerForQueues(spool, [own]));
+    expect(await refusalOf(`${threadId}/hold`, audit, stranger)).toBe('thread_not_found');
+    await here.command(threadId, 'hold', audit);
+    await here.enqueue(own, { threadId });
+    expect((await stranger.thread(threadId))?.hold).toMatchObject({ reason: '(hidden)' });
+    expect((await holdsOf('', stranger)).total).toBe(0);
+    expect(await refusalOf(`${threadId}/release`, {}, stranger)).toBe('forbidden');
+  });
+
+  it('of a queue’s own thread ends with the queue', async () => {
+    const queue = await here.makeQueue({ threadScope: 'queue' });
+    const { total } = await holdsOf('');
+    await here.call('POST', `/v1/thread-holds?queue=${queue}`, { threadId: '..', ...audit });
+    expect((await holdsOf('threadId=..')).items).toMatchObject([{ queue }]);
+    await here.call('DELETE', `/v1/queues/${queue}`);
+    expect((await holdsOf('')).total).toBe(total);
+  });
+});
+
+describe('R23: a death that holds its thread', () => {
+  it.each([
+    ['retry', 'ABC', ['RESTARTED']],
+    ['skip', 'BC', ['DEAD']],
+    ['drop', 'BC', []],
+  ])('is resolved once by %s', async (action, order, states) => {
+    const { queue, threadId, a, b } = await makeLedger({ onDeath: 'hold' });
+    await here.fail([await here.takeOne(queue)], fatal);
+    const { hold } = await here.command(threadId, 'hold', audit);
+    expect(hold).toMatchObject({ reason: `task ${a} died: HTTP_503`, deadTaskId: a });
+    expect((await holdsOf(`group=${hold?.group ?? ''}`)).total).toBe(1);
+    expect(await refusalOf(`${threadId}/resolve`, { action, deadTaskId: b })).toBe('conflict');
+    const codes = await Promise.all(
+      [here, elsewhere].map((calls) => refusalOf(`${threadId}/resolve`, { action }, calls)),
+    );
+    expect(new Set(codes)).toEqual(new Set([undefined, 'conflict']));
+    await sweepOnce(spool);
+    expect(await drain(queue)).toBe(order);
+    expect((await here.tasks({ queue })).filter(({ id }) => id === a).map(({ state }) => state)).toEqual(
+      states,
+    );
+  });
+
+  it('stays when its task cannot be retried', async () => {
+    const { queue, threadId, a } = await makeLedger({ onDeath: 'hold', maxAttempts: 1 });
+    await here.takeOne(queue);
+    await lapseAtOnce(spool, [a]);
+    await until('the death', async () => (await here.task(a)).state === 'DEAD');
+    await here.deleteDead([a]);
+    expect(await refusalOf(`${threadId}/resolve`, { action: 'retry' })).toBe('conflict');
+    expect(await drain(queue)).toBe('');
+  });
+
+  it('ends with a restart in front, and returns with its undo', async () => {
+    const { queue, threadId, a } = await makeLedger({ onDeath: 'hold' });
+    const running = await here.takeOne(queue);
+    await here.fail([running], fatal);
+    const operations = new OperationCalls(spool.call);
+    const { id } = await operations.create({ action: 'restart', filter: { queue } });
+    await until('the restart', async () => (await here.task(a)).state === 'RESTARTED');
+    const head = { restartedFrom: a, attempt: 0, scheduledAt: running.scheduledAt };
+    expect(await here.thread(threadId)).toMatchObject({ hold: null, head });
+    await here.call('POST', `/v1/operations/${id}/undo`);
+    await until('the undo', async () => (await here.task(a)).state === 'DEAD');
+    expect((await here.thread(threadId))?.hold?.reason).toBe(`task ${a} died: HTTP_503`);
+  });
+});
+
+describe('R24: a blocking retry', () => {
+  it('is passed by nobody, is listed first, and can be brought forward', async () => {
+    const { queue, threadId, a, b, c } = await makeLedger({ retryOrder: 'block' });
+    await here.fail([await here.takeOne(queue)], { retryAfterMs: hourMs });
+    const early = await here.enqueue(queue, { threadId, payload: 'E', scheduledAt: longAgo });
+    await sweepOnce(spool);
+    expect(await drain(queue)).toBe('');
+    expect((await here.explain(b)).causes.map(({ code }) => code)).toEqual([
+      'behind_in_thread',
+      'blocking_retry',
+      'backoff',
+    ]);
+    const listed: string[] = [];
+    for (let cursor: string | null = ''; cursor !== null;) {
+      const path: string = `/v1/threads/${threadId}/members?limit=1${cursor && `&cursor=${cursor}`}`;
+      const { body } = await here.call<Page<{ id: string }>>('GET', path);
+      listed.push(...idsOf(body.items));
+      cursor = body.nextCursor;
+    }
+    expect(listed).toEqual([a, early.id, b, c]);
+    await here.call('PATCH', `/v1/tasks/${a}`, { scheduledAt: early.enqueuedAt });
+    expect(await drain(queue)).toBe('AEBC');
+  });
+});
+
+describe('The four combinations, where A fails twice and dies', () => {
+  it.each([
+    ['compete', 'advance', 'ABCA', 'D'],
+    ['compete', 'hold', 'ABCA', ''],
+    ['block', 'advance', 'AABC', 'D'],
+    ['block', 'hold', 'AA', ''],
+  ] as const)('%s and %s run %s', async (retryOrder, onDeath, order, later) => {
+    const { queue, threadId } = await makeLedger({ retryOrder, onDeath, maxAttempts: 2 });
+    for (const payload of order) {
+      const task = await here.takeOne(queue, { waitMs: 30_000 });
+      expect(task.payload).toBe(payload);
+      await (payload === 'A' ? here.fail([task], { retryAfterMs: 1 }) : here.complete([task]));
+    }
+    await here.enqueue(queue, { threadId, payload: 'D' });
+    expect(await drain(queue)).toBe(later);
+  });
+});
