@@ -38,6 +38,7 @@ import { RunSchedules } from './jobs/run-schedules.js';
 import { StepOperations, VerifyOperations } from './jobs/step-operations.js';
 import { DequeueService, ExchangeService } from './leases/dequeue.service.js';
 import { KeepaliveService } from './leases/keepalive.service.js';
+import { LeaseCheckService } from './leases/lease-check.service.js';
 import { ClaimController, LeasesController } from './leases/leases.controller.js';
 import { SettleService } from './leases/settle.service.js';
 import { TakeBackService } from './leases/take-back.service.js';
@@ -72,7 +73,10 @@ import { StatisticsController } from './statistics/statistics.controller.js';
 import { StatisticsService } from './statistics/statistics.service.js';
 import { readCursorKey } from './store/schema.js';
 import { WorkersSeen } from './store/workers.js';
+import { TaskLogsController } from './task-logs/task-logs.controller.js';
+import { TaskLogsService } from './task-logs/task-logs.service.js';
 import { EnqueueService } from './tasks/enqueue.service.js';
+import { EndWaiters, TaskWaitService } from './tasks/task-wait.service.js';
 import { TasksController } from './tasks/tasks.controller.js';
 import { TasksService } from './tasks/tasks.service.js';
 import { ThreadHoldsService } from './threads/thread-holds.service.js';
@@ -86,6 +90,7 @@ const controllers = [
   TasksController,
   ClaimController,
   LeasesController,
+  TaskLogsController,
   ThreadsController,
   DeadTasksController,
   OperationsController,
@@ -113,6 +118,7 @@ const services: Provider[] = [
   ChangeFeed,
   DeadTasksService,
   DequeueService,
+  EndWaiters,
   EnqueueService,
   ErrorGroupFolding,
   ErrorGroupsService,
@@ -122,6 +128,7 @@ const services: Provider[] = [
   IdentityProvider,
   InstallationCache,
   KeepaliveService,
+  LeaseCheckService,
   LongPollQueues,
   Notifier,
   OperationPreviewService,
@@ -147,6 +154,8 @@ const services: Provider[] = [
   StoredApiKeys,
   StreamCallers,
   TakeBackService,
+  TaskLogsService,
+  TaskWaitService,
   TasksService,
   ThreadHoldsService,
   ThreadsService,

@@ -1,5 +1,10 @@
-import { routes } from '@spool/contracts';
+import { isLive, limits, routes } from '@spool/contracts';
+import { SpoolTimeoutError } from './errors.js';
+import { wait } from './retry.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
+
+/** A replica that drains responds to a waiting read at once. */
+const betweenWaitsMs = 100;
 
 /**
  * The tasks' calls for producers, operators and workers. A `…Batch` call takes up to 1,000 items and returns one result
@@ -26,6 +31,39 @@ export class Tasks {
   /** A task in any state, with its history; `task_not_found` after its deletion or retention. */
   get(id: string, options?: CallOptions) {
     return this.transport.call(routes.getTask, { params: { id } }, options);
+  }
+
+  /**
+   * Waits for the end of a task, and returns it: COMPLETED with its `result`, or in another state such as DEAD.
+   * `timeoutMs` bounds the whole wait, which has no bound by default. Rejects with `task_not_found` after a deletion.
+   */
+  async waitFor(id: string, { timeoutMs = Number.POSITIVE_INFINITY, ...options }: CallOptions = {}) {
+    const endsAtMs = performance.now() + timeoutMs;
+    const request = { params: { id }, query: { waitMs: String(limits.waitMs) } };
+    const longestCallMs = this.transport.timeoutWithWait(limits.waitMs, {});
+    for (let leftMs = timeoutMs; leftMs > 0; leftMs = Math.ceil(endsAtMs - performance.now())) {
+      const call = { ...options, timeoutMs: Math.min(leftMs, longestCallMs) };
+      const task = await this.transport.call(routes.getTask, request, call);
+      if (!isLive(task.state)) return task;
+      await wait(betweenWaitsMs, options.signal);
+    }
+    throw new SpoolTimeoutError(timeoutMs);
+  }
+
+  /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. A timeout leaves the task. */
+  async enqueueAndWait(queue: string, task: BodyOf<typeof routes.enqueueTask>, options?: CallOptions) {
+    const { id } = await this.enqueue(queue, { ...task, awaited: true }, options);
+    return await this.waitFor(id, options);
+  }
+
+  /** The latest lines that workers logged for a task, oldest first. */
+  logs(id: string, options?: CallOptions) {
+    return this.transport.call(routes.getTaskLog, { params: { id } }, options);
+  }
+
+  /** Adds lines to the log of a leased task (R12). */
+  log(id: string, request: BodyOf<typeof routes.appendTaskLog>, options?: CallOptions) {
+    return this.transport.call(routes.appendTaskLog, { params: { id }, body: request }, options);
   }
 
   /** Explains why a task is not running: codes, from the nearest cause to the root cause. */
@@ -81,6 +119,11 @@ export class Tasks {
   /** Extends leases (R12). */
   keepaliveBatch(items: BodyOf<typeof routes.keepaliveTasks>['items'], options?: CallOptions) {
     return this.transport.call(routes.keepaliveTasks, { body: { items } }, options);
+  }
+
+  /** Finds lost leases, without extending any. */
+  checkLeases(items: BodyOf<typeof routes.checkLeases>['items'], options?: CallOptions) {
+    return this.transport.call(routes.checkLeases, { body: { items } }, options);
   }
 
   /** Completes one task (R12). */

@@ -15,6 +15,7 @@ export * from './scalars.js';
 export * from './schedule.js';
 export * from './search.js';
 export * from './session.js';
+export * from './task-log.js';
 export * from './task.js';
 export * from './thread-hold.js';
 export * from './thread.js';

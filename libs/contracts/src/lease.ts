@@ -100,6 +100,9 @@ export const keepaliveBatch = batchOf(keepaliveItem);
 export const completeBatch = batchOf(completeItem);
 export const failBatch = batchOf(failItem);
 export const releaseBatch = batchOf(releaseItem);
+/** Leases that a worker believes to hold. */
+export const leaseCheck = batchOf(z.strictObject(leased));
+export type LeaseCheck = z.output<typeof leaseCheck>;
 export const keepaliveOne = z.strictObject(keepaliveFields);
 export const completeOne = z.strictObject(completeFields);
 export const failOne = z.strictObject(failFields);
@@ -211,6 +214,15 @@ export const leaseRoutes = {
     body: keepaliveBatch,
     bodyBytes: limits.requestBodyBytes,
     responses: { 200: resultsOf(keepaliveResult) },
+  }),
+  checkLeases: route('POST', '/v1/tasks/check-leases', {
+    permission: ['work'],
+    action: null,
+    summary: 'Find lost leases, without extending any',
+    query: noMembers,
+    body: leaseCheck,
+    bodyBytes: limits.taskBodyBytes,
+    responses: { 200: z.object({ lost: z.array(taskId) }) },
   }),
   completeTasks: route('POST', '/v1/tasks/complete', {
     permission: ['work'],

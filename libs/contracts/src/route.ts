@@ -18,6 +18,7 @@ export const auditAction = z.enum([
   'task.dequeue',
   'task.exchange',
   'task.keepalive',
+  'task.log',
   'task.complete',
   'task.fail',
   'task.release',

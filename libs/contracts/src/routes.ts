@@ -11,6 +11,7 @@ import { savedViewRoutes } from './saved-view.js';
 import { scheduleRoutes } from './schedule.js';
 import { searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
+import { taskLogRoutes } from './task-log.js';
 import { taskRoutes } from './task.js';
 import { threadHoldRoutes } from './thread-hold.js';
 import { threadRoutes } from './thread.js';
@@ -20,6 +21,7 @@ export const routes = {
   ...queueRoutes,
   ...taskRoutes,
   ...leaseRoutes,
+  ...taskLogRoutes,
   ...threadRoutes,
   ...threadHoldRoutes,
   ...deadTaskRoutes,

@@ -22,6 +22,13 @@ export const limits = {
   dequeueTasks: 500,
   dequeueTypes: 200,
   waitMs: 30_000,
+  /** How long waiting reads find an awaited task after its end, whatever its queue retains. */
+  awaitedEndingMs: 60_000,
+  logLineBytes: 2 * 1024,
+  logLinesPerCall: 100,
+  /** Of one task, over all its attempts: the oldest lines are dropped. */
+  logLines: 1_000,
+  logBytes: 64 * 1024,
   listItems: 200,
   defaultListItems: 50,
   historyCompletions: 50_000,
@@ -273,15 +280,17 @@ export const durationText = z
   .regex(durationForm, 'A length of time is such as 10s, 5m, 1h, 7d, or a number of milliseconds.')
   .transform(durationOf);
 
-const limitText = z
-  .string()
-  .regex(/^[0-9]{1,4}$/, `"limit" is a whole number from 1 to ${limits.listItems}.`);
+/** A whole number within bounds in a query, where every value is text. */
+export const wholeNumberText = (name: string, minimum: number, maximum: number) =>
+  z
+    .string()
+    .regex(/^[0-9]{1,9}$/, `"${name}" is a whole number from ${minimum} to ${maximum}.`)
+    .transform(Number)
+    .pipe(wholeNumber(minimum, maximum));
 
 /** The query parameters that every list has: page size and cursor. */
 export const paging = {
-  limit: limitText
-    .transform(Number)
-    .pipe(wholeNumber(1, limits.listItems))
+  limit: wholeNumberText('limit', 1, limits.listItems)
     .default(limits.defaultListItems)
     .meta({ description: `1 to ${limits.listItems}, default ${limits.defaultListItems}.` }),
   cursor: z.string().min(1).max(2_000).optional().meta({ description: 'The nextCursor of the page before.' }),

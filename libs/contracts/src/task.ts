@@ -21,12 +21,16 @@ import {
   timeRange,
   traceparent,
   wholeNumber,
+  wholeNumberText,
   workerId,
 } from './scalars.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
 export const taskState = z.enum(['ENQUEUED', 'IN_PROGRESS', 'COMPLETED', 'DEAD', 'RESTARTED', 'FORWARDED']);
 export type TaskState = z.infer<typeof taskState>;
+
+/** Whether a task in this state has not ended. */
+export const isLive = (state: TaskState): boolean => state === 'ENQUEUED' || state === 'IN_PROGRESS';
 
 /** The phase of an ENQUEUED task: the first that applies, in this order. */
 export const taskPhase = z.enum(['paused', 'waiting', 'backoff', 'scheduled', 'ready']);
@@ -136,6 +140,10 @@ export const newTask = z
     dedupKey: dedupKey.optional(),
     dedupMatch: dedupMatch.optional(),
     traceparent: traceparent.optional(),
+    awaited: z.boolean().optional().meta({
+      description:
+        'Whether a read with `waitMs` follows, which then gets the outcome whatever the queue retains.',
+    }),
   })
   .refine((given) => given.scheduledAt === undefined || given.delayMs === undefined, {
     path: ['delayMs'],
@@ -296,7 +304,11 @@ export const taskRoutes = {
     permission: ['read'],
     summary: 'A task in any state, with its history',
     params: taskParams,
-    query: noMembers,
+    query: z.strictObject({
+      waitMs: wholeNumberText('waitMs', 0, limits.waitMs)
+        .optional()
+        .meta({ description: 'How long to wait for the end of a live task.' }),
+    }),
     responses: { 200: taskDetail },
   }),
   explainTask: route('GET', '/v1/tasks/:id/explain', {

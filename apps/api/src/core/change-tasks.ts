@@ -13,6 +13,7 @@ import {
 } from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../auth/caller.js';
 import type { TaskStep } from '../monitoring/tracing.js';
+import { type AwaitedEnding, insertAwaitedEndings } from '../store/awaited-endings.js';
 import { insertDead } from '../store/dead-tasks.js';
 import { fingerprintOf } from '../store/error-groups.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../store/failed-attempts.js';
@@ -84,6 +85,7 @@ export const changeTasks = async (
   const work: Work = { transaction, locked, changes, threadPlans };
   await insertDeaths(work);
   await insertCompletions(work);
+  await keepAwaited(work);
   deleteEnded(work);
   await recordRestartEnds(work);
   insertFailures(work);
@@ -361,6 +363,20 @@ const insertCompletions = async ({
   );
 };
 
+/** Keeps the outcomes that reads wait for, whatever the queues retain. Other tasks cost no statement. */
+const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
+  const endings = changes
+    .filter(({ task }) => task.isAwaited)
+    .flatMap((change): AwaitedEnding[] => {
+      const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, error: null };
+      if (change.kind === 'completed') return [{ ...ended, state: 'COMPLETED', result: change.result }];
+      if (change.kind !== 'dead') return [];
+      const { type, message } = change.failure;
+      return [{ ...ended, state: 'DEAD', error: { type, message } }];
+    });
+  if (endings.length > 0) await insertAwaitedEndings(transaction.sql, endings);
+};
+
 /** Whether a task is gone without a record, so that its history goes with it. */
 const isForgotten = (locked: LockedTasks, change: Change): boolean => {
   switch (change.kind) {
@@ -394,7 +410,7 @@ const deleteEnded = ({ transaction, locked, changes }: Work): void => {
     countOut(transaction, task);
   }
   deleteTasks(transaction.sql, idsOf(ended));
-  const forgotten = ended.filter((change) => change.task.attempt > 0 && isForgotten(locked, change));
+  const forgotten = ended.filter((change) => isForgotten(locked, change));
   deleteFailedAttempts(transaction.sql, idsOf(forgotten));
 };
 

@@ -31,6 +31,7 @@ const aTask = (id: string): ClaimedTask => ({
   payload: 'null',
   payloadBytes: 4,
   restartedFrom: null,
+  isAwaited: false,
   schedule: null,
   priority: 5,
   readyPriority: 5,

@@ -225,13 +225,14 @@ const truncate = (text: string, bytes: number): string => {
   return encoded.subarray(0, end).toString('utf8');
 };
 
-const clean = (text: string, bytes: number): string =>
+/** A worker's text without control characters and unpaired surrogates, truncated to so many bytes. */
+export const cleanText = (text: string, bytes: number): string =>
   truncate(text.slice(0, bytes).toWellFormed().replaceAll(controlCharacters, ''), bytes);
 
 /** Cleans and truncates an error that a worker reports; no error is refused. */
 export const failureOf = ({ type, message, stack }: FailItem['error']): Failure => ({
-  type: [...clean(type ?? '', 4 * typeCharacters)].slice(0, typeCharacters).join('') || null,
-  message: clean(message, limits.errorMessageBytes),
-  stack: stack === null || stack === undefined ? null : clean(stack, limits.errorStackBytes),
+  type: [...cleanText(type ?? '', 4 * typeCharacters)].slice(0, typeCharacters).join('') || null,
+  message: cleanText(message, limits.errorMessageBytes),
+  stack: stack === null || stack === undefined ? null : cleanText(stack, limits.errorStackBytes),
   lapsed: false,
 });

@@ -45,6 +45,10 @@ const settlingRoutes = new Set<Route>([
   routes.releaseTasks,
 ]);
 
+/** Whether a request reads a task with `waitMs`. Its query has not been validated yet. */
+const isWaitingRead = (route: Route | undefined, url: string): boolean =>
+  route === routes.getTask && url.includes('waitMs=');
+
 const healthRoutes = new Set<Route | undefined>([routes.live, routes.ready]);
 
 /** The load class of a route. */
@@ -290,7 +294,8 @@ const admit = (parts: HookParts, request: FastifyRequest, reply: FastifyReply): 
   request.address = clientAddressOf(request);
   const route = request.routeOptions.config.spoolRoute;
   parts.rates.admitAddress(request.address, route);
-  const share = parts.load.admit(loadClassOf(route), addressGroupOf(request.address));
+  const loadClass = isWaitingRead(route, request.url) ? 'waiting' : loadClassOf(route);
+  const share = parts.load.admit(loadClass, addressGroupOf(request.address));
   request.load = share;
   open.onEnd(() => share.end());
 };
@@ -317,8 +322,8 @@ const checkAccess = async (parts: HookParts, request: FastifyRequest): Promise<v
 /** Long polls and streams take long on purpose. */
 const waitingRoutes = new Set<Route | undefined>([routes.dequeue, routes.exchange, routes.streamEvents]);
 
-const isWaitingRoute = (request: FastifyRequest): boolean =>
-  waitingRoutes.has(request.routeOptions.config.spoolRoute);
+const isWaitingRoute = ({ routeOptions: { config }, url }: FastifyRequest): boolean =>
+  waitingRoutes.has(config.spoolRoute) || isWaitingRead(config.spoolRoute, url);
 
 const forbidden = 403;
 

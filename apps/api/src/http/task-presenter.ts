@@ -179,14 +179,17 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   ...optional('limitKey', task.limitKey),
 });
 
+/** The refusal of an item as the error of a call on one task. */
+export const errorOfRefusal = ({ code, detail, outcome }: ItemRefusal): SpoolError =>
+  new SpoolError(code, detail, { facts: { outcome } });
+
 /** The result of a batch of one. Throws the item's refusal as an error. */
 export const onlyResult = <Result extends { status: string }>(
   results: readonly (Result | ItemRefusal)[],
 ): Result => {
   const [result] = results;
   if (result === undefined) throw new Error('A batch of one has one result.');
-  if (isRefusal(result))
-    throw new SpoolError(result.code, result.detail, { facts: { outcome: result.outcome } });
+  if (isRefusal(result)) throw errorOfRefusal(result);
   return result;
 };
 

@@ -4,6 +4,7 @@ import { TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { pruneAudit } from '../store/audit-log.js';
+import { pruneAwaitedEndings } from '../store/awaited-endings.js';
 import { pruneCommitMarkers } from '../store/commit-markers.js';
 import { deleteDead, findExpiredDead } from '../store/dead-tasks.js';
 import { pruneDedupKeys } from '../store/dedup-keys.js';
@@ -135,6 +136,7 @@ export class PruneHousekeeping implements Job {
     let pruned = 0;
     for (const prune of [
       pruneDedupKeys,
+      pruneAwaitedEndings,
       pruneBuckets,
       pruneCommitMarkers,
       pruneWorkers,

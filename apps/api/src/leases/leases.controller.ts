@@ -5,6 +5,7 @@ import { type ResponseOf, type Call, Serves } from '../http/serves.js';
 import { toLeasedTaskResponse, onlyResult } from '../http/task-presenter.js';
 import { DequeueService, ExchangeService, type Claimant } from './dequeue.service.js';
 import { KeepaliveService } from './keepalive.service.js';
+import { LeaseCheckService } from './lease-check.service.js';
 import { SettleService } from './settle.service.js';
 import { TakeBackService } from './take-back.service.js';
 
@@ -13,6 +14,7 @@ import { TakeBackService } from './take-back.service.js';
 export class LeasesController {
   constructor(
     private readonly keepalives: KeepaliveService,
+    private readonly checks: LeaseCheckService,
     private readonly settling: SettleService,
     private readonly takeBacks: TakeBackService,
   ) {}
@@ -20,6 +22,11 @@ export class LeasesController {
   @Serves(routes.keepaliveTasks)
   async keepaliveTasks({ body, audit }: Call<typeof routes.keepaliveTasks>) {
     return { results: await this.keepalives.keepalive(body.items, audit) };
+  }
+
+  @Serves(routes.checkLeases)
+  async checkLeases({ body, caller }: Call<typeof routes.checkLeases>) {
+    return { lost: await this.checks.findLost(body, caller) };
   }
 
   @Serves(routes.completeTasks)

@@ -45,7 +45,10 @@ const selectTokensByTask = `SELECT a.task_id, a.attempt, a.token FROM ${joinByTa
 const selectLatestByTask = `
   SELECT a.task_id, a.error_type, a.error_message FROM ${joinByTask}
   WHERE a.attempt = (SELECT MAX(b.attempt) FROM failed_attempts b WHERE b.task_id = j.id)`;
-const deleteAttemptsByTask = `DELETE a FROM ${joinByTask}`;
+const deleteAttemptsByTask = `
+  DELETE a, g FROM ${idTable} j
+  LEFT JOIN task_logs g FORCE INDEX (PRIMARY) ON g.task_id = j.id
+  LEFT JOIN failed_attempts a FORCE INDEX (PRIMARY) ON a.task_id = j.id`;
 
 const attemptOf = (row: FailedAttemptRow): FailedAttempt => ({
   taskId: row.task_id,
@@ -106,7 +109,7 @@ export const readLatestErrors = async (
   return new Map(rows.map((row) => [row.task_id, { type: row.error_type, message: row.error_message }]));
 };
 
-/** Deletes the failed attempts of tasks. */
+/** Deletes the failed attempts of tasks, and in the same statement the logs of their attempts. */
 export const deleteFailedAttempts = (sql: Sql, taskIds: readonly string[]): void => {
   if (taskIds.length > 0) sql.defer(deleteAttemptsByTask, [idList(taskIds)]);
 };

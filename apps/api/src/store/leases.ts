@@ -3,6 +3,7 @@ import { sqlTime } from '../time-text.js';
 import {
   bytesOrNull,
   deletionByKey,
+  idValues,
   insertGeneratingAtEnd,
   keyValues,
   deferRows,
@@ -134,6 +135,21 @@ export const insertLeases = async (
     const generated = await tokens();
     return new Map(sorted.map(({ key }, index) => [key, generated[index] ?? '']));
   };
+};
+
+const selectByToken = `
+  SELECT l.token, l.task_id AS id, q.name AS queue FROM leases l FORCE INDEX (leases_by_token)
+  STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = l.queue_id WHERE l.token IN (?)`;
+
+/** The task and the queue of each current token, without a lock. */
+export const readLeasedTasks = async (
+  sql: Sql,
+  tokens: readonly string[],
+): Promise<Map<string, { readonly id: string; readonly queue: string }>> => {
+  const rows = await sql.rows<{ token: string; id: string; queue: string }>(selectByToken, [
+    idValues(tokens),
+  ]);
+  return new Map(rows.map((row) => [row.token, row]));
 };
 
 /** Extends leases. */

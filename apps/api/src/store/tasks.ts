@@ -64,6 +64,8 @@ export interface LiveTask extends TaskLocation {
   /** From when it may be dequeued; null while it waits or is IN_PROGRESS. */
   readonly eligibleAtMs: number | null;
   readonly payloadBytes: number;
+  /** Whether a read waits for its outcome. */
+  readonly isAwaited: boolean;
   /** The dead task that it is the restart of (R9). */
   readonly restartedFrom: string | null;
   readonly traceparent: string | null;
@@ -96,6 +98,7 @@ export interface LiveTaskRow {
   scheduled_at: Date;
   ready_at: Date | null;
   payload_bytes: number;
+  awaited: number;
   restarted_from: string | null;
   traceparent: string | null;
   schedule: string | null;
@@ -107,7 +110,7 @@ export interface LiveTaskRow {
 const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
-  't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.attempt, t.max_attempts, t.backoff, t.scheduled_at, ' +
+  't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.backoff, t.scheduled_at, ' +
   't.ready_at, t.payload_bytes, t.restarted_from, t.traceparent, t.schedule, t.priority, t.ready_priority, t.limit_key';
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT t.id, t.queue_id, t.thread_key ${byId}`;
@@ -142,6 +145,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   scheduledAtMs: row.scheduled_at.getTime(),
   eligibleAtMs: msOrNull(row.ready_at),
   payloadBytes: row.payload_bytes,
+  isAwaited: row.awaited === 1,
   restartedFrom: row.restarted_from,
   traceparent: row.traceparent,
   schedule: row.schedule,

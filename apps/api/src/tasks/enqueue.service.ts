@@ -12,6 +12,7 @@ import { RawJson } from '../http/json.js';
 import { toTaskResponse } from '../http/task-presenter.js';
 import { queueNotFound, SpoolError } from '../spool-error.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
+import { markAwaited, mayLoseEndings } from '../store/awaited-endings.js';
 import { lockDedupKeys, openDedupWindows } from '../store/dedup-keys.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
 import { readWholeTask } from '../store/task-views.js';
@@ -58,7 +59,9 @@ const enqueueIn = async (
   calls: readonly EnqueueCall[],
 ): Promise<() => Promise<EnqueuedTask[][]>> => {
   const tasks = calls.flatMap((call) => call.tasks);
-  const needsIds = tasks.some(({ dedupKey }) => dedupKey !== undefined) || calls.some(isAudited);
+  const needsIds =
+    tasks.some(({ dedupKey, awaited }) => dedupKey !== undefined || awaited === true) ||
+    calls.some(isAudited);
   return needsIds
     ? await enqueueStepwise(transaction, queueName, calls)
     : await enqueueAtOnce(transaction, queueName, calls);
@@ -149,6 +152,11 @@ const enqueueStepwise = async (
     ),
   );
   const ids = await inserted.all();
+  if (mayLoseEndings(queue))
+    markAwaited(
+      sql,
+      ids.filter((_id, index) => at(fresh, index).awaited === true),
+    );
   const expiresAtMs = (placements[0]?.enqueuedAtMs ?? 0) + dedupWindowMs;
   const windows = freshDedups.flatMap((dedup, index) =>
     dedup === null ? [] : [{ key: dedup.key, digest: dedup.digest, taskId: at(ids, index), expiresAtMs }],

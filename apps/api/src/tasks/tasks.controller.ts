@@ -4,6 +4,7 @@ import { type Config, CONFIG } from '../config/config.js';
 import { type Call, Serves } from '../http/serves.js';
 import { withTraceparent, withTraceUrl } from '../monitoring/tracing.js';
 import { EnqueueService } from './enqueue.service.js';
+import { TaskWaitService } from './task-wait.service.js';
 import { TasksService } from './tasks.service.js';
 
 /** The routes of tasks, for producers and operators. */
@@ -12,6 +13,7 @@ export class TasksController {
   constructor(
     private readonly enqueues: EnqueueService,
     private readonly tasks: TasksService,
+    private readonly waits: TaskWaitService,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -35,8 +37,8 @@ export class TasksController {
   }
 
   @Serves(routes.getTask)
-  async get({ params, caller }: Call<typeof routes.getTask>) {
-    return withTraceUrl(await this.tasks.get(params.id, caller), this.config.traceUrl);
+  async get(call: Call<typeof routes.getTask>) {
+    return withTraceUrl(await this.waits.get(call), this.config.traceUrl);
   }
 
   @Serves(routes.explainTask)

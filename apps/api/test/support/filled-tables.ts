@@ -47,6 +47,11 @@ const copies = [
   `INSERT INTO thread_holds (thread_key, thread_id, scope_queue_id, queue_id, reason, held_by, held_at, expires_at)
    SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), t.id, 0, t.queue_id, 'audit', 'system', t.scheduled_at,
      NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
+  `INSERT INTO task_logs (task_id, log) SELECT t.id, '{}' FROM tasks t`,
+  `INSERT INTO awaited_endings (id, expires_at, record, payload)
+   SELECT t.id + 3000000, NOW(3) + INTERVAL t.id - 100 SECOND, '{}', t.payload FROM tasks t`,
+  `INSERT INTO idempotency_keys (digest, expires_at)
+   SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at)
    SELECT t.queue_id, t.id, t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO transaction_marks (mark, made_at) SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), NOW(3) FROM tasks t`,
@@ -89,6 +94,9 @@ const filledTables = [
   'error_group_changes',
   'finished_tasks',
   'failed_attempts',
+  'task_logs',
+  'awaited_endings',
+  'idempotency_keys',
   'dedup_keys',
   'transaction_marks',
   'workers',

@@ -80,6 +80,7 @@ const unrecordedActions: readonly string[] = [
   'task.dequeue',
   'task.exchange',
   'task.keepalive',
+  'task.log',
   'task.complete',
   'task.fail',
 ];

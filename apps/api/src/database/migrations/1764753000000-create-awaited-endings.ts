@@ -1,0 +1,31 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const addAwaited = 'ALTER TABLE tasks ADD COLUMN awaited TINYINT NOT NULL DEFAULT 0';
+
+/** `record` is the ended task without its texts, as JSON. */
+const createAwaitedEndings = `
+CREATE TABLE IF NOT EXISTS awaited_endings (
+  id         BIGINT NOT NULL,
+  expires_at DATETIME(3) NOT NULL,
+  record     MEDIUMTEXT NOT NULL,
+  payload    MEDIUMTEXT NOT NULL,
+  result     TEXT NULL,
+  PRIMARY KEY (id),
+  KEY awaited_endings_by_expiry (expires_at)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
+
+/** Keeps the outcomes of awaited tasks that their queues do not retain. */
+export class CreateAwaitedEndings1764753000000 implements MigrationInterface {
+  readonly name = 'CreateAwaitedEndings1764753000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createAwaitedEndings);
+    if (!(await runner.hasColumn('tasks', 'awaited'))) await runner.query(addAwaited);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    if (await runner.hasColumn('tasks', 'awaited'))
+      await runner.query('ALTER TABLE tasks DROP COLUMN awaited');
+    await runner.query('DROP TABLE IF EXISTS awaited_endings');
+  }
+}
