@@ -83,7 +83,8 @@ export const withContext =
     const command = given.at(-1) as Command;
     const options = command.optsWithGlobals<GlobalOptions>();
     const { url, apiKey } = await readSettings(options, process.env);
-    const client = new SpoolClient({ url, apiKey });
+    // A person waits for the command: an enqueue gives up as early as a read.
+    const client = new SpoolClient({ url, apiKey, retry: { retries: 4 } });
     const output = new Output(options.json === true);
     try {
       const context = { client, url, output, signal: interruption.signal };

@@ -139,7 +139,7 @@ const startWorker = (client: SpoolClient, consumer: Consumer, errors: unknown[])
   });
   worker.on('leaseLost', ({ loss }) => errors.push(new Error(`A lease was lost: ${loss}.`)));
   worker.on('error', ({ error }) => errors.push(error));
-  worker.start();
+  void worker.start();
   return worker;
 };
 

@@ -1,6 +1,21 @@
 import { problem, problemCode, type Problem, type ProblemCode } from '@spool/contracts';
 import { z } from 'zod';
 
+/**
+ * Makes `instanceof` recognise the errors of every copy of this package: another version, a bundle, or the CommonJS
+ * entry beside the ES module. Subclasses keep the usual test.
+ */
+export const brand = (errorClass: { readonly prototype: Error }, name: string): void => {
+  const mark = Symbol.for(`@spool/client/${name}`);
+  Object.defineProperty(errorClass.prototype, mark, { value: true });
+  Object.defineProperty(errorClass, Symbol.hasInstance, {
+    value(this: unknown, value: unknown): boolean {
+      if (this !== errorClass) return Function.prototype[Symbol.hasInstance].call(this, value);
+      return typeof value === 'object' && value !== null && mark in value;
+    },
+  });
+};
+
 /** A problem's stable code; `unexpected_answer` for a response that is not Spool's own, such as a proxy's. */
 export type SpoolProblemCode = ProblemCode | 'unexpected_answer';
 
@@ -25,6 +40,10 @@ export interface ProblemDescription {
 
 /** The API refused a call. */
 export class SpoolProblem extends Error implements ProblemDescription {
+  static {
+    brand(this, 'SpoolProblem');
+  }
+
   override readonly name = 'SpoolProblem';
   readonly code: SpoolProblemCode;
   readonly status: number;
@@ -50,15 +69,40 @@ export class SpoolProblem extends Error implements ProblemDescription {
 
 /** The connection failed before a response arrived. The effect of the call is unknown. */
 export class SpoolConnectionError extends Error {
+  static {
+    brand(this, 'SpoolConnectionError');
+  }
+
   override readonly name = 'SpoolConnectionError';
 }
 
 /** No response arrived within the call's timeout. The effect of the call is unknown. */
 export class SpoolTimeoutError extends Error {
+  static {
+    brand(this, 'SpoolTimeoutError');
+  }
+
   override readonly name = 'SpoolTimeoutError';
 
   constructor(readonly timeoutMs: number) {
     super(`No response within ${timeoutMs} ms.`);
+  }
+}
+
+/** A payload, a result or a progress has a part that JSON loses. Nothing was sent. */
+export class NotSerializableError extends TypeError {
+  static {
+    brand(this, 'NotSerializableError');
+  }
+
+  override readonly name = 'NotSerializableError';
+
+  /** `path` names the part, such as `/payload/items/0`. */
+  constructor(
+    readonly path: string,
+    reason: string,
+  ) {
+    super(`${path} has no JSON text. It ${reason}.`);
   }
 }
 

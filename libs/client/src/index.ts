@@ -1,25 +1,42 @@
+export type {
+  EnqueuedTask,
+  LeasedTask,
+  Page,
+  Queue,
+  Task,
+  TaskDetail,
+  TaskState,
+  TaskSummary,
+  Thread,
+} from '@spool/contracts';
 export type { ApiKeys, Audit, CurrentSession, Operators, Sessions } from './access.js';
 export type { DeadTasks, Operations } from './dead-tasks.js';
 export {
+  NotSerializableError,
   SpoolConnectionError,
   SpoolProblem,
   SpoolTimeoutError,
   type ProblemDescription,
   type SpoolProblemCode,
 } from './errors.js';
+export { withDates, type Serializable, type WithDates } from './json.js';
+export type { LogFields, Logger } from './logger.js';
 export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from './monitoring.js';
 export type { PutCondition, Queues } from './queues.js';
 export type { RetryOptions } from './retry.js';
 export type { Schedules } from './schedules.js';
 export type { Search, Views } from './search.js';
 export { SpoolClient } from './spool-client.js';
-export type { Tasks } from './tasks.js';
+export type { NewTask, Tasks } from './tasks.js';
 export type { Threads, ThreadView } from './threads.js';
 export {
   JsonBody,
   type AnswerOf,
   type BodyOf,
+  type Call,
+  type CallMiddleware,
   type CallOptions,
+  type PagePromise,
   type QueryInput,
   type QueryOf,
   type SpoolClientOptions,
@@ -35,6 +52,8 @@ export {
 export type {
   AroundRun,
   Handler,
+  HandlerLimits,
+  HandlerMiddleware,
   Handlers,
   HandlersByType,
   TimedHandler,

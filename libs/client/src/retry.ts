@@ -1,9 +1,10 @@
 import { routes, type Route } from '@spool/contracts';
 import { SpoolConnectionError, SpoolProblem } from './errors.js';
+import { isRecord } from './json.js';
 
 /** How idempotent calls are retried. A call never exceeds its timeout. */
 export interface RetryOptions {
-  /** The largest number of retries; default 4. */
+  /** The largest number of retries; default 4, and for an enqueue as many as its timeout has time for. */
   readonly retries?: number;
   /** The delay before the first retry, in milliseconds; it doubles with each one; default 100. */
   readonly initialDelayMs?: number;
@@ -87,13 +88,31 @@ export const isTransient = (error: unknown): boolean =>
   error instanceof SpoolConnectionError ||
   (error instanceof SpoolProblem && transientStatuses.has(error.status));
 
+/** Whether a route enqueues tasks. */
+export const isEnqueue = (route: Route): boolean =>
+  route === routes.enqueueTask || route === routes.enqueueBatch;
+
+const unconnectedCodes: ReadonlySet<unknown> = new Set([
+  'ECONNREFUSED',
+  'ENOTFOUND',
+  'EAI_AGAIN',
+  'UND_ERR_CONNECT_TIMEOUT',
+]);
+
+/** Whether a call certainly had no effect: no connection was made, or Spool refused it before it read the body. */
+const hadNoEffect = (error: unknown): boolean =>
+  isRecord(error) &&
+  (error['code'] === 'rate_limited' || unconnectedCodes.has(error['code']) || hadNoEffect(error['cause']));
+
 /** The retry policy of a client. */
 export const retryPolicyOf = (options: RetryOptions | false | undefined): RetryPolicy => {
   if (options === false) return () => null;
-  const { retries = 4, initialDelayMs = 100, maxDelayMs = 5_000 } = options ?? {};
+  const { retries, initialDelayMs = 100, maxDelayMs = 5_000 } = options ?? {};
   const growth = { initialMs: initialDelayMs, maxMs: maxDelayMs };
   return (call, failures, error) => {
-    if (failures > retries || !isTransient(error) || !isIdempotent(call)) return null;
+    const maxRetries = retries ?? (isEnqueue(call.route) ? Number.POSITIVE_INFINITY : 4);
+    const isSafe = isIdempotent(call) || (isEnqueue(call.route) && hadNoEffect(error));
+    if (failures > maxRetries || !isTransient(error) || !isSafe) return null;
     const askedMs = error instanceof SpoolProblem ? error.retryAfterMs : null;
     return jitteredDelayMs(failures, growth, { random: Math.random(), askedMs });
   };

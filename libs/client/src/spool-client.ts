@@ -34,8 +34,10 @@ export class SpoolClient {
   readonly statistics: Statistics;
   readonly events: Events;
   readonly health: Health;
+  readonly #options: SpoolClientOptions;
 
   constructor(options: SpoolClientOptions) {
+    this.#options = options;
     const transport = new Transport(options);
     this.queues = new Queues(transport);
     this.tasks = new Tasks(transport);
@@ -55,5 +57,17 @@ export class SpoolClient {
     this.statistics = new Statistics(transport);
     this.events = new Events(transport);
     this.health = new Health(transport);
+  }
+
+  /** A client for one request or tenant. Its headers and middleware are added to these; other options replace them. */
+  child(options: Partial<SpoolClientOptions>): SpoolClient {
+    const parent = this.#options;
+    const middleware = [...(parent.middleware ?? []), ...(options.middleware ?? [])];
+    return new SpoolClient({
+      ...parent,
+      ...options,
+      headers: { ...parent.headers, ...options.headers },
+      middleware,
+    });
   }
 }

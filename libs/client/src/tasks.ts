@@ -1,10 +1,21 @@
 import { isLive, limits, routes } from '@spool/contracts';
 import { SpoolTimeoutError } from './errors.js';
+import type { Serializable } from './json.js';
 import { wait } from './retry.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
 /** A replica that drains responds to a waiting read at once. */
 const betweenWaitsMs = 100;
+
+/** A task to enqueue. */
+export type NewTask<Payload = unknown> = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'> & {
+  readonly payload: Payload & NoInfer<Serializable<Payload>>;
+};
+
+/** Tasks to enqueue, each with a payload of its own type. */
+type NewTasks<Payloads extends readonly unknown[]> = {
+  readonly [Index in keyof Payloads]: NewTask<Payloads[Index]>;
+};
 
 /**
  * The tasks' calls for producers, operators and workers. A `…Batch` call takes up to 1,000 items and returns one result
@@ -14,12 +25,16 @@ export class Tasks {
   constructor(private readonly transport: Transport) {}
 
   /** Enqueues a task; `deduplicated` marks the first task of a repeated `dedupKey`. A `JsonBody` is not retried. */
-  enqueue(queue: string, task: BodyOf<typeof routes.enqueueTask> | JsonBody, options?: CallOptions) {
+  enqueue<Payload>(queue: string, task: NewTask<Payload> | JsonBody, options?: CallOptions) {
     return this.transport.call(routes.enqueueTask, { params: { queue }, body: task }, options);
   }
 
   /** Enqueues up to 1,000 tasks, all or nothing; returns them in request order. */
-  enqueueBatch(queue: string, tasks: BodyOf<typeof routes.enqueueBatch>['tasks'], options?: CallOptions) {
+  enqueueBatch<Payloads extends readonly unknown[]>(
+    queue: string,
+    tasks: NewTasks<Payloads>,
+    options?: CallOptions,
+  ) {
     return this.transport.call(routes.enqueueBatch, { params: { queue }, body: { tasks } }, options);
   }
 
@@ -51,8 +66,8 @@ export class Tasks {
   }
 
   /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. A timeout leaves the task. */
-  async enqueueAndWait(queue: string, task: BodyOf<typeof routes.enqueueTask>, options?: CallOptions) {
-    const { id } = await this.enqueue(queue, { ...task, awaited: true }, options);
+  async enqueueAndWait<Payload>(queue: string, task: NewTask<Payload>, options?: CallOptions) {
+    const { id } = await this.enqueue<unknown>(queue, { ...task, awaited: true }, options);
     return await this.waitFor(id, options);
   }
 
@@ -72,7 +87,7 @@ export class Tasks {
   }
 
   /** Reschedules an ENQUEUED task (R3); `task_not_enqueued` in any other state. */
-  reschedule(id: string, scheduledAt: string, options?: CallOptions) {
+  reschedule(id: string, scheduledAt: string | Date, options?: CallOptions) {
     return this.transport.call(routes.rescheduleTask, { params: { id }, body: { scheduledAt } }, options);
   }
 

@@ -1,9 +1,18 @@
-import type { Route } from '@spool/contracts';
+import type { HttpMethod, Page, Route } from '@spool/contracts';
 import type { z } from 'zod';
 import { problemFrom, SpoolConnectionError, SpoolTimeoutError } from './errors.js';
-import { retryPolicyOf, type RetryOptions, type RetryPolicy, type SentCall, wait } from './retry.js';
+import { assertSerializableBody, type Input } from './json.js';
+import { silentLogger, type Logger } from './logger.js';
+import {
+  isEnqueue,
+  retryPolicyOf,
+  type RetryOptions,
+  type RetryPolicy,
+  type SentCall,
+  wait,
+} from './retry.js';
 
-type QueryValue<Name, Value> = Name extends 'limit' ? number | undefined : Value | undefined;
+type QueryValue<Name, Value> = Name extends 'limit' ? number | undefined : Input<Value, Name> | undefined;
 
 /** A query as callers write it: `limit` is a number, and undefined values are left out. */
 export type QueryInput<Schema extends z.ZodType> = {
@@ -22,11 +31,11 @@ type RequestOf<Called extends Route> = (Called extends { readonly params: infer 
     ? { readonly query?: QueryInput<Schema> }
     : unknown) &
   (Called extends { readonly body: infer Schema extends z.ZodType }
-    ? { readonly body: z.input<Schema> | JsonBody }
+    ? { readonly body: Input<z.input<Schema>> | JsonBody }
     : unknown);
 
 /** The body of a call of the route. */
-export type BodyOf<Called extends { readonly body: z.ZodType }> = z.input<Called['body']>;
+export type BodyOf<Called extends { readonly body: z.ZodType }> = Input<z.input<Called['body']>>;
 
 /** The query of a call of the route. */
 export type QueryOf<Called extends { readonly query: z.ZodType }> = QueryInput<Called['query']>;
@@ -35,6 +44,27 @@ type OutputOf<Schema> = Schema extends z.ZodType ? z.output<Schema> : undefined;
 
 /** The result of a successful call of the route; undefined for a response without a body. */
 export type AnswerOf<Called extends Route> = OutputOf<Called['responses'][keyof Called['responses']]>;
+
+/** The call of a list: `await` gives one page, `for await` the items of that page and of all later ones. */
+export interface PagePromise<Answer, Item> extends Promise<Answer>, AsyncIterable<Item> {}
+
+type PromiseOf<Called extends Route> = [Called['method'], AnswerOf<Called>] extends ['GET', Page<infer Item>]
+  ? PagePromise<AnswerOf<Called>, Item>
+  : Promise<AnswerOf<Called>>;
+
+/** A call as middleware sees it. */
+export interface Call {
+  readonly method: HttpMethod;
+  /** The path with the names of its parameters, such as `/v1/tasks/:id`. */
+  readonly route: string;
+  readonly url: string;
+  readonly body: unknown;
+  /** Middleware may change them before it calls `next`. */
+  readonly headers: Record<string, string>;
+}
+
+/** Wraps a call with all its retries: calls `next` and returns its result. */
+export type CallMiddleware = <Result>(call: Call, next: () => Promise<Result>) => Promise<Result>;
 
 /** The address of Spool, and the defaults of calls. */
 export interface SpoolClientOptions {
@@ -48,6 +78,12 @@ export interface SpoolClientOptions {
   readonly timeoutMs?: number;
   /** The retries of idempotent calls after transient errors; `false` for none. */
   readonly retry?: RetryOptions | false;
+  /** Further headers of every request. */
+  readonly headers?: Readonly<Record<string, string>>;
+  /** Wraps every call except the stream of events. The first is the outermost. */
+  readonly middleware?: readonly CallMiddleware[];
+  /** Receives a warning for each retry. */
+  readonly logger?: Logger;
 }
 
 /** Options of a single call. */
@@ -61,7 +97,7 @@ export interface CallOptions {
 }
 
 type PathParameters = Readonly<Record<string, string>>;
-type QueryParameters = Readonly<Record<string, string | number | undefined>>;
+type QueryParameters = Readonly<Record<string, string | number | Date | undefined>>;
 
 interface UntypedRequest {
   readonly params?: PathParameters;
@@ -86,16 +122,26 @@ const fillPath = (path: string, parameters: PathParameters): string =>
 const queryString = (query: QueryParameters): string => {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined) search.append(name, String(value));
+    if (value !== undefined) search.append(name, value instanceof Date ? value.toISOString() : String(value));
   }
   const text = search.toString();
   return text === '' ? '' : `?${text}`;
 };
 
-const bodyTextOf = (body: unknown): string | null => {
+const bodyTextOf = (route: Route, body: unknown): string | null => {
   if (body instanceof JsonBody) return body.text;
+  assertSerializableBody(body, isEnqueue(route));
   return body === undefined ? null : JSON.stringify(body);
 };
+
+async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Promise<unknown>) {
+  for (let answer = first; ;) {
+    const { items, nextCursor } = (await answer) as Page<unknown>;
+    yield* items;
+    if (nextCursor === null) return;
+    answer = pageAt(nextCursor);
+  }
+}
 
 /** The end of a call: at its timeout, or when the caller's signal fires. */
 class Deadline {
@@ -152,6 +198,9 @@ export class Transport {
   readonly #fetch: typeof fetch;
   readonly #timeoutMs: number;
   readonly #retry: RetryPolicy;
+  readonly #headers: SpoolClientOptions['headers'];
+  readonly #middleware: readonly CallMiddleware[];
+  readonly #logger: Logger;
 
   constructor(options: SpoolClientOptions) {
     this.#url = options.url.replace(/\/+$/, '');
@@ -159,6 +208,9 @@ export class Transport {
     this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
     this.#retry = retryPolicyOf(options.retry);
+    this.#headers = options.headers;
+    this.#middleware = options.middleware ?? [];
+    this.#logger = options.logger ?? silentLogger;
   }
 
   /** The timeout of a call that may wait on the service for `waitMs`. */
@@ -171,19 +223,31 @@ export class Transport {
     route: Called,
     request: RequestOf<Called>,
     options?: CallOptions,
-  ): Promise<AnswerOf<Called>>;
-  async call(route: Route, request: UntypedRequest, options: CallOptions = {}): Promise<unknown> {
-    const address = `${this.#url}${fillPath(route.path, request.params ?? {})}${queryString(request.query ?? {})}`;
-    const body = bodyTextOf(request.body);
+  ): PromiseOf<Called>;
+  call(route: Route, request: UntypedRequest, options: CallOptions = {}): Promise<unknown> {
+    const answer = this.#withMiddleware(route, request, options);
+    if (route.method !== 'GET') return answer;
+    const pageAt = (cursor: string) =>
+      this.#withMiddleware(route, { ...request, query: { ...request.query, cursor } }, options);
+    return Object.assign(answer, { [Symbol.asyncIterator]: () => itemsOf(answer, pageAt) });
+  }
+
+  async #withMiddleware(route: Route, request: UntypedRequest, options: CallOptions): Promise<unknown> {
+    const url = `${this.#url}${fillPath(route.path, request.params ?? {})}${queryString(request.query ?? {})}`;
+    const headers = { ...this.#headers, ...options.headers };
+    const call: Call = { method: route.method, route: route.path, url, body: request.body, headers };
+    const from = (index: number): Promise<unknown> =>
+      this.#middleware[index]?.(call, () => from(index + 1)) ?? this.#withDeadline(route, call, options);
+    return from(0);
+  }
+
+  async #withDeadline(route: Route, call: Call, options: CallOptions): Promise<unknown> {
+    const body = bodyTextOf(route, call.body);
     const deadline = new Deadline(options.timeoutMs ?? this.#timeoutMs, options.signal);
     const { signal } = deadline;
-    const init: AbortableInit = { ...this.#init(route, options, body !== null), body, signal };
+    const init: AbortableInit = { ...this.#init(route, call.headers, body !== null), body, signal };
     try {
-      return await this.#withRetries(
-        () => this.#send(address, init),
-        { route, body: request.body },
-        deadline,
-      );
+      return await this.#withRetries(() => this.#send(call.url, init), { route, body: call.body }, deadline);
     } finally {
       deadline.clear();
     }
@@ -191,7 +255,10 @@ export class Transport {
 
   /** Makes a call with a streamed response and yields its text; rejects as {@link call} does. */
   async *stream(route: Route, options: Omit<CallOptions, 'timeoutMs'> = {}): AsyncGenerator<string, void> {
-    const init = { ...this.#init(route, options, false), signal: options.signal ?? null };
+    const init = {
+      ...this.#init(route, { ...this.#headers, ...options.headers }, false),
+      signal: options.signal ?? null,
+    };
     const response = await connected(options.signal, () =>
       this.#fetch(`${this.#url}${fillPath(route.path, {})}`, init),
     );
@@ -211,7 +278,7 @@ export class Transport {
     }
   }
 
-  #init({ method }: Route, { headers }: CallOptions, hasBody: boolean): RequestInit {
+  #init({ method }: Route, headers: Call['headers'], hasBody: boolean): RequestInit {
     return {
       method,
       credentials: 'same-origin',
@@ -232,6 +299,7 @@ export class Transport {
         if (deadline.signal.aborted) throw error;
         const delayMs = this.#retry(call, failures, error);
         if (delayMs === null || !deadline.hasTimeFor(delayMs)) throw error;
+        this.#logger.warn({ err: error, route: call.route.path, failures, delayMs }, 'The call is retried.');
         await wait(delayMs, deadline.signal);
         deadline.signal.throwIfAborted();
       }

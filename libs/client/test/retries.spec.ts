@@ -158,6 +158,20 @@ describe('A call that is not idempotent', () => {
   });
 });
 
+describe('An enqueue', () => {
+  it('is retried for as long as its timeout allows, also without a key while no connection is made', async () => {
+    const gone = await startRecordingServer();
+    await gone.stop();
+    answerInTurn(succeed);
+    let attempts = 0;
+    const returning = client.child({
+      fetch: (address, init) => fetch((attempts += 1) <= 8 ? gone.url : address, init),
+    });
+    await returning.tasks.enqueue('orders', { payload: 1 });
+    expect([attempts, server.requests.length]).toEqual([9, 1]);
+  });
+});
+
 describe('Connections', () => {
   it('carry 100 calls at once, and are reused', async () => {
     const callsAtOnce = 100;

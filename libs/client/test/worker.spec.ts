@@ -1,5 +1,12 @@
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { type Handlers, SpoolProblem, Worker, type WorkerEvents } from '../src/index.js';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import {
+  type HandlerMiddleware,
+  type Handlers,
+  SpoolProblem,
+  Worker,
+  type WorkerBehaviour,
+  type WorkerEvents,
+} from '../src/index.js';
 import {
   json,
   startRecordingServer,
@@ -49,9 +56,9 @@ const serve = (
   });
 };
 
-const start = (handlers: Handlers = () => undefined): Worker => {
-  worker = new Worker({ url: server.url, queue: 'orders', handlers });
-  worker.start();
+const start = (handlers: Handlers = () => undefined, more: Partial<WorkerBehaviour> = {}): Worker => {
+  worker = new Worker({ url: server.url, queue: 'orders', handlers, ...more });
+  void worker.start();
   return worker;
 };
 
@@ -153,14 +160,14 @@ describe('A worker', () => {
     });
   });
 
-  it('waits for a queue that does not exist', async () => {
+  it('waits for a queue that does not exist, with waitForQueue', async () => {
     let asked = 0;
     serve(['1'], ok, (response, request) => {
       asked += 1;
       const answer = asked < 3 ? problem(404, 'queue_not_found') : json(200, { keepaliveTimeoutMs: 5_000 });
       answer(response, request);
     });
-    const running = start();
+    const running = start(undefined, { waitForQueue: true });
     const [errors] = await Promise.all([
       untilEmitted(running, 'error', 2),
       untilEmitted(running, 'settled', 1),
@@ -168,6 +175,70 @@ describe('A worker', () => {
 
     expect(errors.map(({ during }) => during)).toEqual(['reading the queue', 'reading the queue']);
     for (const { error } of errors) expect(error).toBeInstanceOf(SpoolProblem);
+  });
+});
+
+describe('The start of a worker', () => {
+  it.each([
+    [401, 'unauthenticated'],
+    [403, 'forbidden'],
+    [404, 'queue_not_found'],
+  ])('rejects after a %p, and the worker stops', async (status, code) => {
+    server.answerWith(problem(status, code));
+    for (const more of [{}, { keepaliveTimeoutMs: 5_000 }]) {
+      const refused = new Worker({ url: server.url, queue: 'orders', handlers: () => undefined, ...more });
+      await expect(refused.start()).rejects.toMatchObject({ code });
+      expect(() => refused.start()).toThrow('was stopped');
+    }
+  });
+
+  it('outlasts an outage, resolves on an empty queue, and is not undone by a later refusal', async () => {
+    const replies = [
+      problem(503, 'unavailable'),
+      json(200, { tasks: [] }),
+      problem(401, 'unauthenticated'),
+      problem(401, 'unauthenticated'),
+    ];
+    server.answerWith((response, request) => replies.shift()?.(response, request));
+    const running = start(undefined, { keepaliveTimeoutMs: 60_000 });
+    await Promise.all([running.start(), untilEmitted(running, 'error', 3)]);
+    expect(server.requests.slice(0, 3).map(({ body }) => body)).toMatchObject([
+      { waitMs: 0 },
+      { waitMs: 0 },
+      { waitMs: 20_000 },
+    ]);
+  });
+});
+
+describe('A handler', () => {
+  it('runs inside its middleware, logs with its task, and always fails with an Error', async () => {
+    serve(['1'], ({ fail }) =>
+      json(200, { complete: [], fail: fail.map(({ id }) => ({ id, status: 'ok' })), tasks: [] }),
+    );
+    const steps: string[] = [];
+    const named =
+      (name: string): HandlerMiddleware =>
+      (_task, next) => {
+        steps.push(name);
+        return next().finally(() => steps.push(`after ${name}`));
+      };
+    const logger = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
+    const running = start(
+      (task) => {
+        task.logger.info({ order: 7 }, 'Charging.');
+        return Promise.reject({ code: 7 });
+      },
+      { logger, middleware: [named('outer'), named('inner')] },
+    );
+    const [failed] = await untilEmitted(running, 'failed', 1);
+
+    expect(steps).toEqual(['outer', 'inner', 'after inner', 'after outer']);
+    expect(failed?.error).toBeInstanceOf(Error);
+    expect(failed?.error.cause).toEqual({ code: 7 });
+    expect(logger.info.mock.calls).toMatchObject([[{ taskId: '1', order: 7 }, 'Charging.']]);
+    expect(logger.warn.mock.calls).toMatchObject([
+      [{ taskId: '1', err: failed?.error }, 'The attempt failed.'],
+    ]);
   });
 });
 
@@ -198,7 +269,7 @@ describe('A handler that ignores its signal', () => {
       concurrency,
       prefetch: concurrency,
     });
-    worker.start();
+    void worker.start();
     return worker;
   };
 

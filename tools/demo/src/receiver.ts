@@ -98,6 +98,6 @@ export const startWorker = (
   options: { readonly queue: string; readonly workerId: string },
 ): Worker => {
   const worker = new Worker({ ...options, client, concurrency, handlers: deliver });
-  worker.start();
+  void worker.start();
   return worker;
 };

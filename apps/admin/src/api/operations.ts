@@ -1,11 +1,11 @@
-import type { SpoolClient } from '@spool/client';
-import type { Operation, OperationOutcome, OperationPreview, OperationTask } from '@spool/contracts';
+import type { Operation, OperationOutcome, OperationPreview, OperationTask, routes } from '@spool/contracts';
 import { hashKey, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import type { z } from 'zod';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange, useRead } from './client.js';
 
 /** The request that previews or creates an operation. */
-export type NewOperation = Parameters<SpoolClient['operations']['create']>[0];
+export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
 
 /** Operations, newest first. */
 export const useOperations = () =>

@@ -93,7 +93,7 @@ const workOff = async (traceparent: string): Promise<void> => {
     },
   });
   const record = recordOf(worker);
-  worker.start();
+  void worker.start();
   await untilSettled(record, 1);
   await worker.stop();
   await provider.shutdown();

@@ -58,7 +58,7 @@ describe('A worker during an outage of Spool', () => {
       },
     });
     const record = recordOf(worker);
-    worker.start();
+    void worker.start();
     const before = await here.enqueueBatch(queue, [{}, {}, {}]);
     await until('three runs', () => worker.counts.running === 3);
 
@@ -91,7 +91,7 @@ describe('A worker during an outage of Spool', () => {
       handlers: () => finished,
     });
     const record = recordOf(worker);
-    worker.start();
+    void worker.start();
     await until('the run', () => worker.counts.running === 1);
 
     await replica.kill();

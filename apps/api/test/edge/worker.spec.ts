@@ -105,6 +105,26 @@ describe('A worker', () => {
     expect(most).toBe(3);
   });
 
+  it('keeps a type within its own concurrency, and runs other types past its backlog', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, [...repeat(12, { type: 'video' }), ...repeat(5, { type: 'mail' })]);
+    let open: () => void = () => undefined;
+    const gate = new Promise<void>((resolve) => (open = resolve));
+    const handlers = { video: { handle: () => gate, concurrency: 2 }, mail: () => undefined };
+    const { worker, record } = startWorker(queue, handlers, { concurrency: 4 });
+
+    await untilSettled(record, 5);
+    await eventually('running videos', () => worker.counts.running >= 2 || null);
+    expect(worker.counts).toMatchObject({ running: 2, waiting: 0 });
+
+    const other = startWorker(queue, { ...handlers, '*': () => undefined }, { concurrency: 4 });
+    await eventually('taken videos', () => other.record.taken[0] ?? null);
+    expect(other.worker.counts).toMatchObject({ running: 2, waiting: 2 });
+    open();
+    await other.worker.stop();
+    await untilSettled(record, 17 - other.record.completed.length);
+  });
+
   it('emits idle once', async () => {
     const queue = await here.makeQueue();
     const { record } = startWorker(queue, () => undefined);
@@ -412,7 +432,7 @@ describe('A stop', () => {
       queue: await here.makeQueue(),
       handlers: () => undefined,
     });
-    worker.start();
+    void worker.start();
     await Promise.all([worker.stop(), worker.stop()]);
     expect(() => worker.start()).toThrow('make a new one');
   });

@@ -409,7 +409,7 @@ export class SteadyLoad {
       const worker = new Worker({ client, queue, concurrency, handlers: this.handle });
       worker.on('error', () => undefined);
       worker.on('leaseLost', ({ task, loss }) => this.lostLeases.push(`${task.id}: ${loss}`));
-      worker.start();
+      void worker.start();
       return worker;
     });
   }

@@ -119,7 +119,7 @@ export const setUpWorkers = (): WorkerStage => {
       const worker = new Worker({ client, queue, handlers, ...more });
       workers.push(worker);
       const record = recordOf(worker);
-      worker.start();
+      void worker.start();
       return { worker, record };
     },
   };

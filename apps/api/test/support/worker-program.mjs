@@ -25,7 +25,7 @@ const worker = new Worker({
 worker.on('taken', ({ tasks }) => tasks.forEach(({ id }) => print(`took ${id}`)));
 worker.on('leaseLost', ({ task }) => print(`lost ${task.id}`));
 worker.on('settled', ({ task, outcome }) => print(`${outcome} ${task.id}`));
-worker.start();
+void worker.start();
 process.once('SIGTERM', () => {
   print('stopping');
   void worker.stop({ graceMs: Number(graceMs) }).then(() => print('stopped'));

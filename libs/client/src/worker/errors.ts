@@ -1,12 +1,22 @@
 import { limits } from '@spool/contracts';
+import { brand } from '../errors.js';
+import { builtInClassOf } from '../json.js';
 
 /** Thrown by a handler whose next attempts would fail too. The task dies at once (R6). */
 export class NonRetryableError extends Error {
+  static {
+    brand(this, 'NonRetryableError');
+  }
+
   override readonly name: string = 'NonRetryableError';
 }
 
 /** Thrown by a handler to set the delay of the next attempt, instead of the queue's backoff (R5). */
 export class RetryAfterError extends Error {
+  static {
+    brand(this, 'RetryAfterError');
+  }
+
   override readonly name: string = 'RetryAfterError';
   /** In milliseconds. */
   readonly retryAfterMs: number;
@@ -23,6 +33,10 @@ export class RetryAfterError extends Error {
 
 /** The reason of a handler's signal: the handler exceeded its `timeoutMs`. */
 export class HandlerTimeoutError extends Error {
+  static {
+    brand(this, 'HandlerTimeoutError');
+  }
+
   override readonly name: string = 'HANDLER_TIMEOUT';
 
   constructor(readonly timeoutMs: number) {
@@ -32,6 +46,10 @@ export class HandlerTimeoutError extends Error {
 
 /** The reason of a handler's signal: the worker stops, and its grace period is over. The task is released. */
 export class WorkerStoppedError extends Error {
+  static {
+    brand(this, 'WorkerStoppedError');
+  }
+
   override readonly name: string = 'WorkerStoppedError';
 
   constructor() {
@@ -50,6 +68,10 @@ const lossTexts: Record<LeaseLoss, string> = {
 
 /** The reason of a handler's signal: another worker may have the task, and this run does not count. */
 export class LeaseLostError extends Error {
+  static {
+    brand(this, 'LeaseLostError');
+  }
+
   override readonly name: string = 'LeaseLostError';
 
   constructor(readonly loss: LeaseLoss) {
@@ -67,6 +89,11 @@ export class NoHandlerError extends Error {
   }
 }
 
+/** The error of a result that cannot be stored. It is not retried: a second run would repeat the work in vain. */
+export class UnusableResultError extends NonRetryableError {
+  override readonly name: string = 'UNUSABLE_RESULT';
+}
+
 /** A failed attempt in a request. */
 export interface Failure {
   readonly error: { readonly message: string; readonly type: string; readonly stack?: string };
@@ -76,7 +103,7 @@ export interface Failure {
 
 /** The class name of an error that sets no name of its own. */
 const typeOf = (error: Error): string => {
-  const name = error.name === 'Error' ? error.constructor.name : error.name;
+  const name = error.name === 'Error' ? error.constructor.name : textOf(error.name);
   return name === '' ? 'Error' : name.slice(0, limits.labelCharacters);
 };
 
@@ -90,7 +117,42 @@ const textOf = (thrown: unknown): string => {
 
 /** Includes errors of other realms, such as a sandbox of a handler. */
 const isError = (thrown: unknown): thrown is Error =>
-  thrown instanceof Error || Object.prototype.toString.call(thrown) === '[object Error]';
+  thrown instanceof Error || builtInClassOf(thrown) === 'Error';
+
+/** A thrown value as an Error. Any other value becomes the `cause` of an error named `NOT_AN_ERROR`. */
+export const errorOf = (thrown: unknown): Error =>
+  isError(thrown)
+    ? thrown
+    : Object.assign(new Error(textOf(thrown), { cause: thrown }), { name: 'NOT_AN_ERROR' });
+
+const maxCauseDepth = 5;
+const maxCauses = 10;
+const causeCharacters = 2_000;
+
+const traceOf = (thrown: unknown): string => {
+  if (!isError(thrown)) return textOf(thrown);
+  return typeof thrown.stack === 'string' ? thrown.stack : `${typeOf(thrown)}: ${textOf(thrown.message)}`;
+};
+
+/** The `cause` of an error and the `errors` of an AggregateError, and theirs in turn, each once. */
+function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator<string, void, undefined> {
+  if (!isError(error)) return;
+  const members: unknown[] = 'errors' in error && Array.isArray(error.errors) ? error.errors : [];
+  for (const [index, cause] of [error.cause, ...members].entries()) {
+    if (cause === undefined || seen.has(cause)) continue;
+    if (depth > maxCauseDepth || seen.size > maxCauses) return yield '\nFurther causes are left out.';
+    seen.add(cause);
+    const label = index === 0 ? 'Caused by' : `Error ${index} of ${members.length}`;
+    yield `\n${label}: ${traceOf(cause).slice(0, causeCharacters)}`;
+    yield* causesOf(cause, seen, depth + 1);
+  }
+}
+
+/** The stack of an error, followed by those of its causes. */
+const stackOf = (error: Error): string => {
+  const causes = [...causesOf(error, new Set([error]), 1)].join('');
+  return traceOf(error).slice(0, limits.errorStackBytes - causes.length) + causes;
+};
 
 /** The failure to send for a value that a handler threw. */
 export const failureOf = (thrown: unknown): Failure => {
@@ -99,9 +161,9 @@ export const failureOf = (thrown: unknown): Failure => {
     return { error: { message, type: 'NOT_AN_ERROR' }, retryable: true };
   }
   const error = {
-    message: thrown.message.slice(0, limits.errorMessageBytes),
+    message: textOf(thrown.message).slice(0, limits.errorMessageBytes),
     type: typeOf(thrown),
-    ...(thrown.stack === undefined ? {} : { stack: thrown.stack.slice(0, limits.errorStackBytes) }),
+    stack: stackOf(thrown),
   };
   const retryable = !(thrown instanceof NonRetryableError);
   return thrown instanceof RetryAfterError

@@ -4,6 +4,7 @@ import { jitteredDelayMs } from '../retry.js';
 import type { BodyOf } from '../transport.js';
 import { HeldTask, leaseEndAfterWaitMs, type HeldTasks, type Leases } from './leases.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
+import type { Startup } from './startup.js';
 
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
 export class Backoff {
@@ -163,6 +164,7 @@ export interface ExchangeParts {
   readonly leases: Leases;
   readonly events: WorkerEmitter;
   readonly backoff: Backoff;
+  readonly startup: Startup;
   readonly onTaken: (taken: readonly HeldTask[]) => void;
   /** Called after each request, whatever its result. */
   readonly onEnd: () => void;
@@ -200,23 +202,27 @@ export class Exchanges {
 
   /** Waits for up to `max` tasks. */
   async poll(max: number, keepaliveTimeoutMs: number): Promise<void> {
-    const { settings, events, backoff } = this.parts;
-    const { client, queue, workerId, waitMs } = settings;
+    const { settings, events, backoff, startup } = this.parts;
+    const { client, queue, workerId } = settings;
+    const waitMs = startup.isPending ? 0 : settings.waitMs;
     this.isPolling = true;
     this.requested += max;
     const sentAtMs = performance.now();
     try {
       const request = { max, waitMs, workerId, keepaliveTimeoutMs, ...this.#types };
       const { tasks } = await client.tasks.dequeue(queue, request, { signal: this.#polling.signal });
+      startup.end();
       const answeredAtMs = performance.now();
       const durationMs = answeredAtMs - sentAtMs;
       // A service that does not let calls wait, such as a stopping one, is not polled again at once.
       if (tasks.length === 0 && durationMs < waitMs / 2) backoff.recordFailure(null);
       else backoff.recordSuccess();
-      this.#take(tasks, leaseEndAfterWaitMs({ sentAtMs, answeredAtMs }, keepaliveTimeoutMs));
+      // The dequeue of the start does not wait, so it does not show that the worker is idle.
+      if (waitMs > 0 || tasks.length > 0)
+        this.#take(tasks, leaseEndAfterWaitMs({ sentAtMs, answeredAtMs }, keepaliveTimeoutMs));
       events.measure({ name: 'poll', asked: max, taken: tasks.length, durationMs });
     } catch (error) {
-      if (!this.#polling.signal.aborted) this.#recordFailure(error, 'taking');
+      if (!this.#polling.signal.aborted && !startup.failsWith(error)) this.#recordFailure(error, 'taking');
     } finally {
       this.isPolling = false;
       this.requested -= max;

@@ -5,7 +5,7 @@ import type { WorkerEmitter, WorkerSettings } from './options.js';
 /** The settlement of a task; `bytes` is its approximate size in a request. */
 export type Settlement =
   | { readonly kind: 'complete'; readonly result: unknown; readonly bytes: number }
-  | { readonly kind: 'fail'; readonly failure: Failure; readonly bytes: number }
+  | { readonly kind: 'fail'; readonly failure: Failure; readonly thrown: unknown; readonly bytes: number }
   | { readonly kind: 'release'; readonly bytes: number };
 
 /**

@@ -32,6 +32,8 @@ describe('The settings of a worker', () => {
     { waitMs: 30_001 },
     { keepaliveTimeoutMs: 999 },
     { timeoutMs: 0 },
+    { handlers: { mail: { handle: mail, concurrency: 0 } } },
+    { handlers: { '*': { handle: mail, concurrency: 1 } } },
   ])('refuse %j', (more) => {
     expect(() => settingsOf(more)).toThrow(RangeError);
   });

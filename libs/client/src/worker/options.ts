@@ -1,9 +1,13 @@
 import { limits, type LeasedTask, type SettledOutcome, taskType } from '@spool/contracts';
+import { childLogger, type Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
-import { failureOf, type LeaseLoss } from './errors.js';
+import { errorOf, failureOf, type LeaseLoss } from './errors.js';
 
 /** A task as its handler sees it. */
-export interface WorkerTask extends LeasedTask {
+export interface WorkerTask<Payload = unknown> extends LeasedTask {
+  readonly payload: Payload;
+  /** The worker's logger, with the id, type, thread and attempt of this task. Silent if the worker has none. */
+  readonly logger: Logger;
   /**
    * Fires when this run no longer counts or must end: a LeaseLostError, a HandlerTimeoutError or a WorkerStoppedError.
    * The handler then has half a second to return. One that does not keeps its slot and holds back its thread in this
@@ -20,10 +24,17 @@ export interface WorkerTask extends LeasedTask {
  */
 export type Handler = (task: WorkerTask) => unknown;
 
-/** A handler with its own time limit, in milliseconds. */
-export interface TimedHandler {
-  readonly handle: Handler;
+/** The limits of one handler. */
+export interface HandlerLimits {
+  /** The time limit of a run, in milliseconds. */
   readonly timeoutMs?: number;
+  /** The number of tasks of its type that run at once, within the worker's `concurrency`. Not for `*`. */
+  readonly concurrency?: number;
+}
+
+/** A handler with its own limits. */
+export interface TimedHandler extends HandlerLimits {
+  readonly handle: Handler;
 }
 
 /**
@@ -41,6 +52,9 @@ export type WorkerConnection =
 
 /** Wraps a run: calls `run` once and returns its result. */
 export type AroundRun = (task: WorkerTask, run: () => Promise<unknown>) => Promise<unknown>;
+
+/** Wraps a handler: calls `next` once and returns its result. An exception fails the attempt. */
+export type HandlerMiddleware = <Result>(task: WorkerTask, next: () => Promise<Result>) => Promise<Result>;
 
 /** The behaviour of a worker. */
 export interface WorkerBehaviour {
@@ -67,6 +81,12 @@ export interface WorkerBehaviour {
   readonly onMetric?: (metric: WorkerMetric) => void;
   /** Wraps every run, for example in a span of a trace. An exception fails the attempt. */
   readonly onRun?: AroundRun;
+  /** Wraps every handler, inside `onRun`. The first is the outermost. */
+  readonly middleware?: readonly HandlerMiddleware[];
+  /** Receives failures, lost leases and errors, and is the parent of each `task.logger`. */
+  readonly logger?: Logger;
+  /** Whether `start` waits for a queue that does not exist yet, instead of rejecting; default false. */
+  readonly waitForQueue?: boolean;
 }
 
 /** The options of a worker. */
@@ -82,7 +102,7 @@ export interface WorkerEvents {
   /** A handler returned; its result is sent next. */
   readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
   /** A handler threw, timed out or did not exist; the failure is sent next. */
-  readonly failed: { readonly task: LeasedTask; readonly error: unknown; readonly durationMs: number };
+  readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
   /** Spool has the task's outcome. */
   readonly settled: { readonly task: LeasedTask; readonly outcome: SettledOutcome | 'released' };
   /** The worker has lost the task; this run does not count. */
@@ -95,7 +115,7 @@ export interface WorkerEvents {
   /** An overdue handler has returned; its slot is free. */
   readonly returnedLate: { readonly task: LeasedTask; readonly lateMs: number };
   /** An error after which the worker continues with a delay. Without a listener it becomes a process warning. */
-  readonly error: { readonly error: unknown; readonly during: WorkerActivity };
+  readonly error: { readonly error: Error; readonly during: WorkerActivity };
   /** The worker holds no task, and the last dequeue returned none. */
   readonly idle: { readonly queue: string };
 }
@@ -109,8 +129,8 @@ export type WorkerMetric = { readonly durationMs: number } & (
 );
 type RunEndingName = 'completed' | 'failed' | 'released' | 'lost';
 
-/** A listener of an event. */
-export type Listener<Event> = (event: Event) => void;
+/** A listener of an event. The worker does not wait for its promise, and reports a rejection. */
+export type Listener<Event> = (event: Event) => unknown;
 
 type Listeners<Names extends keyof WorkerEvents> = { [Name in Names]?: Set<Listener<WorkerEvents[Name]>> };
 
@@ -135,7 +155,8 @@ export class WorkerEmitter {
     if (listeners === undefined || listeners.size === 0) return false;
     for (const listener of listeners) {
       try {
-        listener(event);
+        const returned = listener(event);
+        if (returned instanceof Promise) returned.catch((error) => this.reportError(error, 'listening'));
       } catch (error) {
         this.reportError(error, 'listening');
       }
@@ -145,7 +166,7 @@ export class WorkerEmitter {
 
   /** Emits an `error` event, or a process warning if it has no listener or comes from one. */
   reportError(error: unknown, during: WorkerActivity): void {
-    if (during !== 'listening' && this.emit('error', { error, during })) return;
+    if (during !== 'listening' && this.emit('error', { error: errorOf(error), during })) return;
     const { type, message, stack } = failureOf(error).error;
     const detail = stack === undefined ? {} : { detail: stack };
     process.emitWarning(`${type} while ${during}: ${message}`, { type: 'SpoolWorker', ...detail });
@@ -168,6 +189,22 @@ export class WorkerEmitter {
   }
 }
 
+/** A logger whose lines name a task. */
+export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt }: LeasedTask): Logger =>
+  childLogger(logger, { taskId: id, queue, type, threadId, attempt });
+
+/** Writes the events that need attention to a log. */
+export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
+  events.on('failed', ({ task, error }) =>
+    taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
+  );
+  events.on('leaseLost', ({ task, loss }) => taskLogger(logger, task).warn({ loss }, 'The lease is lost.'));
+  events.on('overdue', ({ task }) => taskLogger(logger, task).warn({}, 'The handler ignores its signal.'));
+  events.on('error', ({ error, during }) =>
+    logger.error({ err: error }, `The worker failed while ${during}.`),
+  );
+};
+
 /** Finds the handler of a task's type; null if there is none. */
 export type HandlerChoice = (type: string | null) => TimedHandler | null;
 
@@ -182,7 +219,10 @@ export interface WorkerSettings {
   /** Null for the queue's setting. */
   readonly keepaliveTimeoutMs: number | null;
   readonly chooseHandler: HandlerChoice;
-  /** The types that it dequeues; null for all. */
+  readonly concurrencyByType: ReadonlyMap<string, number>;
+  readonly logger: Logger | null;
+  readonly waitForQueue: boolean;
+  /** The types that it dequeues together: those without a concurrency of their own; null for all. */
   readonly types: readonly string[] | null;
   readonly onMetric: (metric: WorkerMetric) => void;
   readonly onRun: AroundRun;
@@ -236,10 +276,25 @@ const typesOf = (handlers: Handlers): readonly string[] | null => {
   return types;
 };
 
+const concurrencyByTypeOf = (handlers: Handlers): Map<string, number> => {
+  const byType = new Map<string, number>();
+  if (typeof handlers === 'function') return byType;
+  for (const [type, handler] of Object.entries(handlers)) {
+    if (typeof handler === 'function' || handler.concurrency === undefined) continue;
+    if (type === '*') throw new RangeError('"*" has no concurrency of its own: set that of the worker.');
+    byType.set(type, wholeNumber(`concurrency of ${type}`, handler.concurrency, [1, maxTasks]));
+  }
+  return byType;
+};
+
+const aroundRunOf = ({ onRun = (_task, run) => run(), middleware = [] }: WorkerBehaviour): AroundRun =>
+  middleware.reduce<AroundRun>((outer, inner) => (task, run) => outer(task, () => inner(task, run)), onRun);
+
 /** Validates a worker's options and fills in the defaults. Throws a RangeError for a number or a type out of range. */
 export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
   const { concurrency = 10, keepaliveTimeoutMs, waitMs = 20_000 } = options;
   const leaseBounds = [limits.minKeepaliveTimeoutMs, limits.keepaliveTimeoutMs] as const;
+  const concurrencyByType = concurrencyByTypeOf(options.handlers);
   return {
     client: clientOf(options),
     queue: options.queue,
@@ -252,8 +307,11 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
         ? null
         : wholeNumber('keepaliveTimeoutMs', keepaliveTimeoutMs, leaseBounds),
     chooseHandler: handlerChoiceOf(options.handlers, options.timeoutMs),
-    types: typesOf(options.handlers),
+    concurrencyByType,
+    logger: options.logger ?? null,
+    waitForQueue: options.waitForQueue ?? false,
+    types: typesOf(options.handlers)?.filter((type) => !concurrencyByType.has(type)) ?? null,
     onMetric: options.onMetric ?? (() => undefined),
-    onRun: options.onRun ?? ((_task, run) => run()),
+    onRun: aroundRunOf(options),
   };
 };

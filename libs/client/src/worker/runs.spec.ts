@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import {
   failureOf,
   HandlerTimeoutError,
@@ -30,6 +30,7 @@ describe('A run that was not cancelled', () => {
     ['a cycle', cyclic],
     ['a BigInt', { n: 1n }],
     ['a function', () => 1],
+    ['a Map', { byId: new Map() }],
     ['a number that JSON changes', { n: 2 ** 60 }],
     ['too long a text', 'x'.repeat(70_000)],
   ])('fails without a retry when its result is %s', (_, value) => {
@@ -118,6 +119,39 @@ describe('The failure of a thrown value', () => {
     ['a BigInt', 1n, 'Something was thrown that has no text.'],
   ])('has a text for %s', (_, thrown, message) => {
     expect(failureOf(thrown)).toEqual({ error: { type: 'NOT_AN_ERROR', message }, retryable: true });
+  });
+
+  it('has its causes and aggregated errors in the stack, each once', () => {
+    const refused = new Error('Refused.', { cause: { port: 25 } });
+    const all = new AggregateError([refused, new RangeError('Too far.')], 'None worked.');
+    const error = new Error('Not sent.', { cause: all });
+    all.cause = error;
+    expect(failureOf(error).error.stack?.match(/^\S.*/gm)).toEqual([
+      'Error: Not sent.',
+      'Caused by: AggregateError: None worked.',
+      'Error 1 of 2: Error: Refused.',
+      'Caused by: {"port":25}',
+      'Error 2 of 2: RangeError: Too far.',
+    ]);
+  });
+
+  it('has at most 10 causes of 2,000 characters, 5 levels deep', () => {
+    const texts = Array.from({ length: 50 }, (_, index) => String(index).padEnd(5_000, 'x'));
+    const deep = texts.reduce((cause) => new Error('Again.', { cause }), new Error('First.'));
+    expect(failureOf(deep).error.stack?.match(/^Caused by/gm)).toHaveLength(5);
+    const wide = failureOf(new AggregateError(texts)).error.stack;
+    expect(wide?.match(/^Error \d+ of 50: .{2000}$/gm)).toHaveLength(10);
+    expect(wide).toMatch(/left out\.$/);
+  });
+
+  it('follows the errors of another copy of the package, and no other error of their name', async () => {
+    jest.resetModules();
+    const copy = await import('./errors.js');
+    expect(copy.NonRetryableError).not.toBe(NonRetryableError);
+    expect(failureOf(new copy.NonRetryableError('Never.')).retryable).toBe(false);
+    expect(failureOf(new copy.RetryAfterError(5)).retryAfterMs).toBe(5);
+    expect(failureOf(Object.assign(new Error('Other.'), { name: 'NonRetryableError' })).retryable).toBe(true);
+    expect(new NonRetryableError('Never.')).not.toBeInstanceOf(Permanent);
   });
 
   it('is cut to the limits of texts', () => {

@@ -1,16 +1,19 @@
 import { jsonText, limits, type LeasedTask } from '@spool/contracts';
+import { assertSerializable } from '../json.js';
+import { silentLogger, type Logger } from '../logger.js';
 import {
+  errorOf,
   failureOf,
   HandlerTimeoutError,
   LeaseLostError,
   NoHandlerError,
   NonRetryableError,
   RetryAfterError,
+  UnusableResultError,
   WorkerStoppedError,
-  type Failure,
 } from './errors.js';
 import type { HeldTask, HeldTasks, Settlement } from './leases.js';
-import type { WorkerEmitter, WorkerSettings, WorkerTask } from './options.js';
+import { taskLogger, type WorkerEmitter, type WorkerSettings, type WorkerTask } from './options.js';
 
 /** The end of a handler's run; `abandoned` if its signal fired and it did not return in time. */
 export type RunEnding =
@@ -25,26 +28,27 @@ const progressText = jsonText(limits.progressBytes, 'progress');
 /** Releases a task. */
 export const release: Settlement = { kind: 'release', bytes: itemBytes };
 
-const fail = (failure: Failure): Settlement => {
+const fail = (thrown: unknown): Settlement => {
+  const failure = failureOf(thrown);
   const { message, stack = '' } = failure.error;
-  return { kind: 'fail', failure, bytes: itemBytes + message.length + stack.length };
+  return { kind: 'fail', failure, thrown, bytes: itemBytes + message.length + stack.length };
 };
 
-const unusableResult = (message: string): Settlement =>
-  fail({ error: { message, type: 'UNUSABLE_RESULT' }, retryable: false });
+/** Throws a TypeError for a value that JSON changes, or that the service refuses. */
+const jsonTextOf = (value: unknown, path: string, schema: typeof resultText): string => {
+  assertSerializable(value, path);
+  const checked = schema.safeParse(value);
+  if (!checked.success) throw new TypeError(checked.error.issues.map(({ message }) => message).join(' '));
+  return checked.data;
+};
 
-/** Completes with a handler's result. An unusable result is not retried: a second run would repeat the work in vain. */
-const complete = (value: unknown): Settlement => {
-  if (value === undefined) return { kind: 'complete', result: undefined, bytes: itemBytes };
+const complete = (result: unknown): Settlement => {
+  if (result === undefined) return { kind: 'complete', result, bytes: itemBytes };
   try {
-    // JSON.stringify goes first: the schema would not end at a cycle.
-    if (JSON.stringify(value) === undefined) return unusableResult('The handler’s result has no JSON text.');
-  } catch (error) {
-    return unusableResult(`The handler’s result has no JSON text: ${failureOf(error).error.message}`);
+    return { kind: 'complete', result, bytes: itemBytes + jsonTextOf(result, '/result', resultText).length };
+  } catch (cause) {
+    return fail(new UnusableResultError(errorOf(cause).message, { cause }));
   }
-  const checked = resultText.safeParse(value);
-  if (checked.success) return { kind: 'complete', result: value, bytes: itemBytes + checked.data.length };
-  return unusableResult(checked.error.issues.map(({ message }) => message).join(' '));
 };
 
 const decidesRetry = (ending: RunEnding): boolean =>
@@ -60,9 +64,9 @@ export const settlementOf = (ending: RunEnding, reason: Error | null): Settlemen
   if (ending.kind === 'returned') return complete(ending.value);
   if (!decidesRetry(ending)) {
     if (reason instanceof WorkerStoppedError) return release;
-    if (reason instanceof HandlerTimeoutError) return fail(failureOf(reason));
+    if (reason instanceof HandlerTimeoutError) return fail(reason);
   }
-  return fail(failureOf(ending.kind === 'threw' ? ending.thrown : reason));
+  return fail(ending.kind === 'threw' ? ending.thrown : reason);
 };
 
 /** How long a handler may take to return after its signal fired, before the worker abandons it. */
@@ -94,20 +98,14 @@ const endingOf = (
     );
   });
 
-const checkProgress = (value: unknown): void => {
-  // JSON.stringify goes first: the schema would not end at a cycle.
-  if (JSON.stringify(value) === undefined) throw new TypeError('This progress has no JSON text.');
-  const checked = progressText.safeParse(value);
-  if (!checked.success) throw new TypeError(checked.error.issues.map(({ message }) => message).join(' '));
-};
-
-const workerTaskOf = (held: HeldTask, onProgress: () => void): WorkerTask => ({
+const workerTaskOf = (held: HeldTask, onProgress: () => void, logger: Logger | null): WorkerTask => ({
   ...held.task,
+  logger: logger === null ? silentLogger : taskLogger(logger, held.task),
   get signal() {
     return held.signal;
   },
   progress: (value) => {
-    checkProgress(value);
+    jsonTextOf(value, '/progress', progressText);
     held.progress = { value };
     onProgress();
   },
@@ -154,6 +152,8 @@ export class Runs {
   averageMs: number | null = null;
   /** The number of abandoned runs that have not returned. Each keeps its slot. */
   overdue = 0;
+  /** The handlers that have not returned, of each type with a concurrency of its own. */
+  readonly #runningByType = new Map<string, number>();
 
   constructor(private readonly parts: RunParts) {}
 
@@ -167,6 +167,7 @@ export class Runs {
         awaitingLanes.add(onEnd);
         continue;
       }
+      if (this.#isTypeFull(next.task)) continue;
       free -= 1;
       held.move(next, 'running');
       void this.#run(next);
@@ -187,12 +188,27 @@ export class Runs {
     const { settings, onProgress } = this.parts;
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
-    const task = workerTaskOf(held, onProgress);
+    const task = workerTaskOf(held, onProgress, settings.logger);
     const run = async () => await settings.onRun(task, async () => await handler.handle(task));
     const running = run();
+    if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
     if (ending.kind === 'abandoned') this.#keepSlot(held, running);
     return ending;
+  }
+
+  #isTypeFull({ type }: LeasedTask): boolean {
+    if (type === null) return false;
+    const concurrency = this.parts.settings.concurrencyByType.get(type);
+    return concurrency !== undefined && (this.#runningByType.get(type) ?? 0) >= concurrency;
+  }
+
+  #countRun({ type }: LeasedTask, running: Promise<unknown>): void {
+    if (type === null) return;
+    const add = (runs: number) => this.#runningByType.set(type, (this.#runningByType.get(type) ?? 0) + runs);
+    const end = () => add(-1);
+    add(1);
+    running.then(end, end);
   }
 
   /** Keeps the slot and the lane of an abandoned run until it returns. */
@@ -222,8 +238,7 @@ export class Runs {
     if (settlement?.kind === 'complete') {
       events.emit('completed', { task, result: settlement.result, durationMs });
     } else if (settlement?.kind === 'fail') {
-      const reason = cancelReason ?? settlement.failure.error;
-      const error: unknown = ending.kind === 'threw' ? ending.thrown : reason;
+      const error = errorOf(ending.kind === 'threw' ? ending.thrown : settlement.thrown);
       events.emit('failed', { task, error, durationMs });
     }
   }

@@ -1,8 +1,10 @@
 import { SpoolProblem } from '../errors.js';
 import { WorkerStoppedError } from './errors.js';
-import { Backoff, Exchanges, nextRequest, prefetchCount } from './exchanges.js';
+import { Backoff, Exchanges, nextRequest, prefetchCount, type ExchangeParts } from './exchanges.js';
 import { HeldTasks, Leases, type HeldTask } from './leases.js';
+import { LimitedTypes } from './limited-types.js';
 import {
+  logEvents,
   WorkerEmitter,
   workerSettingsOf,
   type Listener,
@@ -11,6 +13,7 @@ import {
   type WorkerSettings,
 } from './options.js';
 import { abortGraceMs, release, Runs } from './runs.js';
+import { Startup } from './startup.js';
 
 /** How to stop a worker. */
 export interface StopOptions {
@@ -44,7 +47,9 @@ export class Worker {
   readonly #backoff = new Backoff(() => this.#schedule());
   readonly #leases: Leases;
   readonly #exchanges: Exchanges;
+  readonly #limitedTypes: LimitedTypes;
   readonly #runs: Runs;
+  readonly #startup: Startup;
   /** Null until the queue's setting is known. */
   #keepaliveTimeoutMs: number | null = null;
   #isReadingQueue = false;
@@ -58,21 +63,26 @@ export class Worker {
   constructor(options: WorkerOptions) {
     const settings = workerSettingsOf(options);
     const events = new WorkerEmitter(settings.onMetric);
+    if (settings.logger !== null) logEvents(events, settings.logger);
     const held = this.#held;
     const schedule = (): void => this.#schedule();
     const leases = new Leases(settings, held, events, schedule);
     this.#settings = settings;
     this.#events = events;
     this.#leases = leases;
-    this.#exchanges = new Exchanges({
+    this.#startup = new Startup(settings.waitForQueue, () => void this.stop());
+    const parts: ExchangeParts = {
       settings,
       held,
       leases,
       events,
       backoff: this.#backoff,
+      startup: this.#startup,
       onTaken: (taken) => this.#accept(taken),
       onEnd: schedule,
-    });
+    };
+    this.#exchanges = new Exchanges(parts);
+    this.#limitedTypes = new LimitedTypes(parts);
     const onProgress = (): void => void leases.sendProgress();
     this.#runs = new Runs({ settings, held, events, onProgress, onEnd: schedule });
   }
@@ -94,14 +104,19 @@ export class Worker {
     return this.#events.on(name, listener);
   }
 
-  /** Starts the worker; a second call does nothing. Throws an Error after {@link stop}. */
-  start(): void {
+  /**
+   * Starts the worker. Resolves when Spool has accepted its first dequeue, or at {@link stop}; it waits while Spool is
+   * away. For a wrong key, scope or queue it rejects with the SpoolProblem, and the worker stops. A second call waits for
+   * the same start. Throws an Error after {@link stop}.
+   */
+  start(): Promise<void> {
     if (this.#stopping !== null) throw new Error('This worker was stopped: make a new one.');
-    if (this.#isStarted) return;
+    if (this.#isStarted) return this.#startup.ended;
     this.#isStarted = true;
     const { keepaliveTimeoutMs } = this.#settings;
     if (keepaliveTimeoutMs !== null) this.#startLeases(keepaliveTimeoutMs);
     this.#schedule();
+    return this.#startup.ended;
   }
 
   /**
@@ -116,7 +131,9 @@ export class Worker {
 
   async #stop(graceMs: number): Promise<void> {
     const empty = new Promise<void>((resolve) => (this.#onEmpty = resolve));
+    this.#startup.end();
     this.#exchanges.endPolling();
+    this.#limitedTypes.end();
     this.#release([...this.#held.in('waiting')]);
     const grace = setTimeout(() => this.#cancelRuns(), graceMs);
     const end = setTimeout(() => this.#abandonAll(), graceMs + abortGraceMs + lastSettlementsMs);
@@ -166,7 +183,7 @@ export class Worker {
     } catch (error) {
       if (error instanceof SpoolProblem && error.code === 'forbidden') {
         this.#startLeases(defaultKeepaliveTimeoutMs);
-      } else {
+      } else if (!this.#startup.failsWith(error)) {
         this.#backoff.recordFailure(error);
         this.#events.reportError(error, 'reading the queue');
       }
@@ -195,15 +212,21 @@ export class Worker {
       return;
     }
     while (!this.#backoff.isActive && this.#sendNext(keepaliveTimeoutMs));
+    if (!this.#backoff.isActive && this.#stopping === null) this.#limitedTypes.poll(keepaliveTimeoutMs);
+  }
+
+  /** The number of tasks that may be running or waiting, beside those of limited types. */
+  get #capacity(): number {
+    const { concurrency, prefetch, types } = this.#settings;
+    return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, this.#runs.averageMs);
   }
 
   /** Sends the next request; returns false if there is none. */
   #sendNext(keepaliveTimeoutMs: number): boolean {
-    const { concurrency, prefetch } = this.#settings;
     const { requested, settling, isPolling } = this.#exchanges;
     const settled = [...this.#held.in('settled')];
     const next = nextRequest({
-      capacity: concurrency + prefetchCount(prefetch, concurrency, this.#runs.averageMs),
+      capacity: this.#capacity + this.#limitedTypes.held,
       held: this.#held.in('waiting').size + this.#held.in('running').size + this.#runs.overdue,
       requested,
       pending: settled.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
@@ -224,7 +247,8 @@ export class Worker {
   }
 
   #reportIdle(): void {
-    const isIdle = this.#held.isEmpty && this.#exchanges.isQueueEmpty;
+    const isQueueEmpty = this.#exchanges.isQueueEmpty || this.#settings.types?.length === 0;
+    const isIdle = this.#held.isEmpty && isQueueEmpty && this.#limitedTypes.isQueueEmpty;
     if (isIdle && !this.#isIdle) this.#events.emit('idle', { queue: this.#settings.queue });
     this.#isIdle = isIdle;
   }
@@ -232,6 +256,6 @@ export class Worker {
   #endIfEmpty(): void {
     if (this.#onEmpty === null || !this.#held.isEmpty) return;
     const { settling, isPolling } = this.#exchanges;
-    if (settling === 0 && !isPolling) this.#onEmpty();
+    if (settling === 0 && !isPolling && !this.#limitedTypes.isPolling) this.#onEmpty();
   }
 }

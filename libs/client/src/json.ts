@@ -1,0 +1,134 @@
+import { limits } from '@spool/contracts';
+import { NotSerializableError } from './errors.js';
+
+type NeverJson =
+  | bigint
+  | symbol
+  | undefined
+  | ((...parameters: never[]) => unknown)
+  | ReadonlyMap<unknown, unknown>
+  | ReadonlySet<unknown>
+  | PromiseLike<unknown>
+  | RegExp
+  | ArrayBuffer
+  | ArrayBufferView;
+
+/** The type with `never` in place of each part that JSON loses. `unknown` passes, and is checked at run time. */
+export type Serializable<Value> = unknown extends Value
+  ? unknown
+  : Value extends NeverJson
+    ? never
+    : Value extends string | number | boolean | null | { toJSON(): unknown }
+      ? Value
+      : Value extends readonly (infer Item)[]
+        ? readonly Serializable<Item>[]
+        : { readonly [Name in keyof Value]: Serializable<Value[Name]> | Extract<Value[Name], undefined> };
+
+/** Whether a value is an object or an array. */
+export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;
+
+/** The built-in class of a value of any realm, such as `Map`; `Object` for the classes of applications. */
+export const builtInClassOf = (value: unknown): string => Object.prototype.toString.call(value).slice(8, -1);
+
+/** A part of a value that JSON loses. */
+interface Loss {
+  readonly path: string;
+  readonly reason: string;
+}
+
+const lost = (reason: string): Loss => ({ path: '', reason });
+
+const findLossInMembers = (value: object, ancestors: object[]): Loss | null => {
+  if (ancestors.includes(value)) return lost('contains itself: send an id instead');
+  if (ancestors.length >= limits.payloadLevels)
+    return lost(`is nested more than ${limits.payloadLevels} levels deep: flatten the value`);
+  const isArray = Array.isArray(value);
+  const members: unknown[] = isArray ? value : Object.values(value);
+  ancestors.push(value);
+  for (let index = 0; index < members.length; index += 1) {
+    // A member that JSON leaves out is read as undefined again.
+    const loss = !isArray && members[index] === undefined ? null : findLoss(members[index], ancestors);
+    if (loss !== null)
+      return { ...loss, path: `/${isArray ? index : Object.keys(value)[index]}${loss.path}` };
+  }
+  ancestors.pop();
+  return null;
+};
+
+const findLoss = (value: unknown, ancestors: object[]): Loss | null => {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return null;
+  if (value === undefined) return lost('is undefined: send null');
+  if (typeof value === 'number')
+    return Number.isFinite(value) ? null : lost(`is ${value}: send null or a string`);
+  if (!isRecord(value)) return lost(`is a ${typeof value}: send a string, or leave it out`);
+  if (ArrayBuffer.isView(value)) return lost('is binary: send it as base64');
+  const name = builtInClassOf(value);
+  if (name === 'Date' && Number.isNaN(Number(value)))
+    return lost('is an invalid Date: send a valid one, or null');
+  if (typeof value['toJSON'] === 'function') return null;
+  if (name === 'Object' || name === 'Array') return findLossInMembers(value, ancestors);
+  return lost(`is an instance of ${name}: send a plain object or an array`);
+};
+
+/** Throws a NotSerializableError for a value of which JSON loses a part. An object with `toJSON` chooses its own form. */
+export const assertSerializable = (value: unknown, path: string): void => {
+  const loss = findLoss(value, []);
+  if (loss !== null) throw new NotSerializableError(`${path}${loss.path}`, loss.reason);
+};
+
+/** The members of requests and responses that hold the application's own values. */
+const isDataName = (name: string): boolean => name === 'payload' || name === 'result' || name === 'progress';
+
+/** Applies {@link assertSerializable} to every payload, result and progress of a request. */
+export const assertSerializableBody = (body: unknown, needsPayload: boolean, path = ''): void => {
+  if (!isRecord(body)) return;
+  for (const name of Object.keys(body)) {
+    const member = body[name];
+    if (isDataName(name)) {
+      if (member !== undefined || needsPayload) assertSerializable(member, `${path}/${name}`);
+    } else if (isRecord(member)) {
+      assertSerializableBody(member, needsPayload, `${path}/${name}`);
+    }
+  }
+};
+
+/** The members of requests and responses that hold times. */
+type TimeName = `${string}At` | 'at' | 'from' | 'to' | 'since' | 'until' | 'anchor' | 'lookedBackTo';
+const timeName = /At$|^(at|from|to|since|until|anchor|lookedBackTo)$/;
+
+/** A request as callers write it: arrays may be readonly, and times may be Dates. */
+export type Input<Value, Name = ''> = Value extends string
+  ? Value | (Name extends TimeName ? Date : never)
+  : Value extends readonly (infer Item)[]
+    ? readonly Input<Item>[]
+    : Value extends object
+      ? { [Member in keyof Value]: Input<Value[Member], Member> }
+      : Value;
+
+const undatedNames = ['payload', 'result', 'progress', 'tags', 'signal', 'logger'] as const;
+
+/** A response whose times are Dates. */
+export type WithDates<Value, Name = ''> = Name extends (typeof undatedNames)[number]
+  ? Value
+  : Value extends string
+    ? Name extends TimeName
+      ? Date
+      : Value
+    : Value extends (...parameters: never[]) => unknown
+      ? Value
+      : { [Member in keyof Value]: WithDates<Value[Member], Member> };
+
+const datedMember = (value: unknown, name: string): unknown => {
+  if (undatedNames.some((undated) => undated === name)) return value;
+  if (typeof value === 'string') return timeName.test(name) ? new Date(value) : value;
+  if (Array.isArray(value)) return value.map((item) => datedMember(item, ''));
+  if (!isRecord(value) || builtInClassOf(value) === 'Date') return value;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, datedMember(member, key)]));
+};
+
+/** A copy of a response, or of a handler's task, with Dates for its times. Payloads and results stay as they are. */
+export function withDates<Value>(response: Value): WithDates<Value>;
+export function withDates(response: unknown): unknown {
+  return datedMember(response, '');
+}

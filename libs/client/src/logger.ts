@@ -1,0 +1,25 @@
+/** The structured part of a line of the log. An error is under `err`, where pino and bunyan expect it. */
+export type LogFields = Readonly<Record<string, unknown>>;
+
+/** A logger in the style of pino and bunyan. `console` is one too. */
+export interface Logger {
+  debug(fields: LogFields, message: string): void;
+  info(fields: LogFields, message: string): void;
+  warn(fields: LogFields, message: string): void;
+  error(fields: LogFields, message: string): void;
+  child?(fields: LogFields): Logger;
+}
+
+const ignore = (): void => undefined;
+
+/** Writes nothing. */
+export const silentLogger: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+
+/** A logger that adds fields to every line. */
+export const childLogger = (parent: Logger, context: LogFields): Logger => {
+  const at = (level: Exclude<keyof Logger, 'child'>) => (fields: LogFields, message: string) =>
+    parent[level]({ ...context, ...fields }, message);
+  return (
+    parent.child?.(context) ?? { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') }
+  );
+};
