@@ -378,6 +378,13 @@ export class ApiReader {
     await this.send('PUT', `/v1/queues/${queue}`, configuration);
   }
 
+  /** Holds or releases the thread that an id names in a queue. */
+  async setHeld(queue: string, threadId: string, isHeld: boolean): Promise<void> {
+    await this.send('POST', `/v1/threads/${threadId}/${isHeld ? 'hold' : 'release'}?queue=${queue}`, {
+      reason: 'proof',
+    });
+  }
+
   /** Creates a schedule or replaces its configuration. */
   async putSchedule(name: string, configuration: object): Promise<void> {
     await this.send('PUT', `/v1/schedules/${name}`, configuration);

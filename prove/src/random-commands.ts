@@ -21,11 +21,12 @@ export interface OperationFilter {
   readonly ids?: readonly number[];
 }
 
-/** The action of a command: a call, new settings of a queue, an operation or its undo, or a step of the clock. */
+/** The action of a command: a call, new settings of a queue, a hold, an operation or its undo, or a step of the clock. */
 export type Action =
   | { readonly kind: 'call'; readonly request: CallRequest }
   | { readonly kind: 'configure'; readonly queue: string; readonly change: Partial<Queue> }
   | { readonly kind: 'operate'; readonly action: 'restart' | 'delete'; readonly filter: OperationFilter }
+  | { readonly kind: 'hold'; readonly queue: string; readonly threadId: string; readonly isHeld: boolean }
   | { readonly kind: 'undo'; readonly choice: number }
   | { readonly kind: 'step-clock'; readonly byMs: number };
 
@@ -304,7 +305,20 @@ const pauseOrResume = fc
     toAction: (world) => call({ queue: world.queue(queue), queueCommand }),
   }));
 
+const holdOrRelease = fc
+  .record({ queue: choice, thread: fc.nat(2), isHeld: fc.boolean() })
+  .map(({ queue, thread, isHeld }): RandomCommand => ({
+    name: isHeld ? 'hold a thread' : 'release a thread',
+    toAction: (world) => ({
+      kind: 'hold',
+      queue: world.queue(queue),
+      threadId: world.thread(thread) ?? '',
+      isHeld,
+    }),
+  }));
+
 const change = fc.oneof(
+  fc.record({ retryOrder: fc.constantFrom('compete', 'block'), onDeath: fc.constantFrom('advance', 'hold') }),
   fc.record({ maxAttempts: fc.integer({ min: 1, max: 3 }) }),
   fc.record({ backoff: fc.constant<Backoff>({ type: 'fixed', initialMs: 1_000, factor: 1, maxMs: 1_000 }) }),
   fc.record({ keepaliveTimeoutMs: fc.constantFrom(30_000, 60_000) }),
@@ -335,6 +349,7 @@ const usualCommands = [
   { weight: 2, arbitrary: operate },
   { weight: 2, arbitrary: undo },
   { weight: 1, arbitrary: pauseOrResume },
+  { weight: 2, arbitrary: holdOrRelease },
   { weight: 1, arbitrary: configure },
 ];
 
@@ -362,6 +377,11 @@ const dequeueFour = (queue: number): RandomCommand => ({
   toAction: (world) => call({ queue: world.queue(queue), claim: claimOf(4, 7) }),
 });
 
+const restartAll = (queue: number): RandomCommand => ({
+  name: 'restart by queue',
+  toAction: (world) => ({ kind: 'operate', action: 'restart', filter: { queue: world.queue(queue) } }),
+});
+
 /** Tasks of a queue die, are restarted by an operation, and fail before it is undone: too rare among single commands. */
 const outage = choice.map((queue): RandomCommand[] => {
   const failure = { retryAfterMs: dayMs, errorType: 'Timeout' };
@@ -369,10 +389,7 @@ const outage = choice.map((queue): RandomCommand[] => {
     enqueueOne(queue),
     dequeueFour(queue),
     failAll({ ...failure, retryable: false }),
-    {
-      name: 'restart by queue',
-      toAction: (world) => ({ kind: 'operate', action: 'restart', filter: { queue: world.queue(queue) } }),
-    },
+    restartAll(queue),
     dequeueFour(queue),
     failAll({ ...failure, retryable: true }),
     {
@@ -395,12 +412,39 @@ const longRun = choice.map((queue): RandomCommand[] => {
   return [enqueueOne(queue), dequeueFour(queue), extendAll, extendAll, extendAll];
 });
 
+/** The head of a strict thread fails, dies, and is retried in front: too rare among single commands. */
+const ledger = fc.record({ queue: choice, thread: fc.nat(2) }).map(({ queue, thread }): RandomCommand[] => {
+  const strict = { retryOrder: 'block', onDeath: 'hold', deadLetter: { mode: 'retain' } } as const;
+  const failure = { retryAfterMs: 0, errorType: 'Timeout' };
+  const sentIn = (world: ModelWorld): SentTask => ({
+    marker: newMarker(),
+    threadId: world.thread(thread),
+    maxAttempts: 3,
+  });
+  return [
+    {
+      name: 'configure a ledger',
+      toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change: strict }),
+    },
+    {
+      name: 'enqueue 2',
+      toAction: (world) => call({ queue: world.queue(queue), sent: [sentIn(world), sentIn(world)] }),
+    },
+    dequeueFour(queue),
+    failAll({ ...failure, retryable: true }),
+    dequeueFour(queue),
+    failAll({ ...failure, retryable: false }),
+    restartAll(queue),
+  ];
+});
+
 const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbitrary<RandomCommand[]> => {
   const one = fc.oneof(...commands).map((command) => [command]);
   const parts = fc.oneof(
     { weight: 40, arbitrary: one },
     { weight: 1, arbitrary: outage },
     { weight: 1, arbitrary: longRun },
+    { weight: 2, arbitrary: ledger },
   );
   return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());
 };

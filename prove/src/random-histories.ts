@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OperationTask, TaskDetail, TaskSummary } from '@spool/contracts';
-import { phaseOf, retentionEndMs, type Task } from '@spool/oracle/installation.js';
-import { perform } from '@spool/oracle/model.js';
+import { phaseOf, queueNamed, retentionEndMs, type Task } from '@spool/oracle/installation.js';
+import { perform, setHeld, threadName } from '@spool/oracle/model.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
 import * as fc from 'fast-check';
@@ -215,6 +215,8 @@ class HistoryRun {
         return await this.configure(name, action);
       case 'operate':
         return await this.operate(name, action);
+      case 'hold':
+        return await this.hold(name, action);
       case 'undo':
         return await this.undo(action.choice);
       case 'step-clock':
@@ -237,6 +239,17 @@ class HistoryRun {
     Object.assign(queue, change);
     const { name: _name, paused: _paused, ...configuration } = queue;
     await this.reader.putQueue(queueName, configuration);
+    return [];
+  }
+
+  private async hold(
+    name: string,
+    { queue, threadId, isHeld }: Extract<Action, { kind: 'hold' }>,
+  ): Promise<readonly string[]> {
+    const { model } = this.world;
+    this.log.push(`${name}: ${threadId} of ${queue}`);
+    setHeld(model, threadName(model, queue, threadId) ?? '', isHeld, Math.floor(nowMs()));
+    await this.reader.setHeld(queue, threadId, isHeld);
     return [];
   }
 
@@ -385,8 +398,10 @@ class HistoryRun {
       task.id = Number(found.id);
       if (source !== undefined) source.replacedBy = task.id;
       const arrivedAtMs = Date.parse(found.enqueuedAt);
-      task.scheduledAtMs = Math.max(arrivedAtMs, restartTimes.get(task.id) ?? arrivedAtMs);
-      task.eligibleAtMs = task.scheduledAtMs;
+      if (task.isPinned !== true)
+        task.scheduledAtMs = Math.max(arrivedAtMs, restartTimes.get(task.id) ?? arrivedAtMs);
+      const isFair = queueNamed(model, task.queue).ordering === 'fair';
+      task.eligibleAtMs = Math.max(task.scheduledAtMs, isFair ? arrivedAtMs : 0);
       if (Math.abs(arrivedAtMs - nowMs()) > arrivalTimeoutMs)
         differences.push(`task ${task.id} arrived at ${found.enqueuedAt}`);
       this.confirmed.add(task);

@@ -19,6 +19,8 @@ export interface Queue {
   maxRunMs: number;
   deadLetter: DeadLetter;
   ordering: 'scheduled' | 'fair';
+  retryOrder: 'compete' | 'block';
+  onDeath: 'advance' | 'hold';
   threadScope: 'installation' | 'queue';
   /** The most tasks in progress (L1, L3). Rates leave the service a choice: `limit.ts` judges them. */
   limits: { maxInProgress?: number; perKey?: { maxInProgress: number } };
@@ -65,6 +67,8 @@ export interface Task {
   scheduledAtMs: number;
   /** The time that orders its queue: `scheduledAtMs`, but in a fair queue not before it became eligible. */
   eligibleAtMs: number;
+  /** Set while it stays in front of its thread (R23, R24). */
+  isPinned?: true;
   attempt: number;
   maxAttempts: number;
   /** Its own backoff; null for the one that its queue has at the time of the failure. */
@@ -102,6 +106,8 @@ export interface Installation {
   queues: Queue[];
   tasks: Task[];
   lastArrivals: LastArrival[];
+  /** The held threads, each with the task whose death holds it (R22, R23). The list is replaced, never changed. */
+  holds: readonly { thread: string; deadId: number | null }[];
   dedupKeys: DedupKey[];
   nextId: number;
   nextToken: number;
@@ -120,6 +126,8 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     maxRunMs: 0,
     deadLetter: { mode: 'retain' },
     ordering: 'scheduled',
+    retryOrder: 'compete',
+    onDeath: 'advance',
     limits: {},
     inheritPriority: false,
     threadScope: 'installation',
@@ -130,6 +138,7 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     queues: queues.map((queue) => ({ ...defaults, ...queue })),
     tasks: [],
     lastArrivals: [],
+    holds: [],
     dedupKeys: [],
     nextId: firstId,
     nextToken: 1,
@@ -173,7 +182,8 @@ export function retentionEndMs(installation: Installation, task: Task): number |
 
 type Phase = 'paused' | 'waiting' | 'backoff' | 'scheduled' | 'ready';
 
-function byScheduleThenId(left: Task, right: Task): number {
+function byPlaceInThread(left: Task, right: Task): number {
+  if (left.isPinned !== right.isPinned) return left.isPinned ? -1 : 1;
   return left.scheduledAtMs - right.scheduledAtMs || left.id - right.id;
 }
 
@@ -194,11 +204,11 @@ export function liveThreads(installation: Installation): string[] {
   return [...new Set(names)].sort();
 }
 
-/** The members of a thread in running order: the IN_PROGRESS one first, then by `(scheduledAt, id)`. */
+/** The members of a thread in running order: the IN_PROGRESS or pinned one first, then by `(scheduledAt, id)`. */
 export function membersOf(installation: Installation, thread: string): Task[] {
   const members = installation.tasks.filter((task) => isLive(task) && task.thread === thread);
   const running = members.filter((member) => member.state === 'IN_PROGRESS');
-  const enqueued = members.filter((member) => member.state === 'ENQUEUED').sort(byScheduleThenId);
+  const enqueued = members.filter((member) => member.state === 'ENQUEUED').sort(byPlaceInThread);
   return [...running, ...enqueued];
 }
 
@@ -207,9 +217,10 @@ export function headOf(installation: Installation, thread: string): Task | undef
   return membersOf(installation, thread).find((member) => member.state === 'ENQUEUED');
 }
 
-/** Whether a task is free, or the head of a thread without an IN_PROGRESS member (R2), due or not. */
+/** Whether a task is free, or the head of a thread without a hold and an IN_PROGRESS member (R2, R22), due or not. */
 export function isEligible(installation: Installation, task: Task): boolean {
   if (task.state !== 'ENQUEUED') return false;
+  if (installation.holds.some(({ thread }) => thread === task.thread)) return false;
   return task.thread === null || membersOf(installation, task.thread)[0] === task;
 }
 

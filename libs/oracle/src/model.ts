@@ -246,7 +246,11 @@ function arrive(installation: Installation, arrival: Arrival): Task {
 }
 
 /** The name of a thread with its scope, so that equal ids in two scopes differ. */
-function threadName(installation: Installation, queueName: string, threadId: string | null): string | null {
+export function threadName(
+  installation: Installation,
+  queueName: string,
+  threadId: string | null,
+): string | null {
   if (threadId === null) return null;
   const isOfQueue = queueNamed(installation, queueName).threadScope === 'queue';
   return isOfQueue ? `${queueName}/${threadId}` : `/${threadId}`;
@@ -330,7 +334,7 @@ function restart(
     const newId = installation.nextId;
     applyChange(installation, nowMs, () => {
       const { queue, thread, type, priority, limitKey, maxAttempts, backoff } = dead;
-      arrive(installation, {
+      const restarted = arrive(installation, {
         queue,
         thread,
         type,
@@ -342,6 +346,11 @@ function restart(
         scheduledAtMs: Math.max(nowMs, request.scheduledAtMs ?? nowMs),
         restartedFrom: id,
       });
+      if (installation.holds.some(({ deadId }) => deadId === id)) {
+        restarted.isPinned = true;
+        restarted.scheduledAtMs = request.scheduledAtMs ?? dead.scheduledAtMs;
+        endHold(installation, thread);
+      }
       dead.state = 'RESTARTED';
       dead.replacedBy = newId;
       dead.retainedFromMs = nowMs;
@@ -363,6 +372,7 @@ function revert(installation: Installation, newIds: readonly number[], nowMs: nu
     if (restarted === undefined || hasStarted || dead?.replacedBy !== id)
       return { id, status: 'error', code: 'task_not_found' };
     restarted.state = 'DELETED';
+    if (restarted.isPinned) holdAfterDeath(installation, dead);
     dead.state = 'DEAD';
     dead.replacedBy = null;
     dead.retainedFromMs = dead.endedAtMs;
@@ -466,6 +476,7 @@ function release(
   return endLeases(installation, items, nowMs, ({ task }, { delayMs }) => {
     task.state = 'ENQUEUED';
     task.attempt -= 1;
+    if (blocksThread(installation, task)) task.isPinned = true;
     if (delayMs !== undefined) task.scheduledAtMs = nowMs + delayMs;
     return { scheduledAtMs: task.scheduledAtMs };
   });
@@ -507,6 +518,7 @@ function die(installation: Installation, task: Task, nowMs: number): void {
   const { deadLetter: policy, retention } = queueNamed(installation, task.queue);
   task.endedAtMs = nowMs;
   task.retainedFromMs = nowMs;
+  holdAfterDeath(installation, task);
   switch (policy.mode) {
     case 'retain':
       task.state = retention.deadMs === 0 ? 'DISCARDED' : 'DEAD';
@@ -545,6 +557,8 @@ function failAttempt(
     return { outcome: 'dead' };
   }
   task.state = 'ENQUEUED';
+  if (blocksThread(installation, task)) task.isPinned = true;
+  else delete task.isPinned;
   task.scheduledAtMs = nowMs + (failure.retryAfterMs ?? retryDelayMs(installation, task));
   return { outcome: 'retrying', scheduledAtMs: task.scheduledAtMs };
 }
@@ -614,4 +628,29 @@ function reschedule(
 function setPaused(installation: Installation, queueName: string, paused: boolean): ItemResult[] {
   queueNamed(installation, queueName).paused = paused;
   return [];
+}
+
+/** R24: whether a task that comes back from its worker stays in front. */
+function blocksThread(installation: Installation, { thread, queue }: Task): boolean {
+  return thread !== null && queueNamed(installation, queue).retryOrder === 'block';
+}
+
+function endHold(installation: Installation, thread: string | null): void {
+  installation.holds = installation.holds.filter((hold) => hold.thread !== thread);
+}
+
+/** R23: a death holds its thread if its queue says so, instead of any other hold. */
+function holdAfterDeath(installation: Installation, { id, thread, queue }: Task): void {
+  if (thread === null || queueNamed(installation, queue).onDeath !== 'hold') return;
+  endHold(installation, thread);
+  installation.holds = [...installation.holds, { thread, deadId: id }];
+}
+
+/** R22: holds or releases a thread, with or without members. The hold of a death is not replaced. */
+export function setHeld(installation: Installation, thread: string, isHeld: boolean, nowMs: number): void {
+  applyChange(installation, nowMs, () => {
+    if (!isHeld) endHold(installation, thread);
+    else if (installation.holds.every((hold) => hold.thread !== thread))
+      installation.holds = [...installation.holds, { thread, deadId: null }];
+  });
 }
