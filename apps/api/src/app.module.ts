@@ -24,6 +24,8 @@ import { ErrorGroupsService } from './dead-tasks/error-groups.service.js';
 import { ChangeFeed } from './events/change-feed.js';
 import { EventsController } from './events/events.controller.js';
 import { EventsService } from './events/events.service.js';
+import { ForecastsController } from './forecasts/forecasts.controller.js';
+import { ForecastsService } from './forecasts/forecasts.service.js';
 import { LoadShedder, RateLimits } from './http/admission.js';
 import { Cursors } from './http/cursor.js';
 import { OpenApiController } from './http/openapi.js';
@@ -92,6 +94,7 @@ const controllers = [
   LeasesController,
   TaskLogsController,
   ThreadsController,
+  ForecastsController,
   DeadTasksController,
   OperationsController,
   SchedulesController,
@@ -125,6 +128,7 @@ const services: Provider[] = [
   EventsService,
   ExchangeService,
   FirstCredentialsFile,
+  ForecastsService,
   IdentityProvider,
   InstallationCache,
   KeepaliveService,

@@ -44,6 +44,11 @@ export class Queues {
     return this.transport.call(routes.getQueue, { params: { queue } }, options);
   }
 
+  /** The tasks that would be dequeued next, and the first that may not yet, each with its reason. */
+  next(queue: string, query: QueryOf<typeof routes.getNextTasks> = {}, options?: CallOptions) {
+    return this.transport.call(routes.getNextTasks, { params: { queue }, query }, options);
+  }
+
   /** Pauses a queue on every replica (R14). */
   pause(queue: string, request: BodyOf<typeof routes.pauseQueue> = {}, options?: CallOptions) {
     return this.transport.call(routes.pauseQueue, { params: { queue }, body: request }, options);

@@ -61,6 +61,11 @@ export class Threads {
     return this.transport.call(routes.listThreadHistory, { params: { threadId }, query }, options);
   }
 
+  /** Plays a change on a copy: the order of each thread before and after. It changes nothing. */
+  forecast(request: BodyOf<typeof routes.forecast>, options?: CallOptions) {
+    return this.transport.call(routes.forecast, { body: request }, options);
+  }
+
   /** Lists held threads, oldest hold first. */
   holds(query: QueryOf<typeof routes.listThreadHolds> = {}, options?: CallOptions) {
     return this.transport.call(routes.listThreadHolds, { query }, options);

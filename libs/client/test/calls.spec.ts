@@ -61,6 +61,8 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   listThreadHistory: () => client.threads.history('customer-42'),
   listThreadHistoryByQuery: () => client.threads.history('..'),
   listThreadHolds: () => client.threads.holds(),
+  getNextTasks: () => client.queues.next('orders'),
+  forecast: () => client.threads.forecast({ action: 'restart', ids: ['12'] }),
   holdThread: () => client.threads.hold('customer-42', { reason: 'audit' }),
   holdThreadByBody: () => client.threads.hold('..', { reason: 'audit' }),
   releaseThread: () => client.threads.release('customer-42', {}),

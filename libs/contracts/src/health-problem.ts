@@ -7,6 +7,7 @@ export const healthProblemKind = z.enum([
   'no-workers',
   'silent-worker',
   'blocked-thread',
+  'held-threads',
   'rising-error',
   'late-schedule',
   'falling-behind',

@@ -1,6 +1,7 @@
 export * from './api-key.js';
 export * from './audit.js';
 export * from './dead-task.js';
+export * from './forecast.js';
 export * from './health-problem.js';
 export * from './lease.js';
 export * from './monitoring.js';

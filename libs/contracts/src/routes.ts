@@ -1,6 +1,7 @@
 import { apiKeyRoutes } from './api-key.js';
 import { auditRoutes } from './audit.js';
 import { deadTaskRoutes } from './dead-task.js';
+import { forecastRoutes } from './forecast.js';
 import { healthProblemRoutes } from './health-problem.js';
 import { leaseRoutes } from './lease.js';
 import { monitoringRoutes } from './monitoring.js';
@@ -24,6 +25,7 @@ export const routes = {
   ...taskLogRoutes,
   ...threadRoutes,
   ...threadHoldRoutes,
+  ...forecastRoutes,
   ...deadTaskRoutes,
   ...operationRoutes,
   ...scheduleRoutes,

@@ -41,6 +41,8 @@ export const limits = {
   ratePerMs: 86_400_000,
   /** The keys and the holders of slots that a response names. */
   namedInUse: 10,
+  /** The tasks of a thread or a queue that a look ahead shows, and that a forecast plays. */
+  lookAheadTasks: 100,
   labelCharacters: 100,
   descriptionCharacters: 500,
   reasonCharacters: 500,

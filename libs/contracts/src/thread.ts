@@ -31,6 +31,7 @@ export const threadSummary = z.object({
   inProgress: threadMember.nullable(),
   head: threadMember.nullable(),
   hold: threadHold.nullable(),
+  pinned: z.literal(true).optional().meta({ description: 'The current member stays in front (R23, R24).' }),
 });
 export type ThreadSummary = z.infer<typeof threadSummary>;
 
@@ -89,6 +90,10 @@ export const threadRun = z.object({
   taskId,
   queue: queueName,
   error: taskError.omit({ stack: true }).optional(),
+  overtook: z
+    .object({ taskId, reason: z.enum(['backoff', 'restart', 'scheduled_at']) })
+    .optional()
+    .meta({ description: 'The earliest arrival that this run passed, and why that one came later.' }),
 });
 export type ThreadRun = z.infer<typeof threadRun>;
 

@@ -88,7 +88,8 @@ export const needsEarliestOther = (
   return changes.some((change) => change.kind !== 'arrives' && change.id === currentId);
 };
 
-const compareReferences = (left: MemberReference, right: MemberReference): number => {
+/** Compares members and arrivals by `(scheduledAt, id)` (R2). */
+export const compareReferences = (left: MemberReference, right: MemberReference): number => {
   if (left.scheduledAtMs !== right.scheduledAtMs) return left.scheduledAtMs - right.scheduledAtMs;
   if (left.kind === 'arrival' && right.kind === 'arrival') return left.arrival - right.arrival;
   // An arrival gets a larger id than every existing member.
@@ -97,13 +98,15 @@ const compareReferences = (left: MemberReference, right: MemberReference): numbe
   return compareMembers(left, right);
 };
 
-const referTo = (member: Member): MemberReference => ({
+/** Refers to a member as it is. */
+export const referTo = (member: Member): MemberReference => ({
   kind: 'member',
   id: member.id,
   scheduledAtMs: member.scheduledAtMs,
 });
 
-const referToChanged = (change: Exclude<ThreadChange, { kind: 'leaves' }>): MemberReference =>
+/** Refers to a member as a change leaves it. */
+export const referToChanged = (change: Exclude<ThreadChange, { kind: 'leaves' }>): MemberReference =>
   change.kind === 'arrives'
     ? { kind: 'arrival', arrival: change.arrival, scheduledAtMs: change.scheduledAtMs }
     : referTo(change);

@@ -1,4 +1,4 @@
-import { type Cause, type LimitUsage, limits } from '@spool/contracts';
+import { type Cause, type LaterTask, type LimitUsage, limits } from '@spool/contracts';
 import {
   admitByKey,
   allowanceOf,
@@ -118,6 +118,18 @@ export class Allowances {
       if (freeAtMs !== null) causes.push({ code: 'rate_limit', ...subject, until: isoTime(freeAtMs) });
     }
     return causes;
+  }
+
+  /** The limit that refuses a ready task once the tasks before it have started, and when its rate allows another. */
+  refusalOf({ limitKey }: Keyed, started: readonly Keyed[]): Pick<LaterTask, 'reason' | 'at'> {
+    const ofKey = started.filter((task) => task.limitKey === limitKey).length;
+    const [key, count] =
+      limitKey !== null && ofKey >= this.of(limitKey) ? [limitKey, ofKey] : [wholeQueue, started.length];
+    const [limit, usage] = [this.limitOf(key), this.usageOf(key)];
+    if (limit.rate === undefined || count >= freeSlots(limit, usage))
+      return { reason: 'in_progress_limit', at: null };
+    const bucket = takeTokens(limit.rate, usage.bucket, count, this.nowMs);
+    return { reason: 'rate_limit', at: isoTimeOrNull(rateFreeAtMs(limit, { ...usage, bucket }, this.nowMs)) };
   }
 
   /** The use of the limits, for operators (L7). */

@@ -1,5 +1,6 @@
 import type { Backoff, DeadLetterRecord } from '@spool/contracts';
 import {
+  compareTaskIds,
   type DeadRoute,
   decideDeadRoute,
   decideEligibleAtMs,
@@ -591,7 +592,16 @@ const recordStats = ({ transaction: { stats }, locked, changes }: Work): void =>
     stats.add(queueId, change.kind === 'completed' ? 'completed' : 'failed');
     if (change.kind === 'dead') stats.add(queueId, 'died');
     if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');
+    if (ranBeforeEarlierArrival(locked, change.task)) stats.add(queueId, 'overtook');
   }
+};
+
+const ranBeforeEarlierArrival = (
+  { earliestOthers }: LockedTasks,
+  { id, threadKey, restartedFrom }: HeldTask,
+): boolean => {
+  const next = earliestOthers.get(threadKey ?? '') ?? null;
+  return next !== null && restartedFrom === null && compareTaskIds(next.id, id) < 0;
 };
 
 const stepOf = (change: Exclude<Change, { kind: 'deleted' }>): Pick<TaskStep, 'kind' | 'outcome'> => {

@@ -13,6 +13,7 @@ const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers =
   heldThreadMs: 0,
   workers: 1,
   unhandledTasks: 0,
+  holds: { threads: 0, deaths: 0, sinceMs: 0 },
   ...changes,
 });
 

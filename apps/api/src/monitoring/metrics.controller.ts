@@ -111,6 +111,9 @@ export const installationMetrics = (
       'For how long the longest-running task that others of its thread wait behind has run; 0 for none.',
       (queues) => Math.max(...queues.map(({ heldThreadMs }) => heldThreadMs)) / 1_000,
     ),
+    gauge('spool_queue_thread_holds', 'Threads that an operator or a death holds.', (queues) =>
+      sum(queues.map(({ holds }) => holds.threads)),
+    ),
     gauge(
       'spool_queue_workers',
       'Workers that asked for tasks of a queue in the last five minutes.',
@@ -199,6 +202,11 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
       'spool_lease_lapses_total',
       'Attempts that failed since their worker fell silent.',
       ({ counts }) => counts.lapsed,
+    ),
+    counter(
+      'spool_thread_overtakes_total',
+      'Attempts that ended with an earlier arrival of their thread next in line.',
+      ({ counts }) => counts.overtook,
     ),
     histogram(
       'spool_task_wait_seconds',

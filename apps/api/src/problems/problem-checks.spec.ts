@@ -18,6 +18,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   runP95Ms: null,
   bounds: leaseBoundsOf(null, 30_000),
   deadToLookAt: 0,
+  holds: { threads: 0, deaths: 0, sinceMs: 0 },
   oldestDeadAtMs: null,
   ...given,
 });

@@ -188,6 +188,21 @@ const findPauses: Check = ({ queues, nowMs }) =>
     });
   });
 
+const findHeldThreads: Check = ({ queues }) =>
+  queues.flatMap((queue) => {
+    const { threads, deaths, sinceMs } = queue.holds;
+    if (threads === 0) return [];
+    const undecided =
+      deaths === 0 ? '' : `: ${counted(deaths, 'waits', 'wait')} for a decision about a dead task`;
+    return ofQueue(queue, {
+      kind: 'held-threads',
+      severity: deaths > 0 ? 'critical' : 'info',
+      since: isoTime(sinceMs),
+      message: `${queue.name} has ${counted(threads, 'held thread')}${undecided}.`,
+      numbers: { threads, deaths },
+    });
+  });
+
 const findDeadTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const { deadToLookAt, oldestDeadAtMs } = queue;
@@ -387,6 +402,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': findNoWorkers,
   'silent-worker': findSilentWorkers,
   'blocked-thread': findBlockedThreads,
+  'held-threads': findHeldThreads,
   'rising-error': findRisingErrors,
   'late-schedule': findLateSchedules,
   'falling-behind': findFallingBehind,

@@ -6,6 +6,7 @@ import { readQueues } from './queues.js';
 import { fromFirstReady, fromMainLane, readOldestReady } from './ready-index.js';
 import { countLateSchedules } from './schedules.js';
 import { readClock, selectEach } from './sql.js';
+import { countHolds, type HoldCounts, noHolds } from './thread-holds.js';
 import { readUnhandledTypes } from './unhandled-types.js';
 
 /** The number of a queue's tasks in each phase, as metrics name them. */
@@ -30,6 +31,7 @@ export interface QueueNumbers {
   readonly oldestReadyAgeMs: number;
   /** How long the longest-running task of a thread with waiting tasks has been IN_PROGRESS; 0 for none. */
   readonly heldThreadMs: number;
+  readonly holds: HoldCounts;
   /** Workers that dequeued in the last five minutes. */
   readonly workers: number;
   /** Ready tasks of types that none of these workers asks for. */
@@ -211,6 +213,7 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
   const counters = await readCounters(sql, ids);
   const eligible = await walkTwice(sql, ids);
   const held = await readHeldThreads(sql);
+  const holds = await countHolds(sql);
   const unhandled = await countUnhandled(sql, eligible);
   const lateSchedules = await countLateSchedules(sql, lateSeconds, mostLate);
   const [schema] = await sql.rows<{ version: Amount }>(selectSchemaVersion);
@@ -227,6 +230,7 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
         tasks: phasesOf(counters.get(id) ?? noCounters, walk),
         oldestReadyAgeMs: walk.oldestReadyAgeMs,
         heldThreadMs: held.get(id) ?? 0,
+        holds: holds.get(id) ?? noHolds,
         workers: walk.workers,
         unhandledTasks: unhandled.get(id) ?? 0,
       };

@@ -24,7 +24,7 @@ export interface QueueFlow {
 /** The facts about a queue from which its problems follow. */
 export interface QueueFacts extends Pick<
   QueueNumbers,
-  'id' | 'name' | 'tasks' | 'oldestReadyAgeMs' | 'workers'
+  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers'
 > {
   /** Null while it is not paused. */
   readonly pausedSinceMs: number | null;
@@ -282,6 +282,7 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
         tasks,
         oldestReadyAgeMs,
         workers,
+        holds: queue.holds,
         runP95Ms,
         pausedSinceMs: pausedSinceMs(record),
         pauseReason: record.pauseReason,

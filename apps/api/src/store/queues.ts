@@ -183,17 +183,20 @@ export const removeQueue = async ({ manager }: Sql, id: number): Promise<void> =
 export const threadScopeOf = (queue: QueueRecord): ThreadScope =>
   queue.configuration.threadScope === 'queue' ? queue.id : 0;
 
+/** A queue that the caller covers. Throws `queue_not_found`. */
+export const findVisibleQueue = async (sql: Sql, caller: Caller, name: string): Promise<QueueRecord> => {
+  const queue = coversQueue(caller, name) ? await findQueue(sql, name) : null;
+  if (queue === null) throw queueNotFound(name);
+  return queue;
+};
+
 /** The queues that a list looks at: the named one, else all that the caller sees; null for every one. Throws `queue_not_found`. */
 export const visibleQueueIds = async (
   sql: Sql,
   caller: Caller,
   queueName: string | undefined,
 ): Promise<readonly number[] | null> => {
-  if (queueName !== undefined) {
-    const queue = coversQueue(caller, queueName) ? await findQueue(sql, queueName) : null;
-    if (queue === null) throw queueNotFound(queueName);
-    return [queue.id];
-  }
+  if (queueName !== undefined) return [(await findVisibleQueue(sql, caller, queueName)).id];
   if (coversEveryQueue(caller)) return null;
   return (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
 };
@@ -211,9 +214,5 @@ export const threadScopeNamed = async (
   sql: Sql,
   caller: Caller,
   queueName: string | undefined,
-): Promise<number> => {
-  if (queueName === undefined) return 0;
-  const queue = coversQueue(caller, queueName) ? await findQueue(sql, queueName) : null;
-  if (queue === null) throw queueNotFound(queueName);
-  return threadScopeOf(queue);
-};
+): Promise<number> =>
+  queueName === undefined ? 0 : threadScopeOf(await findVisibleQueue(sql, caller, queueName));

@@ -1,7 +1,8 @@
 import { limits } from '@spool/contracts';
 import { rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { type Condition, groupBy, idValues, selectEach, textOrNull } from './sql.js';
+import { leaseKeyOfTask } from './leases.js';
+import { type Condition, groupBy, idsOf, idValues, selectEach, textOrNull } from './sql.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /*
@@ -265,4 +266,22 @@ export const readOldestReady = async (
     }));
   }
   return oldestMs;
+};
+
+const ofPriority = "WHERE t.queue_id = ? AND t.lane = '' AND t.ready_priority = ?";
+const selectNotDue = `
+  (SELECT t.id FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority} AND t.ready_at > NOW(3)
+    ORDER BY t.ready_at, t.id LIMIT ?)`;
+const selectWaiting = `
+  (SELECT /* scan: tasks in progress are passed over */ t.id FROM tasks t FORCE INDEX (tasks_ready)
+    LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id
+    ${ofPriority} AND t.ready_at IS NULL AND l.slot IS NULL LIMIT ?)`;
+
+/** Of each priority of a queue, the first `limit` tasks that are not due, and as many that wait in their threads. */
+export const findNotReady = async (sql: Sql, queueId: number, limit: number): Promise<string[]> => {
+  const parameters = priorities.map((priority) => [queueId, priority, limit]);
+  const found = await Promise.all(
+    [selectNotDue, selectWaiting].map((select) => selectEach<{ id: string }>(sql, select, parameters)),
+  );
+  return idsOf(found.flat());
 };

@@ -50,7 +50,7 @@ const selectOfScope = `
   SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
 const countByQueue = `
   SELECT /* scan: holds are few and have no counter */ queue_id, COUNT(*) AS holds, COUNT(dead_task_id) AS deaths,
-    MIN(IF(dead_task_id IS NULL, NULL, held_at)) AS first_death_at
+    MIN(held_at) AS first_at
   FROM thread_holds FORCE INDEX (thread_holds_by_queue) GROUP BY queue_id`;
 const deleteByKey = deletionByKey('thread_holds', 'thread_key');
 
@@ -140,12 +140,15 @@ export const selectHolds = async (
   return { holds: found.map(recordOf), total: Number(counted?.count ?? 0) };
 };
 
-/** The holds that are listed under a queue: all, and those of deaths with the time of the first. */
+/** The holds that are listed under a queue: all, those of deaths, and the time of the first. */
 export interface HoldCounts {
-  readonly holds: number;
+  readonly threads: number;
   readonly deaths: number;
-  readonly firstDeathAtMs: number | null;
+  readonly sinceMs: number;
 }
+
+/** The counts of a queue without holds. */
+export const noHolds: HoldCounts = { threads: 0, deaths: 0, sinceMs: 0 };
 
 /** Counts holds by queue id. */
 export const countHolds = async (sql: Sql): Promise<Map<number, HoldCounts>> => {
@@ -153,12 +156,12 @@ export const countHolds = async (sql: Sql): Promise<Map<number, HoldCounts>> => 
     queue_id: number;
     holds: string;
     deaths: string;
-    first_death_at: Date | null;
+    first_at: Date;
   }>(countByQueue);
   return new Map(
     rows.map((row) => [
       row.queue_id,
-      { holds: Number(row.holds), deaths: Number(row.deaths), firstDeathAtMs: msOrNull(row.first_death_at) },
+      { threads: Number(row.holds), deaths: Number(row.deaths), sinceMs: row.first_at.getTime() },
     ]),
   );
 };

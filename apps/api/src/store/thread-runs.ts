@@ -1,7 +1,7 @@
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { finishedState } from './finished-tasks.js';
-import { msOrNull, textOrNull } from './sql.js';
+import { idValues, msOrNull, textOrNull } from './sql.js';
 
 /** One attempt of a task of a thread; the running one has neither end nor outcome. */
 export interface ThreadRunRecord {
@@ -165,4 +165,19 @@ export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promi
     queueIds.flatMap((id) => [id, from, at, at, taskId, key, rows]),
   );
   return [...failed, ...completed].map(toRecord).sort(newestFirst).slice(0, rows);
+};
+
+const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
+const selectRestarts = taskTables
+  .map((table) => `SELECT id, restarted_from FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`)
+  .join(' UNION ALL ');
+
+/** The dead task that each of these tasks is the restart of, by id; null for none. */
+export const readOrigins = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string | null>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<{ id: string; restarted_from: string | null }>(
+    selectRestarts,
+    taskTables.map(() => idValues(ids)),
+  );
+  return new Map(rows.map((row) => [row.id, row.restarted_from]));
 };

@@ -11,7 +11,7 @@ import {
   type ThreadRun,
   type ThreadSummary,
 } from '@spool/contracts';
-import { decideFailure } from '@spool/thread-engine';
+import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -31,6 +31,7 @@ import { selectThreadMembers, type TaskRecord } from '../store/task-views.js';
 import { readOwnBackoff } from '../store/tasks.js';
 import {
   latestRun,
+  readOrigins,
   readReach,
   readRunning,
   type RunPosition,
@@ -119,7 +120,14 @@ export class ThreadsService {
    * thread that has ended is readable as well. Throws `queue_not_found`.
    */
   listHistory(query: HistoryByThreadQuery, caller: Caller): Promise<ThreadHistory> {
-    const page = this.cursors.page('thread-history', query, [timeValue, idValue, numberValue]);
+    const page = this.cursors.page('thread-history', query, [
+      timeValue,
+      idValue,
+      numberValue,
+      idValue,
+      numberValue,
+      idValue,
+    ]);
     return this.database.readSnapshot(async (sql) => {
       const threadScope = await threadScopeNamed(sql, caller, query.queue);
       const threadKey = threadKeyOf(threadScope, query.threadId);
@@ -134,15 +142,19 @@ export class ThreadsService {
       const { rows } = page;
       const searched = { threadKey, queueIds, before, fromMs: reachMs ?? fromMs, rows };
       const ended = await selectThreadRuns(sql, searched);
+      const later =
+        page.after === null ? await readEarliestWaiting(sql, threadKey, queueIds) : turnOf(page.after);
+      const runs = await markOvertakes(sql, running === null ? ended : [running, ...ended], later);
       const { items, nextCursor } = page.of(
-        running === null ? ended : [running, ...ended],
+        runs,
         (run) => toRunResponse(run, queues),
-        positionOf,
+        (run) => [...positionOf(run), ...valuesOfTurn(run.earliest)],
       );
       if (nextCursor !== null) return { items, nextCursor, lookedBackTo: items.at(-1)?.endedAt ?? null };
       if (reachMs === null) return { items, nextCursor, lookedBackTo: null };
       // The search was bounded, so a page that is not full may still not be the last.
-      return { items, nextCursor: page.cursorAt([reachMs, '0', 0]), lookedBackTo: isoTime(reachMs) };
+      const cursor = page.cursorAt([reachMs, '0', 0, ...valuesOfTurn(runs.at(-1)?.earliest ?? later)]);
+      return { items, nextCursor: cursor, lookedBackTo: isoTime(reachMs) };
     });
   }
 }
@@ -170,6 +182,7 @@ const toThreadSummaryResponse = (
   inProgress: thread.inProgress === null ? null : toMemberResponse(thread.inProgress, caller),
   head: thread.head === null ? null : toMemberResponse(thread.head, caller),
   hold: thread.hold && toHoldResponse(thread.hold, queueIds),
+  ...(thread.pinned && { pinned: true }),
 });
 
 /** The outcome for the task in progress if it fails now (R5, R6), unless the caller may not read it. */
@@ -217,7 +230,69 @@ const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number
   return endedAtMs === null ? positionOf(latestRun) : [endedAtMs, taskId, attempt];
 };
 
-const toRunResponse = (run: ThreadRunRecord, queues: ReadonlyMap<number, QueueRecord>): ThreadRun => ({
+const noTask = '0';
+
+/** A cursor carries the earliest arrival of the pages before it, so that marks do not depend on the size of pages. */
+const valuesOfTurn = (turn: Turn | null): [string, number, string] => [
+  turn?.taskId ?? noTask,
+  turn?.attempt ?? 0,
+  turn?.restartedFrom ?? noTask,
+];
+
+const turnOf = ([, , , taskId, attempt, origin]: readonly [
+  number,
+  string,
+  number,
+  string,
+  number,
+  string,
+]): Turn | null =>
+  taskId === noTask ? null : { taskId, attempt, restartedFrom: origin === noTask ? null : origin };
+
+/** The next turn of the earliest arrival among the first members that wait. */
+const readEarliestWaiting = async (
+  sql: Sql,
+  threadKey: string,
+  queueIds: readonly number[],
+): Promise<Turn | null> => {
+  const members = await selectThreadMembers(sql, {
+    threadKey,
+    afterMs: 0,
+    afterId: noTask,
+    rows: limits.lookAheadTasks,
+  });
+  return members
+    .filter(({ lease, queueId }) => lease === null && queueIds.includes(queueId))
+    .map(({ id, attempt, restartedFrom }) => ({ taskId: id, attempt: attempt + 1, restartedFrom }))
+    .reduce<Turn | null>(earliestArrival, null);
+};
+
+interface MarkedRun extends ThreadRunRecord {
+  readonly overtook: Overtake | null;
+  /** The earliest arrival of this run and all after it. */
+  readonly earliest: Turn;
+}
+
+/** Marks the runs, newest first, that passed an earlier arrival. */
+const markOvertakes = async (
+  sql: Sql,
+  runs: readonly ThreadRunRecord[],
+  later: Turn | null,
+): Promise<MarkedRun[]> => {
+  const origins = await readOrigins(
+    sql,
+    runs.map(({ taskId }) => taskId),
+  );
+  let earliest = later;
+  return runs.map((run) => {
+    const turn = { ...run, restartedFrom: origins.get(run.taskId) ?? null };
+    const overtook = overtakeOf(turn, earliest);
+    earliest = earliestArrival(earliest, turn);
+    return { ...run, overtook, earliest };
+  });
+};
+
+const toRunResponse = (run: MarkedRun, queues: ReadonlyMap<number, QueueRecord>): ThreadRun => ({
   taskId: run.taskId,
   queue: queues.get(run.queueId)?.name ?? '',
   attempt: run.attempt,
@@ -226,4 +301,5 @@ const toRunResponse = (run: ThreadRunRecord, queues: ReadonlyMap<number, QueueRe
   endedAt: isoTimeOrNull(run.endedAtMs),
   outcome: run.outcome,
   ...(run.error === null ? {} : { error: run.error }),
+  ...(run.overtook === null ? {} : { overtook: run.overtook }),
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { heldThreadPage, type Page } from '@spool/contracts';
+import { forecast, heldThreadPage, nextTasks, type Page, type ThreadRun } from '@spool/contracts';
 import { callerForQueues } from '../support/callers.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { idsOf, readAnswer, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -38,6 +38,15 @@ const holdsOf = async (query: string, { call } = here) =>
 
 const refusalOf = async (path: string, body: object, { call } = here) =>
   (await call('POST', `/v1/threads/${path}`, body)).body['code'];
+
+const readOneByOne = async <Item>(path: string, cursor = ''): Promise<Item[]> => {
+  const { items, nextCursor } = (await here.call<Page<Item>>('GET', `/v1/threads/${path}?limit=1${cursor}`))
+    .body;
+  return [...items, ...(nextCursor === null ? [] : await readOneByOne<Item>(path, `&cursor=${nextCursor}`))];
+};
+
+const forecastOf = async (request: object, { call } = here) =>
+  readAnswer(forecast, 200, await call('POST', '/v1/forecast', request));
 
 describe('R22: a hold', () => {
   it('lets the running task end, takes arrivals in order, and hands out nothing', async () => {
@@ -94,7 +103,9 @@ describe('R22: a hold', () => {
     const stranger = new TaskCalls(await callerForQueues(spool, [own]));
     expect(await refusalOf(`${threadId}/hold`, audit, stranger)).toBe('thread_not_found');
     await here.command(threadId, 'hold', audit);
-    await here.enqueue(own, { threadId });
+    const { id } = await here.enqueue(own, { threadId });
+    const { threads } = await forecastOf({ action: 'reschedule', threadId, scheduledAt: longAgo }, stranger);
+    expect(threads).toMatchObject([{ before: [id], after: [id], overtakes: [], omitted: 3 }]);
     expect((await stranger.thread(threadId))?.hold).toMatchObject({ reason: '(hidden)' });
     expect((await holdsOf('', stranger)).total).toBe(0);
     expect(await refusalOf(`${threadId}/release`, {}, stranger)).toBe('forbidden');
@@ -122,6 +133,8 @@ describe('R23: a death that holds its thread', () => {
     expect(hold).toMatchObject({ reason: `task ${a} died: HTTP_503`, deadTaskId: a });
     expect((await holdsOf(`group=${hold?.group ?? ''}`)).total).toBe(1);
     expect(await refusalOf(`${threadId}/resolve`, { action, deadTaskId: b })).toBe('conflict');
+    const [foreseen] = (await forecastOf({ action, threadId })).threads;
+    expect([foreseen?.after[0], foreseen?.heldAfter]).toEqual([action === 'retry' ? a : b, false]);
     const codes = await Promise.all(
       [here, elsewhere].map((calls) => refusalOf(`${threadId}/resolve`, { action }, calls)),
     );
@@ -170,14 +183,7 @@ describe('R24: a blocking retry', () => {
       'blocking_retry',
       'backoff',
     ]);
-    const listed: string[] = [];
-    for (let cursor: string | null = ''; cursor !== null;) {
-      const path: string = `/v1/threads/${threadId}/members?limit=1${cursor && `&cursor=${cursor}`}`;
-      const { body } = await here.call<Page<{ id: string }>>('GET', path);
-      listed.push(...idsOf(body.items));
-      cursor = body.nextCursor;
-    }
-    expect(listed).toEqual([a, early.id, b, c]);
+    expect(idsOf(await readOneByOne<{ id: string }>(`${threadId}/members`))).toEqual([a, early.id, b, c]);
     await here.call('PATCH', `/v1/tasks/${a}`, { scheduledAt: early.enqueuedAt });
     expect(await drain(queue)).toBe('AEBC');
   });
@@ -198,5 +204,86 @@ describe('The four combinations, where A fails twice and dies', () => {
     }
     await here.enqueue(queue, { threadId, payload: 'D' });
     expect(await drain(queue)).toBe(later);
+  });
+});
+
+describe('A look ahead', () => {
+  const nextOf = async (queue: string) => {
+    const { items, later } = readAnswer(nextTasks, 200, await here.call('GET', `/v1/queues/${queue}/next`));
+    return {
+      ids: idsOf(items),
+      reasons: later.map(({ reason, at }) => (at === null ? reason : `${reason} until`)),
+    };
+  };
+
+  it('shows what a dequeue then gets, and why the others wait', async () => {
+    const { queue } = await makeLedger({
+      limits: { maxInProgress: 3, perKey: { rate: { tasks: 1, perMs: hourMs } } },
+    });
+    await here.fail([await here.takeOne(queue)], { retryAfterMs: hourMs });
+    const threadId = freshName('held');
+    await here.command(threadId, 'hold', audit);
+    await here.enqueueBatch(queue, [
+      { limitKey: 'a' },
+      { limitKey: 'a' },
+      {},
+      { priority: 0 },
+      { threadId },
+      { delayMs: 2 * hourMs },
+    ]);
+    const { ids, reasons } = await nextOf(queue);
+    expect(reasons).toEqual([
+      'rate_limit until',
+      'in_progress_limit',
+      'behind_in_thread',
+      'thread_held',
+      'behind_in_thread',
+      'not_due until',
+    ]);
+    expect(idsOf(await here.dequeue(queue, { max: 10 }))).toEqual(ids);
+    expect(await nextOf(queue)).toEqual({ ids: [], reasons });
+  });
+
+  it('forecasts a priority and a limit', async () => {
+    const { queue, a, c } = await makeLedger({ inheritPriority: true });
+    const { id } = await here.enqueue(queue, { priority: 3 });
+    const limited = await forecastOf({ action: 'limits', queue, limits: { maxInProgress: 1 } });
+    expect(limited.queues).toEqual([{ queue, before: [id, a], after: [id] }]);
+    const { queues } = await forecastOf({ action: 'priority', ids: [c], priority: 0 });
+    await here.call('PATCH', `/v1/tasks/${c}`, { priority: 0 });
+    expect([queues[0]?.after, (await nextOf(queue)).ids]).toEqual([
+      [a, id],
+      [a, id],
+    ]);
+  });
+
+  it('forecasts who passes whom, as the history then shows it', async () => {
+    const { queue, threadId, a, b, c } = await makeLedger();
+    await here.fail([await here.takeOne(queue)], fatal);
+    expect((await forecastOf({ action: 'delete', ids: [b] })).threads).toMatchObject([{ after: [c] }]);
+    const { threads } = await forecastOf({ action: 'restart', filter: { queue } });
+    expect(threads).toMatchObject([
+      { before: [b, c], after: [b, c, a], overtakes: [b, c].map((taskId) => ({ taskId, passes: [a] })) },
+    ]);
+    await here.restart({ ids: [a] });
+    expect(await drain(queue)).toBe('BCA');
+    await here.enqueueBatch(queue, [{ threadId }, { threadId }, { threadId, scheduledAt: longAgo }]);
+    await here.complete([await here.takeOne(queue)]);
+    await here.fail([await here.takeOne(queue)], { retryAfterMs: hourMs });
+    await here.takeOne(queue);
+    const runs = (await readOneByOne<ThreadRun>(`${threadId}/history`)).reverse();
+    expect(runs.map(({ overtook }) => overtook?.reason ?? '-').join(' ')).toBe(
+      '- restart restart - scheduled_at - backoff',
+    );
+  });
+
+  it('plays 100 tasks, and says that there are more', async () => {
+    const queue = await here.makeQueue();
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(101, { delayMs: hourMs })));
+    expect(await forecastOf({ action: 'delete', ids })).toMatchObject({
+      taskIds: { length: 100 },
+      complete: false,
+    });
+    expect((await nextOf(queue)).reasons).toHaveLength(100);
   });
 });

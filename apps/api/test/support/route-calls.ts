@@ -153,6 +153,8 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
     query: byQueue,
     body: { ...byThread, action: 'skip', deadTaskId: '1', reason: 'known' },
   },
+  getNextTasks: { params: byQueue, query: paged },
+  forecast: { body: { action: 'reschedule', filter: byQueue, scheduledAt: span.from } },
   listDeadTasks: {
     query: {
       queue: 'orders',
@@ -281,9 +283,10 @@ export const catalogue: readonly CatalogueEntry[] = Object.entries(sampleRequest
 export const withBody = catalogue.filter(({ sample }) => sample.body !== undefined);
 export const withParams = catalogue.filter(({ sample }) => sample.params !== undefined);
 export const withQuery = catalogue.filter(({ sample }) => sample.query !== undefined);
-/** The lists, without dry runs, which have pages too. */
+/** The lists, without dry runs, which have pages too, and the next tasks, which have none. */
 export const withPages = withQuery.filter(
-  ({ route, sample }) => route.method === 'GET' && sample.query?.['limit'] !== undefined,
+  ({ route, sample }) =>
+    route.method === 'GET' && sample.query?.['limit'] !== undefined && route !== routes.getNextTasks,
 );
 
 /** The values, percent-encoded. */

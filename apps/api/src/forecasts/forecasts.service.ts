@@ -1,0 +1,309 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type Forecast,
+  type ForecastRequest,
+  limits,
+  type NextTasks,
+  type ThreadForecast,
+} from '@spool/contracts';
+import { forecastThread, inheritedPriority, type Proposal } from '@spool/thread-engine';
+import { type Caller, coversQueue } from '../auth/caller.js';
+import { Database } from '../database/database.js';
+import type { Sql } from '../database/pipelined-session.js';
+import { SpoolError, threadNotFound } from '../spool-error.js';
+import { selectDeadTasks } from '../store/dead-task-search.js';
+import {
+  findVisibleQueue,
+  type QueueRecord,
+  readQueues,
+  threadKeysOf,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
+import { groupBy, idsOf, readClock } from '../store/sql.js';
+import { searchTasks } from '../store/task-search.js';
+import { readTask, selectLiveTasks, selectThreadMembers, type TaskRecord } from '../store/task-views.js';
+import { type HoldRecord, readHolds } from '../store/thread-holds.js';
+import { hasMemberIn } from '../store/thread-views.js';
+import { readThreads, threadKeyOf, type ThreadRecord } from '../store/threads.js';
+import { isoTime } from '../time-text.js';
+import { playDequeue, readNextTasks } from './next-tasks.js';
+
+const most = limits.lookAheadTasks;
+
+/** Looks ahead in one snapshot. It locks and writes nothing. */
+@Injectable()
+export class ForecastsService {
+  constructor(private readonly database: Database) {}
+
+  /** What a queue hands out next, and what it does not yet. Throws `queue_not_found`. */
+  next(queueName: string, limit: number, caller: Caller): Promise<NextTasks> {
+    return this.database.readSnapshot(async (sql) =>
+      readNextTasks(sql, await findVisibleQueue(sql, caller, queueName), limit),
+    );
+  }
+
+  /** The effect that a change would have now. Throws `queue_not_found`, `thread_not_found`, `conflict`. */
+  forecast(request: ForecastRequest, caller: Caller): Promise<Forecast> {
+    return this.database.readSnapshot(async (sql) => {
+      const nowMs = await readClock(sql);
+      const { tasks, threads, complete } = await select(sql, request, caller);
+      const copies = await copyThreads(sql, threads);
+      return {
+        action: request.action,
+        takenAt: isoTime(nowMs),
+        taskIds: idsOf(tasks),
+        complete,
+        threads: copies.map((copy) => playThread(copy, proposalOf(request, copy), nowMs, caller)),
+        queues: [
+          ...(await playLimits(sql, request, caller)),
+          ...(await playPriority(sql, request, tasks, copies)),
+        ],
+      };
+    });
+  }
+}
+
+/** A thread that a request names, with the tasks that it selects there. */
+interface SelectedThread extends Pick<ThreadForecast, 'threadId' | 'queue'> {
+  readonly key: string;
+  readonly tasks: readonly TaskRecord[];
+}
+
+interface Selection {
+  readonly tasks: readonly TaskRecord[];
+  readonly threads: readonly SelectedThread[];
+  readonly complete: boolean;
+}
+
+const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promise<Selection> => {
+  const { action, threadId } = request;
+  if (action === 'limits') return { tasks: [], threads: [], complete: true };
+  const isAboutTasks = ['restart', 'delete', 'reschedule', 'priority'].includes(action);
+  if (!isAboutTasks && threadId !== undefined)
+    return await selectThread(sql, { ...request, threadId }, caller);
+  const { found, isSearched } = await findTasks(sql, request, caller);
+  const tasks = found.slice(0, most);
+  const queues = await readQueues(
+    sql,
+    tasks.map(({ queueId }) => queueId),
+  );
+  // A restart joins the thread that its id names now.
+  const members = tasks.flatMap((task) => {
+    const queue = queues.get(task.queueId);
+    if (task.threadId === null || queue === undefined) return [];
+    const scope = threadScopeOf(queue);
+    return {
+      task,
+      key: threadKeyOf(scope, task.threadId),
+      threadId: task.threadId,
+      queue: scope === 0 ? null : queue.name,
+    };
+  });
+  const threads = [...groupBy(members, ({ key }) => key).values()].flatMap((ofThread) =>
+    ofThread[0] === undefined ? [] : { ...ofThread[0], tasks: ofThread.map(({ task }) => task) },
+  );
+  return { tasks, threads, complete: isSearched && found.length <= most };
+};
+
+/** The tasks that an action applies to. A slow search ends early. */
+const findTasks = async (sql: Sql, request: ForecastRequest, caller: Caller) => {
+  const { action } = request;
+  const {
+    ids = request.ids,
+    queue = request.queue,
+    threadId = request.threadId,
+    ...filters
+  } = request.filter ?? {};
+  const selection = {
+    ...filters,
+    queueIds: await visibleQueueIds(sql, caller, queue),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+    rows: most + 1,
+  };
+  if (action === 'restart') {
+    const { rows, searchedUpTo } = await selectDeadTasks(sql, { ...selection, ids, before: null });
+    return { found: rows, isSearched: searchedUpTo === null };
+  }
+  if (ids === undefined) {
+    const { rows, searchedDownTo } = await searchTasks(sql, {
+      ...selection,
+      state: 'ENQUEUED',
+      belowId: null,
+    });
+    return { found: rows, isSearched: searchedDownTo === null };
+  }
+  const needsEnqueued = action === 'reschedule' || action === 'priority';
+  const found = (await selectLiveTasks(sql, ids)).filter(
+    (task) => coversQueue(caller, task.queue) && (task.lease === null || !needsEnqueued),
+  );
+  return { found, isSearched: true };
+};
+
+/** One thread; for a resolution, with the dead task that holds it. */
+const selectThread = async (
+  sql: Sql,
+  { action, threadId, queue }: ForecastRequest & { readonly threadId: string },
+  caller: Caller,
+): Promise<Selection> => {
+  const scope = await threadScopeNamed(sql, caller, queue);
+  const key = threadKeyOf(scope, threadId);
+  const covered = await visibleQueueIds(sql, caller, undefined);
+  const hold = (await readHolds(sql, [key])).get(key);
+  const coversHold = hold !== undefined && (covered?.includes(hold.queueId) ?? true);
+  if (scope === 0 && !coversHold && !(await hasMemberIn(sql, key, covered))) throw threadNotFound(threadId);
+  const tasks: TaskRecord[] = [];
+  if (action !== 'hold' && action !== 'release') {
+    if (!coversHold || hold.deadTaskId === null)
+      throw new SpoolError('conflict', `No death holds thread "${threadId}".`);
+    const dead = await readTask(sql, hold.deadTaskId);
+    if (dead?.state === 'DEAD') tasks.push(dead);
+  }
+  return {
+    tasks,
+    threads: [{ key, threadId, queue: scope === 0 ? null : (queue ?? null), tasks }],
+    complete: true,
+  };
+};
+
+/** A selected thread with its current, its selected and its first other members. */
+interface CopiedThread extends SelectedThread {
+  readonly row: ThreadRecord | undefined;
+  readonly hold: HoldRecord | undefined;
+  readonly members: readonly TaskRecord[];
+}
+
+const copyThreads = async (sql: Sql, threads: readonly SelectedThread[]): Promise<CopiedThread[]> => {
+  const keys = threads.map(({ key }) => key);
+  const [rows, holds] = await Promise.all([readThreads(sql, keys), readHolds(sql, keys)]);
+  const current = await selectLiveTasks(
+    sql,
+    [...rows.values()].flatMap(({ currentId }) => currentId ?? []),
+  );
+  return await Promise.all(
+    threads.map(async (thread) => {
+      const { key, tasks } = thread;
+      const first = await selectThreadMembers(sql, {
+        threadKey: key,
+        afterMs: 0,
+        afterId: '0',
+        rows: most + tasks.length,
+      });
+      const live = [...first, ...current, ...tasks].filter(
+        ({ threadKey, state }) => threadKey === key && state !== 'DEAD',
+      );
+      const members = [...new Map(live.map((task) => [task.id, task])).values()];
+      return { ...thread, row: rows.get(key), hold: holds.get(key), members };
+    }),
+  );
+};
+
+const proposalOf = ({ action, scheduledAt }: ForecastRequest, { tasks }: SelectedThread): Proposal => {
+  switch (action) {
+    case 'restart':
+      return { kind: 'restart', tasks, requestedAtMs: scheduledAt ?? null };
+    case 'retry':
+      return { kind: 'restart', tasks, requestedAtMs: null };
+    case 'reschedule':
+      return { kind: 'reschedule', tasks, scheduledAtMs: scheduledAt ?? 0 };
+    case 'delete':
+      return { kind: 'delete', tasks };
+    case 'hold':
+      return { kind: 'hold' };
+    case 'release':
+    case 'skip':
+    case 'drop':
+      return { kind: 'release' };
+    case 'priority':
+    case 'limits':
+      return { kind: 'nothing' };
+  }
+};
+
+const playThread = (
+  { threadId, queue, row, hold, members }: CopiedThread,
+  proposal: Proposal,
+  nowMs: number,
+  caller: Caller,
+): ThreadForecast => {
+  const copy = {
+    members,
+    currentId: row?.currentId ?? null,
+    isInProgress: members.some(({ lease }) => lease !== null),
+    isPinned: row?.isPinned ?? false,
+    isHeld: hold !== undefined,
+    deadTaskId: hold?.deadTaskId ?? null,
+  };
+  const { before, after, isHeld, overtakes } = forecastThread(copy, proposal, nowMs);
+  const hidden = new Set(idsOf(members.filter((member) => !coversQueue(caller, member.queue))));
+  const shown = (ids: readonly string[]): string[] => ids.filter((id) => !hidden.has(id));
+  return {
+    threadId,
+    queue,
+    before: shown(before),
+    after: shown(after),
+    heldBefore: copy.isHeld,
+    heldAfter: isHeld,
+    overtakes: overtakes
+      .map(({ taskId, passes }) => ({ taskId, passes: shown(passes) }))
+      .filter(({ taskId, passes }) => !hidden.has(taskId) && passes.length > 0),
+    omitted: (row?.size ?? 0) - shown(before).length,
+  };
+};
+
+const compareDequeues = async (
+  sql: Sql,
+  before: QueueRecord,
+  after: QueueRecord,
+  changed: readonly TaskRecord[],
+) => ({
+  queue: before.name,
+  before: idsOf((await playDequeue(sql, before, most)).allowed),
+  after: idsOf((await playDequeue(sql, after, most, changed)).allowed),
+});
+
+const playLimits = async (
+  sql: Sql,
+  request: ForecastRequest,
+  caller: Caller,
+): Promise<Forecast['queues']> => {
+  if (request.action !== 'limits') return [];
+  const queue = await findVisibleQueue(sql, caller, request.queue ?? '');
+  const configuration = { ...queue.configuration, limits: request.limits ?? {} };
+  return [
+    await compareDequeues(sql, queue, Object.assign({}, queue, { configuration, hasHadLimits: true }), []),
+  ];
+};
+
+/** A priority moves ready tasks, and the heads that inherit it (R20, R21). */
+const playPriority = async (
+  sql: Sql,
+  { action, priority }: ForecastRequest,
+  tasks: readonly TaskRecord[],
+  copies: readonly CopiedThread[],
+): Promise<Forecast['queues']> => {
+  if (action !== 'priority' || priority === undefined) return [];
+  const ids = new Set(idsOf(tasks));
+  const changed = [...tasks, ...copies.flatMap(({ members }) => members)].map((task) =>
+    ids.has(task.id) ? { ...task, priority } : task,
+  );
+  const threads = groupBy(changed, ({ threadKey }) => threadKey);
+  const queues = await readQueues(
+    sql,
+    tasks.map(({ queueId }) => queueId),
+  );
+  return await Promise.all(
+    [...queues.values()].map((queue) => {
+      const ready = changed.filter(({ queueId, phase }) => queueId === queue.id && phase === 'ready');
+      const lenders = ({ threadKey }: TaskRecord) =>
+        queue.configuration.inheritPriority && threadKey !== null ? (threads.get(threadKey) ?? []) : [];
+      return compareDequeues(
+        sql,
+        queue,
+        queue,
+        ready.map((task) => ({ ...task, readyPriority: inheritedPriority(task, lenders(task)) })),
+      );
+    }),
+  );
+};

@@ -1,0 +1,128 @@
+import { z } from 'zod';
+import { operationFilter } from './operation.js';
+import { queueLimits, queueParams } from './queue.js';
+import { noMembers, route } from './route.js';
+import {
+  limits,
+  paging,
+  priority,
+  queueName,
+  taskId,
+  threadId,
+  timestampIn,
+  timestampOut,
+} from './scalars.js';
+import { cause, taskIds, taskSummary } from './task.js';
+import { resolution } from './thread-hold.js';
+import { threadSummary } from './thread.js';
+
+/** A task that may not be dequeued yet, with the nearest reason. */
+export const laterTask = z.object({
+  ...taskSummary.shape,
+  reason: cause.shape.code,
+  at: timestampOut.nullable().meta({ description: 'When the reason ends; null where no time ends it.' }),
+});
+export type LaterTask = z.infer<typeof laterTask>;
+
+/** The tasks that a dequeue would get now, in order, and the first that it would not. */
+export const nextTasks = z.object({ items: z.array(taskSummary), later: z.array(laterTask) });
+export type NextTasks = z.infer<typeof nextTasks>;
+
+/** An action that can be forecast. */
+export const forecastAction = z.enum([
+  'restart',
+  'delete',
+  'reschedule',
+  'priority',
+  'hold',
+  'release',
+  ...resolution.options,
+  'limits',
+]);
+export type ForecastAction = z.infer<typeof forecastAction>;
+
+const neededMembers = {
+  restart: [],
+  delete: [],
+  reschedule: ['scheduledAt'],
+  priority: ['priority'],
+  hold: [],
+  release: [],
+  retry: ['threadId'],
+  skip: ['threadId'],
+  drop: ['threadId'],
+  limits: ['queue', 'limits'],
+} as const satisfies Record<ForecastAction, readonly string[]>;
+
+/** A change to be played on a copy. It selects dead tasks for `restart`, and live ones, or their threads, otherwise. */
+export const forecastRequest = z
+  .strictObject({
+    action: forecastAction,
+    ids: taskIds.shape.ids.optional(),
+    threadId: threadId.optional(),
+    filter: operationFilter.optional(),
+    queue: queueName
+      .optional()
+      .meta({ description: 'The queue of `limits`, or the one that owns `threadId`.' }),
+    scheduledAt: timestampIn.optional(),
+    priority: priority.optional(),
+    limits: queueLimits.optional(),
+  })
+  .superRefine((request, context) => {
+    const { action, ids, filter } = request;
+    const refuse = (name: string, message: string) =>
+      context.addIssue({ code: 'custom', path: [name], message });
+    for (const name of neededMembers[action])
+      if (request[name] === undefined) refuse(name, `"${action}" needs "${name}".`);
+    const selections = [ids, request.threadId, filter].filter((selection) => selection !== undefined);
+    if (action !== 'limits' && selections.length !== 1)
+      refuse('ids', 'Send one of "ids", "threadId" and "filter".');
+  });
+export type ForecastRequest = z.output<typeof forecastRequest>;
+
+const orders = { before: z.array(taskId), after: z.array(taskId) };
+
+/** The running order of a thread around a change, if no task fails. A restart has the id of its dead task. */
+export const threadForecast = z.object({
+  ...threadSummary.pick({ threadId: true, queue: true }).shape,
+  ...orders,
+  heldBefore: z.boolean(),
+  heldAfter: z.boolean(),
+  overtakes: z.array(z.object({ taskId, passes: z.array(taskId) })),
+  omitted: z.int().meta({ description: 'Members that the orders leave out: later or hidden ones.' }),
+});
+export type ThreadForecast = z.infer<typeof threadForecast>;
+
+/** The effect that a change would have now. */
+export const forecast = z.object({
+  action: forecastAction,
+  takenAt: timestampOut,
+  taskIds: z.array(taskId).meta({ description: 'The selected tasks that the action applies to.' }),
+  complete: z
+    .boolean()
+    .meta({ description: `False if there may be more than these ${limits.lookAheadTasks} tasks.` }),
+  threads: z.array(threadForecast),
+  queues: z
+    .array(z.object({ queue: queueName, ...orders }))
+    .meta({ description: 'For `priority` and `limits`: the tasks that a dequeue would get.' }),
+});
+export type Forecast = z.infer<typeof forecast>;
+
+/** The routes that look ahead. They change nothing. */
+export const forecastRoutes = {
+  getNextTasks: route('GET', '/v1/queues/:queue/next', {
+    permission: ['read'],
+    summary: 'The tasks that would be dequeued next, and those that may not yet',
+    params: queueParams,
+    query: z.strictObject({ limit: paging.limit }),
+    responses: { 200: nextTasks },
+  }),
+  forecast: route('POST', '/v1/forecast', {
+    permission: ['read'],
+    action: null,
+    summary: 'Play a change on a copy: the order before and after, and who would pass whom',
+    query: noMembers,
+    body: forecastRequest,
+    responses: { 200: forecast },
+  }),
+};

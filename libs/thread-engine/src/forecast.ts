@@ -1,0 +1,114 @@
+import {
+  compareMembers,
+  compareTaskIds,
+  type Member,
+  scheduleRestart,
+  scheduleRetryInFront,
+} from './schedule.js';
+import {
+  compareReferences,
+  decideThread,
+  type MemberReference,
+  referTo,
+  referToChanged,
+  type ThreadChange,
+} from './thread.js';
+
+/** A copy of a thread: its current member, the members that a change names, and the earliest others. */
+export interface ThreadCopy {
+  readonly members: readonly Member[];
+  readonly currentId: string | null;
+  readonly isInProgress: boolean;
+  readonly isPinned: boolean;
+  readonly isHeld: boolean;
+  /** The task whose death holds the thread (R23). */
+  readonly deadTaskId: string | null;
+}
+
+/** A change that is played on a copy. */
+export type Proposal =
+  | { readonly kind: 'hold' | 'release' | 'nothing' }
+  | { readonly kind: 'delete'; readonly tasks: readonly Member[] }
+  | { readonly kind: 'reschedule'; readonly tasks: readonly Member[]; readonly scheduledAtMs: number }
+  | { readonly kind: 'restart'; readonly tasks: readonly Member[]; readonly requestedAtMs: number | null };
+
+/** The running order of a thread around a change, if no task fails. A restart has the id of its dead task. */
+export interface ThreadForecast {
+  readonly before: string[];
+  readonly after: string[];
+  readonly isHeld: boolean;
+  /** The tasks that get in front of others. A restart is passed by later arrivals that run before it. */
+  readonly overtakes: { readonly taskId: string; readonly passes: string[] }[];
+}
+
+/** Plays a change on a copy of a thread, with the decision that the real change uses. */
+export const forecastThread = (copy: ThreadCopy, proposal: Proposal, nowMs: number): ThreadForecast => {
+  const restarted = proposal.kind === 'restart' ? proposal.tasks.toSorted(compareMembers) : [];
+  const endsHold = proposal.kind === 'release' || restarted.some(({ id }) => id === copy.deadTaskId);
+  const isHeld = proposal.kind === 'hold' || (copy.isHeld && !endsHold);
+  const before = orderAfter(copy, [], restarted);
+  const after = orderAfter(copy, changesOf(copy, proposal, nowMs), restarted);
+  return { before, after, isHeld, overtakes: overtakesOf(before, after) };
+};
+
+const changesOf = ({ deadTaskId }: ThreadCopy, proposal: Proposal, nowMs: number): ThreadChange[] => {
+  switch (proposal.kind) {
+    case 'delete':
+      return proposal.tasks.map(({ id }) => ({ kind: 'leaves', id }));
+    case 'reschedule':
+      return proposal.tasks.map(({ id }) => ({ kind: 'returns', id, scheduledAtMs: proposal.scheduledAtMs }));
+    case 'restart':
+      return proposal.tasks.toSorted(compareMembers).map((dead, arrival) => {
+        const { requestedAtMs } = proposal;
+        const isPinned = dead.id === deadTaskId;
+        const scheduledAtMs = isPinned
+          ? scheduleRetryInFront(requestedAtMs, dead)
+          : scheduleRestart(requestedAtMs, nowMs);
+        return { kind: 'arrives', arrival, scheduledAtMs, isPinned };
+      });
+    case 'hold':
+    case 'release':
+    case 'nothing':
+      return [];
+  }
+};
+
+const orderAfter = (
+  copy: ThreadCopy,
+  changes: readonly ThreadChange[],
+  restarted: readonly Member[],
+): string[] => {
+  const { members, currentId, isInProgress, isPinned } = copy;
+  const named = new Set(changes.map((change) => (change.kind === 'arrives' ? null : change.id)));
+  const unchanged = members.filter(({ id }) => !named.has(id)).sort(compareMembers);
+  const current = members.find(({ id }) => id === currentId) ?? null;
+  const plan = decideThread(
+    {
+      inProgress: isInProgress ? current : null,
+      head: isInProgress ? null : current,
+      earliestOther: unchanged.find(({ id }) => id !== currentId) ?? null,
+      size: members.length,
+      isPinned,
+    },
+    changes,
+  );
+  if (plan.current === null) return [];
+  const staying = changes.filter((change) => change.kind !== 'leaves');
+  const byTime = [...unchanged.map(referTo), ...staying.map(referToChanged)].sort(compareReferences);
+  const idOf = (one: MemberReference): string =>
+    one.kind === 'member' ? one.id : (restarted[one.arrival]?.id ?? '');
+  return [...new Set([plan.current, ...byTime].map(idOf))];
+};
+
+const overtakesOf = (before: readonly string[], after: readonly string[]): ThreadForecast['overtakes'] => {
+  const places = new Map(before.map((id, place) => [id, place]));
+  const wasAhead = (id: string, otherId: string): boolean => {
+    const [place, otherPlace] = [places.get(id), places.get(otherId)];
+    return place === undefined || otherPlace === undefined
+      ? compareTaskIds(id, otherId) < 0
+      : place < otherPlace;
+  };
+  return after
+    .map((taskId, place) => ({ taskId, passes: after.slice(place + 1).filter((id) => wasAhead(id, taskId)) }))
+    .filter(({ passes }) => passes.length > 0);
+};

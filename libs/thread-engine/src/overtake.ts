@@ -1,0 +1,29 @@
+import { compareTaskIds } from './schedule.js';
+
+/** An attempt of a member of a thread, past or to come. */
+export interface Turn {
+  readonly taskId: string;
+  readonly attempt: number;
+  readonly restartedFrom: string | null;
+}
+
+/** The earlier arrival that a run passed, and why: that task's backoff, its restart, or the times of the two. */
+export interface Overtake {
+  readonly taskId: string;
+  readonly reason: 'backoff' | 'restart' | 'scheduled_at';
+}
+
+/** Ids grow with arrival. A restart stands for its dead task. */
+const compareArrivals = (left: Turn, right: Turn): number =>
+  compareTaskIds(left.restartedFrom ?? left.taskId, right.restartedFrom ?? right.taskId);
+
+/** Of a turn and the earliest arrival after it, the one that arrived first. */
+export const earliestArrival = (later: Turn | null, turn: Turn): Turn =>
+  later === null || compareArrivals(turn, later) <= 0 ? turn : later;
+
+/** Whether a turn passed the earliest arrival among the turns after it. A restart passes nobody: it is late itself. */
+export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
+  if (later === null || turn.restartedFrom !== null || compareArrivals(turn, later) <= 0) return null;
+  if (later.restartedFrom !== null) return { taskId: later.taskId, reason: 'restart' };
+  return { taskId: later.taskId, reason: later.attempt > 1 ? 'backoff' : 'scheduled_at' };
+};
