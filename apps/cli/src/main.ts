@@ -3,6 +3,7 @@ import { Command, CommanderError } from 'commander';
 import { addAudit, addKeys, addOperators } from './commands/access.js';
 import { addDead } from './commands/dead.js';
 import { addEnqueue } from './commands/enqueue.js';
+import { addForecast } from './commands/forecast.js';
 import { addInstallation, addProblems, addWorkers } from './commands/installation.js';
 import { addOperations } from './commands/operations.js';
 import { addQueues } from './commands/queues.js';
@@ -98,6 +99,7 @@ const makeProgram = (isJson: boolean): Command => {
     addTail,
     addTasks,
     addThreads,
+    addForecast,
     addDead,
     addOperations,
     addProblems,

@@ -134,3 +134,10 @@ export const usePauses = (queue: string, isEnabled: boolean): readonly QueuePaus
   });
   return useMemo(() => pausesOf(entries.data?.items ?? []), [entries.data]);
 };
+
+/** What a queue hands out next, and what it does not yet. */
+export const useNextTasks = (queue: string) =>
+  useRead(['queues', 'next', queue], (options) => client.queues.next(queue, { limit: 20 }, options), {
+    changes: ['tasks', 'queues'],
+    minIntervalMs: 2_000,
+  });

@@ -1,5 +1,8 @@
+import type { BodyOf } from '@spool/client';
 import {
   limits,
+  type Resolution,
+  type routes,
   type ThreadHistory,
   type ThreadMember,
   type ThreadRun,
@@ -9,7 +12,7 @@ import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@
 import { useMemo } from 'react';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import type { LiveScope } from '../live/screen.js';
-import { client, useRead } from './client.js';
+import { client, useChange, useRead } from './client.js';
 
 interface ThreadFilter {
   readonly queue: string | undefined;
@@ -23,7 +26,8 @@ export interface ThreadKey {
   readonly queue: string | undefined;
 }
 
-const keyOfThread = ({ queue, threadId }: ThreadSummary): string => `${queue ?? ''} ${threadId}`;
+const keyOfThread = ({ queue, threadId }: Pick<ThreadSummary, 'queue' | 'threadId'>): string =>
+  `${queue ?? ''} ${threadId}`;
 
 const membersAndPauses: LiveScope = { changes: ['tasks', 'queues'] };
 
@@ -54,6 +58,49 @@ export const useThread = ({ threadId, queue }: ThreadKey) =>
     (options) => client.threads.get(threadId, { queue }, options),
     membersAndPauses,
   );
+
+/** Held threads, oldest hold first. */
+export const useHeldThreads = (queue: string | undefined) =>
+  useLiveList(
+    ['threads', 'held', queue],
+    (page, options) => client.threads.holds({ queue, ...page }, options),
+    keyOfThread,
+    membersAndPauses,
+  );
+
+/** The hold of a thread without members; null for none. */
+export const useHoldOfEnded = ({ threadId, queue }: ThreadKey) =>
+  useRead(
+    ['threads', 'hold', threadId, queue],
+    async (options) => {
+      const { items } = await client.threads.holds({ threadId }, options);
+      return items.find((hold) => hold.queue === queue) ?? items.find((hold) => hold.queue === null) ?? null;
+    },
+    membersAndPauses,
+  );
+
+/** Holds a thread. */
+export const useHold = ({ threadId, queue }: ThreadKey) =>
+  useChange((request: BodyOf<typeof routes.holdThread>) =>
+    client.threads.hold(threadId, { queue, ...request }),
+  );
+
+/** Ends a hold: by a release, or by a decision about the dead task. */
+export const useEndHold = ({ threadId, queue }: ThreadKey, deadTaskId: string | undefined) =>
+  useChange((action: Resolution | 'release') =>
+    action === 'release'
+      ? client.threads.release(threadId, { queue })
+      : client.threads.resolve(threadId, { queue, action, deadTaskId }),
+  );
+
+/** The effect that a change would have at one moment. */
+export const useForecast = (request: BodyOf<typeof routes.forecast>) =>
+  useQuery({
+    queryKey: ['threads', 'forecast', request],
+    queryFn: ({ signal }) => client.threads.forecast(request, { signal }),
+    gcTime: 0,
+    meta: { isLive: false },
+  });
 
 /** A member with its key. A hidden member has no id, so its key is its position. */
 export interface MemberRow {

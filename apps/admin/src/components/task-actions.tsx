@@ -14,6 +14,7 @@ import {
   DialogButtons,
   type ActionButtonProps,
 } from './buttons.js';
+import { Forecast } from './forecast.js';
 import { TaskLink } from './links.js';
 import { PageActions } from './page-actions.js';
 import { TakeBackAction } from './take-back.js';
@@ -149,6 +150,7 @@ const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly 
         value={text}
         onChange={(event) => setText(event.currentTarget.value)}
       />
+      <Forecast request={{ action: 'restart', ids: [id] }} />
       <DialogButtons onCancel={onClose}>
         <Button type="submit" loading={restart.isPending} disabled={issue !== null}>
           Restart with this payload
@@ -209,6 +211,9 @@ const ScheduleForm = ({
         value={value}
         onChange={(event) => setValue(event.currentTarget.value)}
       />
+      {!Number.isNaN(Date.parse(value)) && (
+        <Forecast request={{ action: 'reschedule', ids: [id], scheduledAt: new Date(value).toISOString() }} />
+      )}
       <Group justify="flex-end" gap="xs" mt="md">
         <Button variant="default" onClick={() => submit(new Date().toISOString())}>
           Run now
@@ -270,6 +275,7 @@ const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonl
         value={value}
         onChange={(event) => setValue(Number(event.currentTarget.value))}
       />
+      <Forecast request={{ action: 'priority', ids: [id], priority: value }} />
       <DialogButtons onCancel={onClose}>
         <Button type="submit" loading={change.isPending}>
           Set priority
@@ -321,6 +327,7 @@ const DeleteAction = ({ task: { id, state }, onDeleted }: TaskActionsProps) => {
       {state === 'IN_PROGRESS'
         ? 'Its worker loses the lease at once, and the next task of its thread may run.'
         : 'It is deleted permanently.'}
+      <Forecast request={{ action: 'delete', ids: [id] }} />
     </ConfirmedAction>
   );
 };

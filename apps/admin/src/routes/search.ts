@@ -49,7 +49,12 @@ export const tasksSearch = taskSearch.extend({ q: text, open: text });
 export type TasksSearch = z.output<typeof tasksSearch>;
 
 /** The list of threads. */
-export const threadsSearch = z.object({ queue: text, prefix: text, sort: choice(['oldest', 'size']) });
+export const threadsSearch = z.object({
+  queue: text,
+  prefix: text,
+  sort: choice(['oldest', 'size']),
+  show: choice(['held']),
+});
 export type ThreadsSearch = z.output<typeof threadsSearch>;
 
 /** One thread; `runs` is the span of its history that is shown, in milliseconds since 1970. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import {
+  expectHidden,
   expectShown,
   findBarriers,
   rowWith,
@@ -8,7 +9,7 @@ import {
   takePicture,
   untilCounted,
 } from '../support/console.js';
-import { enqueue, makeBusyThread, type BusyThread } from '../support/picture.js';
+import { enqueue, makeBusyThread, makeDeadTask, type BusyThread } from '../support/picture.js';
 
 let story: BusyThread;
 
@@ -114,5 +115,45 @@ describe('a thread', () => {
     await rowWith(page, 'Threads', story.threadId).click();
 
     await expectShown(page.getByRole('heading', { name: `Thread ${story.threadId}` }));
+  });
+});
+
+describe('a ledger whose task died', () => {
+  it('is found from the Overview, retried in front after a forecast, held and released', async () => {
+    const { client } = stage;
+    await client.queues.put('ledger', { onDeath: 'hold' });
+    const dead = await makeDeadTask(
+      client,
+      'ledger',
+      { payload: 1, threadId: 'ledger-7' },
+      { type: 'HTTP_503', message: 'Away' },
+    );
+    const next = await enqueue(client, 'ledger', { payload: 2, threadId: 'ledger-7' });
+    const { page, faults } = await stage.open('/');
+    const dialog = page.getByRole('dialog');
+    const confirm = async (name: string) => {
+      await dialog.getByRole('button', { name }).click();
+      await expectHidden(dialog);
+    };
+    await page.getByRole('link', { name: 'ledger has 1 held thread' }).click();
+    await rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`).getByRole('link').click();
+    await rowWith(page, 'Tasks of the thread', next).waitFor();
+    expect(await findBarriers(page)).toEqual([]);
+    await part(page, 'Hold').getByRole('button', { name: 'Retry in front' }).click();
+    await expectShown(dialog.getByText(`Afterwards it runs ${dead}, ${next}.`));
+    await takePicture(page, 'console-held-thread');
+    await confirm('Retry in front');
+    await expectShown(part(page, 'Head').getByText('nobody passes it'));
+
+    await page.getByRole('button', { name: 'Hold', exact: true }).click();
+    await dialog.getByLabel('Reason').fill('audit');
+    await confirm('Hold thread');
+    await part(page, 'Hold').getByRole('button', { name: 'Release' }).click();
+    await confirm('Release');
+
+    await page.goto(`${stage.spool.url}/queues/ledger`);
+    await page.getByRole('button', { name: 'Look ahead' }).click();
+    await expectShown(dialog.getByText(`${next} of ledger-7 is behind another member`));
+    expect(faults).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { commandLine, commandLineOf } from '../support/command-line.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';
 import { setUpSpool, startSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const tasks = new TaskCalls(spool.call);
@@ -338,5 +338,21 @@ describe('The command line: enqueue', () => {
       expect.stringMatching(/^It is unknown whether lines 11 to 20 took effect: check before /),
     ]);
     expect(await payloadsIn('away')).toEqual(numbers(1, 10));
+  });
+});
+
+describe('The command line: held threads', () => {
+  it('lists a hold, forecasts its end, and resolves it', async () => {
+    const printed = async (line: string) => (await cli.run(line.split(' '))).stdout;
+    await tasks.putQueue('ledger', { onDeath: 'hold' });
+    const ids = idsOf(await tasks.enqueueBatch('ledger', repeat(2, { threadId: 'ledger-7' })));
+    await tasks.fail(await tasks.dequeue('ledger'), { retryable: false });
+    expect(await printed('threads held')).toMatch(/ledger-7 .* system .* task \d+ died/);
+    expect(await printed('forecast retry --thread ledger-7')).toContain(ids.join(', '));
+    expect(await printed('threads resolve ledger-7 retry')).toMatch(/goes on with task \d+/);
+    expect(await printed('threads hold ledger-7 --reason audit --until +1h')).toBe(
+      'ledger-7 is held: audit\n',
+    );
+    expect(await printed('next ledger')).toContain('thread_held');
   });
 });

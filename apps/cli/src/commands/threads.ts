@@ -1,6 +1,14 @@
-import type { FailureForecast, ThreadMember, ThreadRun, ThreadSummary } from '@spool/contracts';
-import { Option, type Command } from 'commander';
-import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
+import {
+  type FailureForecast,
+  type HeldThread,
+  type Resolution,
+  resolution,
+  type ThreadMember,
+  type ThreadRun,
+  type ThreadSummary,
+} from '@spool/contracts';
+import { Argument, Option, type Command } from 'commander';
+import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../arguments.js';
 import { withContext } from '../context.js';
 import { formatTime, type Column } from '../terminal.js';
 import { describeNextStep, taskColumns } from './tasks.js';
@@ -46,6 +54,17 @@ const runColumns: readonly Column<ThreadRun>[] = [
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
   { title: 'ERROR', value: ({ error }) => error?.message },
+  { title: 'PASSED', value: ({ overtook }) => overtook && `${overtook.taskId} (${overtook.reason})` },
+];
+
+const holdColumns: readonly Column<HeldThread>[] = [
+  { title: 'THREAD', value: ({ threadId }) => threadId },
+  { title: 'OF QUEUE', value: ({ queue }) => queue },
+  { title: 'SIZE', value: ({ size }) => size, align: 'right' },
+  { title: 'HELD', value: ({ heldAt }) => formatTime(heldAt) },
+  { title: 'BY', value: ({ heldBy }) => heldBy },
+  { title: 'UNTIL', value: ({ until }) => formatTime(until) },
+  { title: 'REASON', value: ({ reason }) => reason },
 ];
 
 const describeForecast = (forecast: FailureForecast): string =>
@@ -83,10 +102,61 @@ const addListCommands = (threads: Command): void => {
   );
 };
 
+interface HoldOptions extends ScopeOptions {
+  readonly reason: string;
+  readonly until?: string;
+}
+
+const addHoldCommands = (threads: Command): void => {
+  listCommand(threads, 'held', 'List held threads')
+    .option('-q, --queue <queue>', 'of this queue')
+    .option('--group <group>', 'held by a death of this error group')
+    .action(
+      withContext((context, options: PagingOptions & ScopeOptions & { readonly group?: string }) =>
+        printList(context, holdColumns, options, (paging) =>
+          context.client.threads.holds({ queue: options.queue, group: options.group, ...paging }),
+        ),
+      ),
+    );
+  withScopeOption(subcommand(threads, 'hold <id>', 'Hold a thread; its running task continues'))
+    .requiredOption('--reason <text>', 'the reason, which everybody can read')
+    .option('--until <time>', 'when the hold ends by itself, such as +1h', timeArgument)
+    .action(
+      withContext(async ({ client, output }, id: string, options: HoldOptions) => {
+        const held = await client.threads.hold(id, options);
+        await output.result(held, `${id} is held: ${held.hold?.reason ?? ''}`);
+      }),
+    );
+  withScopeOption(subcommand(threads, 'release <id>', 'End the hold of a thread')).action(
+    withContext(async ({ client, output }, id: string, options: ScopeOptions) =>
+      output.result(await client.threads.release(id, options), `${id} is released.`),
+    ),
+  );
+  withScopeOption(subcommand(threads, 'resolve <id>', 'Decide about the dead task that holds a thread'))
+    .addArgument(
+      new Argument('<action>', 'run it again in front, leave it in the DLQ, or delete it').choices(
+        resolution.options,
+      ),
+    )
+    .action(
+      withContext(async ({ client, output }, id: string, action: Resolution, options: ScopeOptions) => {
+        const resolved = await client.threads.resolve(id, { action, ...options });
+        await output.result(
+          resolved,
+          `${id} goes on${resolved.newId === undefined ? '' : ` with task ${resolved.newId}`}.`,
+        );
+      }),
+    );
+};
+
 /** `spool threads …` */
 export const addThreads = (program: Command): void => {
-  const threads = program.command('threads').alias('thread').description('List and show threads');
+  const threads = program
+    .command('threads')
+    .alias('thread')
+    .description('List, show, hold and release threads');
   addListCommands(threads);
+  addHoldCommands(threads);
   withScopeOption(subcommand(threads, 'show <id>', 'Show a thread: its running member, and its head')).action(
     withContext(async ({ client, output }, id: string, { queue }: ScopeOptions) => {
       const thread = await client.threads.get(id, { queue });
@@ -96,6 +166,7 @@ export const addThreads = (program: Command): void => {
         ['of queue', thread.queue],
         ['members', thread.size],
         ['since', formatTime(thread.since)],
+        ['held', thread.hold?.reason],
         ['in progress', describeMember(thread.inProgress)],
         ['if it fails', thread.ifItFails && describeForecast(thread.ifItFails)],
         ['head', describeMember(thread.head)],

@@ -16,8 +16,14 @@ import { formatCounted } from '../../format.js';
 import './overview.css';
 
 /** The sentence of a problem, as a link to what has it. */
-const ProblemLink = ({ problem: { subject, queue, message } }: { readonly problem: HealthProblem }) => {
+const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly problem: HealthProblem }) => {
   const sentence = <UntrustedText text={message} />;
+  if (kind === 'held-threads')
+    return (
+      <Link to="/threads" search={{ queue, show: 'held' }}>
+        {sentence}
+      </Link>
+    );
   switch (subject.type) {
     case 'queue':
       return (
@@ -58,6 +64,7 @@ const problemIcons: Record<HealthProblemKind, TaskStatus> = {
   'no-workers': 'ready',
   'silent-worker': 'running',
   'blocked-thread': 'waiting',
+  'held-threads': 'paused',
   'rising-error': 'dead',
   'late-schedule': 'scheduled',
   'falling-behind': 'ready',

@@ -12,6 +12,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { FormProvider, useFormContext, useWatch, type FieldPath } from 'react-hook-form';
 import { useConfigureQueue, useCreateQueue, useQueueNames } from '../../api/queues.js';
 import { describeError } from '../../components/error-notice.js';
+import { Forecast } from '../../components/forecast.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { SidePanel } from '../../components/side-panel.js';
 import { showSuccess } from '../../components/toasts.js';
@@ -159,6 +160,13 @@ const fieldErrorsOf = (error: Error) =>
       }))
     : [];
 
+/** What the queue would hand out under the limits of the form, once they are changed and valid. */
+const LimitsForecast = ({ queue }: { readonly queue: string }) => {
+  const { control, formState } = useFormContext<ConfigurationValues>();
+  const limits = configurationForm.safeParse(useWatch({ control })).data?.limits;
+  return formState.dirtyFields.limits && limits && <Forecast request={{ action: 'limits', queue, limits }} />;
+};
+
 interface ConfigurePanelProps {
   readonly queue: Queue;
   readonly onClose: () => void;
@@ -189,6 +197,7 @@ export const ConfigurePanel = ({ queue: { name, version, ...queue }, onClose }: 
       >
         <FormProvider {...form}>
           <ConfigurationFields />
+          <LimitsForecast queue={name} />
         </FormProvider>
       </PanelForm>
     </SidePanel>

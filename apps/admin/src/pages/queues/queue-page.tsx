@@ -20,6 +20,7 @@ import { useAllWorkers } from '../../api/workers.js';
 import { ActionButton, ConfirmedAction, DialogButtons } from '../../components/buttons.js';
 import { ErrorGroupTable } from '../../components/error-groups.js';
 import { PartResult, QueryResult } from '../../components/error-notice.js';
+import { LookAheadAction } from '../../components/forecast.js';
 import { QueueLink } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
@@ -168,6 +169,7 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
     {queue.pauseReason !== null && <bdi className="faint">{queue.pauseReason}</bdi>}
     <PageActions>
       <ActionButton label="Enqueue" disabledReason={useMissingPermission('enqueue')} onClick={onEnqueue} />
+      <LookAheadAction queue={queue.name} />
       <PauseControl queue={queue} variant="default" size="xs" />
       <ActionButton label="Configure" disabledReason={useMissingPermission('admin')} onClick={onConfigure} />
       <DeleteAction queue={queue} />

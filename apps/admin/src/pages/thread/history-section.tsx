@@ -29,7 +29,13 @@ import {
   wholeSpan,
   zoomSpan,
 } from './run-bars.js';
-import { describeOutcome, describeRun, describeRunTime, runOutcome } from './thread-text.js';
+import {
+  describeOutcome,
+  describeOvertake,
+  describeRun,
+  describeRunTime,
+  runOutcome,
+} from './thread-text.js';
 
 const zoomStep = 0.5;
 const wheelStep = 0.0015;
@@ -362,6 +368,7 @@ const RunFacts = ({ run }: { readonly run: ThreadRun }) => {
       <span>
         Task <TaskLink id={taskId} />, attempt {attempt}, <strong>{describeOutcome(run)}</strong> on{' '}
         <UntrustedText text={workerId} />
+        {describeOvertake(run)}
       </span>
       <span className="run-times">
         {describeRunTime(run, zone)} {zone}

@@ -13,6 +13,7 @@ import {
 import { describeError, PartUnknown, QueryResult } from '../../components/error-notice.js';
 import { HiddenTask, QueueLink, TaskLink, visibleTask } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
+import { PageActions } from '../../components/page-actions.js';
 import { TakeBackAction } from '../../components/take-back.js';
 import { RestartRowButton } from '../../components/task-actions.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
@@ -24,6 +25,7 @@ import { actionsColumn, type Column } from '../../table/column.js';
 import { LiveTable } from '../../table/live-table.js';
 import { HistorySection } from './history-section.js';
 import type { TimeSpan } from './run-bars.js';
+import { HoldAction, HoldBanner, HoldOfEnded } from './thread-hold.js';
 import {
   compareMembers,
   describeCompletion,
@@ -44,7 +46,7 @@ const columns: readonly Column<ThreadTaskRow>[] = [
     align: 'end',
     cell: (row) =>
       row.kind === 'dead' ? (
-        <span className="restart-position" title="The position after a restart, which arrives now">
+        <span className="restart-position" title="The position after a restart">
           ↪
         </span>
       ) : (
@@ -106,21 +108,26 @@ const updateIntervalMs = 5_000;
 interface ThreadTasksProps {
   readonly thread: ThreadKey;
   readonly members: LiveList<MemberRow>;
-  readonly deadCount: number;
+  readonly view: ThreadView;
 }
 
 /** The members of a thread in running order, and its dead tasks at the position of a restart. */
-const ThreadTasks = ({ thread, members, deadCount }: ThreadTasksProps) => {
+const ThreadTasks = ({ thread, members, view: { deadCount = 0, hold, pinned } }: ThreadTasksProps) => {
   const { data: dead, error: deadError } = useThreadDeadTasks(thread, deadCount > 0);
   const nowMs = Math.floor(useNow() / updateIntervalMs) * updateIntervalMs;
   const { rows, hasMore } = members;
   const list: LiveList<ThreadTaskRow> = useMemo(
     () => ({
       ...members,
-      rows: threadTaskRows(rows, dead ?? [], { nowMs, isComplete: !hasMore }),
+      rows: threadTaskRows(rows, dead ?? [], {
+        nowMs,
+        isComplete: !hasMore,
+        holdingId: hold?.deadTaskId,
+        isPinned: pinned,
+      }),
       keyOf: keyOfRow,
     }),
-    [members, rows, hasMore, dead, nowMs],
+    [members, rows, hasMore, dead, nowMs, hold, pinned],
   );
   return (
     <Section
@@ -280,7 +287,11 @@ const HeadSection = ({ thread, members }: ThreadProps & Pick<HeadReasonProps, 'm
           <p className="state-line">
             <TaskLink id={head.id} /> <StatusBadge status={statusOf(head)} />
           </p>
-          <HeadReason head={head} members={members} />
+          {thread.pinned && thread.inProgress === null ? (
+            <p className="state-line">It is retried in front: nobody passes it.</p>
+          ) : (
+            <HeadReason head={head} members={members} />
+          )}
         </>
       )}
     </Section>
@@ -290,6 +301,7 @@ const HeadSection = ({ thread, members }: ThreadProps & Pick<HeadReasonProps, 'm
 const nextSentences = (thread: ThreadView, context: TimeContext): string[] => {
   const { inProgress, ifItFails, next } = thread;
   const head = thread.head && (visibleTask(thread.head) ?? 'hidden');
+  if (thread.hold !== null) return ['No task starts until the hold ends.'];
   if (inProgress === null) {
     if (head === null || head === 'hidden' || next === undefined) return [];
     return [describeHeadStep(next, head, context)];
@@ -325,6 +337,7 @@ const ThreadDetails = ({ thread, threadKey, children }: ThreadDetailsProps) => {
   const members = useMembers(threadKey);
   return (
     <>
+      {thread.hold !== null && <HoldBanner thread={threadKey} hold={thread.hold} />}
       <div className="thread-state">
         <NowSection thread={thread} />
         <HeadSection
@@ -336,7 +349,7 @@ const ThreadDetails = ({ thread, threadKey, children }: ThreadDetailsProps) => {
         <NextSection thread={thread} />
       </div>
       {children}
-      <ThreadTasks thread={threadKey} members={members} deadCount={thread.deadCount ?? 0} />
+      <ThreadTasks thread={threadKey} members={members} view={thread} />
     </>
   );
 };
@@ -380,9 +393,23 @@ export const ThreadPage = () => {
     />
   );
   return (
-    <Page title={`Thread ${threadId}`} aside={query.data !== undefined && <Scope thread={query.data} />}>
+    <Page
+      title={`Thread ${threadId}`}
+      aside={
+        query.data !== undefined &&
+        !isNotFound(query.error) && (
+          <>
+            <Scope thread={query.data} />
+            <PageActions>
+              <HoldAction thread={threadKey} isHeld={query.data.hold !== null} />
+            </PageActions>
+          </>
+        )
+      }
+    >
       {isNotFound(query.error) ? (
         <>
+          <HoldOfEnded thread={threadKey} />
           <p className="page-text">
             The thread has no members, so it does not exist now. The next task with its id begins it again.
           </p>

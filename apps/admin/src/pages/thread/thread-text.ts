@@ -158,9 +158,19 @@ export const describeRunTime = ({ startedAt, endedAt }: ThreadRun, zone: string)
   return `${start} to ${formatTimeOfDay(endedAt, zone)}, ${formatPreciseDuration(durationMs)}`;
 };
 
+const overtakeReasons = {
+  backoff: 'waited for its retry',
+  restart: 'was restarted',
+  scheduled_at: 'had a later time',
+};
+
+/** Describes whom a run passed; empty for nobody. */
+export const describeOvertake = ({ overtook }: ThreadRun): string =>
+  overtook === undefined ? '' : `; it passed ${overtook.taskId}, which ${overtakeReasons[overtook.reason]}`;
+
 /** Describes a run in one sentence. */
 export const describeRun = (run: ThreadRun, zone: string): string =>
-  `Task ${run.taskId}, attempt ${run.attempt}, ${describeOutcome(run)} on ${run.workerId}, ${describeRunTime(run, zone)}`;
+  `Task ${run.taskId}, attempt ${run.attempt}, ${describeOutcome(run)} on ${run.workerId}, ${describeRunTime(run, zone)}${describeOvertake(run)}`;
 
 /** A row of the thread's tasks: a member, a hidden member, or a dead task at the position of its restart. */
 export type ThreadTaskRow =
@@ -176,6 +186,16 @@ const memberRow = ({ member, key }: MemberRow, index: number): ThreadTaskRow =>
 const byId = (left: DeadTask, right: DeadTask): number =>
   left.id.length - right.id.length || (left.id < right.id ? -1 : 1);
 
+interface ThreadFacts {
+  readonly nowMs: number;
+  /** Whether all members are loaded. */
+  readonly isComplete: boolean;
+  /** The dead task that holds the thread: it returns to the front (R23). */
+  readonly holdingId?: string | undefined;
+  /** Whether the first member stays in front (R24). */
+  readonly isPinned?: boolean | undefined;
+}
+
 /**
  * Inserts the dead tasks into the members of a thread. A restart arrives now (R9): after every member that is due, and
  * before every member that is not. The dead tasks are left out while that position is not loaded.
@@ -183,16 +203,20 @@ const byId = (left: DeadTask, right: DeadTask): number =>
 export const threadTaskRows = (
   members: readonly MemberRow[],
   dead: readonly DeadTask[],
-  { nowMs, isComplete }: { readonly nowMs: number; readonly isComplete: boolean },
+  { nowMs, isComplete, holdingId, isPinned = false }: ThreadFacts,
 ): ThreadTaskRow[] => {
   const rows = members.map(memberRow);
   const firstFuture = rows.findIndex(
-    (row) => row.kind === 'member' && Date.parse(row.task.scheduledAt) > nowMs,
+    (row, place) =>
+      row.kind === 'member' && !(isPinned && place === 0) && Date.parse(row.task.scheduledAt) > nowMs,
   );
-  if (firstFuture < 0 && !isComplete) return rows;
+  const deadRow = (task: DeadTask): ThreadTaskRow => ({ kind: 'dead', key: `dead ${task.id}`, task });
+  const front = dead.filter(({ id }) => id === holdingId).map(deadRow);
+  if (firstFuture < 0 && !isComplete) return [...front, ...rows];
   const at = firstFuture < 0 ? rows.length : firstFuture;
-  const deadRows = dead
-    .toSorted(byId)
-    .map((task): ThreadTaskRow => ({ kind: 'dead', key: `dead ${task.id}`, task }));
-  return [...rows.slice(0, at), ...deadRows, ...rows.slice(at)];
+  const others = dead
+    .filter(({ id }) => id !== holdingId)
+    .sort(byId)
+    .map(deadRow);
+  return [...front, ...rows.slice(0, at), ...others, ...rows.slice(at)];
 };

@@ -1,12 +1,12 @@
 import { NativeSelect } from '@mantine/core';
-import type { ThreadSummary } from '@spool/contracts';
+import type { HeldThread, ThreadSummary } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { z } from 'zod';
-import { useThreads } from '../../api/threads.js';
+import { useHeldThreads, useThreads } from '../../api/threads.js';
 import { QueueFilter, TextFilter } from '../../components/filters.js';
 import { Member, threadColumn, visibleTask } from '../../components/links.js';
 import { Page } from '../../components/page.js';
-import { Dash } from '../../components/text.js';
+import { Dash, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import type { ThreadsSearch } from '../../routes/search.js';
 import { countColumn, timeColumn, type Column } from '../../table/column.js';
@@ -34,8 +34,12 @@ const columns: readonly Column<ThreadSummary>[] = [
     name: 'In progress',
     width: 190,
     showsOnPhone: false,
-    cell: ({ inProgress }) =>
-      inProgress === null ? <span className="faint">none</span> : <Member member={inProgress} />,
+    cell: ({ inProgress, hold }) =>
+      inProgress === null ? (
+        <span className="faint">{hold === null ? 'none' : 'none: held'}</span>
+      ) : (
+        <Member member={inProgress} />
+      ),
   },
   { name: 'Head', width: 260, showsOnPhone: false, cell: (thread) => <Head thread={thread} /> },
   {
@@ -46,40 +50,94 @@ const columns: readonly Column<ThreadSummary>[] = [
   },
 ];
 
-const sortOrder = z.enum(['oldest', 'size']);
+const holdColumns: readonly Column<HeldThread>[] = [
+  threadColumn(),
+  { name: 'Reason', cell: ({ reason }) => <UntrustedText text={reason} /> },
+  countColumn('Members', ({ size }) => size),
+  timeColumn('Held since', ({ heldAt }) => heldAt),
+  { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <bdi>{heldBy}</bdi> },
+  {
+    name: 'Ends',
+    width: 120,
+    showsOnPhone: false,
+    cell: ({ until }) => (until === null ? <Dash /> : <RelativeTime at={until} />),
+  },
+];
 
-/** Threads, by age or size. */
+const useOpenThread = () => {
+  const navigate = route.useNavigate();
+  return ({ threadId, queue }: HeldThread | ThreadSummary) =>
+    void navigate({ to: '/threads/line', search: { threadId, queue: queue ?? undefined } });
+};
+
+const AllThreads = ({ queue, prefix, sort = 'oldest' }: ThreadsSearch) => (
+  <LiveTable
+    isFullHeight
+    label="Threads"
+    columns={columns}
+    list={useThreads({ queue, prefix, sort })}
+    isFiltered={queue !== undefined || prefix !== undefined}
+    emptyText="A thread exists while a task with its threadId is live."
+    onOpen={useOpenThread()}
+  />
+);
+
+const HeldThreads = ({ queue }: ThreadsSearch) => (
+  <LiveTable
+    isFullHeight
+    label="Held threads"
+    columns={holdColumns}
+    list={useHeldThreads(queue)}
+    isFiltered={queue !== undefined}
+    emptyText="An operator can hold a thread, and so can a death in a queue that is set to."
+    onOpen={useOpenThread()}
+  />
+);
+
+const sortOrder = z.enum(['oldest', 'size']);
+const sortOrders = [
+  { value: 'oldest', label: 'Oldest first' },
+  { value: 'size', label: 'Most members first' },
+];
+const views = [
+  { value: 'all', label: 'All threads' },
+  { value: 'held', label: 'Held threads' },
+];
+
+/** Threads by age or size, or the held ones. */
 export const ThreadsPage = () => {
-  const { queue, prefix, sort = 'oldest' } = route.useSearch();
+  const search = route.useSearch();
+  const { queue, prefix, sort = 'oldest', show } = search;
   const navigate = route.useNavigate();
   const filterBy = (change: Partial<ThreadsSearch>) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace: true });
   return (
     <Page title="Threads" isFullHeight>
       <search className="filters" aria-label="Filter threads">
-        <QueueFilter value={queue} onChange={(value) => filterBy({ queue: value })} />
-        <TextFilter label="Begins with" value={prefix} onChange={(value) => filterBy({ prefix: value })} />
         <NativeSelect
-          label="Order"
-          value={sort}
-          data={[
-            { value: 'oldest', label: 'Oldest first' },
-            { value: 'size', label: 'Most members first' },
-          ]}
-          onChange={(event) => filterBy({ sort: sortOrder.parse(event.currentTarget.value) })}
+          label="Show"
+          value={show ?? 'all'}
+          data={views}
+          onChange={(event) => filterBy({ show: event.currentTarget.value === 'held' ? 'held' : undefined })}
         />
+        <QueueFilter value={queue} onChange={(value) => filterBy({ queue: value })} />
+        {show === undefined && (
+          <>
+            <TextFilter
+              label="Begins with"
+              value={prefix}
+              onChange={(value) => filterBy({ prefix: value })}
+            />
+            <NativeSelect
+              label="Order"
+              value={sort}
+              data={sortOrders}
+              onChange={(event) => filterBy({ sort: sortOrder.parse(event.currentTarget.value) })}
+            />
+          </>
+        )}
       </search>
-      <LiveTable
-        isFullHeight
-        label="Threads"
-        columns={columns}
-        list={useThreads({ queue, prefix, sort })}
-        isFiltered={queue !== undefined || prefix !== undefined}
-        emptyText="A thread exists while a task with its threadId is live."
-        onOpen={({ threadId, queue: scope }) =>
-          void navigate({ to: '/threads/line', search: { threadId, queue: scope ?? undefined } })
-        }
-      />
+      {show === 'held' ? <HeldThreads {...search} /> : <AllThreads {...search} />}
     </Page>
   );
 };

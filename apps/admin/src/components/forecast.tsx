@@ -1,0 +1,119 @@
+import type { BodyOf } from '@spool/client';
+import type { LaterTask, routes, TaskSummary, ThreadForecast } from '@spool/contracts';
+import type { ReactNode } from 'react';
+import { useNextTasks } from '../api/queues.js';
+import { useForecast } from '../api/threads.js';
+import { formatCount } from '../format.js';
+import { DialogAction } from './buttons.js';
+import { PartResult } from './error-notice.js';
+import { TaskLink, ThreadLink } from './links.js';
+import { UntrustedText } from './text.js';
+import { RelativeTime } from './time.js';
+
+const shownIds = 8;
+const shownOvertakes = 3;
+
+const describeOrder = (ids: readonly string[], omitted = 0): string => {
+  const more = Math.max(0, ids.length - shownIds) + omitted;
+  return `${ids.slice(0, shownIds).join(', ') || 'no task'}${more > 0 ? ` and ${formatCount(more)} more` : ''}`;
+};
+
+const ThreadOrder = ({ thread }: { readonly thread: ThreadForecast }) => (
+  <>
+    <li>
+      <UntrustedText text={thread.threadId} /> now {thread.heldBefore ? 'is held with' : 'runs'}{' '}
+      {describeOrder(thread.before, thread.omitted)}.
+    </li>
+    <li>
+      <strong>
+        Afterwards it {thread.heldAfter ? 'is held with' : 'runs'}{' '}
+        {describeOrder(thread.after, thread.omitted)}.
+      </strong>
+    </li>
+    {thread.overtakes.slice(0, shownOvertakes).map(({ taskId, passes }) => (
+      <li key={taskId}>
+        {taskId} passes {describeOrder(passes)}.
+      </li>
+    ))}
+  </>
+);
+
+/** The order of tasks before and after a change that is not made yet. */
+export const Forecast = ({ request }: { readonly request: BodyOf<typeof routes.forecast> }) => (
+  <div className="forecast">
+    <PartResult query={useForecast(request)} name="Forecast">
+      {({ threads, queues }) => (
+        <ul aria-label="Forecast">
+          {queues.map(({ queue, before, after }) => (
+            <li key={queue}>
+              {queue} now hands out {describeOrder(before)}.{' '}
+              <strong>Afterwards: {describeOrder(after)}.</strong>
+            </li>
+          ))}
+          {queues.length === 0 &&
+            threads.map((thread) => <ThreadOrder key={thread.threadId} thread={thread} />)}
+          {queues.length + threads.length === 0 && <li>The order of no thread changes.</li>}
+        </ul>
+      )}
+    </PartResult>
+  </div>
+);
+
+const reasonTexts: Partial<Record<LaterTask['reason'], string>> = {
+  not_due: 'is not due',
+  backoff: 'waits for its retry',
+  behind_in_thread: 'is behind another member',
+  thread_held: 'is held',
+  queue_paused: 'waits for the end of the pause',
+  in_progress_limit: 'waits for a slot',
+  rate_limit: 'waits for the rate',
+};
+
+const NextTask = ({ task, children }: { readonly task: TaskSummary; readonly children?: ReactNode }) => (
+  <li>
+    <TaskLink id={task.id} /> {task.type !== null && <UntrustedText text={task.type} />}{' '}
+    {task.threadId !== null && (
+      <>
+        of <ThreadLink threadId={task.threadId} queue={task.queue} />{' '}
+      </>
+    )}
+    {children}
+  </li>
+);
+
+const NextTasks = ({ queue }: { readonly queue: string }) => (
+  <PartResult query={useNextTasks(queue)} name="Next tasks">
+    {({ items, later }) => (
+      <>
+        <p className="dialog-text">
+          A dequeue gets {items.length === 0 ? 'no task now.' : 'these tasks first:'}
+        </p>
+        <ol aria-label="Next">
+          {items.map((task) => (
+            <NextTask key={task.id} task={task} />
+          ))}
+        </ol>
+        {later.length > 0 && <p className="dialog-text">These may not run yet:</p>}
+        <ul aria-label="Later">
+          {later.map((task) => (
+            <NextTask key={task.id} task={task}>
+              {reasonTexts[task.reason]}{' '}
+              {task.at !== null && (
+                <>
+                  (<RelativeTime at={task.at} />)
+                </>
+              )}
+            </NextTask>
+          ))}
+        </ul>
+      </>
+    )}
+  </PartResult>
+);
+
+/** Shows what a queue hands out next, and why its other tasks wait. */
+export const LookAheadAction = ({ queue }: { readonly queue: string }) => (
+  <DialogAction label="Look ahead" title={`Next in ${queue}`} dialogSize="lg">
+    {() => <NextTasks queue={queue} />}
+  </DialogAction>
+);
