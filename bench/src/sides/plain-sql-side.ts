@@ -120,5 +120,6 @@ const rowOf = (task: BenchTask, queue: QueueRecord, { thread }: ThreadInsert, pl
     schedule: null,
     priority: 5,
     limitKey: null,
+    tags: null,
   };
 };

@@ -49,6 +49,7 @@ export const leasedTask = z.object({
   maxAttempts: z.int(),
   priority: z.int(),
   limitKey: z.string().optional(),
+  tags: z.array(z.string()).optional(),
   scheduledAt: timestampOut,
   enqueuedAt: timestampOut,
   leaseToken,

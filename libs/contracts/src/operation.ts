@@ -42,6 +42,7 @@ const filterOut = z.object({
   queue: queueName.optional(),
   threadId: threadId.optional(),
   type: taskType.optional(),
+  tag: z.string().optional(),
   errorType: z.string().optional(),
   group: z.string().optional(),
   from: timestampOut.optional(),

@@ -35,6 +35,8 @@ export const limits = {
   queueNameCharacters: 100,
   threadIdBytes: 255,
   limitKeyBytes: 255,
+  tags: 8,
+  tagBytes: 100,
   leastUrgentPriority: 9,
   maxInProgress: 100_000,
   rateTasks: 1_000_000,
@@ -192,6 +194,26 @@ export const limitKey = z
     description: 'Tasks of one key share the perKey limits of their queue.',
     examples: ['customer-42'],
   });
+
+/** A text by which tasks are found: 1 to 100 bytes of UTF-8, compared byte by byte. */
+export const tag = z
+  .string()
+  .min(1, 'A tag has at least one character.')
+  .refine(
+    (text) => utf8Bytes(text, limits.tagBytes) <= limits.tagBytes,
+    `A tag has at most ${limits.tagBytes} bytes of UTF-8: send a hash of a longer one.`,
+  )
+  .refine(follows(plainText), `A tag ${plainText.requirement}.`)
+  .meta({ description: 'A tag: any text of 1 to 100 bytes.', examples: ['order:4711'] });
+
+/** The tags of a task, in order. A repeated tag is kept once. */
+export const tags = z
+  .array(tag)
+  .max(limits.tags, {
+    error: `A task has at most ${limits.tags} tags: put further values into its payload.`,
+    abort: true,
+  })
+  .overwrite((given) => [...new Set(given)]);
 
 const priorityRule = `A priority is a whole number from 0 (most urgent) to ${limits.leastUrgentPriority}.`;
 

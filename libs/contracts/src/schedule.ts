@@ -9,6 +9,7 @@ import {
   paging,
   priority,
   queueName,
+  tags,
   taskId,
   taskType,
   threadId,
@@ -90,6 +91,7 @@ export const scheduledTask = z.strictObject({
   threadId: threadId.nullable().default(null),
   priority: priority.optional(),
   limitKey: limitKey.nullable().optional(),
+  tags: tags.optional(),
   maxAttempts: wholeNumber(1, limits.attempts).optional(),
   backoff: backoff.optional(),
 });
@@ -171,6 +173,7 @@ export const schedule = z.object({
     threadId: z.string().nullable(),
     priority: z.int().optional(),
     limitKey: z.string().nullable().optional(),
+    tags: z.array(z.string()).optional(),
     maxAttempts: z.int().optional(),
     backoff: backoff.optional(),
   }),

@@ -7,6 +7,7 @@ import {
   paging,
   priorityText,
   queueName,
+  tag,
   taskType,
   threadId,
   workerId,
@@ -71,6 +72,7 @@ interface FilterValues extends StateQuery {
   readonly threadId?: string;
   readonly priority?: number;
   readonly limitKey?: string;
+  readonly tag?: string;
   readonly minAgeMs?: number;
   readonly maxAgeMs?: number;
 }
@@ -118,7 +120,7 @@ const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPar
 };
 
 const compileExact = (
-  name: 'priority' | 'limitKey',
+  name: 'priority' | 'limitKey' | 'tag',
   { data, error }: z.ZodSafeParseResult<unknown>,
 ): CompiledPart =>
   error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
@@ -137,6 +139,8 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
       return compileExact('priority', priorityText.safeParse(value));
     case 'key':
       return compileExact('limitKey', limitKey.safeParse(value));
+    case 'tag':
+      return compileExact('tag', tag.safeParse(value));
     case 'age':
       return compileAge(value);
     case 'queue':
@@ -147,7 +151,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, priority, key, worker, error, payload or age, ` +
+          `There is no filter "${key}". Use state, queue, type, thread, tag, priority, key, worker, error, payload or age, ` +
           'or put a text with a colon in quotes.',
       };
   }
@@ -206,6 +210,10 @@ export type SuggestedThread = z.infer<typeof suggestedThread>;
 /** The task whose id is a text, and the queues and threads that the text may mean, the closest first. */
 export const suggestions = z.object({
   task: taskSummary.nullable(),
+  tagged: z
+    .array(taskSummary)
+    .max(limits.suggestions)
+    .meta({ description: 'The newest tasks with the text as a tag.' }),
   queues: z.array(queueName).max(limits.suggestions),
   threads: z.array(suggestedThread).max(limits.suggestions),
 });

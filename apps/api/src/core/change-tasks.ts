@@ -28,6 +28,7 @@ import {
 } from '../store/operation-tasks.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
+import { deleteTags } from '../store/task-tags.js';
 import { deleteTasks, readPayloads, type TaskUpdate, updateTasks } from '../store/tasks.js';
 import { type HoldRecord, storeHolds } from '../store/thread-holds.js';
 import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../store/threads.js';
@@ -322,6 +323,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
     schedule: null,
     priority: task.priority,
     limitKey: task.limitKey,
+    tags: task.tags,
     isParked: false,
   };
 };
@@ -413,6 +415,10 @@ const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   deleteTasks(transaction.sql, idsOf(ended));
   const forgotten = ended.filter((change) => isForgotten(locked, change));
   deleteFailedAttempts(transaction.sql, idsOf(forgotten));
+  deleteTags(
+    transaction.sql,
+    ended.filter((change) => isForgotten(locked, change)).map(({ task }) => task),
+  );
 };
 
 /** Inserts failed attempts, except those of tasks that leave no record. */

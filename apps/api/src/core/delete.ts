@@ -3,6 +3,7 @@ import { type DeadTaskRecord, deleteDead, lockDead, readDead } from '../store/de
 import { deleteFailedAttempts } from '../store/failed-attempts.js';
 import { deleteFinished, type FinishedRecord, lockFinished, readFinished } from '../store/finished-tasks.js';
 import { idsOf } from '../store/sql.js';
+import { deleteTags } from '../store/task-tags.js';
 import { locateTasks } from '../store/tasks.js';
 import { changeTasks, type Promotions } from './change-tasks.js';
 import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
@@ -59,6 +60,10 @@ export const deleteLocked = async (
   await deleteDead(sql, deadIds);
   await deleteFinished(sql, finishedIds);
   deleteFailedAttempts(sql, [...deadIds, ...finishedIds]);
+  deleteTags(
+    sql,
+    ids.flatMap((id) => dead.get(id) ?? finished.get(id) ?? []),
+  );
   for (const id of deadIds) counters.add(dead.get(id)?.queueId ?? 0, 'dead', -1);
   for (const id of finishedIds) {
     const record = finished.get(id);
@@ -75,5 +80,6 @@ export const deleteDeadTasks = async (
   const ids = idsOf(dead);
   await deleteDead(sql, ids);
   deleteFailedAttempts(sql, ids);
+  deleteTags(sql, dead);
   for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
 };

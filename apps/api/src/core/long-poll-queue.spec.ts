@@ -36,6 +36,7 @@ const aTask = (id: string): ClaimedTask => ({
   priority: 5,
   readyPriority: 5,
   limitKey: null,
+  tags: null,
   rank: 0,
   traceparent: null,
   leaseToken: id,

@@ -18,7 +18,7 @@ import { exactTasks, type TypeFilter, type TypeWalk } from './type-walks.js';
 
 const smallestPage = 20;
 /** The most that a task adds to a response beside its payload. */
-const envelopeBytes = 1_500;
+const envelopeBytes = 3_200;
 
 /** So many tasks fit into a response whatever their payloads are. */
 const alwaysFitting = Math.floor(limits.responseBytes / (limits.payloadBytes + envelopeBytes));

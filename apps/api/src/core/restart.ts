@@ -118,6 +118,7 @@ const copyOf = (dead: DeadTaskRecord, { payload }: RestartOptions) => ({
   schedule: dead.schedule,
   priority: dead.priority,
   limitKey: dead.limitKey,
+  tags: dead.tags,
 });
 
 const hasNotStarted = (task: HeldTask | undefined): boolean =>

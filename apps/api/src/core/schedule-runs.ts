@@ -26,6 +26,7 @@ import {
   storeTurns,
 } from '../store/schedules.js';
 import { idsOf, readClock } from '../store/sql.js';
+import { storedTags } from '../store/task-tags.js';
 import { insertTaskRows, knownIds, locateTasks, type TaskInsert } from '../store/tasks.js';
 import { threadKeyOf } from '../store/threads.js';
 import { insertTasks, type Placement, type ThreadInsert } from './insert.js';
@@ -219,7 +220,7 @@ const toTaskInsert = (
     isParked,
   }: ThreadInsert & Placement,
 ): TaskInsert => {
-  const { type, maxAttempts, backoff } = schedule.configuration.task;
+  const { type, maxAttempts, backoff, tags } = schedule.configuration.task;
   return {
     scheduledAtMs,
     eligibleAtMs,
@@ -227,6 +228,7 @@ const toTaskInsert = (
     isParked,
     priority,
     limitKey,
+    tags: storedTags(tags),
     queueId: queue.id,
     threadKey: thread?.key ?? null,
     threadId: thread?.threadId ?? null,

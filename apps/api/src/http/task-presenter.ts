@@ -13,6 +13,7 @@ import { type Caller, coversQueue } from '../auth/caller.js';
 import type { ClaimedTask } from '../core/claim.js';
 import { SpoolError } from '../spool-error.js';
 import type { FailedAttempt } from '../store/failed-attempts.js';
+import { parseTags } from '../store/task-tags.js';
 import type { TaskRecord, TaskTexts } from '../store/task-views.js';
 import type { HoldRecord } from '../store/thread-holds.js';
 import type { ThreadView } from '../store/thread-views.js';
@@ -67,6 +68,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   ),
   ...optional('schedule', scheduledByOf(task)),
   ...optional('limitKey', task.limitKey),
+  ...optional('tags', parseTags(task.tags)),
 });
 
 /** A task with its payload and result. */
@@ -177,6 +179,7 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   ...optional('traceparent', task.traceparent),
   ...optional('schedule', scheduledByOf(task)),
   ...optional('limitKey', task.limitKey),
+  ...optional('tags', parseTags(task.tags)),
 });
 
 /** The refusal of an item as the error of a call on one task. */

@@ -22,7 +22,8 @@ import { pruneOperations } from '../store/operations.js';
 import { pruneStatistics } from '../store/queue-stats.js';
 import { listQueuesAfter, type QueueRecord } from '../store/queues.js';
 import { pruneKnownAddresses, pruneSignInAttempts } from '../store/sign-ins.js';
-import { readClock } from '../store/sql.js';
+import { idsOf, readClock } from '../store/sql.js';
+import { deleteTags, type TaggedTask } from '../store/task-tags.js';
 import { pruneWorkers } from '../store/workers.js';
 import type { Job } from './job-scheduler.js';
 
@@ -79,18 +80,20 @@ export class PruneFinished implements Job {
   }
 
   /** Deletes the first tasks, and those that are found after them. */
-  private async prune(expired: Expired, first: readonly string[]): Promise<number> {
+  private async prune(expired: Expired, first: readonly TaggedTask[]): Promise<number> {
     let pruned = 0;
-    for (let ids = first; ; ids = await this.database.read((sql) => findExpired(sql, expired))) {
-      if (ids.length > 0) pruned += await this.pruneTogether(expired, ids);
-      if (ids.length < tasksPerTransaction) return pruned;
+    for (let tasks = first; ; tasks = await this.database.read((sql) => findExpired(sql, expired))) {
+      if (tasks.length > 0) pruned += await this.pruneTogether(expired, tasks);
+      if (tasks.length < tasksPerTransaction) return pruned;
     }
   }
 
-  private pruneTogether({ queueId, state }: Expired, ids: readonly string[]): Promise<number> {
+  private pruneTogether({ queueId, state }: Expired, tasks: readonly TaggedTask[]): Promise<number> {
+    const ids = idsOf(tasks);
     return this.transactions.run({ kind: 'prune' }, async ({ sql, counters }) => {
       const deleted = state === 'DEAD' ? await deleteDead(sql, ids) : await deleteFinished(sql, ids);
       deleteFailedAttempts(sql, ids);
+      deleteTags(sql, tasks);
       if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);
       if (state === 'COMPLETED') counters.add(queueId, 'completed', -deleted);
       return deleted;
@@ -98,7 +101,7 @@ export class PruneFinished implements Job {
   }
 }
 
-const findExpired = (sql: Sql, { queueId, state, beforeMs }: Expired): Promise<string[]> =>
+const findExpired = (sql: Sql, { queueId, state, beforeMs }: Expired): Promise<TaggedTask[]> =>
   state === 'DEAD'
     ? findExpiredDead(sql, { queueId, beforeMs, limit: tasksPerTransaction })
     : findExpiredFinished(sql, { queueId, state, beforeMs, limit: tasksPerTransaction });

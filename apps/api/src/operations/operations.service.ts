@@ -20,6 +20,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors, numberValue } from '../http/cursor.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
+import { narrowByTag } from '../store/dead-task-search.js';
 import {
   countSelected,
   coverSelected,
@@ -198,11 +199,11 @@ export const selectionOf = async (
   { queue, threadId, ...filters }: OperationFilter,
   caller: Caller,
 ): Promise<OperationSelection> => {
-  const selection = {
+  const selection = await narrowByTag(sql, {
     ...filters,
     queueIds: await visibleQueueIds(sql, caller, queue),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
-  };
+  });
   const max = limits.operationTasks;
   if ((await countSelected(sql, selection, max + 1)) > max) {
     const message = `This names more than ${max.toLocaleString('en')} dead tasks: narrow it by queue, group or time.`;

@@ -6,6 +6,7 @@ import {
   type SearchQuery,
   type SuggestedThread,
   type Suggestions,
+  tag,
   taskId,
   type TaskSummary,
 } from '@spool/contracts';
@@ -63,15 +64,17 @@ export class SearchService {
     });
   }
 
-  /** The task, queues and threads that a text may mean, of the queues that the caller covers. */
+  /** The tasks, queues and threads that a text may mean, of the queues that the caller covers. */
   suggest(text: string, caller: Caller): Promise<Suggestions> {
     return this.database.readSnapshot(async (sql) => {
       const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;
-      const threads = await findThreads(sql, text, coversEveryQueue(caller) ? null : [...names.keys()]);
+      const queueIds = coversEveryQueue(caller) ? null : [...names.keys()];
+      const threads = await findThreads(sql, text, queueIds);
       return {
         task: task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null,
+        tagged: await findNewestTagged(sql, text, queueIds),
         queues: containing([...names.values()], text).slice(0, limits.suggestions),
         threads: threads.map(({ threadId, scopeQueueId, size }) => ({
           threadId,
@@ -83,6 +86,16 @@ export class SearchService {
     });
   }
 }
+
+const findNewestTagged = async (
+  sql: Sql,
+  text: string,
+  queueIds: readonly number[] | null,
+): Promise<TaskSummary[]> => {
+  if (!tag.safeParse(text).success) return [];
+  const selection = { tag: text, queueIds, threadKeys: null, belowId: null, rows: limits.suggestions };
+  return (await searchTasks(sql, selection)).rows.map(toTaskSummaryResponse);
+};
 
 const contains = (name: string, text: string): boolean => name.toLowerCase().includes(text.toLowerCase());
 

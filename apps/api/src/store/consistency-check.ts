@@ -336,14 +336,21 @@ const deadTaskChecks: readonly string[] = [
    FROM dead_tasks d JOIN finished_tasks f ON f.id = d.id WHERE ${withinPage('d.id')}`,
 ];
 
+const isGone = (id: string): string => `NOT EXISTS (SELECT 1 FROM tasks t WHERE t.id = ${id})
+   AND NOT EXISTS (SELECT 1 FROM dead_tasks d WHERE d.id = ${id})
+   AND NOT EXISTS (SELECT 1 FROM finished_tasks f WHERE f.id = ${id})`;
+
 /** The checks of each failed attempt; a page is of task ids. */
 const failedAttemptChecks: readonly string[] = [
   // R8: the history of a task goes with its last record.
   `SELECT CONCAT('The history remains of ', ${task('a.task_id')}, ', which is gone.') AS sentence
-   FROM failed_attempts a WHERE ${withinPage('a.task_id')}
-   AND NOT EXISTS (SELECT 1 FROM tasks t WHERE t.id = a.task_id)
-   AND NOT EXISTS (SELECT 1 FROM dead_tasks d WHERE d.id = a.task_id)
-   AND NOT EXISTS (SELECT 1 FROM finished_tasks f WHERE f.id = a.task_id)`,
+   FROM failed_attempts a WHERE ${withinPage('a.task_id')} AND ${isGone('a.task_id')}`,
+];
+
+/** The checks of the index of tags; a page is of tags. */
+const tagChecks: readonly string[] = [
+  `SELECT CONCAT('A tag remains of ', ${task('g.task_id')}, ', which is gone.') AS sentence
+   FROM task_tags g WHERE ${withinPage('g.tag')} AND ${isGone('g.task_id')}`,
 ];
 
 const counted = {
@@ -402,6 +409,7 @@ export const walks: readonly Walk[] = [
   { name: 'threads', table: 'threads', key: 'thread_key', start: smallestKey, checks: threadChecks },
   { name: 'live tasks', table: 'tasks', key: 'id', start: smallestId, checks: taskChecks },
   { name: 'dead tasks', table: 'dead_tasks', key: 'id', start: smallestId, checks: deadTaskChecks },
+  { name: 'tags', table: 'task_tags', key: 'tag', start: smallestKey, checks: tagChecks },
   {
     name: 'failed attempts',
     table: 'failed_attempts',

@@ -1,6 +1,7 @@
 import type { DeadTaskQuery } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
+import { findRarelyTagged, hasTag } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskViewRow, toRecords } from './task-views.js';
 
 /** The time budget of a search that no index narrows, in milliseconds; a search that exceeds it returns a position. */
@@ -46,10 +47,20 @@ export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dead
   };
 };
 
+/** The same selection, with the ids of its tag where they are few: the primary key then finds its tasks. */
+export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag'>>(
+  sql: Sql,
+  selection: Selection,
+): Promise<Selection> => ({
+  ...selection,
+  ids: selection.ids ?? (await findRarelyTagged(sql, selection.tag)) ?? undefined,
+});
+
 const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
-  const { queueIds, threadKeys, ids, type, errorType, group, from, to, before } = selection;
+  const { queueIds, threadKeys, ids, type, tag, errorType, group, from, to, before } = selection;
   const conditions: Condition[] = [];
-  if (ids !== undefined) conditions.push(['t.id IN (?)', ids]);
+  if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids]);
+  if (tag !== undefined) conditions.push(hasTag(tag));
   if (queueIds !== null) conditions.push(['t.queue_id IN (?)', queueIds]);
   if (threadKeys !== null)
     conditions.push(['t.thread_key IN (?)', threadKeys.map((key) => Buffer.from(key, 'hex'))]);
@@ -82,15 +93,18 @@ const indexOf = ({ ids, threadKeys, group, queueIds }: Omit<DeadTaskSelection, '
  */
 export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): Promise<FoundDeadTasks> => {
   if (selection.queueIds?.length === 0) return { rows: [], searchedUpTo: null };
-  const { found, searchedUpTo } = needsRows(selection)
-    ? await walk(sql, selection)
-    : { found: await read(sql, selection, null), searchedUpTo: null };
+  const narrowed = await narrowByTag(sql, selection);
+  const { found, searchedUpTo } =
+    narrowed.ids === undefined && needsRows(narrowed)
+      ? await walk(sql, narrowed)
+      : { found: await read(sql, narrowed, null), searchedUpTo: null };
   return { rows: await toRecords(sql, found), searchedUpTo };
 };
 
 /** Whether some conditions are outside the index, so that many rows may be read to find few. */
-const needsRows = ({ type, errorType, queueIds, threadKeys, group }: DeadTaskSelection): boolean =>
+const needsRows = ({ type, tag, errorType, queueIds, threadKeys, group }: DeadTaskSelection): boolean =>
   type !== undefined ||
+  tag !== undefined ||
   errorType !== undefined ||
   (queueIds !== null && (queueIds.length > 1 || threadKeys !== null || group !== undefined)) ||
   (threadKeys !== null && group !== undefined);

@@ -2,6 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime } from '../time-text.js';
 import { noteDeaths, noteRemovals } from './error-groups.js';
 import { idList, idsOf, idTable, rowLists, rowTable, textOrNull } from './sql.js';
+import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';
 
 /** The death of a live task that goes to the DLQ (R6). */
@@ -31,6 +32,8 @@ export interface DeadTaskRecord {
   readonly schedule: string | null;
   readonly priority: number;
   readonly limitKey: string | null;
+  /** A JSON array, or null for none. */
+  readonly tags: string | null;
   readonly settledToken: string | null;
 }
 
@@ -49,6 +52,7 @@ interface DeadTaskRow {
   schedule: string | null;
   priority: number;
   limit_key: Buffer | null;
+  tags: string | null;
   settled_token: string | null;
 }
 
@@ -67,13 +71,13 @@ const copyLiveToDead = `
 const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const columns =
   'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.backoff, d.scheduled_at, d.payload_bytes, ' +
-  'd.traceparent, d.dead_letter, d.schedule, d.priority, d.limit_key, d.settled_token';
+  'd.traceparent, d.dead_letter, d.schedule, d.priority, d.limit_key, d.tags, d.settled_token';
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
-  SELECT id FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
+  SELECT id, tags FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
   WHERE queue_id = ? AND died_at < ? ORDER BY died_at LIMIT ?`;
 
 const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
@@ -90,6 +94,7 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   schedule: row.schedule,
   priority: row.priority,
   limitKey: textOrNull(row.limit_key),
+  tags: row.tags,
   settledToken: row.settled_token,
 });
 
@@ -133,10 +138,8 @@ export const deleteDead = async (sql: Sql, ids: readonly string[]): Promise<numb
 };
 
 /** Dead tasks whose retention has ended, oldest first. */
-export const findExpiredDead = async (
+export const findExpiredDead = (
   sql: Sql,
   which: { readonly queueId: number; readonly beforeMs: number; readonly limit: number },
-): Promise<string[]> =>
-  (
-    await sql.rows<{ id: string }>(selectExpiredDead, [which.queueId, new Date(which.beforeMs), which.limit])
-  ).map((row) => row.id);
+): Promise<TaggedTask[]> =>
+  sql.rows<TaggedTask>(selectExpiredDead, [which.queueId, new Date(which.beforeMs), which.limit]);

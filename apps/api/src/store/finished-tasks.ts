@@ -3,6 +3,7 @@ import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import { noteReturns } from './error-groups.js';
 import { leaseKeyOfTask } from './leases.js';
 import { deferRows, idList, idsOf, idTable, idValues, rowLists, rowTable } from './sql.js';
+import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';
 
 /** How a task ended: by completion, or out of the DLQ. The number is stored. */
@@ -64,7 +65,7 @@ const copyDeadToFinished = `
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
-  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id, f.error_type FROM ${joinById}`;
+  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags FROM ${joinById}`;
 const lockFinishedById = `${selectFinishedById} FOR UPDATE`;
 const copyFinishedToDead = `
   INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token)
@@ -73,12 +74,11 @@ const copyFinishedToDead = `
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const deleteFinishedById = `DELETE f FROM ${joinById}`;
 const selectExpiredFinished = `
-  SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
+  SELECT id, tags FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
   WHERE queue_id = ? AND state = ? AND finished_at < ? ORDER BY finished_at LIMIT ?`;
 
 /** A finished task: how it ended, and the id that it continues under. */
-export interface FinishedRecord {
-  readonly id: string;
+export interface FinishedRecord extends TaggedTask {
   readonly queueId: number;
   readonly state: FinishedState;
   readonly settledToken: string | null;
@@ -93,6 +93,7 @@ interface FinishedRow {
   settled_token: string | null;
   successor_id: string | null;
   error_type: string | null;
+  tags: string | null;
 }
 
 const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
@@ -106,6 +107,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
         settledToken: row.settled_token,
         successorId: row.successor_id,
         errorType: row.error_type,
+        tags: row.tags,
       },
     ]),
   );
@@ -174,9 +176,9 @@ export const findExpiredFinished = async (
     readonly beforeMs: number;
     readonly limit: number;
   },
-): Promise<string[]> => {
+): Promise<TaggedTask[]> => {
   const parameters = [which.queueId, finishedState[which.state], new Date(which.beforeMs), which.limit];
-  return (await sql.rows<{ id: string }>(selectExpiredFinished, parameters)).map((row) => row.id);
+  return await sql.rows<TaggedTask>(selectExpiredFinished, parameters);
 };
 
 /** The first entry of each queue in the index, and a lookup of the queue. */

@@ -5,6 +5,7 @@ import { searchBudgetMs } from './dead-task-search.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
 import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
+import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
 import { textCondition } from './text-search.js';
 
@@ -61,13 +62,14 @@ export const searchTasks = async (sql: Sql, selection: TaskSelection): Promise<F
   if (queueIds?.length === 0) return { rows: [], searchedDownTo: null };
   const parts: SearchedRows[] = [];
   const unindexed: TaskSource[] = [];
+  const tagged = await findRarelyTagged(sql, selection.tag);
   for (const source of sourcesOf(selection).map((one) => withTexts(one, selection))) {
     if (isDense(selection) && !hasTexts(selection)) {
       const below: Condition[] = belowId === null ? [] : [['t.id < ?', belowId]];
       parts.push({ found: await read(sql, source, below, rows), searchedDownTo: null });
       continue;
     }
-    const candidates = await findCandidates(sql, source.table, selection);
+    const candidates = tagged ?? (await findCandidates(sql, source.table, selection));
     if (candidates === null) unindexed.push(source);
     else parts.push(await readCandidates(sql, source, candidates, selection));
   }
@@ -102,6 +104,7 @@ const sharedConditions = ({
   type,
   priority,
   limitKey,
+  tag,
   from,
   to,
 }: TaskSelection): Condition[] => {
@@ -111,6 +114,7 @@ const sharedConditions = ({
   if (type !== undefined) conditions.push(['t.type = ?', Buffer.from(type, 'utf8')]);
   if (priority !== undefined) conditions.push(['t.priority = ?', priority]);
   if (limitKey !== undefined) conditions.push(['t.limit_key = ?', Buffer.from(limitKey, 'utf8')]);
+  if (tag !== undefined) conditions.push(hasTag(tag));
   if (from !== undefined) conditions.push(['t.enqueued_at >= ?', new Date(from)]);
   if (to !== undefined) conditions.push(['t.enqueued_at < ?', new Date(to)]);
   return conditions;
@@ -165,6 +169,7 @@ const isDense = ({
   type,
   priority,
   limitKey,
+  tag,
   workerId,
   from,
   to,
@@ -172,7 +177,7 @@ const isDense = ({
   denseStates.has(state) &&
   queueIds === null &&
   threadKeys === null &&
-  [phase, type, priority, limitKey, workerId, from, to].every((filter) => filter === undefined);
+  [phase, type, priority, limitKey, tag, workerId, from, to].every((filter) => filter === undefined);
 
 const read = (
   sql: Sql,
@@ -267,17 +272,45 @@ const readCandidates = async (
 const highestId = async (
   sql: Sql,
   sources: readonly TaskSource[],
-  belowId: bigint | null,
+  belowId: string | null,
 ): Promise<bigint | null> => {
   let highest: bigint | null = null;
   for (const { table } of sources) {
     const [row] = await sql.rows<{ id: string }>(
       `SELECT id FROM ${table} ${belowId === null ? '' : 'WHERE id < ?'} ORDER BY id DESC LIMIT 1`,
-      belowId === null ? [] : [String(belowId)],
+      belowId === null ? [] : [belowId],
     );
     if (row !== undefined && (highest === null || BigInt(row.id) > highest)) highest = BigInt(row.id);
   }
   return highest;
+};
+
+/** The ids that one step of a walk reads, and the lowest of them; null when no ids are below. */
+interface IdWindow {
+  readonly range: Condition;
+  readonly lowestId: string | null;
+}
+
+/** The next ids below `belowId`: those of the selected tag, else all of a range. Null when there are none. */
+const nextWindow = async (
+  sql: Sql,
+  sources: readonly TaskSource[],
+  selection: TaskSelection,
+): Promise<IdWindow | null> => {
+  const { tag, belowId } = selection;
+  const { idsPerWindow, idsPerChunk } = stepOf(selection);
+  if (sources.length === 0) return null;
+  if (tag !== undefined) {
+    const ids = await findTagged(sql, tag, { belowId, limit: idsPerChunk });
+    return ids.length === 0 ? null : { range: ['t.id IN (?)', ids], lowestId: ids[idsPerChunk - 1] ?? null };
+  }
+  const top = await highestId(sql, sources, belowId);
+  if (top === null) return null;
+  const floor = top - idsPerWindow;
+  return {
+    range: ['/* scan: a window of ids */ t.id > ? AND t.id <= ?', String(floor), String(top)],
+    lowestId: floor <= 0n ? null : String(floor + 1n),
+  };
 };
 
 /** Walks tables down their ids, a window at a time, until enough rows are found or the time budget ends. */
@@ -286,24 +319,16 @@ const walk = async (
   sources: readonly TaskSource[],
   selection: TaskSelection,
 ): Promise<SearchedRows> => {
-  const { belowId, rows, budgetMs = searchBudgetMs } = selection;
-  const { idsPerWindow } = stepOf(selection);
+  const { rows, budgetMs = searchBudgetMs } = selection;
   const found: TaskViewRow[] = [];
   const deadlineMs = performance.now() + budgetMs;
-  let below = belowId === null ? null : BigInt(belowId);
+  let { belowId } = selection;
   for (;;) {
-    const top = await highestId(sql, sources, below);
-    if (top === null) return { found, searchedDownTo: null };
-    const floor = top - idsPerWindow;
-    const window: Condition = [
-      '/* scan: a window of ids */ t.id > ? AND t.id <= ?',
-      String(floor),
-      String(top),
-    ];
-    for (const source of sources) found.push(...(await read(sql, source, [window], rows)));
-    if (floor <= 0n) return { found, searchedDownTo: null };
-    below = floor + 1n;
-    if (found.length >= rows || performance.now() > deadlineMs)
-      return { found, searchedDownTo: String(below) };
+    const window = await nextWindow(sql, sources, { ...selection, belowId });
+    if (window === null) return { found, searchedDownTo: null };
+    for (const source of sources) found.push(...(await read(sql, source, [window.range], rows)));
+    belowId = window.lowestId;
+    if (belowId === null || found.length >= rows || performance.now() > deadlineMs)
+      return { found, searchedDownTo: belowId };
   }
 };

@@ -42,6 +42,8 @@ export interface TaskRecord {
   /** The priority with which it competes while it is eligible (R21). */
   readonly readyPriority: number;
   readonly limitKey: string | null;
+  /** A JSON array, or null for none. */
+  readonly tags: string | null;
 }
 
 /** The payload and the result of a task, as JSON texts. */
@@ -72,6 +74,7 @@ export interface TaskViewRow {
   schedule: string | null;
   priority: number;
   limit_key: Buffer | null;
+  tags: string | null;
   now: Date;
   ready_priority?: number;
   ready_at?: Date | null;
@@ -107,7 +110,7 @@ const joinLease = `LEFT JOIN leases l
 export const selectView = (table: TaskTable, index = 'PRIMARY'): string => `
   SELECT '${table}' AS source, t.id, t.queue_id, q.name AS queue_name, q.paused AS queue_paused, t.thread_key,
     t.thread_id, t.type, t.attempt, t.max_attempts, t.scheduled_at, t.enqueued_at, t.restarted_from, t.dead_letter, t.schedule,
-    t.priority, t.limit_key, NOW(3) AS now, ${ownColumns[table]}
+    t.priority, t.limit_key, t.tags, NOW(3) AS now, ${ownColumns[table]}
   FROM ${table} t FORCE INDEX (${index}) STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id
   ${table === 'tasks' ? joinLease : ''}`;
 
@@ -175,6 +178,7 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecor
     priority: row.priority,
     readyPriority: row.ready_priority ?? row.priority,
     limitKey: textOrNull(row.limit_key),
+    tags: row.tags,
   };
 };
 

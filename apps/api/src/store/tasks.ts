@@ -16,6 +16,7 @@ import {
   rowTable,
   textOrNull,
 } from './sql.js';
+import { insertTags } from './task-tags.js';
 
 /** The columns that a task carries unchanged from table to table. */
 export const carriedColumns = [
@@ -36,6 +37,7 @@ export const carriedColumns = [
   'schedule',
   'priority',
   'limit_key',
+  'tags',
 ] as const;
 
 /** These columns for a SELECT from the table of that alias. */
@@ -75,6 +77,8 @@ export interface LiveTask extends TaskLocation {
   /** The priority with which it competes: its own, or one that it has inherited (R21). */
   readonly readyPriority: number;
   readonly limitKey: string | null;
+  /** A JSON array, or null for none. */
+  readonly tags: string | null;
 }
 
 /** A live task's row after a change. */
@@ -105,13 +109,15 @@ export interface LiveTaskRow {
   priority: number;
   ready_priority: number;
   limit_key: Buffer | null;
+  tags: string | null;
 }
 
 const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.backoff, t.scheduled_at, ' +
-  't.ready_at, t.payload_bytes, t.restarted_from, t.traceparent, t.schedule, t.priority, t.ready_priority, t.limit_key';
+  't.ready_at, t.payload_bytes, t.restarted_from, t.traceparent, t.schedule, t.priority, t.ready_priority, ' +
+  't.limit_key, t.tags';
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT ${liveColumns} ${byId} FOR UPDATE`;
@@ -152,6 +158,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   priority: row.priority,
   readyPriority: row.ready_priority,
   limitKey: textOrNull(row.limit_key),
+  tags: row.tags,
 });
 
 /** Reads where live tasks belong, without a lock. */
@@ -220,6 +227,8 @@ export interface TaskInsert {
   readonly schedule: string | null;
   readonly priority: number;
   readonly limitKey: string | null;
+  /** A JSON array, or null for none. */
+  readonly tags: string | null;
   /** Whether it begins in the lane of its key. */
   readonly isParked: boolean;
 }
@@ -227,7 +236,7 @@ export interface TaskInsert {
 const insertRows =
   'INSERT INTO tasks (queue_id, ready_at, thread_key, thread_id, type, attempt, max_attempts, backoff, scheduled_at, ' +
   'enqueued_at, payload, payload_bytes, traceparent, restarted_from, dead_letter, schedule, priority, ' +
-  'ready_priority, limit_key, lane) VALUES ?';
+  'ready_priority, limit_key, tags, lane) VALUES ?';
 
 /** A byte may become two in a statement, and the smallest usual packet limit is 16 MiB. */
 const statementBytes = 1024 * 1024;
@@ -253,11 +262,12 @@ const valuesOf = (task: TaskInsert): unknown[] => [
   task.priority,
   task.priority,
   bytesOrNull(task.limitKey),
+  task.tags,
   task.isParked ? bytesOrNull(task.limitKey) : '',
 ];
 
-const bytesOf = ({ payloadBytes, deadLetter }: TaskInsert): number =>
-  payloadBytes + Buffer.byteLength(deadLetter ?? '');
+const bytesOf = ({ payloadBytes, deadLetter, tags }: TaskInsert): number =>
+  payloadBytes + Buffer.byteLength(deadLetter ?? '') + Buffer.byteLength(tags ?? '');
 
 /** The ids of inserted tasks, in order. */
 export interface InsertedIds {
@@ -279,17 +289,25 @@ export const knownIds = (ids: readonly string[]): InsertedIds => ({
  */
 export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
   const batches = batchesWithin(tasks, statementBytes, bytesOf, statementRows);
-  if (sql.marker === null || batches.length !== 1) return knownIds(await insertTaskRows(sql, tasks));
+  const needsIds = tasks.some(({ tags }) => tags !== null);
+  if (sql.marker === null || batches.length !== 1 || needsIds)
+    return knownIds(await insertTaskRows(sql, tasks));
   return { known: null, all: await insertGeneratingAtEnd(sql, insertRows, tasks.map(valuesOf)) };
 };
 
-/** Inserts tasks; returns their ids, in order. */
-export const insertTaskRows = (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> =>
-  insertGenerating(
+/** Inserts tasks and indexes their tags; returns their ids, in order. */
+export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
+  const ids = await insertGenerating(
     sql,
     insertRows,
     batchesWithin(tasks, statementBytes, bytesOf, statementRows).map((batch) => batch.map(valuesOf)),
   );
+  insertTags(
+    sql,
+    ids.map((id, index) => ({ id, tags: tasks[index]?.tags ?? null })),
+  );
+  return ids;
+};
 
 const selectPayloads = `
   SELECT t.id, t.payload FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;

@@ -60,6 +60,7 @@ const wordCondition = (table: TaskTable, word: string): Condition => {
   return anyOf([
     ...byId,
     ...Object.values(nameColumns).map(contains),
+    contains('t.tags'),
     inAnyRun(table, ['worker', 'error'], contains),
   ]);
 };

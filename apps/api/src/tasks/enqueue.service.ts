@@ -15,6 +15,7 @@ import { recordAuditOfTasks } from '../store/audit-log.js';
 import { markAwaited, mayLoseEndings } from '../store/awaited-endings.js';
 import { lockDedupKeys, openDedupWindows } from '../store/dedup-keys.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
+import { storedTags } from '../store/task-tags.js';
 import { readWholeTask } from '../store/task-views.js';
 import { insertTaskRows, insertTaskRowsAtEnd, knownIds, type TaskInsert } from '../store/tasks.js';
 import { threadKeyOf } from '../store/threads.js';
@@ -256,6 +257,7 @@ const toTaskInsert = (
   schedule: null,
   priority,
   limitKey,
+  tags: storedTags(task.tags),
   isParked,
 });
 
@@ -276,6 +278,7 @@ const toEnqueuedResponse = (
   maxAttempts: task.maxAttempts ?? queue.configuration.maxAttempts,
   priority: task.priority ?? defaultPriority,
   limitKey: task.limitKey ?? undefined,
+  tags: task.tags?.length === 0 ? undefined : task.tags,
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
   payload: new RawJson(task.payload),

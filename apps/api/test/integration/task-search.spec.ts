@@ -7,11 +7,14 @@ import {
   selectDeadTasks,
 } from '../../src/store/dead-task-search.js';
 import { searchTasks, type TaskSelection } from '../../src/store/task-search.js';
+import { findTagged } from '../../src/store/task-tags.js';
 import { setUpStore } from '../support/bare-store.js';
 import { callerForQueues, makeOperator, signInAdmin, signInNew } from '../support/callers.js';
+import { sweepOnce, until } from '../support/eventually.js';
 import { fillTables } from '../support/filled-tables.js';
+import { ScheduleCalls } from '../support/schedule-calls.js';
 import { freshName, setUpSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { idsOf, invalidAt, refusedEnqueues, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);
@@ -232,7 +235,7 @@ describe('The search', () => {
     await calls.putQueue('unrelated');
     const stranger = await callerForQueues(spool, ['unrelated']);
     for (const text of [id, 'account', 'acount-42'])
-      expect(await suggest(text, stranger)).toEqual({ task: null, queues: [], threads: [] });
+      expect(await suggest(text, stranger)).toEqual({ task: null, tagged: [], queues: [], threads: [] });
   });
 });
 
@@ -287,5 +290,105 @@ describe('A saved view', () => {
       'An operator has at most 50 views: delete one first.',
     ]);
     expect((await save(call, 'v0', true)).status).toBe(200);
+  });
+});
+
+describe('A tag', () => {
+  const indexed = (tag: string) =>
+    spool.database.read((sql) => findTagged(sql, tag, { belowId: null, limit: 100 }));
+
+  it('stays through retry, death, restart and completion, and finds exactly its tasks', async () => {
+    const queue = await calls.makeQueue({ maxAttempts: 2 });
+    const tag = 'order:4711';
+    const tags = [tag, '"Köln" 🚲'];
+    const made = await calls.enqueueBatch(queue, [
+      { tags: [...tags, tag] },
+      { tags: ['Order:4711', 'order:4711 ', 'order:47110'] },
+      { tags: [] },
+      { tags, delayMs: 600_000 },
+    ]);
+    const [dead = '', similar, , later] = idsOf(made);
+    expect([made[0]?.tags, made[2]?.tags]).toEqual([tags, undefined]);
+    for (const _ of ['retry', 'death'])
+      await calls.fail(await calls.dequeue(queue, { max: 3 }), { retryAfterMs: 0 });
+    expect(await calls.deadTasks({ tag })).toMatchObject([{ id: dead, tags }]);
+    expect(await calls.deadTasks({ tag: 'order' })).toEqual([]);
+    const restart = async (filter: object, dryRun: boolean) =>
+      (await spool.call('POST', '/v1/operations', { action: 'restart', filter, dryRun })).body;
+    for (const dryRun of [true, false]) {
+      expect(await restart({ tag: 'order' }, dryRun)).toMatchObject({ total: 0 });
+      expect(await restart({ tag }, dryRun)).toMatchObject({ total: 1 });
+    }
+    const restarted = await calls.takeOne(queue, { waitMs: 30_000 });
+    await calls.complete([restarted]);
+    expect([restarted.tags, (await calls.task(restarted.id)).tags]).toEqual([tags, tags]);
+
+    const all = [restarted.id, later, dead];
+    for (const one of tags) expect(await allIds(`tag=${encodeURIComponent(one)}`, 1)).toEqual(all);
+    expect(await allIds(`q=tag:${tag}+state:done`, 2, '/v1/search')).toEqual([restarted.id]);
+    expect(await allIds('q=47110', 2, '/v1/search')).toEqual([similar]);
+    const suggest = async (call: Call) =>
+      idsOf(suggestions.parse((await call('GET', `/v1/search/suggestions?text=${tag}`)).body).tagged);
+    expect(await suggest(spool.call)).toEqual(all);
+    expect(await suggest(await callerForQueues(spool, [await calls.makeQueue()]))).toEqual([]);
+  });
+
+  it('comes from a schedule and is forwarded', async () => {
+    const target = await calls.makeQueue();
+    const queue = await calls.makeQueue({ deadLetter: { mode: 'forward', queue: target } });
+    const schedules = new ScheduleCalls(spool.call);
+    const task = { payload: 1, tags: ['nightly'] };
+    const name = await schedules.make({ queue, task, paused: true });
+    await schedules.trigger(name);
+    await calls.fail([await calls.takeOne(queue)], { retryable: false });
+    expect((await schedules.get(name)).task).toMatchObject(task);
+    expect(await calls.tasks({ tag: 'nightly' })).toMatchObject([{ queue: target }, { state: 'FORWARDED' }]);
+  });
+
+  it('leaves the index with the last record of its task', async () => {
+    const queue = await calls.makeQueue({ maxAttempts: 1, keepaliveTimeoutMs: 600_000 });
+    await calls.enqueueBatch(queue, repeat(8, { tags: [queue] }));
+    const held = await calls.dequeue(queue, { max: 8 });
+    await calls.fail(held.slice(0, 3));
+    await calls.complete(held.slice(3, 5));
+    const idsAt = (...places: number[]) => idsOf(places.flatMap((place) => held[place] ?? []));
+    await calls.deleteDead(idsAt(0));
+    await calls.delete(idsAt(1, 3, 5));
+    expect(await indexed(queue)).toEqual(idsAt(7, 6, 4, 2));
+    await calls.putQueue(queue, { retention: { completedMs: 0, deadMs: 0 } });
+    await calls.complete(held.slice(6, 7));
+    await calls.fail(held.slice(7));
+    await until('the end of the retention', async () => {
+      await sweepOnce(spool);
+      return (await calls.tasks({ queue })).length === 0;
+    });
+    expect(await indexed(queue)).toEqual([]);
+  });
+
+  it('has up to 100 bytes, and a task up to 8 of them', async () => {
+    const queue = await calls.makeQueue();
+    const tags = [...'12345678'].map((digit) => `${digit}${'€'.repeat(33)}`);
+    const { id } = await calls.enqueue(queue, { tags });
+    for (const tag of tags) expect(await indexed(tag)).toEqual([id]);
+    const refusalOf = (given: string[]) =>
+      refusedEnqueues(calls).refusalOf(queue, { payload: 1, tags: given });
+    expect(await refusalOf([...tags, '9'])).toEqual(invalidAt('/tags'));
+    expect(await refusalOf(['', `${tags[0]}x`, 'a\n'])).toEqual(invalidAt('/tags/0', '/tags/1', '/tags/2'));
+  });
+
+  it('of thousands of tasks is searched in windows, without a gap', async () => {
+    await store.byHand(`UPDATE dead_tasks SET tags = '["even"]' WHERE id % 2 = 0 AND id <= 1012000`);
+    await store.byHand("INSERT INTO task_tags SELECT 'even', id FROM dead_tasks WHERE tags IS NOT NULL");
+    const urgent = ['1010002', '1010000', '1000002'];
+    await store.byHand('UPDATE dead_tasks SET priority = 1 WHERE id IN (?)', [[...urgent, '1010001']]);
+    const wanted = { queueIds: null, threadKeys: null, tag: 'even', rows: 3 };
+    const search = (belowId: string | null) =>
+      store.database.read((sql) => searchTasks(sql, { ...wanted, priority: 1, belowId, budgetMs: 0 }));
+    const pages = [await search(null)];
+    for (const { searchedDownTo } of pages)
+      if (searchedDownTo !== null) pages.push(await search(searchedDownTo));
+    expect([pages.flatMap(({ rows }) => idsOf(rows)), pages.length]).toEqual([urgent, 7]);
+    const { rows } = await store.database.read((sql) => selectDeadTasks(sql, { ...wanted, before: null }));
+    expect(idsOf(rows)).toEqual(['1000002', '1000004', '1000006']);
   });
 });

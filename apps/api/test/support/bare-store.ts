@@ -206,4 +206,5 @@ const plainRow = (queue: QueueRecord, task: PlainTask, threadKey: string | null)
   schedule: null,
   priority: 5,
   limitKey: null,
+  tags: null,
 });

@@ -35,6 +35,7 @@ const newTask = {
   maxAttempts: 3,
   backoff,
   dedupKey: 'once',
+  tags: ['order:4711'],
   traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
 };
 const configuration = {
@@ -91,6 +92,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
       workerId: 'worker-1',
       priority: '5',
       limitKey: 'acme',
+      tag: 'order:4711',
       ...span,
       ...paged,
     },
@@ -161,6 +163,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
       threadId: 'customer-42',
       type: 'send-webhook',
       errorType: 'Broken',
+      tag: 'order:4711',
       group: '0123456789abcdef',
       ...span,
       ...paged,
@@ -182,6 +185,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
         threadId: 'customer-42',
         type: 'send-webhook',
         errorType: 'Broken',
+        tag: 'order:4711',
         group: '0123456789abcdef',
         ...span,
       },

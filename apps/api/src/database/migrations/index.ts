@@ -25,6 +25,7 @@ import { CreateSavedViews1764730000000 } from './1764730000000-create-saved-view
 import { CreateDeploys1764730001000 } from './1764730001000-create-deploys.js';
 import { CreatePrioritiesAndLimits1764740000000 } from './1764740000000-create-priorities-and-limits.js';
 import { CreateThreadHolds1764750000000 } from './1764750000000-create-thread-holds.js';
+import { CreateTaskTags1764751000000 } from './1764751000000-create-task-tags.js';
 import { CreateAwaitedEndings1764753000000 } from './1764753000000-create-awaited-endings.js';
 import { CreateTaskLogs1764753001000 } from './1764753001000-create-task-logs.js';
 import { CreateIdempotencyKeys1764753002000 } from './1764753002000-create-idempotency-keys.js';
@@ -60,6 +61,7 @@ export const migrations: readonly Migration[] = [
   CreateDeploys1764730001000,
   CreatePrioritiesAndLimits1764740000000,
   CreateThreadHolds1764750000000,
+  CreateTaskTags1764751000000,
   CreateAwaitedEndings1764753000000,
   CreateTaskLogs1764753001000,
   CreateIdempotencyKeys1764753002000,
