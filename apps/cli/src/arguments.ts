@@ -34,6 +34,9 @@ export const timeArgument = (text: string): string => {
   return new Date(Date.now() + (sign === '-' ? -ms : ms)).toISOString();
 };
 
+/** Collects the values of an option that can be repeated. */
+export const repeatedArgument = (text: string, before: readonly string[] = []): string[] => [...before, text];
+
 /** Parses a JSON value. */
 export const jsonArgument = (text: string): unknown => {
   try {

@@ -7,6 +7,7 @@ interface DeadTaskFilter {
   readonly queue: string | undefined;
   readonly threadId: string | undefined;
   readonly type: string | undefined;
+  readonly tag: string | undefined;
   readonly errorType: string | undefined;
   readonly group: string | undefined;
 }

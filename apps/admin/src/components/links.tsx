@@ -1,4 +1,5 @@
-import type { TaskSummary, ThreadMember } from '@spool/contracts';
+import { Group } from '@mantine/core';
+import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { Column } from '../table/column.js';
 import { StatusBadge, statusOf } from './task-status.js';
@@ -42,6 +43,22 @@ export const QueueLink = ({ queue }: { readonly queue: string }) => (
   <Link to="/queues/$queue" params={{ queue }}>
     <bdi>{queue}</bdi>
   </Link>
+);
+
+/** Links from tags to all their tasks. */
+export const TagLinks = ({ tags }: { readonly tags: readonly string[] }) => (
+  <Group gap="xs">
+    {tags.map((tag) => (
+      <Link
+        key={tag}
+        to="/tasks"
+        search={{ q: formatFilterPart({ key: 'tag', value: tag }) }}
+        aria-label={tag}
+      >
+        <UntrustedText text={tag} />
+      </Link>
+    ))}
+  </Group>
 );
 
 /** Returns the task of a member; null when it is in a queue that the operator may not read. */

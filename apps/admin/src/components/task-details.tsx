@@ -6,7 +6,7 @@ import { timeColumn, type Column } from '../table/column.js';
 import { DataTable } from '../table/data-table.js';
 import { CopyIcon } from './buttons.js';
 import { QueryResult } from './error-notice.js';
-import { QueueLink, TaskLink, ThreadLink } from './links.js';
+import { QueueLink, TagLinks, TaskLink, ThreadLink } from './links.js';
 import { Facts } from './page.js';
 import { SidePanel } from './side-panel.js';
 import { TaskActions } from './task-actions.js';
@@ -50,6 +50,7 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
           </CopiedId>
         ),
         Type: task.type !== null && <UntrustedText text={task.type} />,
+        Tags: task.tags !== undefined && <TagLinks tags={task.tags} />,
         Attempt: `${task.attempt} of ${task.maxAttempts}`,
         Priority: task.priority,
         'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,

@@ -66,15 +66,21 @@ const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', A
       opening.thread(threadId, queue ?? undefined),
       `${formatCounted(size, 'task')}${queue === null ? '' : ` in ${queue}`}`,
     );
-  const { task, queues, threads } = suggested;
+  const { task, tagged, queues, threads } = suggested;
+  const named = [...(task === null ? [] : [task]), ...tagged.filter(({ id }) => id !== task?.id)];
+  const allTagged = action(
+    `Tasks with tag ${text}`,
+    opening.tasks(formatFilterPart({ key: 'tag', value: text })),
+  );
   return {
     found: [
-      ...(task === null ? [] : [ofTask(task)]),
+      ...named.map(ofTask),
+      ...(tagged.length === 0 ? [] : [allTagged]),
       ...queues.map((name) => action(`Queue ${name}`, opening.queue(name))),
       ...threads.filter(({ match }) => match === 'prefix').map(ofThread),
     ],
     meant: threads.filter(({ match }) => match !== 'prefix').map(ofThread),
-    matching: (matches?.items ?? []).filter(({ id }) => id !== text).map(ofTask),
+    matching: (matches?.items ?? []).filter(({ id }) => named.every((one) => one.id !== id)).map(ofTask),
   };
 };
 

@@ -61,7 +61,14 @@ export type ThreadsSearch = z.output<typeof threadsSearch>;
 export const threadSearch = z.object({ threadId: z.string().catch(''), queue: text, runs: text });
 export type ThreadSearch = z.output<typeof threadSearch>;
 
-const deadTaskSearch = z.object({ queue: text, thread: text, type: text, error: text, group: text });
+const deadTaskSearch = z.object({
+  queue: text,
+  thread: text,
+  type: text,
+  tag: text,
+  error: text,
+  group: text,
+});
 
 /** The DLQ, by error or by task; `open` is the id in the panel. */
 export const dlqSearch = deadTaskSearch.extend({ view: choice(['tasks']), open: text });

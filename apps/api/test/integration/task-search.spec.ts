@@ -367,7 +367,7 @@ describe('A tag', () => {
 
   it('has up to 100 bytes, and a task up to 8 of them', async () => {
     const queue = await calls.makeQueue();
-    const tags = [...'12345678'].map((digit) => `${digit}${'€'.repeat(33)}`);
+    const tags = [1, 2, 3, 4, 5, 6, 7, 8].map((digit) => `${digit}${'€'.repeat(33)}`);
     const { id } = await calls.enqueue(queue, { tags });
     for (const tag of tags) expect(await indexed(tag)).toEqual([id]);
     const refusalOf = (given: string[]) =>

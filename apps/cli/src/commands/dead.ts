@@ -19,6 +19,7 @@ interface DeadFilterOptions {
   readonly queue?: string;
   readonly thread?: string;
   readonly type?: string;
+  readonly tag?: string;
   readonly errorType?: string;
   readonly group?: string;
   readonly from?: string;
@@ -40,6 +41,7 @@ const withDeadFilter = (command: Command): Command =>
     .option('-q, --queue <queue>', 'of this queue')
     .option('--thread <id>', 'of this thread')
     .option('--type <type>', 'of this type')
+    .option('--tag <tag>', 'with this tag')
     .option('--error-type <type>', 'with this error type')
     .option('--group <group>', 'of this error group: spool dead groups')
     .option('--from <time>', 'that died at this time or later', timeArgument)
@@ -55,8 +57,8 @@ const withOperationOptions = (command: Command): Command =>
     .option('-y, --yes', 'do not ask');
 
 /** The filter as in the REST API. */
-const filterOf = ({ queue, thread, type, errorType, group, from, to }: DeadFilterOptions) => {
-  const filter = { queue, threadId: thread, type, errorType, group, from, to };
+const filterOf = ({ queue, thread, type, tag, errorType, group, from, to }: DeadFilterOptions) => {
+  const filter = { queue, threadId: thread, type, tag, errorType, group, from, to };
   return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
 };
 

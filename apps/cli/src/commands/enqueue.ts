@@ -2,7 +2,13 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { SpoolProblem } from '@spool/client';
 import { limits, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
-import { durationArgument, subcommand, timeArgument, wholeNumberArgument } from '../arguments.js';
+import {
+  durationArgument,
+  repeatedArgument,
+  subcommand,
+  timeArgument,
+  wholeNumberArgument,
+} from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, errorReportOf, exitCodes, isOutcomeUnknown, usageError } from '../errors.js';
 import { formatCount, ProgressBar } from '../terminal.js';
@@ -28,6 +34,7 @@ interface EnqueueOptions {
   readonly maxAttempts?: number;
   readonly priority?: number;
   readonly limitKey?: string;
+  readonly tag?: string[];
   readonly dedupKey?: string;
   readonly dedupPrefix?: string;
   readonly batch: number;
@@ -207,6 +214,7 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
       maxAttempts,
       priority,
       limitKey,
+      tags: options.tag,
       dedupKey,
     },
   };
@@ -292,6 +300,7 @@ export const addEnqueue = (program: Command): void => {
     .addOption(new Option('--at <time>', 'not before this time').argParser(timeArgument).conflicts('delay'))
     .option('--priority <number>', '0 (most urgent) to 9; 5 by default', wholeNumberArgument)
     .option('--limit-key <key>', 'the key whose limits apply')
+    .option('--tag <tag>', 'a tag by which the tasks are found; can be repeated', repeatedArgument)
     .option('--max-attempts <number>', 'instead of the queue’s', wholeNumberArgument)
     .option('--dedup-key <key>', 'the dedup key of one payload: a second enqueue returns the first task')
     .option('--dedup-prefix <text>', 'the prefix of dedup keys, which end with the number of the line')

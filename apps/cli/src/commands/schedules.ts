@@ -53,6 +53,7 @@ const showSchedule = async ({ output }: CommandContext, schedule: Schedule): Pro
     ['attempts', task.maxAttempts],
     ['priority', task.priority],
     ['limit key', task.limitKey],
+    ['tags', task.tags?.join(', ')],
     ['version', schedule.version],
     ['changed', formatTime(schedule.updatedAt)],
     ...schedule.lastRuns.map(({ dueAt, outcome }) => ['run', `${formatTime(dueAt)} ${outcome}`] as const),

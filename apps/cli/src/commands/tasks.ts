@@ -63,6 +63,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['attempts', `${task.attempt} of ${task.maxAttempts}`],
     ['priority', task.priority],
     ['limit key', task.limitKey],
+    ['tags', task.tags?.join(', ')],
     ['scheduled', formatTime(task.scheduledAt)],
     ['enqueued', formatTime(task.enqueuedAt)],
     ['finished', formatTime(task.finishedAt)],
@@ -169,6 +170,7 @@ interface TaskListOptions extends PagingOptions {
   readonly phase?: TaskPhase;
   readonly thread?: string;
   readonly type?: string;
+  readonly tag?: string;
   readonly worker?: string;
   readonly priority?: string;
   readonly limitKey?: string;
@@ -183,6 +185,7 @@ const addListCommand = (tasks: Command): void => {
     .addOption(new Option('--phase <phase>', 'ENQUEUED and in this phase').choices(taskPhase.options))
     .option('--thread <id>', 'of this thread')
     .option('--type <type>', 'of this type')
+    .option('--tag <tag>', 'with this tag')
     .option('--worker <id>', 'in progress at this worker')
     .option('--priority <number>', 'of this priority')
     .option('--limit-key <key>', 'of this limit key')
@@ -191,13 +194,14 @@ const addListCommand = (tasks: Command): void => {
     .addHelpText('after', '\nExample:\n  spool tasks --queue orders --state ENQUEUED --from -1h')
     .action(
       withContext((context, options: TaskListOptions) => {
-        const { queue, state, phase, thread, type, worker, priority, limitKey, from, to } = options;
+        const { queue, state, phase, thread, type, tag, worker, priority, limitKey, from, to } = options;
         const query = {
           queue,
           state,
           phase,
           threadId: thread,
           type,
+          tag,
           workerId: worker,
           priority,
           limitKey,

@@ -156,8 +156,8 @@ const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: Affect
 };
 
 const newOperationOf = (search: BulkActionSearch): NewOperation => {
-  const { action = 'restart', ids, thread, error, queue, type, group, from, to } = search;
-  const filter = { queue, threadId: thread, type, errorType: error, group, from, to };
+  const { action = 'restart', ids, thread, error, queue, type, tag, group, from, to } = search;
+  const filter = { queue, threadId: thread, type, tag, errorType: error, group, from, to };
   return { action, filter: ids === undefined ? filter : { ...filter, ids: ids.split(',') } };
 };
 

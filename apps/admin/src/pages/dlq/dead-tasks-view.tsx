@@ -93,15 +93,15 @@ const DeleteSelected = ({ selection }: { readonly selection: Selection }) => {
 
 /** Opens the bulk action on all tasks that match the filter, rather than on their ids. */
 const SelectAllMatching = ({ search }: { readonly search: DlqSearch }) => {
-  const { queue, thread, type, error, group } = search;
-  const isWholeGroup = [thread, type, error].every((filter) => filter === undefined);
+  const { queue, thread, type, tag, error, group } = search;
+  const isWholeGroup = [thread, type, tag, error].every((filter) => filter === undefined);
   const count = useErrorGroup(isWholeGroup ? group : undefined, queue).data?.count;
   return (
     <>
-      <Link to="/dlq/plan" search={{ action: 'restart', queue, thread, type, error, group }}>
+      <Link to="/dlq/plan" search={{ action: 'restart', queue, thread, type, tag, error, group }}>
         Select all {count === undefined ? '' : `${formatCount(count)} `}matching
       </Link>
-      <Link to="/dlq/plan" search={{ action: 'delete', queue, thread, type, error, group }}>
+      <Link to="/dlq/plan" search={{ action: 'delete', queue, thread, type, tag, error, group }}>
         Delete all matching
       </Link>
     </>
@@ -154,12 +154,12 @@ interface DeadTaskListProps {
 
 /** Dead tasks, newest first, with a panel and a selection. */
 export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskListProps) => {
-  const { queue, thread, type, error, group, open } = search;
+  const { queue, thread, type, tag, error, group, open } = search;
   const selection = useSelection();
   const { setAll } = selection;
   const columns = useMemo(() => deadTaskColumns((id) => setAll([id], false)), [setAll]);
   const [tab, setTab] = useState<TaskTab>();
-  const list = useDeadTasks({ queue, threadId: thread, type, errorType: error, group });
+  const list = useDeadTasks({ queue, threadId: thread, type, tag, errorType: error, group });
   const filterBy = (change: Partial<DlqSearch>) => {
     selection.clear();
     onChange({ view: 'tasks', ...change });
@@ -182,6 +182,7 @@ export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskList
         <QueueFilter value={queue} onChange={(value) => filterBy({ queue: value })} />
         <TextFilter label="Thread" value={thread} onChange={(value) => filterBy({ thread: value })} />
         <TextFilter label="Type" value={type} onChange={(value) => filterBy({ type: value })} />
+        <TextFilter label="Tag" value={tag} onChange={(value) => filterBy({ tag: value })} />
         <TextFilter label="Error type" value={error} onChange={(value) => filterBy({ error: value })} />
       </search>
       <LiveTable
@@ -189,7 +190,7 @@ export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskList
         label="Dead tasks"
         columns={columns}
         list={list}
-        isFiltered={[queue, thread, type, error, group].some((filter) => filter !== undefined)}
+        isFiltered={[queue, thread, type, tag, error, group].some((filter) => filter !== undefined)}
         emptyText="No task is dead."
         selection={selection}
         openKey={open}

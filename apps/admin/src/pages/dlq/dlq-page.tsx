@@ -7,8 +7,8 @@ import './dlq.css';
 
 const route = getRouteApi('/console/dlq');
 
-const showsTaskList = ({ view, thread, type, error, group }: DlqSearch): boolean =>
-  view === 'tasks' || [thread, type, error, group].some((filter) => filter !== undefined);
+const showsTaskList = ({ view, thread, type, tag, error, group }: DlqSearch): boolean =>
+  view === 'tasks' || [thread, type, tag, error, group].some((filter) => filter !== undefined);
 
 const exactMatch = { exact: true, explicitUndefined: true } as const;
 

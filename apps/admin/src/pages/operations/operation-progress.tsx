@@ -156,12 +156,13 @@ const GroupLink = ({ group, queue }: { readonly group: string; readonly queue: s
 };
 
 const partsOf = (filter: OperationFilterOut): Readonly<Record<string, ReactNode>> => {
-  const { ids, queue, threadId, type, errorType, group, from, to } = filter;
+  const { ids, queue, threadId, type, tag, errorType, group, from, to } = filter;
   return {
     tasks: ids !== undefined && (ids.length === 1 ? ids[0] : `${ids.length} selected`),
     queue: queue !== undefined && <QueueLink queue={queue} />,
     thread: threadId !== undefined && <ThreadLink threadId={threadId} queue={queue ?? null} />,
     type: type !== undefined && <UntrustedText text={type} />,
+    tag: tag !== undefined && <UntrustedText text={tag} />,
     'error type': errorType !== undefined && <UntrustedText text={errorType} />,
     error: group !== undefined && <GroupLink group={group} queue={queue} />,
     'died from': from !== undefined && <AbsoluteTime at={from} />,

@@ -5,6 +5,7 @@ import {
   limitKey,
   limits,
   priorityText,
+  tags,
   taskType,
   threadId,
   type Queue,
@@ -38,6 +39,13 @@ const attempts = z
 
 const localTime = z.string().transform((text) => new Date(text).toISOString());
 
+/** The issue of any tag is that of the whole field. */
+const tagLines = z.string().transform((text, context) => {
+  const { data, error } = tags.safeParse(text.split('\n').filter((line) => line !== ''));
+  for (const { message } of error?.issues ?? []) context.addIssue(message);
+  return data;
+});
+
 /** A new task as texts of a form. */
 const enqueueForm = z.object({
   payload: payloadText,
@@ -48,6 +56,7 @@ const enqueueForm = z.object({
   dedupKey: optional(dedupKey),
   priority: priorityText,
   limitKey: optional(limitKey),
+  tags: tagLines,
 });
 
 const defaultsOf = (copied: TaskDetail | undefined) => ({
@@ -59,6 +68,7 @@ const defaultsOf = (copied: TaskDetail | undefined) => ({
   dedupKey: '',
   priority: String(copied?.priority ?? defaultPriority),
   limitKey: copied?.limitKey ?? '',
+  tags: copied?.tags?.join('\n') ?? '',
 });
 
 const useEnqueueForm = (copied: TaskDetail | undefined) => useSchemaForm(enqueueForm, defaultsOf(copied));
@@ -100,6 +110,7 @@ const OptionFields = ({ queue: { maxAttempts, dedupWindowMs, threadScope }, fiel
       autoComplete="off"
       {...field('dedupKey')}
     />
+    <Textarea label="Tags" description="One a line" autosize spellCheck={false} {...field('tags')} />
   </SimpleGrid>
 );
 
