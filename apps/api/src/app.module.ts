@@ -37,7 +37,7 @@ import { type Job, JOBS, JobScheduler } from './jobs/job-scheduler.js';
 import { PruneFinished, PruneHousekeeping } from './jobs/prune.js';
 import { ReconcileThreads } from './jobs/reconcile-threads.js';
 import { RunSchedules } from './jobs/run-schedules.js';
-import { StepOperations, VerifyOperations } from './jobs/step-operations.js';
+import { OperationStepper, StepOperations, VerifyOperations } from './jobs/step-operations.js';
 import { DequeueService, ExchangeService } from './leases/dequeue.service.js';
 import { KeepaliveService } from './leases/keepalive.service.js';
 import { LeaseCheckService } from './leases/lease-check.service.js';
@@ -137,6 +137,7 @@ const services: Provider[] = [
   Notifier,
   OperationPreviewService,
   OperationsService,
+  OperationStepper,
   OperatorsService,
   ProblemFactsCache,
   ProblemsService,

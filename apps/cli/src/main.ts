@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError } from 'commander';
 import { addAudit, addKeys, addOperators } from './commands/access.js';
+import { addBulk } from './commands/bulk.js';
 import { addDead } from './commands/dead.js';
 import { addEnqueue } from './commands/enqueue.js';
 import { addForecast } from './commands/forecast.js';
@@ -101,6 +102,7 @@ const makeProgram = (isJson: boolean): Command => {
     addThreads,
     addForecast,
     addDead,
+    addBulk,
     addOperations,
     addProblems,
     addSchedules,

@@ -34,11 +34,11 @@ export class DeadTasks {
 /** The action and filter of an operation, and its options. */
 export type NewOperation = Omit<BodyOf<typeof routes.createOperation>, 'dryRun'>;
 
-/** Durable bulk restarts and deletions of dead tasks. */
+/** Durable bulk actions on tasks and threads. */
 export class Operations {
   constructor(private readonly transport: Transport) {}
 
-  /** Creates an operation over all dead tasks that match the filter now. The service carries it out. */
+  /** Creates an operation over everything that matches the filter now. The service carries it out. */
   async create(operation: NewOperation, options?: CallOptions): Promise<Operation> {
     const response = await this.transport.call(routes.createOperation, { body: operation }, options);
     if ('threads' in response) throw new Error('The server answered an operation with a preview.');
@@ -87,7 +87,7 @@ export class Operations {
     return this.transport.call(routes.cancelOperation, { params: { id }, body: {} }, options);
   }
 
-  /** Cancels a restart and returns the tasks that have not started to the DLQ. */
+  /** Cancels an operation and reverts what it did, as far as possible. */
   undo(id: string, options?: CallOptions) {
     return this.transport.call(routes.undoOperation, { params: { id }, body: {} }, options);
   }

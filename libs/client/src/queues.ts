@@ -59,6 +59,11 @@ export class Queues {
     return this.transport.call(routes.resumeQueue, { params: { queue }, body: {} }, options);
   }
 
+  /** Deletes the ENQUEUED tasks of a queue; returns the operation that does it. Later arrivals stay (R25). */
+  purge(queue: string, request: BodyOf<typeof routes.purgeQueue> = {}, options?: CallOptions) {
+    return this.transport.call(routes.purgeQueue, { params: { queue }, body: request }, options);
+  }
+
   /** Deletes a queue that has neither live nor dead tasks; otherwise `queue_not_empty`. */
   delete(queue: string, options?: CallOptions) {
     return this.transport.call(routes.deleteQueue, { params: { queue } }, options);

@@ -30,6 +30,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   getQueue: () => client.queues.get('orders'),
   pauseQueue: () => client.queues.pause('orders', { reason: 'a bad release' }),
   resumeQueue: () => client.queues.resume('orders'),
+  purgeQueue: () => client.queues.purge('orders'),
   deleteQueue: () => client.queues.delete('orders'),
   enqueueTask: () => client.tasks.enqueue('orders', { payload: null }),
   enqueueBatch: () => client.tasks.enqueueBatch('orders', [{ payload: 1 }, { payload: 2 }]),

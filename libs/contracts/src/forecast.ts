@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { operationFilter } from './operation.js';
+import { operationFilter, refuseOtherFilters } from './operation.js';
 import { queueLimits, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
@@ -74,6 +74,7 @@ export const forecastRequest = z
       context.addIssue({ code: 'custom', path: [name], message });
     for (const name of neededMembers[action])
       if (request[name] === undefined) refuse(name, `"${action}" needs "${name}".`);
+    refuseOtherFilters(request, action === 'restart' ? 'dead task' : 'enqueued task', context);
     const selections = [ids, request.threadId, filter].filter((selection) => selection !== undefined);
     if (action !== 'limits' && selections.length !== 1)
       refuse('ids', 'Send one of "ids", "threadId" and "filter".');

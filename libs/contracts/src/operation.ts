@@ -1,18 +1,22 @@
 import { z } from 'zod';
 import { deadTaskQuery } from './dead-task.js';
-import { listQuery, noMembers, route } from './route.js';
+import { pauseRequest, queueParams } from './queue.js';
+import { type AuditAction, listQuery, noMembers, route } from './route.js';
 import {
   decimalId,
   limits,
   pageOf,
   paging,
+  priority,
   queueName,
   taskId,
   taskType,
   threadId,
+  timestampIn,
   timestampOut,
   wholeNumber,
 } from './scalars.js';
+import { liveTaskFilter, taskPhase } from './task.js';
 
 /** An operation's id: a decimal string. */
 export const operationId = decimalId('An operation id').meta({
@@ -20,9 +24,80 @@ export const operationId = decimalId('An operation id').meta({
   examples: ['17'],
 });
 
-/** The action of an operation on its dead tasks. */
-export const operationAction = z.enum(['restart', 'delete']);
+/** The action of an operation. It decides what the filter selects: see {@link actionTraits}. */
+export const operationAction = z.enum([
+  'restart',
+  'delete',
+  'cancel',
+  'purge',
+  'reschedule',
+  'prioritize',
+  'move',
+  'restore',
+  'hold',
+  'release',
+  'retry',
+  'skip',
+  'drop',
+]);
 export type OperationAction = z.infer<typeof operationAction>;
+
+/** The things that the filter of an operation selects. A failed thread is one that a death holds (R23). */
+export type OperationSubject =
+  'dead task' | 'enqueued task' | 'cancelled task' | 'thread' | 'held thread' | 'failed thread';
+
+const parameters = z.object({
+  scheduledAt: timestampIn.optional().meta({ description: 'The new time, for `reschedule`.' }),
+  priority: priority.optional().meta({ description: 'The new priority, for `prioritize`.' }),
+  toQueue: queueName.optional().meta({ description: 'The new queue, for `move`.' }),
+  until: timestampIn.optional().meta({ description: 'When the holds end by themselves, for `hold`.' }),
+});
+/** The value that an action sets. */
+export type OperationParameters = z.output<typeof parameters>;
+
+/** The properties of an action that the service, the console and the command line share. */
+export interface ActionTraits {
+  readonly subject: OperationSubject;
+  /** The past participle, for messages. */
+  readonly done: string;
+  readonly audit: AuditAction;
+  readonly parameter?: keyof OperationParameters;
+  /** It runs dead tasks again, so it has a canary and a verification. */
+  readonly awaitsEnds?: true;
+  /** It cannot be undone. */
+  readonly isFinal?: true;
+}
+
+/** The traits of each action. */
+export const actionTraits: Readonly<Record<OperationAction, ActionTraits>> = {
+  restart: { subject: 'dead task', done: 'restarted', audit: 'dead-task.restart', awaitsEnds: true },
+  delete: { subject: 'dead task', done: 'deleted', audit: 'dead-task.delete', isFinal: true },
+  cancel: { subject: 'enqueued task', done: 'cancelled', audit: 'task.cancel' },
+  purge: { subject: 'enqueued task', done: 'deleted', audit: 'queue.purge', isFinal: true },
+  reschedule: {
+    subject: 'enqueued task',
+    done: 'rescheduled',
+    audit: 'task.reschedule',
+    parameter: 'scheduledAt',
+  },
+  prioritize: {
+    subject: 'enqueued task',
+    done: 'prioritized',
+    audit: 'task.reschedule',
+    parameter: 'priority',
+  },
+  move: { subject: 'enqueued task', done: 'moved', audit: 'task.move', parameter: 'toQueue' },
+  restore: { subject: 'cancelled task', done: 'restored', audit: 'task.restore' },
+  hold: { subject: 'thread', done: 'held', audit: 'thread.hold', parameter: 'until' },
+  release: { subject: 'held thread', done: 'released', audit: 'thread.release' },
+  retry: { subject: 'failed thread', done: 'retried', audit: 'thread.resolve', awaitsEnds: true },
+  skip: { subject: 'failed thread', done: 'released', audit: 'thread.resolve' },
+  drop: { subject: 'failed thread', done: 'released', audit: 'thread.resolve', isFinal: true },
+};
+
+/** The noun in which the progress of an action is counted. */
+export const unitOf = (action: OperationAction): 'task' | 'thread' =>
+  actionTraits[action].subject.endsWith('thread') ? 'thread' : 'task';
 
 /**
  * The state of an operation. `canary`: the first tasks are restarted, and the operation waits for their outcomes.
@@ -31,11 +106,39 @@ export type OperationAction = z.infer<typeof operationAction>;
 export const operationState = z.enum(['running', 'paused', 'canary', 'completed', 'cancelled', 'failed']);
 export type OperationState = z.infer<typeof operationState>;
 
-/** The dead tasks of an operation: the filters of their list, or ids. */
-export const operationFilter = deadTaskQuery
+const deadTaskFilter = deadTaskQuery
   .omit({ limit: true, cursor: true })
-  .extend({ ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
+  .extend({ ids: liveTaskFilter.shape.ids });
+
+/** The filters that apply to each subject. */
+export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> = {
+  'dead task': deadTaskFilter.keyof().options,
+  'enqueued task': liveTaskFilter.keyof().options,
+  'cancelled task': liveTaskFilter.omit({ phase: true }).keyof().options,
+  thread: liveTaskFilter.keyof().options,
+  'held thread': ['queue', 'threadId', 'from', 'to'],
+  'failed thread': ['queue', 'threadId', 'group', 'ids', 'from', 'to'],
+};
+
+/**
+ * The subjects of an operation: the filters of their list, or ids. `from` and `to` bound the time at which one became
+ * such a subject: its death, enqueue, cancellation or hold. `hold` selects the threads of the live tasks that match.
+ */
+export const operationFilter = z.strictObject({ ...deadTaskFilter.shape, ...liveTaskFilter.shape });
 export type OperationFilter = z.output<typeof operationFilter>;
+
+/** Adds an issue for each filter that the subject of an action does not have, so that none is ignored. */
+export const refuseOtherFilters = (
+  { action, filter = {} }: { readonly action: string; readonly filter?: OperationFilter | undefined },
+  subject: OperationSubject,
+  context: z.RefinementCtx,
+): void => {
+  const names = filterNames[subject];
+  const message = `"${action}" selects ${subject}s. Their filters are ${names.join(', ')}.`;
+  for (const [name, value] of Object.entries(filter))
+    if (value !== undefined && !names.includes(name))
+      context.addIssue({ code: 'custom', path: ['filter', name], message });
+};
 
 const filterOut = z.object({
   ids: z.array(taskId).optional(),
@@ -43,6 +146,9 @@ const filterOut = z.object({
   threadId: threadId.optional(),
   type: taskType.optional(),
   tag: z.string().optional(),
+  phase: taskPhase.optional(),
+  priority: z.int().optional(),
+  limitKey: z.string().optional(),
   errorType: z.string().optional(),
   group: z.string().optional(),
   from: timestampOut.optional(),
@@ -51,19 +157,34 @@ const filterOut = z.object({
 /** The filter of an operation in responses. */
 export type OperationFilterOut = z.infer<typeof filterOut>;
 
-/** Restarts or deletes all dead tasks that match a filter, or previews that as a dry run. */
+/** Applies an action to everything that matches a filter, or previews that as a dry run. */
 export const operationRequest = z
   .strictObject({
     action: operationAction,
     filter: operationFilter,
+    ...parameters.shape,
     ratePerSecond: wholeNumber(1, limits.operationRatePerSecond).optional(),
     canary: wholeNumber(1, limits.operationCanary).optional(),
     dryRun: z.boolean().default(false),
     reason: z.string().max(limits.reasonCharacters).optional(),
   })
-  .refine(({ action, canary }) => action === 'restart' || canary === undefined, {
-    path: ['canary'],
-    message: 'A canary goes with "restart": what is deleted has nothing to verify.',
+  .superRefine(({ action, filter, canary, ...given }, context) => {
+    const { subject, parameter, awaitsEnds } = actionTraits[action];
+    const refuse = (path: string[], message: string) => context.addIssue({ code: 'custom', path, message });
+    if (canary !== undefined && awaitsEnds !== true)
+      refuse(
+        ['canary'],
+        `A canary goes with actions that run dead tasks again: "${action}" has nothing to verify.`,
+      );
+    for (const name of parameters.keyof().options) {
+      if (name === parameter && name !== 'until' && given[name] === undefined)
+        refuse([name], `"${action}" needs "${name}".`);
+      if (name !== parameter && given[name] !== undefined)
+        refuse([name], `"${name}" does not go with "${action}": leave it out.`);
+    }
+    if (action === 'hold' && !given.dryRun && (given.reason ?? '') === '')
+      refuse(['reason'], '"hold" needs "reason": each held thread shows it.');
+    refuseOtherFilters({ action, filter }, subject, context);
   });
 export type OperationRequest = z.output<typeof operationRequest>;
 
@@ -80,14 +201,18 @@ export const verification = z.object({ passed: count, failedAgain: count, delete
 export type Verification = z.infer<typeof verification>;
 
 /**
- * A durable bulk restart or deletion. `total` is fixed at its creation; `done` tasks were restarted (and not undone) or
- * deleted, `failed` ones were no longer dead, `undone` ones went back to the DLQ. The rest is pending, or was left out
+ * A durable bulk action. `total` is fixed at its creation; `done` subjects were processed (and not undone), `failed`
+ * ones had changed before their turn, `undone` ones were reverted. The rest is pending, or was left out
  * by a cancellation. `verifiedAt` is when the last restarted task ended.
  */
 export const operation = z.object({
   id: operationId,
   action: operationAction,
   filter: filterOut,
+  scheduledAt: timestampOut.optional(),
+  priority: z.int().optional(),
+  toQueue: queueName.optional(),
+  until: timestampOut.optional(),
   queues: z.array(queueName),
   state: operationState,
   total: count,
@@ -107,7 +232,16 @@ export const operation = z.object({
 export type Operation = z.infer<typeof operation>;
 
 /** The reason why an operation could not process a task. */
-export const operationFailureCode = z.enum(['task_not_found', 'already_restarted', 'internal_error']);
+export const operationFailureCode = z.enum([
+  'task_not_found',
+  'already_restarted',
+  'task_not_enqueued',
+  'task_cancelled',
+  'queue_not_found',
+  'thread_bound_to_queue',
+  'hold_changed',
+  'internal_error',
+]);
 export type OperationFailureCode = z.infer<typeof operationFailureCode>;
 
 /** Restarted tasks that failed again with one error; `isNew` if they had died of another error before. */
@@ -140,7 +274,7 @@ export type OperationQuery = z.output<typeof operationQuery>;
 
 /**
  * The outcome of a task of an operation: `pending` (not processed), `restarted` (not ended), `passed`, `failed_again`,
- * `removed` (deleted after its restart, before it ended), `deleted`, `failed`, `undone`.
+ * `removed` (deleted or cancelled after its restart), `deleted`, `done` (by any other action), `failed`, `undone`.
  */
 export const operationOutcome = z.enum([
   'pending',
@@ -149,6 +283,7 @@ export const operationOutcome = z.enum([
   'failed_again',
   'removed',
   'deleted',
+  'done',
   'failed',
   'undone',
 ]);
@@ -158,11 +293,11 @@ export type OperationOutcome = z.infer<typeof operationOutcome>;
 export const operationTaskQuery = z.strictObject({ outcome: operationOutcome.optional(), ...paging });
 export type OperationTaskQuery = z.output<typeof operationTaskQuery>;
 
-/** A task of an operation. `group` is the error group in which it died, `newGroup` the one of its new failure. */
+/** A task or thread of an operation. `group` is the error group in which it died, `newGroup` the one of its new failure. */
 export const operationTask = z.object({
-  id: taskId,
+  id: taskId.nullable().meta({ description: 'Of a thread: the task whose death holds it, else null.' }),
   place: z.int(),
-  queue: queueName,
+  queue: queueName.nullable().meta({ description: 'Null for a hold that is listed under no queue.' }),
   threadId: z.string().nullable(),
   outcome: operationOutcome,
   newId: taskId.nullable(),
@@ -199,11 +334,11 @@ export const previewedThread = z.object({
 });
 export type PreviewedThread = z.infer<typeof previewedThread>;
 
-/** Why a dead task would be left out: another operation, not ended yet, has it. */
-export const ineligibility = z.object({ code: z.enum(['in_another_operation']), count });
+/** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
+export const ineligibility = z.object({ code: z.enum(['in_another_operation', 'held_by_death']), count });
 
 /**
- * What an operation would do. `takenAt` is the database's time: as `filter.to` it keeps later deaths out of the real
+ * What an operation would do. `takenAt` is the database's time: as `filter.to` it keeps later subjects out of the real
  * run. `queues`: the eligible tasks by queue; those of a paused one would wait.
  */
 export const operationPreview = z.object({
@@ -218,22 +353,35 @@ export const operationPreview = z.object({
   lookedBackTo: timestampOut.nullable().meta({
     description: 'How far back `ranPast` has read; null if it has read all.',
   }),
-  threads: pageOf(previewedThread),
+  threads: pageOf(previewedThread).meta({ description: 'Only for actions on dead tasks.' }),
+  sample: z
+    .array(operationTask.pick({ id: true, queue: true, threadId: true }))
+    .optional()
+    .meta({ description: 'Up to ten of the subjects, for the other actions.' }),
 });
 export type OperationPreview = z.infer<typeof operationPreview>;
 
 /** The path parameters of an operation's routes. */
 export const operationParams = z.object({ id: operationId });
 
-/** The routes of bulk operations on the DLQ. */
+/** The routes of bulk operations. */
 export const operationRoutes = {
   createOperation: route('POST', '/v1/operations', {
     permission: ['operate'],
     action: 'operation.create',
-    summary: 'Restart or delete all dead tasks that match a filter, or preview that',
+    summary: 'Apply an action to everything that matches a filter, or preview that',
     query: listQuery,
     body: operationRequest,
     responses: { 200: operationPreview, 202: operation },
+  }),
+  purgeQueue: route('POST', '/v1/queues/:queue/purge', {
+    permission: ['operate'],
+    action: 'queue.purge',
+    summary: 'Delete the ENQUEUED tasks of a queue, as an operation; later arrivals stay (R25)',
+    params: queueParams,
+    query: noMembers,
+    body: pauseRequest,
+    responses: { 202: operation },
   }),
   listOperations: route('GET', '/v1/operations', {
     permission: ['read'],
@@ -285,7 +433,7 @@ export const operationRoutes = {
   undoOperation: route('POST', '/v1/operations/:id/undo', {
     permission: ['operate'],
     action: 'operation.undo',
-    summary: 'Cancel a restart and return tasks that have not started to the DLQ',
+    summary: 'Cancel an operation and revert what it did, as far as possible',
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),

@@ -35,6 +35,9 @@ const deadLetter = z
 const retention = z.strictObject({
   completedMs: wholeNumber(0, limits.retentionMs).default(86_400_000),
   deadMs: wholeNumber(0, limits.retentionMs).default(30 * 86_400_000),
+  cancelledMs: wholeNumber(0, limits.retentionMs)
+    .optional()
+    .meta({ description: 'Without it, cancelled tasks are kept as long as dead ones.' }),
 });
 
 const limit = z.strictObject({

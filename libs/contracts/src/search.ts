@@ -57,6 +57,7 @@ export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, Sta
   ['dead', { state: 'DEAD' }],
   ['restarted', { state: 'RESTARTED' }],
   ['forwarded', { state: 'FORWARDED' }],
+  ['cancelled', { state: 'CANCELLED' }],
 ]);
 
 /** A text that is compared with each task, because no index finds it. */

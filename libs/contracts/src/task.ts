@@ -28,7 +28,15 @@ import {
 } from './scalars.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
-export const taskState = z.enum(['ENQUEUED', 'IN_PROGRESS', 'COMPLETED', 'DEAD', 'RESTARTED', 'FORWARDED']);
+export const taskState = z.enum([
+  'ENQUEUED',
+  'IN_PROGRESS',
+  'COMPLETED',
+  'DEAD',
+  'RESTARTED',
+  'FORWARDED',
+  'CANCELLED',
+]);
 export type TaskState = z.infer<typeof taskState>;
 
 /** Whether a task in this state has not ended. */
@@ -187,7 +195,7 @@ export type TaskQuery = z.output<typeof taskQuery>;
 /** The ENQUEUED tasks that a bulk change is about: the filters of their list, or ids. */
 export const liveTaskFilter = taskQuery
   .omit({ state: true, workerId: true, limit: true, cursor: true })
-  .extend({ ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
+  .extend({ priority: priority.optional(), ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
 export type LiveTaskFilter = z.output<typeof liveTaskFilter>;
 
 /** A new time, a new priority, or both, for an ENQUEUED task. */

@@ -15,7 +15,8 @@ const nowUs = 1_700_000_000_000_000;
 const secondUs = 1_000_000;
 
 const operation = (given: Partial<OperationSnapshot> = {}): OperationSnapshot => ({
-  action: 'restart',
+  awaitsEnds: true,
+  isFinal: false,
   state: 'running',
   undo: null,
   total: 100,
@@ -77,7 +78,7 @@ describe('An operation that is not running', () => {
     ],
     ['is verified once', { state: 'completed', done: 9, ended: ends(9), isVerified: true }, 'wait'],
     ['is verified after it was cancelled', { state: 'cancelled', done: 1, ended: ends(1) }, 'verify'],
-    ['does not wait for deleted tasks', { action: 'delete', state: 'cancelled', done: 9 }, 'verify'],
+    ['does not wait for deleted tasks', { awaitsEnds: false, state: 'cancelled', done: 9 }, 'verify'],
   ] satisfies [string, Partial<OperationSnapshot>, string][])('%s', (_, given, kind) => {
     expect(next(given).kind).toBe(kind);
   });
@@ -156,7 +157,7 @@ describe('A command', () => {
 
   it('undo starts an undo, and is refused for a deletion', () => {
     expect(decideCommand(operation(), 'undo')).toMatchObject({ undo: 'running' });
-    expect(decideCommand(operation({ action: 'delete' }), 'undo')).toEqual({ refusal: 'cannot-undo' });
+    expect(decideCommand(operation({ isFinal: true }), 'undo')).toEqual({ refusal: 'cannot-undo' });
   });
 
   it('resume skips a canary whose tasks are all done, and no other', () => {

@@ -1,4 +1,4 @@
-/** The state of a bulk operation on dead tasks. */
+/** The state of a bulk operation. */
 export type OperationState = 'running' | 'paused' | 'canary' | 'completed' | 'cancelled' | 'failed';
 
 /** A limit on tasks per second. The allowance is used up until `usedUntilUs`, in microseconds. */
@@ -9,11 +9,14 @@ export interface RateLimit {
 
 /** The values that an operation's next step depends on. */
 export interface OperationSnapshot {
-  readonly action: 'restart' | 'delete';
+  /** Whether it runs dead tasks again and counts how they end. */
+  readonly awaitsEnds: boolean;
+  /** Whether its action cannot be undone. */
+  readonly isFinal: boolean;
   readonly state: OperationState;
   readonly undo: 'running' | 'completed' | null;
   readonly total: number;
-  /** Restarted and not undone since, or deleted. */
+  /** Processed, and not undone since. */
   readonly done: number;
   readonly failed: number;
   readonly undone: number;
@@ -62,8 +65,8 @@ export const newRateLimit = (perSecond: number, nowUs: number): RateLimit => ({
 });
 
 /** How many restarted tasks have not ended yet. */
-export const countWaiting = ({ action, done, ended }: OperationSnapshot): number =>
-  action === 'delete' ? 0 : Math.max(0, done - ended.passed - ended.failedAgain - ended.deleted);
+export const countWaiting = ({ awaitsEnds, done, ended }: OperationSnapshot): number =>
+  awaitsEnds ? Math.max(0, done - ended.passed - ended.failedAgain - ended.deleted) : 0;
 
 /** Whether an operation takes no further steps of work. */
 export const hasEnded = ({ state }: Pick<OperationSnapshot, 'state'>): boolean =>
@@ -108,7 +111,7 @@ export const decideOperation = (
 
 /** Applies an operator's command to an operation. A command whose effect holds already succeeds again. */
 export const decideCommand = (operation: OperationSnapshot, command: OperationCommand): CommandResult => {
-  const { action, state, isPastCanary, undo, canary, done } = operation;
+  const { isFinal, state, isPastCanary, undo, canary, done } = operation;
   switch (command) {
     case 'pause':
       return hasEnded(operation) ? { refusal: 'has-ended' } : { state: 'paused', isPastCanary, undo };
@@ -121,7 +124,7 @@ export const decideCommand = (operation: OperationSnapshot, command: OperationCo
       if (state === 'completed' || state === 'failed') return { refusal: 'has-ended' };
       return { state: 'cancelled', isPastCanary, undo };
     case 'undo':
-      if (action === 'delete') return { refusal: 'cannot-undo' };
+      if (isFinal) return { refusal: 'cannot-undo' };
       return { state: hasEnded(operation) ? state : 'cancelled', isPastCanary, undo: 'running' };
   }
 };

@@ -33,7 +33,13 @@ export const useErrorGroupList = (queue: string | undefined) =>
   );
 
 /** The largest error groups of one queue or of all. */
-export const useTopErrorGroups = ({ queue, limit }: { readonly queue?: string; readonly limit: number }) =>
+export const useTopErrorGroups = ({
+  queue,
+  limit,
+}: {
+  readonly queue?: string | undefined;
+  readonly limit: number;
+}) =>
   useRead(
     ['dead-tasks', 'groups', queue, limit],
     (options) => client.deadTasks.groups({ queue, limit }, options),

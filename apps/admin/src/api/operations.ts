@@ -115,3 +115,14 @@ export const useRestartTasks = () => useChange(restart);
 /** Returns the tasks of a restart that no worker has taken to the DLQ; resolves when that is done. */
 export const undoRestart = async (id: string): Promise<Operation> =>
   pollWhile(await client.operations.undo(id), ({ undo }) => undo === 'running');
+
+/** Cancels or restores one task (R26); resolves when that is done. */
+export const useCancelOrRestore = (id: string) =>
+  useChange(async (action: 'cancel' | 'restore') => {
+    const created = await client.operations.create({ action, filter: { ids: [id] } });
+    const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
+    if (done > 0) return;
+    throw new Error(
+      state === 'running' ? `Operation ${created.id} is still at it.` : 'Its state has changed meanwhile.',
+    );
+  });

@@ -1,9 +1,9 @@
 import { Button, Group, NativeSelect, Textarea, TextInput } from '@mantine/core';
-import { defaultPriority, limits, type Operation, type TaskDetail } from '@spool/contracts';
+import { actionTraits, defaultPriority, limits, type Operation, type TaskDetail } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useRestartWithPayload } from '../api/dead-tasks.js';
-import { type RestartResult, undoRestart, useRestartTasks } from '../api/operations.js';
+import { type RestartResult, undoRestart, useCancelOrRestore, useRestartTasks } from '../api/operations.js';
 import { useMissingPermission } from '../api/session.js';
 import { useDeleteTask, useReschedule, useSetPriority } from '../api/tasks.js';
 import { toDateField } from '../format.js';
@@ -104,6 +104,7 @@ const notDeadReasons: Record<TaskDetail['state'], string | null> = {
   DEAD: null,
   RESTARTED: 'It is already restarted: see “Restarted as”.',
   FORWARDED: 'It is forwarded: see “Forwarded as”.',
+  CANCELLED: 'Only a dead task can be restarted: this one is cancelled, and can be restored.',
 };
 
 /** Why a payload that was typed cannot be sent. The service checks its numbers, which a browser would round. */
@@ -332,6 +333,27 @@ const DeleteAction = ({ task: { id, state }, onDeleted }: TaskActionsProps) => {
   );
 };
 
+const CancelOrRestoreAction = ({ task: { id, state } }: TaskProps) => {
+  const missing = useMissingPermission('operate');
+  const change = useCancelOrRestore(id);
+  if (state !== 'ENQUEUED' && state !== 'CANCELLED') return null;
+  const action = state === 'CANCELLED' ? 'restore' : 'cancel';
+  const { done } = actionTraits[action];
+  return (
+    <ActionButton
+      label={action === 'cancel' ? 'Cancel task' : 'Restore'}
+      disabledReason={missing}
+      isBusy={change.isPending}
+      onClick={() =>
+        change.run(action, {
+          notify: () => showSuccess(`${id} is ${done}`),
+          notifyFailure: (error) => showFailure(`${id} was not ${done}`, error),
+        })
+      }
+    />
+  );
+};
+
 const DuplicateAction = ({ task: { id, queue } }: TaskProps) => {
   const navigate = useNavigate();
   return (
@@ -355,6 +377,7 @@ export const TaskActions = ({ task, onDeleted }: TaskActionsProps) => (
     <RescheduleAction task={task} />
     <PriorityAction task={task} />
     <TakeBackAction task={task} />
+    <CancelOrRestoreAction task={task} />
     <DuplicateAction task={task} />
     <DeleteAction task={task} onDeleted={onDeleted} />
   </PageActions>

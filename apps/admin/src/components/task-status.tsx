@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import './task-status.css';
 
 /** The status of a task as the console shows it: the phase of an ENQUEUED task, otherwise its state. */
-export type TaskStatus = TaskPhase | 'running' | 'done' | 'dead' | 'restarted' | 'forwarded';
+export type TaskStatus = TaskPhase | 'running' | 'done' | 'dead' | 'restarted' | 'forwarded' | 'cancelled';
 
 const statusOfState: Record<Exclude<TaskState, 'ENQUEUED'>, TaskStatus> = {
   IN_PROGRESS: 'running',
@@ -11,6 +11,7 @@ const statusOfState: Record<Exclude<TaskState, 'ENQUEUED'>, TaskStatus> = {
   DEAD: 'dead',
   RESTARTED: 'restarted',
   FORWARDED: 'forwarded',
+  CANCELLED: 'cancelled',
 };
 
 interface StatefulTask {
@@ -43,6 +44,7 @@ const shapes: Record<TaskStatus, ReactNode> = {
   done: <path d="M3 8.5 6.5 12 13 4.5" />,
   dead: <path d="M5.5 2h5L14 5.5v5L10.5 14h-5L2 10.5v-5z" fill="currentColor" stroke="none" />,
   restarted: <path d="M3 8h9M8.5 4.25 12.25 8 8.5 11.75" />,
+  cancelled: <path d="m4 4 8 8M12 4l-8 8" />,
   forwarded: <path d="M2.5 11.5V9a3 3 0 0 1 3-3H13M9.75 2.75 13 6 9.75 9.25" />,
 };
 

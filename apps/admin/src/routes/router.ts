@@ -122,12 +122,13 @@ const dlqRoute = createRoute({
   component: lazyPage(() => import('../pages/dlq/dlq-page.js'), 'DlqPage'),
 });
 
-const bulkActionRoute = createRoute({
+const bulkActionOptions = {
   getParentRoute: () => consoleRoute,
-  path: '/dlq/plan',
   validateSearch: search.bulkActionSearch,
   component: lazyPage(() => import('../pages/bulk-action/bulk-action-page.js'), 'BulkActionPage'),
-});
+};
+const dlqPlanRoute = createRoute({ ...bulkActionOptions, path: '/dlq/plan' });
+const operationPlanRoute = createRoute({ ...bulkActionOptions, path: '/operations/plan' });
 
 const operationsRoute = createRoute({
   getParentRoute: () => consoleRoute,
@@ -186,7 +187,8 @@ const routeTree = rootRoute.addChildren([
     threadsRoute,
     threadRoute,
     dlqRoute,
-    bulkActionRoute,
+    dlqPlanRoute,
+    operationPlanRoute,
     operationsRoute,
     operationRoute,
     schedulesRoute,

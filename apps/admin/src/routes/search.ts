@@ -1,4 +1,4 @@
-import { auditAction, consolePath } from '@spool/contracts';
+import { auditAction, consolePath, operationAction, taskPhase } from '@spool/contracts';
 import { z } from 'zod';
 import type { AuditFilter } from '../api/audit.js';
 
@@ -74,9 +74,12 @@ const deadTaskSearch = z.object({
 export const dlqSearch = deadTaskSearch.extend({ view: choice(['tasks']), open: text });
 export type DlqSearch = z.output<typeof dlqSearch>;
 
-/** A bulk action on dead tasks; `to` is the time of the preview, which excludes later deaths. */
+/** A bulk action; `to` is the time of the preview, which excludes what comes later. */
 export const bulkActionSearch = deadTaskSearch.extend({
-  action: choice(['restart', 'delete']),
+  action: operationAction.optional().catch(undefined),
+  phase: taskPhase.optional(),
+  priority: text,
+  limitKey: text,
   /** Ids of selected tasks, separated by commas. */
   ids: text,
   from: text,

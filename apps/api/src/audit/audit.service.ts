@@ -43,7 +43,7 @@ const actorsOf = (actor: string | undefined): readonly (string | undefined)[] =>
     ? [actor]
     : [`operator:${actor}`, `key:${actor}`];
 
-/** A task dies once, so more operations cover it only after they were undone. */
+/** Each operation costs a statement, and few tasks are in more. */
 const mostOperations = 20;
 
 /** Beside a task, the operations that covered it: their entries are about it too. */

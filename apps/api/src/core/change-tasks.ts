@@ -15,6 +15,7 @@ import {
 import { type Caller, coversQueue, systemCaller } from '../auth/caller.js';
 import type { TaskStep } from '../monitoring/tracing.js';
 import { type AwaitedEnding, insertAwaitedEndings } from '../store/awaited-endings.js';
+import { insertCancelled } from '../store/cancelled-tasks.js';
 import { insertDead } from '../store/dead-tasks.js';
 import { fingerprintOf } from '../store/error-groups.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../store/failed-attempts.js';
@@ -88,6 +89,7 @@ export const changeTasks = async (
   await insertDeaths(work);
   await insertCompletions(work);
   await keepAwaited(work);
+  insertCancelled(transaction.sql, idsOf(changes.filter(isCancellation)), locked.nowMs);
   deleteEnded(work);
   await recordRestartEnds(work);
   insertFailures(work);
@@ -176,6 +178,8 @@ const staysLive = (change: Change): change is ChangeTo<'retrying' | 'returned'> 
 
 const isEnding = (change: Change): change is Ending => !staysLive(change);
 
+const isCancellation = (change: Change): boolean => change.kind === 'deleted' && change.isCancelled === true;
+
 /** The hold that a death puts on the thread of a locked task, if the task's queue asks for one (R23). */
 export const holdOfDeath = (
   locked: LockedTasks,
@@ -216,10 +220,12 @@ const batchesOf = (
   });
 };
 
-const threadChangeOf = (change: Change): ThreadChange =>
-  staysLive(change)
-    ? decideReturn(change, returnCauseOf(change), change.queue.configuration.retryOrder)
-    : { kind: 'leaves', id: change.id };
+const threadChangeOf = (change: Change): ThreadChange => {
+  if (!staysLive(change)) return { kind: 'leaves', id: change.id };
+  if (change.kind === 'returned' && change.takesFront === true)
+    return { kind: 'returns', id: change.id, scheduledAtMs: change.scheduledAtMs, isPinned: true };
+  return decideReturn(change, returnCauseOf(change), change.queue.configuration.retryOrder);
+};
 
 const returnCauseOf = ({ kind, task }: Change): ReturnCause => {
   if (kind === 'retrying') return 'failure';
@@ -384,7 +390,7 @@ const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void
 const isForgotten = (locked: LockedTasks, change: Change): boolean => {
   switch (change.kind) {
     case 'deleted':
-      return true;
+      return !isCancellation(change);
     case 'completed':
       return !isRetained(change);
     case 'dead':
@@ -485,7 +491,8 @@ const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> 
     if (covered === undefined) continue;
     const { operationId, place } = covered;
     const { outcome, kind, newGroup } = restartEndOf(ending, covered.group);
-    outcomes.push({ operationId, place, outcome, code: null, newId: ending.id, newGroup });
+    const code = isCancellation(ending) ? 'task_cancelled' : null;
+    outcomes.push({ operationId, place, outcome, code, newId: ending.id, newGroup });
     transaction.operationCounts.add({ operationId, kind, group: newGroup, sampleId: ending.id });
   }
   storeOutcomes(transaction.sql, outcomes);

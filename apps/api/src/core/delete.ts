@@ -29,13 +29,14 @@ export const lockDeletable = async (
   const locked = await loadLockedTasks(transaction, liveIds, { areHeld: false });
   const seenFinished = await readFinished(sql, ids);
   const finished = await lockFinished(sql, [...seenFinished.keys()]);
-  // Dead tasks were read first: a task that died after that was found nowhere.
+  // A task that died or was restored between the reads was found nowhere.
   const missing = ids.filter((id) => !dead.has(id) && !locked.tasks.has(id) && !finished.has(id));
   const hasMoved =
     dead.size < seenDead.size ||
     locked.tasks.size < seenLive.length ||
     finished.size < seenFinished.size ||
-    (await readDead(sql, missing)).size > 0;
+    (await readDead(sql, missing)).size > 0 ||
+    (await locateTasks(sql, missing)).length > 0;
   if (hasMoved) throw new TransactionConflict('A task to be deleted moved meanwhile.');
   return { locked, dead, finished };
 };

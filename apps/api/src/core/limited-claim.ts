@@ -108,7 +108,7 @@ class LaneMerge {
     const { sql, lanes } = this.transaction;
     const queueId = this.demand.queue.id;
     const behind = await findKeyed(sql, { queueId, after: first, entries: parkedPerStep });
-    for (const limitKey of await parkTasks(sql, [first.id, ...behind])) {
+    for (const limitKey of await parkTasks(sql, queueId, [first.id, ...behind])) {
       this.parkedKeys.add(limitKey);
       lanes.add(queueId, limitKey);
     }

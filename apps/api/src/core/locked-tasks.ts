@@ -63,8 +63,15 @@ export type Outcome =
       readonly id: string;
       readonly scheduledAtMs: number;
       readonly attempt: number;
+      /** A restored task takes the front of its thread again (R26). */
+      readonly takesFront?: boolean;
     }
-  | { readonly kind: 'deleted'; readonly id: string };
+  | {
+      readonly kind: 'deleted';
+      readonly id: string;
+      /** It is kept as CANCELLED, with its history (R26). */
+      readonly isCancelled?: true;
+    };
 
 /** A live task with the lease that holds it, if one does. */
 export interface HeldTask extends LiveTask {
@@ -148,7 +155,7 @@ const locateOrRemember = async (
   return [...known, ...(await locateTasks(sql, unknown))];
 };
 
-/** A task id that names another task since a backup was restored leads to rows that were not locked. */
+/** A task that was moved, or an id that names another task since a backup was restored, leads to rows that were not locked. */
 const checkLocations = (
   { remembered }: TaskTransaction,
   locations: readonly TaskLocation[],
@@ -157,7 +164,7 @@ const checkLocations = (
   for (const { id, queueId, threadKey } of locations) {
     const task = tasks.get(id);
     if (task === undefined || (task.queueId === queueId && task.threadKey === threadKey)) continue;
-    remembered.forgetLocations([id]);
+    remembered.forgetLocations(idsOf(locations));
     throw new TransactionConflict(`Task ${id} belongs elsewhere than it did.`);
   }
 };

@@ -1,4 +1,4 @@
-import type { OperationFailureCode } from '@spool/contracts';
+import { actionTraits, type OperationAction } from '@spool/contracts';
 import {
   consumeRate,
   decideOperation,
@@ -6,15 +6,13 @@ import {
   type OperationSnapshot,
   type RateLimit,
 } from '@spool/thread-engine';
-import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { type DeadTaskRecord, lockDead } from '../store/dead-tasks.js';
-import { readFinished } from '../store/finished-tasks.js';
 import {
-  type PendingTask,
+  type CoveredTask,
+  noTaskId,
   readOperationCounts,
   readPending,
-  readRestartedBelow,
+  readProcessedBelow,
   storeOutcomes,
   type SummedCounts,
   type TaskOutcome,
@@ -26,13 +24,27 @@ import {
   storeOperation,
 } from '../store/operations.js';
 import { idsOf, readClock } from '../store/sql.js';
-import { deleteDeadTasks } from './delete.js';
-import { lockForRestart, restartDead, undoRestarts } from './restart.js';
+import { type Action, failureOf, type Step } from './operation-actions/action.js';
+import { deadTaskActions } from './operation-actions/dead-tasks.js';
+import { liveTaskActions } from './operation-actions/live-tasks.js';
+import { threadActions } from './operation-actions/threads.js';
 import type { TaskTransaction } from './task-transactions.js';
+
+const actions: Readonly<Record<OperationAction, Action>> = {
+  ...deadTaskActions,
+  ...liveTaskActions,
+  ...threadActions,
+};
+
+/** Whether an operation is verified only once the tasks that it ran again have ended. */
+export const awaitsEnds = ({ action }: Pick<OperationRecord, 'action'>): boolean =>
+  actionTraits[action].awaitsEnds === true;
 
 /** An operation as the engine's decisions see it. */
 export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): OperationSnapshot => ({
   ...operation,
+  awaitsEnds: awaitsEnds(operation),
+  isFinal: actionTraits[operation.action].isFinal === true,
   isVerified: operation.verifiedAtMs !== null,
   ended: {
     passed: counts.passed,
@@ -64,15 +76,15 @@ export const withStepsToTake = async (
   });
 };
 
-/** Whether a step was taken, so that there may be another, or none could be. */
-export type StepResult = 'taken' | 'idle';
-
-/** A locked operation, at a time. */
-interface Moment {
-  readonly transaction: TaskTransaction;
-  readonly operation: OperationRecord;
-  readonly nowMs: number;
+/** The subjects that a step processed, by result. */
+export interface StepCounts {
+  readonly done?: number;
+  readonly failed?: number;
+  readonly undone?: number;
 }
+
+/** The counts of a step that was taken, so that there may be another; `idle` where none could be. */
+export type StepResult = StepCounts | 'idle';
 
 /** Takes the next step of an operation, for up to `limit` tasks. Does nothing while another transaction holds it. */
 export const stepOperation = async (
@@ -87,193 +99,93 @@ export const stepOperation = async (
   if (counts === undefined) return 'idle';
   const nowMs = await readClock(sql);
   const result = await takeStep({ transaction, operation, nowMs }, counts, limit);
-  if (result === 'taken') await markOperationChanged(sql, operationId);
+  // A new time, priority or hold may change no counter, so listeners need a mark for tasks too.
+  if (result !== 'idle') await markOperationChanged(sql, operationId, ['operations', 'tasks']);
   return result;
 };
 
-const takeStep = async (moment: Moment, counts: SummedCounts, limit: number): Promise<StepResult> => {
-  const { operation, nowMs } = moment;
-  const step = decideOperation(snapshotOf(operation, counts), { nowUs: nowMs * 1_000, limit });
-  switch (step.kind) {
+const takeStep = async (step: Step, counts: SummedCounts, limit: number): Promise<StepResult> => {
+  const { operation, nowMs } = step;
+  const decision = decideOperation(snapshotOf(operation, counts), { nowUs: nowMs * 1_000, limit });
+  switch (decision.kind) {
     case 'wait':
       return 'idle';
     case 'work':
-      return await work(moment, step.limit);
+      return await work(step, decision.limit);
     case 'undo':
-      return await undo(moment, step.limit);
+      return await undo(step, decision.limit);
     case 'await-canary':
-      return saveOperation(moment, { state: 'canary' });
+      return saveOperation(step, { state: 'canary' });
     case 'pass-canary':
-      return saveOperation(moment, { state: 'running', isPastCanary: true });
+      return saveOperation(step, { state: 'running', isPastCanary: true });
     case 'fail-canary':
-      return saveOperation(moment, { state: 'paused', isPastCanary: true });
+      return saveOperation(step, { state: 'paused', isPastCanary: true });
     case 'finish': {
-      const verifiedAtMs = operation.action === 'delete' ? nowMs : null;
-      return saveOperation(moment, { state: step.state, finishedAtMs: nowMs, verifiedAtMs });
+      const verifiedAtMs = awaitsEnds(operation) ? null : nowMs;
+      return saveOperation(step, { state: decision.state, finishedAtMs: nowMs, verifiedAtMs });
     }
     case 'verify':
-      return saveOperation(moment, { verifiedAtMs: nowMs });
+      return saveOperation(step, { verifiedAtMs: nowMs });
   }
 };
 
 const saveOperation = (
-  { transaction, operation }: Pick<Moment, 'transaction' | 'operation'>,
+  { transaction, operation }: Pick<Step, 'transaction' | 'operation'>,
   change: Partial<OperationRecord>,
+  counts: StepCounts = {},
 ): StepResult => {
-  storeOperation(transaction.sql, { ...operation, ...change });
-  return 'taken';
-};
-
-/** The tasks done by a step, and the outcomes of all its tasks. */
-interface WorkDone {
-  readonly done: number;
-  readonly outcomes: readonly TaskOutcome[];
-  /** The latest time that a restart was given; null for none. */
-  readonly lastRestartAtMs: number | null;
-}
-
-const work = async (moment: Moment, limit: number): Promise<StepResult> => {
-  const { transaction, operation, nowMs } = moment;
-  const pending = await readPending(transaction.sql, operation.id, limit);
-  const { done, outcomes, lastRestartAtMs } = await workOn(moment, pending);
-  storeOutcomes(transaction.sql, outcomes);
-  const failed = outcomes.length - done;
-  const rateLimit = rateLimitOf(operation);
-  return saveOperation(moment, {
-    done: operation.done + done,
+  const { done = 0, failed = 0, undone = 0 } = counts;
+  storeOperation(transaction.sql, {
+    ...operation,
+    ...change,
+    done: operation.done + done - undone,
     failed: operation.failed + failed,
-    lastRestartAtMs,
-    pacedUntilUs: rateLimit === null ? 0 : consumeRate(rateLimit, nowMs * 1_000, done + failed).usedUntilUs,
+    undone: operation.undone + undone,
   });
+  return counts;
 };
 
-const workOn = ({ transaction, operation }: Moment, pending: readonly PendingTask[]): Promise<WorkDone> => {
-  switch (operation.action) {
-    case 'restart':
-      return restartPending(transaction, operation, pending);
-    case 'delete':
-      return deletePending(transaction, operation, pending);
+/** Stores outcomes, and counts the failures by their code. */
+const recordOutcomes = (
+  { sql, operationCounts }: TaskTransaction,
+  outcomes: readonly TaskOutcome[],
+): StepCounts => {
+  storeOutcomes(sql, outcomes);
+  let failed = 0;
+  for (const { operationId, code } of outcomes) {
+    if (code === null) continue;
+    operationCounts.add({ operationId, kind: code, group: null, sampleId: noTaskId });
+    failed += 1;
   }
+  return { done: outcomes.length - failed, failed };
 };
 
-/** The payloads of one transaction. */
-const payloadBytesAtOnce = 8 * 1024 * 1024;
-
-/**
- * Restarts the next tasks of a locked operation, in their order (R9). None gets a time before that of an earlier one,
- * even when the clock steps back.
- */
-const restartPending = async (
-  transaction: TaskTransaction,
-  { id: operationId, lastRestartAtMs }: OperationRecord,
-  pending: readonly PendingTask[],
-): Promise<WorkDone> => {
-  const { dead, queues } = await lockForRestart(
-    transaction.sql,
-    pending.map(({ taskId }) => taskId),
-  );
-  const present = pending.flatMap((task): (PendingTask & DeadTaskRecord)[] => {
-    const record = dead.get(task.taskId);
-    return record === undefined ? [] : [{ ...task, ...record }];
-  });
-  const restarting = present.slice(
-    0,
-    countWithin(present, payloadBytesAtOnce, ({ payloadBytes }) => payloadBytes),
-  );
-  const gone = await goneOutcomes(
-    transaction,
-    operationId,
-    pending.filter(({ taskId }) => !dead.has(taskId)),
-  );
-  if (restarting.length === 0) return { done: 0, outcomes: gone, lastRestartAtMs };
-  const { ids, placements } = await restartDead(transaction, restarting, queues, {
-    requestedAtMs: lastRestartAtMs,
-    payload: null,
-  });
-  const restarted = restarting.map(({ place }, index): TaskOutcome => {
-    const newId = ids[index] ?? null;
-    return { operationId, place, outcome: 'restarted', code: null, newId, newGroup: null };
-  });
-  return {
-    done: restarted.length,
-    outcomes: [...gone, ...restarted],
-    lastRestartAtMs: Math.max(...placements.map(({ scheduledAtMs }) => scheduledAtMs)),
-  };
-};
-
-/** Deletes the next tasks of a locked operation. */
-const deletePending = async (
-  transaction: TaskTransaction,
-  { id: operationId, lastRestartAtMs }: OperationRecord,
-  pending: readonly PendingTask[],
-): Promise<WorkDone> => {
-  const dead = await lockDead(
-    transaction.sql,
-    pending.map(({ taskId }) => taskId),
-  );
-  const gone = await goneOutcomes(
-    transaction,
-    operationId,
-    pending.filter(({ taskId }) => !dead.has(taskId)),
-  );
-  await deleteDeadTasks(transaction, [...dead.values()]);
-  const deleted = pending
-    .filter(({ taskId }) => dead.has(taskId))
-    .map(({ place }): TaskOutcome => {
-      return { operationId, place, outcome: 'deleted', code: null, newId: null, newGroup: null };
-    });
-  return { done: deleted.length, outcomes: [...gone, ...deleted], lastRestartAtMs };
-};
-
-interface FailedTask extends PendingTask {
-  readonly code: OperationFailureCode;
-  readonly newId: string | null;
-}
-
-/** The outcomes of tasks that cannot be done; they are counted by their code. */
-const failedOutcomes = (
-  { operationCounts }: TaskTransaction,
-  operationId: string,
-  failed: readonly FailedTask[],
-): TaskOutcome[] =>
-  failed.map(({ place, taskId, code, newId }) => {
-    operationCounts.add({ operationId, kind: code, group: null, sampleId: taskId });
-    return { operationId, place, outcome: 'failed', code, newId, newGroup: null };
-  });
-
-/** The outcomes of tasks that are not dead any more: restarted by another call, or gone. */
-const goneOutcomes = async (
-  transaction: TaskTransaction,
-  operationId: string,
-  gone: readonly PendingTask[],
-): Promise<TaskOutcome[]> => {
-  const finished = await readFinished(
-    transaction.sql,
-    gone.map(({ taskId }) => taskId),
-  );
-  const failed = gone.map((task): FailedTask => {
-    const record = finished.get(task.taskId);
-    return record?.state === 'RESTARTED'
-      ? { ...task, code: 'already_restarted', newId: record.successorId }
-      : { ...task, code: 'task_not_found', newId: null };
-  });
-  return failedOutcomes(transaction, operationId, failed);
+const work = async (step: Step, limit: number): Promise<StepResult> => {
+  const { transaction, operation, nowMs } = step;
+  const pending = await readPending(transaction.sql, operation.id, limit);
+  const { outcomes, ...change } = await actions[operation.action].apply(step, pending);
+  const rateLimit = rateLimitOf(operation);
+  const pacedUntilUs =
+    rateLimit === null ? 0 : consumeRate(rateLimit, nowMs * 1_000, outcomes.length).usedUntilUs;
+  return saveOperation(step, { ...change, pacedUntilUs }, recordOutcomes(transaction, outcomes));
 };
 
 const largestPlace = 4_294_967_295;
 
-const undo = async (moment: Moment, limit: number): Promise<StepResult> => {
-  const { transaction, operation } = moment;
-  const below = operation.undoPlace ?? largestPlace;
-  const restarted = await readRestartedBelow(transaction.sql, operation.id, { below, limit });
-  const last = restarted.at(-1);
-  if (last === undefined) return saveOperation(moment, { undo: 'completed' });
-  const undone = await undoRestarts(transaction, restarted);
-  return saveOperation(moment, {
-    undoPlace: last.place,
-    done: operation.done - undone,
-    undone: operation.undone + undone,
+const readNextToUndo = (sql: Sql, operation: OperationRecord, limit: number): Promise<CoveredTask[]> =>
+  readProcessedBelow(sql, operation.id, {
+    outcome: awaitsEnds(operation) ? 'restarted' : 'done',
+    below: operation.undoPlace ?? largestPlace,
+    limit,
   });
+
+const undo = async (step: Step, limit: number): Promise<StepResult> => {
+  const { transaction, operation } = step;
+  const processed = await readNextToUndo(transaction.sql, operation, limit);
+  const last = processed.at(-1);
+  if (last === undefined) return saveOperation(step, { undo: 'completed' });
+  const undone = (await actions[operation.action].undo?.(step, processed)) ?? 0;
+  return saveOperation(step, { undoPlace: last.place }, { undone });
 };
 
 /** Skips the one task that an operation's next step is about and that no attempt could do. */
@@ -282,15 +194,11 @@ export const skipTask = async (transaction: TaskTransaction, operationId: string
   const operation = await lockOperationUnlessBusy(sql, operationId);
   if (operation === null) return 'idle';
   if (operation.undo === 'running') {
-    const below = operation.undoPlace ?? largestPlace;
-    const [next] = await readRestartedBelow(sql, operationId, { below, limit: 1 });
+    const [next] = await readNextToUndo(sql, operation, 1);
     return next === undefined ? 'idle' : saveOperation({ transaction, operation }, { undoPlace: next.place });
   }
   const [next] = operation.state === 'running' ? await readPending(sql, operationId, 1) : [];
   if (next === undefined) return 'idle';
-  storeOutcomes(
-    sql,
-    failedOutcomes(transaction, operationId, [{ ...next, code: 'internal_error', newId: null }]),
-  );
-  return saveOperation({ transaction, operation }, { failed: operation.failed + 1 });
+  const counts = recordOutcomes(transaction, [failureOf(next, 'internal_error')]);
+  return saveOperation({ transaction, operation }, {}, counts);
 };

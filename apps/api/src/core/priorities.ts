@@ -11,15 +11,19 @@ export interface ChangedMember {
   readonly queue: QueueRecord;
 }
 
-/** Gives a locked ENQUEUED task another priority (R20). It keeps its time, and so its place in its thread. */
-export const changePriority = async (
+/** Gives locked ENQUEUED tasks other priorities (R20). Each keeps its time, and so its place in its thread. */
+export const changePriorities = async (
   transaction: TaskTransaction,
-  task: LiveTask,
-  queue: QueueRecord,
-  priority: number,
+  changes: readonly { readonly task: LiveTask; readonly queue: QueueRecord; readonly priority: number }[],
 ): Promise<void> => {
-  writePriorities(transaction, [{ ...task, priority, readyPriority: priority }]);
-  await inheritPriorities(transaction, [{ threadKey: task.threadKey, queue }]);
+  writePriorities(
+    transaction,
+    changes.map(({ task, priority }) => ({ ...task, priority, readyPriority: priority })),
+  );
+  await inheritPriorities(
+    transaction,
+    changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
+  );
 };
 
 /**

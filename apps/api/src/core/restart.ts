@@ -7,7 +7,7 @@ import {
   readDeadPayloads,
 } from '../store/dead-tasks.js';
 import { deleteFinished, insertRestarted, lockFinished, returnToDead } from '../store/finished-tasks.js';
-import { type RestartedTask, storeOutcomes } from '../store/operation-tasks.js';
+import { type CoveredTask, storeUndone } from '../store/operation-tasks.js';
 import { lockQueueShared, type QueueRecord, readQueues, threadScopeOf } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
 import { knownIds } from '../store/tasks.js';
@@ -127,7 +127,7 @@ const hasNotStarted = (task: HeldTask | undefined): boolean =>
 /** A death holds its thread again when its retry in front is undone (R23). */
 const holdAfterUndo = (
   locked: LockedTasks,
-  { taskId, newId, group }: RestartedTask,
+  { taskId, newId, group }: CoveredTask & { readonly newId: string },
   errorType: string | null,
 ): HoldRecord | null => {
   const task = locked.tasks.get(newId);
@@ -138,14 +138,15 @@ const holdAfterUndo = (
 
 /**
  * Returns restarted tasks that have not started to the DLQ (R9): each is the dead task that it was, with its id, its
- * death and its history, and its restart is deleted. A task that has started, or whose old record is past its
+ * death and its history, and its restart is deleted. A task that has started or was moved, or whose old record is past its
  * retention, stays as it is. Returns how many were returned.
  */
 export const undoRestarts = async (
   transaction: TaskTransaction,
-  restarted: readonly RestartedTask[],
+  covered: readonly CoveredTask[],
 ): Promise<number> => {
   const { sql, counters } = transaction;
+  const restarted = covered.flatMap(({ newId, ...task }) => (newId === null ? [] : { ...task, newId }));
   const locked = await loadLockedTasks(
     transaction,
     restarted.map(({ newId }) => newId),
@@ -156,21 +157,19 @@ export const undoRestarts = async (
     sql,
     notStarted.map(({ taskId }) => taskId),
   );
-  const returning = notStarted.filter(({ taskId, newId }) => finished.get(taskId)?.successorId === newId);
+  const returning = notStarted.filter(({ taskId, newId }) => {
+    const record = finished.get(taskId);
+    return record?.successorId === newId && record.queueId === locked.tasks.get(newId)?.queueId;
+  });
   await returnToDead(
     sql,
-    returning.map(({ taskId, diedAtMs, group }) => ({ id: taskId, diedAtMs, group })),
+    returning.map(({ taskId, sinceMs, group }) => ({ id: taskId, diedAtMs: sinceMs, group })),
   );
   await deleteFinished(
     sql,
     returning.map(({ taskId }) => taskId),
   );
-  storeOutcomes(
-    sql,
-    returning.map(({ operationId, place, newId }) => {
-      return { operationId, place, outcome: 'undone', code: null, newId, newGroup: null };
-    }),
-  );
+  storeUndone(sql, returning);
   for (const { newId } of returning) counters.add(locked.tasks.get(newId)?.queueId ?? 0, 'dead', 1);
   await changeTasks(
     transaction,

@@ -16,6 +16,7 @@ import {
   findExpiredFinished,
   finishedState,
   type FinishedState,
+  lockFinished,
 } from '../store/finished-tasks.js';
 import { pruneBuckets } from '../store/limit-usage.js';
 import { pruneOperations } from '../store/operations.js';
@@ -88,9 +89,10 @@ export class PruneFinished implements Job {
     }
   }
 
-  private pruneTogether({ queueId, state }: Expired, tasks: readonly TaggedTask[]): Promise<number> {
-    const ids = idsOf(tasks);
+  private pruneTogether({ queueId, state }: Expired, found: readonly TaggedTask[]): Promise<number> {
     return this.transactions.run({ kind: 'prune' }, async ({ sql, counters }) => {
+      const tasks = state === 'CANCELLED' ? await lockStillCancelled(sql, found) : found;
+      const ids = idsOf(tasks);
       const deleted = state === 'DEAD' ? await deleteDead(sql, ids) : await deleteFinished(sql, ids);
       deleteFailedAttempts(sql, ids);
       deleteTags(sql, tasks);
@@ -100,6 +102,12 @@ export class PruneFinished implements Job {
     });
   }
 }
+
+/** A task that was restored since it was found keeps its history. */
+const lockStillCancelled = async (sql: Sql, tasks: readonly TaggedTask[]): Promise<TaggedTask[]> => {
+  const finished = await lockFinished(sql, idsOf(tasks));
+  return tasks.filter(({ id }) => finished.get(id)?.state === 'CANCELLED');
+};
 
 const findExpired = (sql: Sql, { queueId, state, beforeMs }: Expired): Promise<TaggedTask[]> =>
   state === 'DEAD'
@@ -111,6 +119,7 @@ const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs
   { queueId, state: 'DEAD', beforeMs: nowMs - retention.deadMs },
   { queueId, state: 'RESTARTED', beforeMs: nowMs - retention.deadMs },
   { queueId, state: 'FORWARDED', beforeMs: nowMs - retention.deadMs },
+  { queueId, state: 'CANCELLED', beforeMs: nowMs - (retention.cancelledMs ?? retention.deadMs) },
 ];
 
 /** All finished tasks of a deleted queue. */

@@ -1,13 +1,21 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
+import { operationAction, type OperationAction } from '@spool/contracts';
 import type { Logger } from 'pino';
 import { Notifier } from '../core/notifier.js';
-import { skipTask, stepOperation, type StepResult, withStepsToTake } from '../core/operation-steps.js';
+import {
+  skipTask,
+  stepOperation,
+  type StepCounts,
+  type StepResult,
+  withStepsToTake,
+} from '../core/operation-steps.js';
 import { TaskTransactions } from '../core/task-transactions.js';
 import { isDatabaseDown } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { LOGGER } from '../monitoring/logger.js';
+import { Metrics } from '../monitoring/metrics.js';
 import { SpoolError } from '../spool-error.js';
 import { attention, findOperations } from '../store/operations.js';
 import type { Job } from './job-scheduler.js';
@@ -24,6 +32,55 @@ const findDue = async (sql: Sql, kind: number, afterId: string) => {
   return { page, due: await withStepsToTake(sql, page) };
 };
 
+/** Takes single steps of operations, and counts their results. */
+@Injectable()
+export class OperationStepper {
+  private readonly processed;
+
+  constructor(
+    private readonly transactions: TaskTransactions,
+    @Inject(LOGGER) private readonly logger: Logger,
+    metrics: Metrics,
+  ) {
+    this.processed = metrics.counter({
+      name: 'spool_operation_subjects_total',
+      help: 'Tasks and threads that operations processed on this replica, by action and result.',
+      labels: ['action', 'result'],
+    });
+    for (const action of operationAction.options) this.count(action, {});
+  }
+
+  private count(action: OperationAction, counts: StepCounts): void {
+    for (const result of ['done', 'failed', 'undone'] as const)
+      this.processed.inc({ action, result }, counts[result] ?? 0);
+  }
+
+  /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
+  async stepGently(id: string, action: OperationAction): Promise<StepResult> {
+    const startedAt = performance.now();
+    const progress = await this.step(id, tasksPerStep);
+    if (progress !== 'idle') this.count(action, progress);
+    await pause(Math.min(performance.now() - startedAt, longestPauseMs));
+    return progress;
+  }
+
+  /** Takes a step; when that fails, a smaller one, so that one corrupt task does not delay the others. */
+  private async step(id: string, most: number): Promise<StepResult> {
+    try {
+      return await this.transactions.run({ kind: 'operation' }, (transaction) =>
+        stepOperation(transaction, id, most),
+      );
+    } catch (error) {
+      if (isDatabaseDown(error)) throw error;
+      // Other transactions hold the locks of this step for too long: a later run takes it.
+      if (error instanceof SpoolError) return 'idle';
+      if (most > 1) return await this.step(id, Math.ceil(most / 2));
+      this.logger.error({ err: error, operationId: id }, 'a task of an operation could not be done');
+      return await this.transactions.run({ kind: 'operation' }, (transaction) => skipTask(transaction, id));
+    }
+  }
+}
+
 /**
  * Takes the steps of operations: one step of each in turn, in small transactions, on any replica. One transaction changes
  * the tasks and saves the state of the operation, so a replica that dies leaves nothing to clean up.
@@ -35,9 +92,8 @@ export class StepOperations implements Job {
 
   constructor(
     private readonly database: Database,
-    private readonly transactions: TaskTransactions,
+    private readonly stepper: OperationStepper,
     private readonly notifier: Notifier,
-    @Inject(LOGGER) private readonly logger: Logger,
   ) {}
 
   listenForWork(start: () => void): void {
@@ -60,37 +116,13 @@ export class StepOperations implements Job {
     let taken = 0;
     for (let afterId = '0'; ;) {
       const { page, due } = await this.database.read((sql) => findDue(sql, attention.work, afterId));
-      for (const { id } of due) {
+      for (const { id, action } of due) {
         if (performance.now() > deadline) return taken;
-        if ((await this.stepGently(id)) === 'taken') taken += 1;
+        if ((await this.stepper.stepGently(id, action)) !== 'idle') taken += 1;
       }
       const last = page.at(-1);
       if (last === undefined || page.length < pageSize) return taken;
       afterId = last.id;
-    }
-  }
-
-  /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
-  private async stepGently(id: string): Promise<StepResult> {
-    const startedAt = performance.now();
-    const progress = await this.step(id, tasksPerStep);
-    await pause(Math.min(performance.now() - startedAt, longestPauseMs));
-    return progress;
-  }
-
-  /** Takes a step; when that fails, a smaller one, so that one corrupt task does not delay the others. */
-  private async step(id: string, most: number): Promise<StepResult> {
-    try {
-      return await this.transactions.run({ kind: 'operation' }, (transaction) =>
-        stepOperation(transaction, id, most),
-      );
-    } catch (error) {
-      if (isDatabaseDown(error)) throw error;
-      // Other transactions hold the locks of this step for too long: a later run takes it.
-      if (error instanceof SpoolError) return 'idle';
-      if (most > 1) return await this.step(id, Math.ceil(most / 2));
-      this.logger.error({ err: error, operationId: id }, 'a task of an operation could not be done');
-      return await this.transactions.run({ kind: 'operation' }, (transaction) => skipTask(transaction, id));
     }
   }
 }
@@ -116,7 +148,7 @@ export class VerifyOperations implements Job {
       const progress = await this.transactions.run({ kind: 'operation' }, (transaction) =>
         stepOperation(transaction, id, 1),
       );
-      if (progress === 'taken') verified += 1;
+      if (progress !== 'idle') verified += 1;
     }
     return verified;
   }

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import {
+  actionTraits,
   limits,
+  type OperationAction,
   type OperationPreview,
   type OperationRequest,
   type PreviewedThread,
@@ -13,16 +15,19 @@ import { hexValue, Cursors } from '../http/cursor.js';
 import { readLeases } from '../store/leases.js';
 import {
   countByQueue,
-  countRanPast,
   countThreadsTouched,
   type OperationSelection,
-  readSurroundings,
   type SelectedOfQueue,
+  selectSample,
+} from '../store/operation-subjects.js';
+import { listQueues, visibleQueueIds } from '../store/queues.js';
+import {
+  countRanPast,
+  readSurroundings,
   type SelectedThread,
   selectFirstOfThreads,
   selectThreadsTouched,
-} from '../store/operation-tasks.js';
-import { listQueues, visibleQueueIds } from '../store/queues.js';
+} from '../store/restart-previews.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { readReach } from '../store/thread-runs.js';
 import { threadKeyOf } from '../store/threads.js';
@@ -44,8 +49,14 @@ export class OperationPreviewService {
     return this.database.readSnapshot(async (sql) => {
       const nowMs = await readClock(sql);
       const filterUntilNow = { ...filter, to: Math.min(filter.to ?? nowMs, nowMs) };
-      const selection = await selectionOf(sql, filterUntilNow, caller);
-      const counted = await countByQueue(sql, selection);
+      const selection = await selectionOf(sql, { ...request, filter: filterUntilNow }, caller);
+      const totals = {
+        action,
+        takenAt: isoTime(nowMs),
+        ...toTotals(action, await countByQueue(sql, selection)),
+      };
+      if (actionTraits[action].subject !== 'dead task')
+        return { ...totals, ...(await previewSample(sql, selection)) };
       const range = { afterKey: page.after?.[0] ?? null, rows: page.rows };
       const { items, nextCursor } = page.of(
         await selectThreadsTouched(sql, selection, range),
@@ -57,9 +68,7 @@ export class OperationPreviewService {
       const { threads, lookedBackTo } = await previewThreads(sql, { selection, queueIds, nowMs }, items);
       const hasEveryThread = page.after === null && nextCursor === null;
       return {
-        action,
-        takenAt: isoTime(nowMs),
-        ...toTotals(counted),
+        ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
         lookedBackTo,
         threads: { items: threads, nextCursor },
@@ -68,21 +77,27 @@ export class OperationPreviewService {
   }
 }
 
-const toTotals = (counted: readonly SelectedOfQueue[]) => {
-  const sum = (count: (queue: SelectedOfQueue) => number): number =>
-    counted.reduce((total, queue) => total + count(queue), 0);
-  const total = sum(({ count }) => count);
-  const taken = sum((queue) => queue.taken);
+const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) => {
+  const sum = (name: 'count' | 'excluded' | 'withoutThread'): number =>
+    counted.reduce((total, queue) => total + queue[name], 0);
+  const code = action === 'release' ? 'held_by_death' : 'in_another_operation';
   return {
-    total,
-    eligible: total - taken,
-    notEligible: taken === 0 ? [] : [{ code: 'in_another_operation' as const, count: taken }],
-    queues: counted
-      .map((queue) => ({ queue: queue.queue, count: queue.count - queue.taken, paused: queue.isPaused }))
-      .filter(({ count }) => count > 0),
-    withoutThread: sum(({ withoutThread }) => withoutThread),
+    total: sum('count'),
+    eligible: sum('count') - sum('excluded'),
+    notEligible: sum('excluded') === 0 ? [] : [{ code, count: sum('excluded') } as const],
+    queues: counted.flatMap(({ queue, count, excluded, isPaused }) =>
+      queue === null || count === excluded ? [] : { queue, count: count - excluded, paused: isPaused },
+    ),
+    withoutThread: sum('withoutThread'),
   };
 };
+
+const previewSample = async (sql: Sql, selection: OperationSelection) => ({
+  threadCount: await countThreadsTouched(sql, selection),
+  lookedBackTo: null,
+  threads: { items: [], nextCursor: null },
+  sample: await selectSample(sql, selection),
+});
 
 interface PreviewScope {
   readonly selection: OperationSelection;

@@ -4,7 +4,7 @@ import { type Call, Serves } from '../http/serves.js';
 import { OperationPreviewService } from './operation-preview.service.js';
 import { OperationsService } from './operations.service.js';
 
-/** The routes of operations on many dead tasks at once. */
+/** The routes of operations on many tasks or threads at once. */
 @Controller()
 export class OperationsController {
   constructor(
@@ -19,6 +19,11 @@ export class OperationsController {
     const operation = await this.operations.create(body, audit);
     call.setStatus(202);
     return operation;
+  }
+
+  @Serves(routes.purgeQueue)
+  purge({ params, body, audit }: Call<typeof routes.purgeQueue>) {
+    return this.operations.create({ action: 'purge', filter: params, dryRun: false, ...body }, audit);
   }
 
   @Serves(routes.listOperations)

@@ -1,35 +1,43 @@
 import { Injectable } from '@nestjs/common';
 import {
+  actionTraits,
   limits,
   type Operation,
   type OperationDetail,
   type OperationFilter,
   type OperationFilterOut,
+  type OperationParameters,
   type OperationQuery,
   type OperationRequest,
   type OperationTask,
   type OperationTaskQuery,
   type Page,
+  unitOf,
 } from '@spool/contracts';
 import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
-import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
+import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { Notifier } from '../core/notifier.js';
-import { snapshotOf, usedUntilUsFrom } from '../core/operation-steps.js';
+import { awaitsEnds, snapshotOf, usedUntilUsFrom } from '../core/operation-steps.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors, numberValue } from '../http/cursor.js';
-import { SpoolError, validationFailed } from '../spool-error.js';
+import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { narrowByTag } from '../store/dead-task-search.js';
 import {
+  addCoveredQueues,
+  countByQueue,
   countSelected,
   coverSelected,
-  failureCodes,
   type OperationSelection,
+  storeCoveredQueues,
+} from '../store/operation-subjects.js';
+import {
+  failureCodes,
+  noQueueName,
   readOperationCounts,
   readRepeatedFailures,
   selectOperationTasks,
-  storeCoveredQueues,
 } from '../store/operation-tasks.js';
 import {
   insertOperation,
@@ -42,7 +50,14 @@ import {
   selectOperations,
   storeOperation,
 } from '../store/operations.js';
-import { threadKeysOf, visibleQueueIds } from '../store/queues.js';
+import {
+  findQueue,
+  listQueues,
+  type QueueRecord,
+  threadKeysOf,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time-text.js';
 
@@ -58,8 +73,8 @@ export class OperationsService {
   ) {}
 
   /**
-   * Creates an operation over the dead tasks that the filter selects now and that are in no other operation. The set of
-   * tasks is final when this returns. Throws `queue_not_found`, `validation_failed`.
+   * Creates an operation over what the filter selects now. That set is final when this returns (R25). Throws as
+   * {@link selectionOf} does.
    */
   async create(request: OperationRequest, audit: AuditContext): Promise<Operation> {
     const operation = await this.database.write((sql) => createIn(sql, request, audit));
@@ -140,7 +155,8 @@ const findOperation = async (sql: Sql, id: string, caller: Caller): Promise<Oper
 
 const toVisibleResponse = async (sql: Sql, record: OperationRecord, caller: Caller): Promise<Operation> => {
   const [operation] = await toOperationResponses(sql, [record]);
-  if (operation === undefined || !operation.queues.every((name) => coversQueue(caller, name)))
+  const queues = (await readCoveredQueues(sql, [record.id])).get(record.id) ?? [];
+  if (operation === undefined || !queues.every((name) => coversQueue(caller, name)))
     throw operationNotFound(record.id);
   return operation;
 };
@@ -167,7 +183,8 @@ const toOperationResponse = (
   id: record.id,
   action: record.action,
   filter: toFilterResponse(record.filter),
-  queues: [...queues],
+  ...toParametersResponse(record.parameters ?? {}),
+  queues: queues.filter((name) => name !== noQueueName),
   state: record.state,
   total: record.total,
   done: record.done,
@@ -190,66 +207,123 @@ const toFilterResponse = ({ from, to, ...filters }: OperationFilter): OperationF
   ...(to === undefined ? {} : { to: isoTime(to) }),
 });
 
+const toParametersResponse = ({ scheduledAt, until, ...others }: OperationParameters) => ({
+  ...others,
+  ...(scheduledAt === undefined ? {} : { scheduledAt: isoTime(scheduledAt) }),
+  ...(until === undefined ? {} : { until: isoTime(until) }),
+});
+
 /**
- * The dead tasks that a filter selects in the queues that the caller covers. Throws `queue_not_found`, and
- * `validation_failed` for more tasks than an operation may have.
+ * The subjects that a request selects in the queues that the caller covers. Throws `queue_not_found`, `forbidden` and
+ * `conflict` for threads that the action may not change, and `validation_failed` for too many subjects.
  */
 export const selectionOf = async (
   sql: Sql,
-  { queue, threadId, ...filters }: OperationFilter,
+  request: OperationRequest,
   caller: Caller,
 ): Promise<OperationSelection> => {
+  const { action, toQueue, until } = request;
+  if (until !== undefined && until <= (await readClock(sql)))
+    throw validationFailed([{ path: '/until', message: 'This has passed. Send a later time, or none.' }]);
+  const { queue, threadId, ...filters } = request.filter;
   const selection = await narrowByTag(sql, {
     ...filters,
+    action,
     queueIds: await visibleQueueIds(sql, caller, queue),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
   });
   const max = limits.operationTasks;
   if ((await countSelected(sql, selection, max + 1)) > max) {
-    const message = `This names more than ${max.toLocaleString('en')} dead tasks: narrow it by queue, group or time.`;
+    const message = `This names more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow the filter of the operation by queue, type or time.`;
     throw validationFailed([{ path: '/filter', message }]);
+  }
+  if (toQueue !== undefined)
+    checkMove(await findTarget(sql, toQueue, caller), await queuesWithThreads(sql, selection));
+  if (!caller.sharesThreads && canHoldUpOthers(action)) {
+    const queues = await queuesWithThreads(sql, selection);
+    if (queues.some((one) => threadScopeOf(one) === 0)) requireSharedThreads(caller);
   }
   return selection;
 };
 
-const createIn = async (
-  sql: Sql,
-  { dryRun: _dryRun, ...request }: OperationRequest,
-  audit: AuditContext,
-): Promise<Operation> => {
+/** Whether an action decides about the tasks of other queues, in threads that span queues. */
+const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
+  unitOf(action) === 'thread' || ['reschedule', 'restore', 'move'].includes(action);
+
+/** The queues in which a selection has members of threads. */
+const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
+  const counted = await countByQueue(sql, selection);
+  const names = new Set(
+    counted.filter(({ count, withoutThread }) => count > withoutThread).map(({ queue }) => queue),
+  );
+  return (await listQueues(sql)).filter(({ name }) => names.has(name));
+};
+
+const findTarget = async (sql: Sql, name: string, caller: Caller): Promise<QueueRecord> => {
+  const target = coversQueue(caller, name) ? await findQueue(sql, name) : null;
+  if (target === null) throw queueNotFound(name);
+  return target;
+};
+
+const checkMove = (target: QueueRecord, origins: readonly QueueRecord[]): void => {
+  const origin = origins.find((queue) => threadScopeOf(queue) !== threadScopeOf(target));
+  if (origin === undefined) return;
+  throw new SpoolError(
+    'conflict',
+    `"${origin.name}" and "${target.name}" do not share their threads, so members of one thread could run at the same ` +
+      'time. Move members of threads only between queues with "threadScope": "installation".',
+  );
+};
+
+const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext): Promise<Operation> => {
   await lockCreation(sql);
-  const selection = await selectionOf(sql, request.filter, audit.caller);
+  const { caller } = audit;
+  const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
-  const { action, filter, reason = null, ratePerSecond = null, canary = null } = request;
+  const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
+  const { dryRun: _dryRun, ...parameters } = rest;
   const id = await insertOperation(sql, {
     action,
     filter,
+    parameters,
     reason,
     ratePerSecond,
     canary,
-    createdBy: audit.caller.name,
+    createdBy: caller.name,
     pacedUntilUs: usedUntilUsFrom(ratePerSecond, createdAtMs),
     createdAtMs,
   });
-  const total = await coverSelected(sql, id, { selection, max: limits.operationTasks });
+  const total = await coverSelected(sql, { id, parameters }, selection, limits.operationTasks);
   await storeCoveredQueues(sql, id, selection.queueIds);
+  if (parameters.toQueue !== undefined)
+    await addCoveredQueues(sql, id, [(await findTarget(sql, parameters.toQueue, caller)).id]);
   const created = await readOperation(sql, id);
   if (created === null) throw operationNotFound(id);
   const record = { ...created, total };
   storeOperation(sql, record);
   await markOperationChanged(sql, id);
-  const [operation] = await toOperationResponses(sql, [record]);
-  if (operation === undefined) throw operationNotFound(id);
-  const ids = operation.filter.ids?.slice(0, limits.auditIds);
+  recordCreation(sql, audit, record);
+  return await toVisibleResponse(sql, record, caller);
+};
+
+const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord): void => {
+  const { id, action, filter, parameters, reason, total, ratePerSecond, canary } = record;
+  const ids = filter.ids?.slice(0, limits.auditIds);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },
     // The same action as by a call: what happened counts, and not the way.
-    action: `dead-task.${action}`,
+    action: actionTraits[action].audit,
     queue: filter.queue ?? null,
     reason,
-    after: { action, filter: { ...operation.filter, ...(ids && { ids }) }, total, ratePerSecond, canary },
+    after: {
+      action,
+      filter: { ...toFilterResponse(filter), ...(ids && { ids }) },
+      ...toParametersResponse(parameters ?? {}),
+      total,
+      ratePerSecond,
+      canary,
+    },
   });
-  return operation;
 };
 
 const refusals = {
@@ -274,7 +348,7 @@ const commandIn = async (
   const after = { ...before, ...decision };
   if (hasEnded(after) && !hasEnded(before)) {
     after.finishedAtMs = nowMs;
-    if (after.action === 'delete') after.verifiedAtMs = nowMs;
+    if (!awaitsEnds(after)) after.verifiedAtMs = nowMs;
   }
   if (command === 'resume') after.pacedUntilUs = usedUntilUsFrom(after.ratePerSecond, nowMs);
   if (command === 'undo' && before.undo !== 'running') after.undoPlace = null;

@@ -2,7 +2,7 @@ import type { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { isOutsideItsLane } from './lanes.js';
 import { leaseKeyOfTask } from './leases.js';
-import { outcomeNumber as outcome } from './operation-tasks.js';
+import { failureNumber, outcomeNumber as outcome } from './operation-tasks.js';
 
 /** The ids that the rows are compared with, and how the rows are read. */
 export interface ConsistencyCheckOptions {
@@ -234,7 +234,7 @@ const coveredTaskChecks: readonly string[] = [
    AND NOT EXISTS (SELECT 1 FROM tasks t WHERE t.id = c.new_id AND t.restarted_from = c.task_id)`,
   `SELECT CONCAT('Said to have ended, but its restart is live: ', ${covered('c')}, '.') AS sentence FROM operation_tasks c
    WHERE ${withinPage('c.operation_id')} AND c.outcome IN (${outcome.passed}, ${outcome.failed_again}, ${outcome.removed}, ${outcome.undone})
-   AND EXISTS (SELECT 1 FROM tasks t WHERE t.id = c.new_id)`,
+   AND NOT c.code <=> ${failureNumber.task_cancelled} AND EXISTS (SELECT 1 FROM tasks t WHERE t.id = c.new_id)`,
   `SELECT CONCAT('Said to have passed, but its restart is dead: ', ${covered('c')}, '.') AS sentence
    FROM operation_tasks c JOIN dead_tasks d ON d.id = c.new_id WHERE ${withinPage('c.operation_id')} AND c.outcome = ${outcome.passed}`,
   `SELECT CONCAT('Said to have failed again, but its restart completed: ', ${covered('c')}, '.') AS sentence
@@ -253,7 +253,7 @@ const coveredTaskChecks: readonly string[] = [
 
 const progress = {
   total: 'TRUE',
-  done: `c.outcome IN (${restartedOnes}, ${outcome.deleted})`,
+  done: `c.outcome IN (${restartedOnes}, ${outcome.deleted}, ${outcome.done})`,
   failed: `c.outcome = ${outcome.failed}`,
   undone: `c.outcome = ${outcome.undone}`,
 };
@@ -272,9 +272,9 @@ const kinds = {
   2: `c.outcome = ${outcome.failed_again} AND c.new_group = c.error_group`,
   3: `c.outcome = ${outcome.failed_again} AND NOT c.new_group <=> c.error_group`,
   4: `c.outcome = ${outcome.removed}`,
-  10: `c.outcome = ${outcome.failed} AND c.code = 10`,
-  11: `c.outcome = ${outcome.failed} AND c.code = 11`,
-  12: `c.outcome = ${outcome.failed} AND c.code = 12`,
+  ...Object.fromEntries(
+    Object.values(failureNumber).map((code) => [code, `c.outcome = ${outcome.failed} AND c.code = ${code}`]),
+  ),
 };
 const countChecks = Object.entries(kinds).map(
   ([kind, holds]) => `

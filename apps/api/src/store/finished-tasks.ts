@@ -6,13 +6,14 @@ import { deferRows, idList, idsOf, idTable, idValues, rowLists, rowTable } from 
 import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';
 
-/** How a task ended: by completion, or out of the DLQ. The number is stored. */
-export const finishedState = { COMPLETED: 1, RESTARTED: 2, FORWARDED: 3 } as const;
+/** How a task ended: by completion, out of the DLQ, or by cancellation. The number is stored. */
+export const finishedState = { COMPLETED: 1, RESTARTED: 2, FORWARDED: 3, CANCELLED: 4 } as const;
 export type FinishedState = keyof typeof finishedState;
 
 /** The state that a stored number stands for. */
 export const finishedStateOf = (stored: number): FinishedState => {
   if (stored === finishedState.COMPLETED) return 'COMPLETED';
+  if (stored === finishedState.CANCELLED) return 'CANCELLED';
   return stored === finishedState.RESTARTED ? 'RESTARTED' : 'FORWARDED';
 };
 

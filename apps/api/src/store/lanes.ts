@@ -46,7 +46,8 @@ const selectFirstParked = `
 const selectKeyed = `
   SELECT r.id FROM (SELECT id, limit_key ${fromReadyAfter} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
 const lockForParking = `
-  SELECT id, limit_key FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+  SELECT id, limit_key FROM tasks FORCE INDEX (PRIMARY)
+  WHERE id IN (?) AND queue_id = ? AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 const parkById =
   'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
 const insertLanes = `INSERT INTO lanes (queue_id, lane, ${positionColumns}) VALUES ? ON DUPLICATE KEY UPDATE`;
@@ -89,8 +90,8 @@ export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<string[]> =>
   idsOf(await sql.rows<{ id: string }>(selectKeyed, stepValues(step)));
 
 /** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys. */
-export const parkTasks = async (sql: Sql, ids: readonly string[]): Promise<string[]> => {
-  const rows = await sql.rows<{ id: string; limit_key: Buffer }>(lockForParking, [idValues(ids)]);
+export const parkTasks = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<string[]> => {
+  const rows = await sql.rows<{ id: string; limit_key: Buffer }>(lockForParking, [idValues(ids), queueId]);
   if (rows.length > 0) sql.defer(parkById, [idValues(idsOf(rows))]);
   return rows.map((row) => row.limit_key.toString('utf8'));
 };

@@ -4,18 +4,23 @@ import type {
   OperationTask,
   RepeatedFailure,
 } from '@spool/contracts';
-import { compareMembers, compareTaskIds } from '@spool/thread-engine';
+import { compareTaskIds } from '@spool/thread-engine';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
-import { BytesTextColumn, EntityRows, HexColumn, NumberedColumn, TimeColumn } from './columns.js';
-import { deadTaskSearch, type DeadTaskSearch, type DeadTaskSelection } from './dead-task-search.js';
-import { finishedState } from './finished-tasks.js';
-import { idList, idTable, keyValues, namesByNumber, rowTable } from './sql.js';
+import { BytesTextColumn, EntityRows, HexColumn, JsonColumn, NumberedColumn, TimeColumn } from './columns.js';
+import { idList, idTable, namesByNumber, rowTable } from './sql.js';
+import type { HoldRecord } from './thread-holds.js';
 
-const failureNumber = {
+/** The reasons of failures, by the number under which each is stored. */
+export const failureNumber = {
   task_not_found: 10,
   already_restarted: 11,
   internal_error: 12,
+  task_not_enqueued: 13,
+  task_cancelled: 14,
+  queue_not_found: 15,
+  thread_bound_to_queue: 16,
+  hold_changed: 17,
 } as const satisfies Readonly<Record<OperationFailureCode, number>>;
 
 /** The codes of tasks that cannot be done. */
@@ -47,6 +52,10 @@ interface Count {
   count: number;
 }
 
+/** Stands where a row names no task. */
+export const noTaskId = '0';
+/** The name of the queue of a hold that has none. Only a caller that covers every queue covers it. */
+export const noQueueName = '*';
 const noGroup = '0'.repeat(16);
 
 /** What one transaction adds to the counts of operations. */
@@ -147,45 +156,53 @@ export const outcomeNumber = {
   deleted: 6,
   failed: 7,
   undone: 8,
+  done: 9,
 } as const satisfies Readonly<Record<OperationOutcome, number>>;
 
-/** A task that an operation covers, as stored. */
+/** The value that an action replaced, for its undo. */
+export interface PreviousValue {
+  readonly scheduledAtMs?: number;
+  readonly priority?: number;
+  /** The hold that was ended, or that was made. */
+  readonly hold?: HoldRecord;
+}
+
+/** A task or a thread that an operation covers, as stored. */
 @Entity('operation_tasks')
 export class CoveredTask {
   @PrimaryColumn('bigint', { name: 'operation_id' }) declare readonly operationId: string;
   /** The place in the order of the operation. */
   @PrimaryColumn('int') declare readonly place: number;
   @Column('bigint', { name: 'task_id' }) declare readonly taskId: string;
+  /** Its queue at the creation of the operation. */
+  @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
+  @HexColumn('thread_key') declare readonly threadKey: string | null;
   @BytesTextColumn('thread_id') declare readonly threadId: string | null;
-  @TimeColumn('died_at') declare readonly diedAtMs: number;
+  /** The time that the filter bounds: for a dead task, its death. */
+  @TimeColumn('died_at') declare readonly sinceMs: number;
   /** The group of the error of which it died; null where it had none yet. */
   @HexColumn('error_group') declare readonly group: string | null;
   @NumberedColumn('outcome', outcomeNumber) declare readonly outcome: OperationOutcome;
   @NumberedColumn('code', failureNumber) declare readonly code: OperationFailureCode | null;
   @Column('bigint', { name: 'new_id' }) declare readonly newId: string | null;
   @HexColumn('new_group') declare readonly newGroup: string | null;
+  @JsonColumn('previous') declare readonly previous: PreviousValue | null;
 }
-
-/** A covered task that has not been done yet. */
-export type PendingTask = Pick<CoveredTask, 'place' | 'taskId'>;
-
-/** A covered task that the operation has restarted. */
-export type RestartedTask = CoveredTask & { readonly newId: string };
 
 /** The outcome of a covered task, to be stored. */
 export type TaskOutcome = Pick<
   CoveredTask,
   'operationId' | 'place' | 'outcome' | 'code' | 'newId' | 'newGroup'
->;
+> & { readonly previous?: PreviousValue };
 
 const coveredRows = new EntityRows(CoveredTask);
 const columns = coveredRows.select('o');
 const selectPending = `
-  SELECT place, task_id AS taskId FROM operation_tasks FORCE INDEX (operation_tasks_by_outcome)
-  WHERE operation_id = ? AND outcome = ${outcomeNumber.pending} ORDER BY outcome, place LIMIT ?`;
-const selectRestartedBelow = `
   SELECT ${columns} FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
-  WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.restarted} AND o.place < ?
+  WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} ORDER BY o.outcome, o.place LIMIT ?`;
+const selectBelow = `
+  SELECT ${columns} FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
+  WHERE o.operation_id = ? AND o.outcome = ? AND o.place < ?
   ORDER BY o.outcome DESC, o.place DESC LIMIT ?`;
 const selectRestartedFrom = `
   SELECT ${columns}
@@ -210,41 +227,43 @@ const outcomeColumns = {
   code: 'INT',
   new_id: 'BIGINT',
   new_group: 'CHAR(16) CHARACTER SET ascii',
+  previous: 'TEXT CHARACTER SET utf8mb4',
 } as const;
 const updateOutcomes = `
   UPDATE ${rowTable(outcomeColumns)} j
   STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
-  SET o.outcome = j.outcome, o.code = j.code, o.new_id = j.new_id, o.new_group = UNHEX(j.new_group)`;
+  SET o.outcome = j.outcome, o.code = j.code, o.new_id = j.new_id, o.new_group = UNHEX(j.new_group),
+    o.previous = j.previous`;
 
-const readRestarted = async (
+const readCovered = async (
   sql: Sql,
   statement: string,
   parameters: readonly unknown[],
-): Promise<RestartedTask[]> => {
-  const rows = await sql.rows<Record<string, unknown>>(statement, parameters);
-  return rows.flatMap((row) => {
-    const task = coveredRows.entityOf(row);
-    return task.newId === null ? [] : { ...task, newId: task.newId };
-  });
-};
+): Promise<CoveredTask[]> =>
+  (await sql.rows<Record<string, unknown>>(statement, parameters)).map(coveredRows.entityOf);
 
 /** The next pending tasks of an operation, in its order. */
-export const readPending = (sql: Sql, operationId: string, limit: number): Promise<PendingTask[]> =>
-  sql.rows<PendingTask>(selectPending, [operationId, limit]);
+export const readPending = (sql: Sql, operationId: string, limit: number): Promise<CoveredTask[]> =>
+  readCovered(sql, selectPending, [operationId, limit]);
 
-/** Restarted tasks that have not ended, from a place downwards: the last restarted first. */
-export const readRestartedBelow = (
+/** The tasks with an outcome, from a place downwards: the last processed first. */
+export const readProcessedBelow = (
   sql: Sql,
   operationId: string,
-  { below, limit }: { readonly below: number; readonly limit: number },
-): Promise<RestartedTask[]> => readRestarted(sql, selectRestartedBelow, [operationId, below, limit]);
+  {
+    outcome,
+    below,
+    limit,
+  }: { readonly outcome: OperationOutcome; readonly below: number; readonly limit: number },
+): Promise<CoveredTask[]> =>
+  readCovered(sql, selectBelow, [operationId, outcomeNumber[outcome], below, limit]);
 
 /** The restarts of these dead tasks whose end an operation awaits, by the new id. */
 export const readRestartedFrom = async (
   sql: Sql,
   taskIds: readonly string[],
-): Promise<Map<string, RestartedTask>> => {
-  const tasks = await readRestarted(sql, selectRestartedFrom, [idList(taskIds)]);
+): Promise<Map<string | null, CoveredTask>> => {
+  const tasks = await readCovered(sql, selectRestartedFrom, [idList(taskIds)]);
   return new Map(tasks.map((task) => [task.newId, task]));
 };
 
@@ -271,8 +290,19 @@ export const selectOperationTasks = async (
     ? sql.rows<{ queue: string }>(selectInOrder, [operationId, afterPlace, rows])
     : sql.rows<{ queue: string }>(selectByOutcome, [operationId, outcomeNumber[outcome], afterPlace, rows]));
   return found.map(({ queue, ...row }) => {
-    const { operationId: _operationId, diedAtMs: _diedAtMs, taskId: id, ...task } = coveredRows.entityOf(row);
-    return { id, queue, ...task };
+    const task = coveredRows.entityOf(row);
+    const { taskId, place, threadId, code, newId, group, newGroup } = task;
+    return {
+      id: taskId === noTaskId ? null : taskId,
+      place,
+      queue: queue === noQueueName ? null : queue,
+      threadId,
+      outcome: task.outcome,
+      code,
+      newId,
+      group,
+      newGroup,
+    };
   });
 };
 
@@ -283,309 +313,30 @@ export const storeOutcomes = (sql: Sql, outcomes: readonly TaskOutcome[]): void 
     .toSorted(
       (left, right) => compareTaskIds(left.operationId, right.operationId) || left.place - right.place,
     )
-    .map(({ operationId, place, outcome, code, newId, newGroup }) => ({
+    .map(({ operationId, place, outcome, code, newId, newGroup, previous }) => ({
       operation: operationId,
       place,
       outcome: outcomeNumber[outcome],
       code: code === null ? null : failureNumber[code],
       new_id: newId,
       new_group: newGroup,
+      previous: previous === undefined ? null : JSON.stringify(previous),
     }));
   sql.defer(updateOutcomes, [JSON.stringify(rows)]);
 };
 
-/** Which dead tasks an operation covers. */
-export type OperationSelection = Omit<DeadTaskSelection, 'rows' | 'before'>;
-
-/** The search for the tasks of an operation. */
-const searchOf = (selection: OperationSelection): DeadTaskSearch =>
-  deadTaskSearch({ ...selection, before: null });
-
-/** Whether a dead task `t` is pending in an operation that has not ended. */
-const isTaken = `EXISTS (
-  SELECT 1 FROM operation_tasks p FORCE INDEX (operation_tasks_by_task)
-  STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id
-  WHERE p.task_id = t.id AND p.outcome = ${outcomeNumber.pending} AND w.state IN ('running', 'canary', 'paused'))`;
-
-const countSome = ({ index, condition }: DeadTaskSearch): string => `
-  SELECT /* scan: every dead task that the filter selects */ COUNT(*) AS count FROM (
-    SELECT 1 FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition} LIMIT ?) found`;
-/** The places follow the order of the tasks in their threads. */
-const coverTasks = ({ index, condition }: DeadTaskSearch): string => `
-  INSERT /* scan: every dead task that the filter selects */
-  INTO operation_tasks (operation_id, place, task_id, queue_id, thread_id, died_at, error_group, outcome)
-  SELECT ?, ROW_NUMBER() OVER (ORDER BY c.scheduled_at, c.id), c.id, c.queue_id, c.thread_id, c.died_at, c.error_group,
-    ${outcomeNumber.pending}
-  FROM (
-    SELECT t.id, t.queue_id, t.thread_id, t.died_at, t.error_group, t.scheduled_at
-    FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition} AND NOT ${isTaken} LIMIT ?) c`;
-const insertQueues = `
-  INSERT /* scan: every task of the operation */ INTO operation_queues (operation_id, queue_id, name)
-  SELECT ?, q.id, q.name FROM (SELECT DISTINCT queue_id FROM operation_tasks WHERE operation_id = ?) c
-  JOIN queues q ON q.id = c.queue_id`;
-const insertQueuesById = `
-  INSERT INTO operation_queues (operation_id, queue_id, name) SELECT ?, q.id, q.name FROM queues q WHERE q.id IN (?)`;
-const insertEveryQueue = `
-  INSERT /* scan: every queue */ INTO operation_queues (operation_id, queue_id, name)
-  SELECT ?, q.id, q.name FROM queues q`;
-
-/** How many dead tasks a selection has, counted up to `max`. */
-export const countSelected = async (
-  sql: Sql,
-  selection: OperationSelection,
-  max: number,
-): Promise<number> => {
-  if (selection.queueIds?.length === 0) return 0;
-  const search = searchOf(selection);
-  const [row] = await sql.rows<{ count: string | number }>(countSome(search), [...search.parameters, max]);
-  return Number(row?.count ?? 0);
-};
-
-/** Lets an operation cover up to `max` dead tasks of a selection, without those pending in other operations; returns how many. */
-export const coverSelected = async (
-  sql: Sql,
-  operationId: string,
-  { selection, max }: { readonly selection: OperationSelection; readonly max: number },
-): Promise<number> => {
-  if (selection.queueIds?.length === 0) return 0;
-  const search = searchOf(selection);
-  const parameters = [operationId, ...search.parameters, max];
-  return (await sql.change(coverTasks(search), parameters)).affectedRows;
-};
-
-/** Stores the queues of an operation's tasks; where it covers none, the queues that were searched (null for every one). */
-export const storeCoveredQueues = async (
-  sql: Sql,
-  operationId: string,
-  searched: readonly number[] | null,
-): Promise<void> => {
-  const { affectedRows } = await sql.change(insertQueues, [operationId, operationId]);
-  if (affectedRows > 0 || searched?.length === 0) return;
-  if (searched === null) await sql.change(insertEveryQueue, [operationId]);
-  else await sql.change(insertQueuesById, [operationId, searched]);
-};
-
-/** How many of a thread's dead tasks a dry run names. */
-const tasksAThread = 10;
-
-/** The dead tasks of one queue that an operation would find. */
-export interface SelectedOfQueue {
-  readonly queue: string;
-  readonly isPaused: boolean;
-  readonly count: number;
-  /** Those that wait for their turn in another operation. */
-  readonly taken: number;
-  /** Those that would be done and have no thread. */
-  readonly withoutThread: number;
-}
-
-/** A thread of which tasks would be restarted. */
-export interface SelectedThread {
-  readonly key: string;
-  readonly threadId: string;
-  readonly queueName: string;
-  readonly count: number;
-}
-
-/** A dead task of such a thread. */
-export interface SelectedTask {
-  readonly threadKey: string;
-  readonly id: string;
-  readonly queue: string;
-  readonly scheduledAtMs: number;
-  readonly diedAtMs: number;
-}
-
-interface QueueRow {
-  name: string;
-  paused: number;
-  count: string | number;
-  taken: string | number | null;
-  without_thread: string | number | null;
-}
-
-/** Counts what a selection finds, by queue. */
-export const countByQueue = async (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
-  if (selection.queueIds?.length === 0) return [];
-  const { index, condition, parameters } = searchOf(selection);
-  const statement = `
-    SELECT /* scan: every dead task that the filter selects */
-      q.name, q.paused, c.count, c.taken, c.without_thread FROM (
-      SELECT f.queue_id, COUNT(*) AS count, SUM(f.taken) AS taken, SUM(f.is_free AND NOT f.taken) AS without_thread
-      FROM (
-        SELECT t.queue_id, t.thread_key IS NULL AS is_free, ${isTaken} AS taken
-        FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) f
-      GROUP BY f.queue_id) c
-    JOIN queues q ON q.id = c.queue_id ORDER BY q.name`;
-  return (await sql.rows<QueueRow>(statement, parameters)).map((row) => ({
-    queue: row.name,
-    isPaused: row.paused === 1,
-    count: Number(row.count),
-    taken: Number(row.taken ?? 0),
-    withoutThread: Number(row.without_thread ?? 0),
-  }));
-};
-
-/** Counts the threads that a selection touches. A thread that spans queues counts once. */
-export const countThreadsTouched = async (sql: Sql, selection: OperationSelection): Promise<number> => {
-  if (selection.queueIds?.length === 0) return 0;
-  const { index, condition, parameters } = searchOf(selection);
-  const statement = `
-    SELECT /* scan: every dead task that the filter selects */ COUNT(DISTINCT t.thread_key) AS count
-    FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition} AND NOT ${isTaken}`;
-  const [row] = await sql.rows<{ count: string | number }>(statement, parameters);
-  return Number(row?.count ?? 0);
-};
-
-/** A thread's dead tasks are next to each other in one index; where few of all are wanted, their own is read instead. */
-const threadIndex = ({ threadKeys, group }: OperationSelection, own: string): string =>
-  threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
-
-/** The threads that a selection touches, by key. */
-export const selectThreadsTouched = async (
-  sql: Sql,
-  selection: OperationSelection,
-  { afterKey, rows }: { readonly afterKey: string | null; readonly rows: number },
-): Promise<SelectedThread[]> => {
-  if (selection.queueIds?.length === 0) return [];
-  const { index, condition, parameters } = searchOf(selection);
-  const statement = `
-    SELECT /* scan: every dead task that the filter selects */ c.thread_key, c.thread_id, q.name, c.count FROM (
-      SELECT t.thread_key, MIN(t.thread_id) AS thread_id, MIN(t.queue_id) AS queue_id, COUNT(*) AS count
-      FROM dead_tasks t FORCE INDEX (${threadIndex(selection, index)})
-      WHERE ${condition} AND t.thread_key > ? AND NOT ${isTaken}
-      GROUP BY t.thread_key ORDER BY t.thread_key LIMIT ?) c
-    JOIN queues q ON q.id = c.queue_id ORDER BY c.thread_key`;
-  const found = await sql.rows<{
-    thread_key: Buffer;
-    thread_id: Buffer;
-    name: string;
-    count: string | number;
-  }>(statement, [...parameters, Buffer.from(afterKey ?? '', 'hex'), rows]);
-  return found.map((row) => ({
-    key: row.thread_key.toString('hex'),
-    threadId: row.thread_id.toString('utf8'),
-    queueName: row.name,
-    count: Number(row.count),
-  }));
-};
-
-interface TaskRow {
-  thread_key: Buffer;
-  id: string;
-  name: string;
-  scheduled_at: Date;
-  died_at: Date;
-}
-
-/** The first dead tasks of these threads, in the order in which they would come back. */
-export const selectFirstOfThreads = async (
-  sql: Sql,
-  selection: OperationSelection,
-  threadKeys: readonly string[],
-): Promise<SelectedTask[]> => {
-  if (threadKeys.length === 0) return [];
-  const { condition, parameters } = searchOf(selection);
-  const statement = `
-    SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at FROM (
-      SELECT t.thread_key, t.id, t.queue_id, t.scheduled_at, t.died_at,
-        ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY t.scheduled_at, t.id) AS place
-      FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
-      WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isTaken}) c
-    JOIN queues q ON q.id = c.queue_id WHERE c.place <= ${tasksAThread} ORDER BY c.thread_key, c.place`;
-  const keys = threadKeys.map((key) => Buffer.from(key, 'hex'));
-  return (await sql.rows<TaskRow>(statement, [keys, ...parameters])).map((row) => ({
-    threadKey: row.thread_key.toString('hex'),
-    id: row.id,
-    queue: row.name,
-    scheduledAtMs: row.scheduled_at.getTime(),
-    diedAtMs: row.died_at.getTime(),
-  }));
-};
-
-/** How far members and finished tasks of a thread are counted. */
-const membersCounted = 1_000;
-
-/** The other tasks of a thread in a preview. */
-export interface ThreadSurroundings {
-  readonly ahead: number;
-  readonly behind: number;
-}
-
-const countMembers = (comparison: string): string => `(SELECT COUNT(*) FROM (
-  SELECT 1 FROM tasks m FORCE INDEX (tasks_line)
-  WHERE m.thread_key = ? AND m.scheduled_at ${comparison} ? LIMIT ${membersCounted}) counted)`;
-const surroundings = `SELECT ? AS hex, ${countMembers('<=')} AS ahead, ${countMembers('>')} AS behind`;
-
-interface SurroundingsRow {
-  hex: string | Buffer;
-  ahead: string | number;
-  behind: string | number;
-}
-
-/** What is around dead tasks in their threads at a time: each of them the first of its thread. */
-export const readSurroundings = async (
-  sql: Sql,
-  firsts: readonly SelectedTask[],
-  nowMs: number,
-): Promise<Map<string, ThreadSurroundings>> => {
-  if (firsts.length === 0) return new Map();
-  const now = new Date(nowMs);
-  const parameters = firsts.flatMap(({ threadKey }) => {
-    const key = Buffer.from(threadKey, 'hex');
-    return [threadKey, key, now, key, now];
-  });
-  const statement = firsts.map(() => surroundings).join(' UNION ALL ');
-  const rows = await sql.rows<SurroundingsRow>(statement, parameters);
-  return new Map(
-    rows.map(({ hex, ahead, behind }) => [hex.toString(), { ahead: Number(ahead), behind: Number(behind) }]),
+/** Marks covered tasks as undone; returns how many. */
+export const storeUndone = (sql: Sql, tasks: readonly CoveredTask[]): number => {
+  storeOutcomes(
+    sql,
+    tasks.map(({ operationId, place, newId }) => ({
+      operationId,
+      place,
+      outcome: 'undone',
+      code: null,
+      newId,
+      newGroup: null,
+    })),
   );
-};
-
-/** Completions of some threads in each queue since a time: found in the index of ends alone, as a history is. */
-const selectCompletions = (queueCount: number): string =>
-  Array.from(
-    { length: queueCount },
-    (_, index) => `
-  SELECT t.thread_key, t.id, t.scheduled_at, t.finished_at FROM (
-    SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
-    WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND finished_at >= ? AND thread_key IN (?)
-    ORDER BY finished_at DESC, id DESC LIMIT ?) found${index}
-  STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = found${index}.id`,
-  ).join(' UNION ALL');
-
-interface Completion {
-  readonly id: string;
-  readonly scheduledAtMs: number;
-  readonly endedAtMs: number;
-}
-
-const hasRunPast = (dead: SelectedTask, completed: Completion): boolean =>
-  completed.endedAtMs >= dead.diedAtMs && compareMembers(completed, dead) > 0;
-
-/** The number of tasks of these queues behind each dead one in its thread that completed after its death, by thread. */
-export const countRanPast = async (
-  sql: Sql,
-  firsts: readonly SelectedTask[],
-  { queueIds, fromMs }: { readonly queueIds: readonly number[]; readonly fromMs: number },
-): Promise<Map<string, number>> => {
-  if (firsts.length === 0 || queueIds.length === 0) return new Map();
-  const deadOf = new Map(firsts.map((dead) => [dead.threadKey, dead]));
-  const keys = keyValues(deadOf.keys());
-  const rows = await sql.rows<{ thread_key: Buffer; id: string; scheduled_at: Date; finished_at: Date }>(
-    selectCompletions(queueIds.length),
-    queueIds.flatMap((id) => [id, new Date(fromMs), keys, membersCounted * tasksAThread]),
-  );
-  const counts = new Map<string, number>();
-  for (const row of rows) {
-    const key = row.thread_key.toString('hex');
-    const dead = deadOf.get(key);
-    const completed = {
-      id: row.id,
-      scheduledAtMs: row.scheduled_at.getTime(),
-      endedAtMs: row.finished_at.getTime(),
-    };
-    if (dead !== undefined && hasRunPast(dead, completed)) counts.set(key, (counts.get(key) ?? 0) + 1);
-  }
-  return counts;
+  return tasks.length;
 };

@@ -1,4 +1,11 @@
-import type { OperationAction, OperationFilter, OperationQuery, OperationState } from '@spool/contracts';
+import type {
+  ChangeKind,
+  OperationAction,
+  OperationFilter,
+  OperationParameters,
+  OperationQuery,
+  OperationState,
+} from '@spool/contracts';
 import { hasEnded } from '@spool/thread-engine';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
@@ -13,7 +20,7 @@ import {
 } from './columns.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
 
-/** A durable operation on dead tasks, as stored. */
+/** A durable operation, as stored. */
 @Entity('operations')
 export class OperationRecord {
   @PrimaryColumn('bigint') declare readonly id: string;
@@ -21,6 +28,8 @@ export class OperationRecord {
   @Column('varchar') declare readonly state: OperationState;
   /** The contract checked it when it was stored. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
+  /** Null in an operation of an earlier version. */
+  @JsonColumn('parameters') declare readonly parameters: OperationParameters | null;
   @Column('varchar') declare readonly reason: string | null;
   @BytesTextColumn('created_by') declare readonly createdBy: string;
   @Column('int', { name: 'rate_per_second' }) declare readonly ratePerSecond: number | null;
@@ -45,7 +54,15 @@ export class OperationRecord {
 /** An operation to store. */
 export type NewOperation = Pick<
   OperationRecord,
-  'action' | 'filter' | 'reason' | 'createdBy' | 'ratePerSecond' | 'canary' | 'pacedUntilUs' | 'createdAtMs'
+  | 'action'
+  | 'filter'
+  | 'parameters'
+  | 'reason'
+  | 'createdBy'
+  | 'ratePerSecond'
+  | 'canary'
+  | 'pacedUntilUs'
+  | 'createdAtMs'
 >;
 
 /** What the scheduled jobs have to do for an operation. */
@@ -57,8 +74,8 @@ const selectByAttention = `
   SELECT ${columns} FROM operations o FORCE INDEX (operations_by_attention)
   WHERE o.attention = ? AND o.id > ? ORDER BY o.id LIMIT ?`;
 const insertOne =
-  'INSERT INTO operations (action, state, attention, filter, reason, created_by, rate_per_second, canary, is_past_canary, ' +
-  "total, done, failed, undone, paced_until_us, created_at) VALUES (?, 'running', ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, 0, ?, ?)";
+  'INSERT INTO operations (action, state, attention, filter, parameters, reason, created_by, rate_per_second, canary, is_past_canary, ' +
+  "total, done, failed, undone, paced_until_us, created_at) VALUES (?, 'running', ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, 0, ?, ?)";
 const updateOne =
   'UPDATE operations SET state = ?, attention = ?, is_past_canary = ?, undo_state = ?, undo_place = ?, total = ?, done = ?, ' +
   'failed = ?, undone = ?, paced_until_us = ?, last_restart_at = ?, finished_at = ?, verified_at = ? WHERE id = ?';
@@ -85,6 +102,7 @@ export const insertOperation = async (sql: Sql, operation: NewOperation): Promis
     operation.action,
     attention.work,
     JSON.stringify(operation.filter),
+    JSON.stringify(operation.parameters),
     operation.reason,
     Buffer.from(operation.createdBy, 'utf8'),
     operation.ratePerSecond,
@@ -190,11 +208,15 @@ const maxMarkedQueues = 100;
 const noQueueInParticular = 0;
 
 /** Marks an operation as changed: in each of its queues, or in none in particular where they are many. */
-export const markOperationChanged = async (sql: Sql, operationId: string): Promise<void> => {
+export const markOperationChanged = async (
+  sql: Sql,
+  operationId: string,
+  kinds: readonly ChangeKind[] = ['operations'],
+): Promise<void> => {
   const rows = await sql.rows<{ queue_id: number }>(selectSomeQueueIds, [operationId, maxMarkedQueues + 1]);
   const areMarked = rows.length > 0 && rows.length <= maxMarkedQueues;
   const queueIds = areMarked ? rows.map(({ queue_id }) => queue_id) : [noQueueInParticular];
-  await markChanged(sql, 'operations', queueIds);
+  for (const kind of kinds) await markChanged(sql, kind, queueIds);
 };
 
 const selectQueueNames =

@@ -90,8 +90,9 @@ const lockReadyById = `
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 /** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
 const lockFirstReadyRows = `
-  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM (SELECT id ${fromFirstReady}) r
-  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM (SELECT id, queue_id ${fromFirstReady}) r
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id AND t.queue_id = r.queue_id
+    AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 const markClaimedById = `
   UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
 const selectWait = `

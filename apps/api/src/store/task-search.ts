@@ -98,7 +98,7 @@ const phaseConditions: Readonly<Record<NonNullable<TaskQuery['phase']>, string>>
 };
 
 /** The conditions on tasks `t` of every table. */
-const sharedConditions = ({
+export const sharedConditions = ({
   queueIds,
   threadKeys,
   type,
@@ -107,7 +107,7 @@ const sharedConditions = ({
   tag,
   from,
   to,
-}: TaskSelection): Condition[] => {
+}: Omit<TaskSelection, 'belowId' | 'rows'>): Condition[] => {
   const conditions: Condition[] = [];
   if (queueIds !== null) conditions.push(['t.queue_id IN (?)', queueIds]);
   if (threadKeys !== null) conditions.push(['t.thread_key IN (?)', bytesOf(threadKeys)]);
@@ -123,7 +123,11 @@ const sharedConditions = ({
 const bytesOf = (keys: readonly string[]): Buffer[] => keys.map((key) => Buffer.from(key, 'hex'));
 
 /** The further conditions on live tasks, their leases `l` and their queues `q`. */
-const liveConditions = ({ state, phase, workerId }: TaskSelection): Condition[] => {
+export const liveConditions = ({
+  state,
+  phase,
+  workerId,
+}: Pick<TaskSelection, 'state' | 'phase' | 'workerId'>): Condition[] => {
   const conditions: Condition[] = [];
   if (state === 'ENQUEUED') conditions.push(['l.slot IS NULL']);
   if (state === 'IN_PROGRESS') conditions.push(['l.slot IS NOT NULL']);

@@ -104,15 +104,19 @@ const joinLease = `LEFT JOIN leases l
   ON l.slot = COALESCE(t.thread_key, UNHEX(LPAD(HEX(t.id), 32, '0'))) AND l.task_id = t.id`;
 
 /**
- * Selects tasks `t` of a table by an index, with their queues `q` and, of live tasks, their leases `l`. The queue is
+ * The tasks `t` of a table by an index, with their queues `q` and, of live tasks, their leases `l`. The queue is
  * joined last and by its key: an optimizer that started with the few queues would have to sort all their tasks.
  */
+export const fromView = (table: TaskTable, index = 'PRIMARY'): string => `
+  FROM ${table} t FORCE INDEX (${index}) STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id
+  ${table === 'tasks' ? joinLease : ''}`;
+
+/** Selects a {@link TaskViewRow} for each task of {@link fromView}. */
 export const selectView = (table: TaskTable, index = 'PRIMARY'): string => `
   SELECT '${table}' AS source, t.id, t.queue_id, q.name AS queue_name, q.paused AS queue_paused, t.thread_key,
     t.thread_id, t.type, t.attempt, t.max_attempts, t.scheduled_at, t.enqueued_at, t.restarted_from, t.dead_letter, t.schedule,
     t.priority, t.limit_key, t.tags, NOW(3) AS now, ${ownColumns[table]}
-  FROM ${table} t FORCE INDEX (${index}) STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id
-  ${table === 'tasks' ? joinLease : ''}`;
+  ${fromView(table, index)}`;
 
 const leaseOf = (row: TaskViewRow): TaskRecord['lease'] =>
   row.lease_worker && row.lease_started_at && row.lease_expires_at && row.lease_heard_at

@@ -47,7 +47,7 @@ export const carriedFrom = (alias: string): string =>
 /** These columns for an INSERT. */
 export const carriedInto = carriedColumns.join(', ');
 
-/** Where a live task belongs; fixed for its whole life, so it may be read without a lock. */
+/** Where a live task belongs. It is read without a lock and checked under it: only R26 and R27 change it. */
 export interface TaskLocation {
   readonly id: string;
   readonly queueId: number;
@@ -130,6 +130,10 @@ const updatePrioritiesById = `
   UPDATE ${rowTable({ id: 'BIGINT', own: 'INT', ready: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   SET t.priority = j.own, t.ready_priority = j.ready, t.lane = ''`;
+const updateQueuesById = `
+  UPDATE ${rowTable({ id: 'BIGINT', queue: 'BIGINT', ready: 'DATETIME(3)' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  SET t.queue_id = j.queue, t.ready_at = j.ready, t.ready_priority = t.priority, t.lane = ''`;
 const deleteTasksById = deletionById('tasks');
 
 const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): TaskLocation => ({
@@ -193,6 +197,19 @@ export const updatePriorities = (
 ): void => {
   const rows = tasks.map(({ id, priority, readyPriority }) => ({ id, own: priority, ready: readyPriority }));
   if (rows.length > 0) sql.defer(updatePrioritiesById, [JSON.stringify(rows)]);
+};
+
+/** Puts locked tasks into the main lanes of other queues, with their own priorities. */
+export const updateQueuesOfTasks = (
+  sql: Sql,
+  tasks: readonly Pick<LiveTask, 'id' | 'queueId' | 'eligibleAtMs'>[],
+): void => {
+  const rows = tasks.map(({ id, queueId, eligibleAtMs }) => ({
+    id,
+    queue: queueId,
+    ready: sqlTimeOrNull(eligibleAtMs),
+  }));
+  if (rows.length > 0) sql.defer(updateQueuesById, [JSON.stringify(rows)]);
 };
 
 /** Deletes tasks from the live table. */

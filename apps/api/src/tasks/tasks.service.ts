@@ -18,7 +18,7 @@ import { Allowances } from '../core/allowances.js';
 import { changeTasks, promotedFor, queueOf } from '../core/change-tasks.js';
 import { type DeletableTasks, deleteLocked, lockDeletable } from '../core/delete.js';
 import { loadLockedTasks } from '../core/locked-tasks.js';
-import { changePriority } from '../core/priorities.js';
+import { changePriorities } from '../core/priorities.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -226,7 +226,8 @@ const rescheduleIn = async (
   const { attempt, queueId } = task;
   if (scheduledAtMs !== undefined)
     await changeTasks(transaction, locked, [{ kind: 'returned', id, scheduledAtMs, attempt }]);
-  if (priority !== undefined) await changePriority(transaction, task, queueOf(locked, task), priority);
+  if (priority !== undefined)
+    await changePriorities(transaction, [{ task, queue: queueOf(locked, task), priority }]);
   const { task: changed, texts } = await findWholeTask(sql, id, audit.caller);
   const requestedOf = (state: Pick<TaskRecord, 'scheduledAtMs' | 'priority'>) => ({
     ...(scheduledAtMs === undefined ? {} : { scheduledAt: isoTime(state.scheduledAtMs) }),

@@ -180,3 +180,51 @@ describe('an operator with a keyboard', () => {
     },
   );
 });
+
+describe('an operation on live tasks', () => {
+  it('moves the tasks of a filter and undoes that, cancels and restores one, and purges their queue', async () => {
+    const [queue, toQueue] = [await calls.makeQueue(), await calls.makeQueue()];
+    await calls.enqueueBatch(queue, withThreads(3, queue));
+    const { id } = await calls.enqueue(queue);
+    const { page, faults } = await stage.open(`/tasks?q=queue:${queue}+type:charge-card`);
+    await action(page, 'Change all').click();
+    await page.getByRole('menuitem', { name: 'Move enqueued tasks' }).click();
+    await action(page, 'Move 3 tasks').click();
+    await page.getByText('Choose the new value.').waitFor();
+    await page.getByLabel('New queue').selectOption(toQueue);
+    expect(await findBarriers(page)).toEqual([]);
+    await action(page, 'Move 3 tasks').click();
+    await status(page).getByText('3 tasks are moved.').waitFor();
+    await action(page, 'Undo').click();
+    await page.getByRole('button', { name: 'Undo the operation' }).click();
+    await status(page).getByText('Undone for 3 tasks.').waitFor();
+    expect(faults).toEqual([]);
+
+    const { page: task } = await stage.open(`/tasks/${id}`);
+    await action(task, 'Cancel task').click();
+    await action(task, 'Restore').click();
+    await task.getByText(`${id} is restored`).waitFor();
+    await task.getByRole('link', { name: queue }).first().click();
+    await action(task, 'Purge').click();
+    await action(task, 'Delete 4 tasks').click();
+    await status(task).getByText('4 tasks are deleted.').waitFor();
+  });
+});
+
+describe('an operation on threads', () => {
+  it('retries the held threads of one error group', async () => {
+    const queue = await calls.makeQueue({ onDeath: 'hold' });
+    await makeDead(calls, queue, withThreads(2, queue), { error: { type: 'Late', message: 'no answer' } });
+    await makeDead(calls, queue, [{ threadId: queue }]);
+    const { page, faults } = await stage.open(`/threads?show=held&queue=${queue}`);
+    await action(page, 'Change all').click();
+    await page.getByRole('menuitem', { name: 'Retry failed threads' }).click();
+    await action(page, 'Retry 3 threads').waitFor();
+    await page.getByLabel('Error group').selectOption({ label: `${queue}: Late no answer` });
+    await action(page, 'Retry 2 threads').click();
+    await status(page).getByText('verification is in progress').waitFor();
+    await work(queue, { max: 3 });
+    await status(page).getByText('Completed and verified: 2 passed.').waitFor();
+    expect(faults).toEqual([]);
+  });
+});

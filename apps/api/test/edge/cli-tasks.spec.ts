@@ -25,6 +25,29 @@ const makeDead = async (queue: string, count: number): Promise<string[]> => {
 };
 
 describe('The command line: the DLQ and operations', () => {
+  it('moves the live tasks of a filter, and purges a queue only when that is confirmed', async () => {
+    const [queue, toQueue] = [await tasks.makeQueue(), await tasks.makeQueue()];
+    await tasks.enqueueBatch(queue, [{ priority: 9 }, {}, {}]);
+    const moved = await cli.json(
+      'bulk',
+      'move',
+      '-q',
+      queue,
+      '--priority',
+      '9',
+      '--to-queue',
+      toQueue,
+      '--yes',
+    );
+    expect(moved).toMatchObject({ action: 'move', toQueue, done: 1 });
+    expect(await cli.run(['queues', 'purge', queue])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('Purge for good 2 enqueued tasks'),
+    });
+    expect((await cli.run(['queues', 'purge', queue, '--yes'])).stdout).toMatch(/: 2 tasks deleted\./);
+    expect(await tasks.tasks({ queue })).toEqual([]);
+  });
+
   it('restarts by ids, and prints each result', async () => {
     const [first = '', second = ''] = await makeDead('by-ids', 2);
     const restarted = await cli.run(['dead', 'restart', first, '999999']);

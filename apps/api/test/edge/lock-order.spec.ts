@@ -202,6 +202,13 @@ const step = (operationId: string) =>
     stepOperation(transaction, operationId, 100),
   );
 
+const doAndUndo = async (request: object): Promise<void> => {
+  const { id, total } = await service.operations.create(operationRequest.parse(request), audit);
+  expect(await step(id)).toEqual({ done: total, failed: 0 });
+  await service.operations.command(id, 'undo', audit);
+  expect(await step(id)).toEqual({ undone: total });
+};
+
 const restart = (ids: readonly string[]) =>
   service.deadTasks.restart(restartRequest.parse({ ids: [...ids] }), audit);
 
@@ -399,6 +406,22 @@ const transitions: Record<
       await service.operations.command(restarting.id, 'undo', audit);
       await step(restarting.id);
       await step((await beginOperation('delete', dead.slice(1))).id);
+      const filter = { ids: await enqueue([{ threadId: 'a', limitKey: 'a' }, { threadId: 'a' }], 'limited') };
+      for (const change of [
+        { action: 'cancel' },
+        { action: 'reschedule', scheduledAt: '2001-01-01T00:00:00Z' },
+        { action: 'prioritize', priority: 1 },
+        { action: 'move', toQueue: 'orders' },
+        { action: 'hold', reason: 'a repair' },
+      ])
+        await doAndUndo({ ...change, filter });
+      await store.addQueue('stopping', { onDeath: 'hold' });
+      await enqueue([{ threadId: 'stopped' }, { threadId: 'stopped' }], 'stopping');
+      await failForGood(1, 'stopping');
+      for (const action of ['retry', 'skip']) await doAndUndo({ action, filter: { queue: 'stopping' } });
+      await step(
+        (await service.operations.create(operationRequest.parse({ action: 'drop', filter: {} }), audit)).id,
+      );
     },
     'operations',
     'queues',

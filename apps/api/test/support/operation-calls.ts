@@ -67,6 +67,17 @@ export class OperationCalls {
     return readAnswer(operation, 200, await this.call('POST', `${path}/${id}/${command}`, {}));
   }
 
+  /** Creates an operation and waits for its end. */
+  async run(order: OperationInput): Promise<Operation> {
+    return await this.untilState((await this.create(order)).id, 'completed');
+  }
+
+  /** Undoes an operation and waits for the end of that. */
+  async undo(id: string): Promise<Operation> {
+    await this.command(id, 'undo');
+    return await this.until(id, 'undone', ({ undo }) => undo === 'completed');
+  }
+
   /** Waits until an operation fulfils a condition. */
   until(id: string, what: string, holds: (operation: Operation) => boolean): Promise<Operation> {
     return eventually(`operation ${id} ${what}`, async () => {

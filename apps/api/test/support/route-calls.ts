@@ -79,6 +79,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   getQueue: { params: byQueue },
   pauseQueue: { params: { queue: 'scratch' }, body: { reason: 'repairs' } },
   resumeQueue: { params: { queue: 'scratch' }, body: {} },
+  purgeQueue: { params: { queue: 'scratch' }, body: { reason: 'a load test' } },
   deleteQueue: { params: { queue: 'nowhere' } },
   enqueueTask: { params: byQueue, body: newTask },
   enqueueBatch: { params: byQueue, body: { tasks: [newTask, { payload: null, delayMs: 5 }] } },
@@ -411,6 +412,7 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
   patchQueue: async (given) => ({ params: { queue: await given.queue() }, body: { maxAttempts: 2 } }),
   pauseQueue: async (given) => ({ params: { queue: await given.queue() }, body: { reason: 'repairs' } }),
   resumeQueue: async (given) => ({ params: { queue: await given.queue() } }),
+  purgeQueue: async (given) => ({ params: { queue: await given.queue() } }),
   deleteQueue: async (given) => ({ params: { queue: await given.queue() } }),
   enqueueTask: async (given) => ({ params: { queue: await given.queue() }, body: { payload: 1 } }),
   enqueueBatch: async (given) => ({

@@ -1,4 +1,4 @@
-import type { DeadTask, DeadTaskGroup, OperationAction } from '@spool/contracts';
+import type { DeadTask, DeadTaskGroup } from '@spool/contracts';
 import type { Command } from 'commander';
 import {
   jsonArgument,
@@ -6,13 +6,12 @@ import {
   printList,
   subcommand,
   timeArgument,
-  wholeNumberArgument,
   type PagingOptions,
 } from '../arguments.js';
-import { withContext, type CommandContext } from '../context.js';
+import { withContext } from '../context.js';
 import { usageError } from '../errors.js';
-import { confirm, formatCount, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
-import { followOperation, printOutcome, type FollowOptions } from './operations.js';
+import { confirm, formatCount, formatTime, type Column } from '../terminal.js';
+import { runOperation, type RunOptions, withRunOptions, withVerifyOptions } from './bulk.js';
 import { printResults, showTask } from './tasks.js';
 
 interface DeadFilterOptions {
@@ -26,15 +25,7 @@ interface DeadFilterOptions {
   readonly to?: string;
 }
 
-interface OperationOptions extends DeadFilterOptions, ConfirmOptions, FollowOptions {
-  readonly all?: true;
-  readonly rate?: number;
-  readonly canary?: number;
-  readonly reason?: string;
-  readonly dryRun?: true;
-  /** False with `--no-wait`. */
-  readonly wait: boolean;
-}
+type OperationOptions = DeadFilterOptions & RunOptions;
 
 const withDeadFilter = (command: Command): Command =>
   command
@@ -48,13 +39,7 @@ const withDeadFilter = (command: Command): Command =>
     .option('--to <time>', 'that died before this time', timeArgument);
 
 const withOperationOptions = (command: Command): Command =>
-  withDeadFilter(command)
-    .option('--all', 'all dead tasks, without a filter')
-    .option('--rate <number>', 'at most so many a second', wholeNumberArgument)
-    .option('--reason <text>', 'the reason, which everybody can read')
-    .option('--dry-run', 'print what would be done, and do nothing')
-    .option('--no-wait', 'do not follow the operation')
-    .option('-y, --yes', 'do not ask');
+  withRunOptions(withDeadFilter(command).option('--all', 'all dead tasks, without a filter'));
 
 /** The filter as in the REST API. */
 const filterOf = ({ queue, thread, type, tag, errorType, group, from, to }: DeadFilterOptions) => {
@@ -63,37 +48,6 @@ const filterOf = ({ queue, thread, type, tag, errorType, group, from, to }: Dead
 };
 
 const hasFilter = (options: DeadFilterOptions): boolean => Object.keys(filterOf(options)).length > 0;
-
-/** Previews an operation, asks for confirmation, creates it and follows it. Tasks that die after the preview stay out. */
-const runOperation = async (
-  context: CommandContext,
-  action: OperationAction,
-  options: OperationOptions,
-): Promise<void> => {
-  const { client, output } = context;
-  if (!hasFilter(options) && options.all !== true)
-    throw usageError(`Say which dead tasks to ${action}: ids, a filter such as --queue, or --all.`);
-  const filter = filterOf(options);
-  const preview = await client.operations.preview({ action, filter }, { limit: 1 });
-  const { eligible, queues, takenAt } = preview;
-  const byQueue = queues.map(({ queue, count }) => `${count} of ${queue}`).join(', ');
-  const tasks = `${formatCount(eligible, 'dead task')}${byQueue === '' ? '' : ` (${byQueue})`}`;
-  if (options.dryRun === true) return await output.result(preview, `This would ${action} ${tasks}.`);
-  if (eligible === 0) return await output.result(preview, 'There are none.');
-  const verb = action === 'delete' ? 'Delete for good' : 'Restart';
-  await confirm(context.signal, `${verb} ${tasks}?`, options);
-  const operation = await client.operations.create({
-    action,
-    filter: { to: takenAt, ...filter },
-    ratePerSecond: options.rate,
-    canary: options.canary,
-    reason: options.reason,
-  });
-  const { id } = operation;
-  if (!options.wait)
-    return await output.result(operation, `Operation ${id} has started: spool operations show ${id}`);
-  await printOutcome(context, await followOperation(context, id, options));
-};
 
 const deadColumns: readonly Column<DeadTask>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
@@ -164,15 +118,8 @@ interface RestartOptions extends OperationOptions {
 }
 
 const addRestart = (dead: Command): void => {
-  withOperationOptions(
-    subcommand(
-      dead,
-      'restart [ids...]',
-      'Restart dead tasks as new arrivals: up to 1,000 ids, or all that match a filter',
-    ),
-  )
-    .option('--canary <number>', 'so many first; the others if all of these passed', wholeNumberArgument)
-    .option('--verify', 'follow until every restarted task has completed or failed again')
+  const description = 'Restart dead tasks as new arrivals: up to 1,000 ids, or all that match a filter';
+  withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
     .option('--at <time>', 'with ids: not before this time', timeArgument)
     .option('--payload <json>', 'with one id: the new payload', jsonArgument)
     .addHelpText(
@@ -181,7 +128,8 @@ const addRestart = (dead: Command): void => {
     )
     .action(
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
-        if (ids.length === 0) return await runOperation(context, 'restart', options);
+        if (ids.length === 0)
+          return await runOperation(context, { action: 'restart', filter: filterOf(options) }, options);
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
         const { at: scheduledAt, payload } = options;
         const request = { ids: [...ids], scheduledAt, payload };
@@ -200,7 +148,8 @@ const addDelete = (dead: Command): void => {
     ),
   ).action(
     withContext(async (context, ids: readonly string[], options: OperationOptions) => {
-      if (ids.length === 0) return await runOperation(context, 'delete', options);
+      if (ids.length === 0)
+        return await runOperation(context, { action: 'delete', filter: filterOf(options) }, options);
       if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
       await confirm(context.signal, `Delete ${formatCount(ids.length, 'dead task')} for good?`, options);
       const { results } = await context.client.deadTasks.delete(ids);

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import {
+  actionTraits,
   operationAction,
   operationOutcome,
   operationState,
@@ -10,6 +11,7 @@ import {
   type OperationState,
   type OperationTask,
   type RepeatedFailure,
+  unitOf,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
@@ -64,10 +66,11 @@ const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
 const showOperation = async ({ output }: CommandContext, operation: OperationDetail): Promise<void> => {
   if (output.isJson) return await output.document(operation);
   const { verified, failures, failedAgain } = operation;
-  const isRestart = operation.action === 'restart';
+  const isRestart = actionTraits[operation.action].awaitsEnds === true;
   await output.details([
     ['operation', operation.id],
     ['action', operation.action],
+    ['to', operation.scheduledAt ?? operation.priority ?? operation.toQueue ?? null],
     ['state', operation.state],
     ['undo', operation.undo],
     ['filter', describeFilter(operation.filter)],
@@ -95,15 +98,15 @@ const showOperation = async ({ output }: CommandContext, operation: OperationDet
 /** Prints the outcome of an operation. Throws a CommandError if it was cancelled or has failures. */
 export const printOutcome = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
   const { id, action, done, failed, state, verified } = operation;
-  const verb = action === 'restart' ? 'restarted' : 'deleted';
+  const verb = actionTraits[action].done;
   const { passed, failedAgain } = verified;
   const since = passed + failedAgain === 0 ? '' : `, ${passed} passed and ${failedAgain} failed again since`;
   const not = failed === 0 ? '' : `, ${failed} not`;
-  const sentence = `Operation ${id}: ${formatCount(done, 'task')} ${verb}${since}${not}.`;
+  const sentence = `Operation ${id}: ${formatCount(done, unitOf(action))} ${verb}${since}${not}.`;
   await context.output.result(operation, sentence);
   if (state === 'cancelled') throw new CommandError(`Operation ${id} was cancelled.`, exitCodes.refused);
   if (failed === 0) return;
-  const message = `${formatCount(failed, 'task')} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
+  const message = `${formatCount(failed, unitOf(action))} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
   throw new CommandError(message, exitCodes.refused);
 };
 
@@ -118,12 +121,12 @@ const pollIntervalMs = 300;
 const hasEnded = (operation: OperationDetail, { verify }: FollowOptions): boolean =>
   operation.finishedAt !== null &&
   operation.undo !== 'running' &&
-  (verify !== true || operation.action !== 'restart' || operation.verifiedAt !== null);
+  (verify !== true || operation.verifiedAt !== null);
 
-const progressOf = ({ state, total, done, failed, undone, verified }: OperationDetail) => {
+const progressOf = ({ action, state, total, done, failed, undone, verified }: OperationDetail) => {
   const { passed, failedAgain } = verified;
   const since = passed + failedAgain === 0 ? '' : `, ${passed} passed, ${failedAgain} failed again`;
-  const text = `${state}: ${done.toLocaleString('en')} of ${formatCount(total, 'task')}${since}`;
+  const text = `${state}: ${done.toLocaleString('en')} of ${formatCount(total, unitOf(action))}${since}`;
   return { done: done + failed + undone, total, text };
 };
 
@@ -225,11 +228,11 @@ const addControlCommands = (operations: Command): void => {
         await output.result(await client.operations.cancel(id), `Operation ${id} is cancelled.`);
       }),
     );
-  subcommand(operations, 'undo <id>', 'Cancel a restart and return tasks that have not started to the DLQ')
+  subcommand(operations, 'undo <id>', 'Cancel an operation and revert what it did, as far as possible')
     .option('-y, --yes', 'do not ask')
     .action(
       withContext(async (context, id: string, options: ConfirmOptions) => {
-        const question = `Cancel operation ${id} and return tasks that have not started to the DLQ?`;
+        const question = `Cancel operation ${id} and revert what it did, as far as possible?`;
         await confirm(context.signal, question, options);
         await context.client.operations.undo(id);
         await showOperation(context, await followOperation(context, id));
@@ -242,7 +245,7 @@ export const addOperations = (program: Command): void => {
   const operations = program
     .command('operations')
     .alias('operation')
-    .description('Show and control bulk restarts and deletions');
+    .description('Show and control bulk operations');
   addReadCommands(operations);
   addControlCommands(operations);
 };

@@ -19,6 +19,7 @@ import {
 import { readTextFile, withContext, type CommandContext } from '../context.js';
 import { messageOf, usageError } from '../errors.js';
 import { confirm, formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { addPurge } from './bulk.js';
 
 interface QueueOptions {
   readonly config?: string;
@@ -34,6 +35,7 @@ interface QueueOptions {
   readonly forwardTo?: string;
   readonly keepCompleted?: number;
   readonly keepDead?: number;
+  readonly keepCancelled?: number;
   readonly dedupWindow?: number;
   readonly ordering?: string;
   readonly retryOrder?: string;
@@ -80,6 +82,7 @@ const withQueueOptions = (command: Command): Command =>
     .option('--forward-to <queue>', 'with --dead-letter forward: the queue')
     .option('--keep-completed <duration>', 'the retention of completed tasks', durationArgument)
     .option('--keep-dead <duration>', 'the retention of dead tasks', durationArgument)
+    .option('--keep-cancelled <duration>', 'the retention of cancelled tasks', durationArgument)
     .option('--dedup-window <duration>', 'how long a dedup key counts', durationArgument)
     .addOption(new Option('--ordering <ordering>', 'the order of tasks').choices(['scheduled', 'fair']))
     .addOption(
@@ -148,7 +151,11 @@ const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
     jitter: options.backoffJitter,
   };
   const deadLetter = { mode: options.deadLetter, queue: options.forwardTo };
-  const retention = { completedMs: options.keepCompleted, deadMs: options.keepDead };
+  const retention = {
+    completedMs: options.keepCompleted,
+    deadMs: options.keepDead,
+    cancelledMs: options.keepCancelled,
+  };
   const settings = {
     maxAttempts: options.maxAttempts,
     backoff: merged(file['backoff'], definedSettings(backoff)),
@@ -233,6 +240,7 @@ const showQueue = async (
     ],
     ['keeps completed', formatDuration(queue.retention.completedMs)],
     ['keeps dead', formatDuration(queue.retention.deadMs)],
+    ['keeps cancelled', formatDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)],
     ['dedup window', formatDuration(queue.dedupWindowMs)],
     ['ordering', queue.ordering],
     ['retry order', queue.retryOrder],
@@ -311,4 +319,5 @@ export const addQueues = (program: Command): void => {
   addReadCommands(queues);
   addConfigurationCommands(queues);
   addControlCommands(queues);
+  addPurge(queues);
 };

@@ -12,6 +12,7 @@ const tailEventKinds = [
   'completed',
   'restarted',
   'forwarded',
+  'cancelled',
   'died',
 ] as const;
 /** The kind of a change of a task. */
@@ -24,7 +25,12 @@ interface TailEvent {
   readonly task: TaskSummary;
 }
 
-const ends = { COMPLETED: 'completed', RESTARTED: 'restarted', FORWARDED: 'forwarded' } as const;
+const ends = {
+  COMPLETED: 'completed',
+  RESTARTED: 'restarted',
+  FORWARDED: 'forwarded',
+  CANCELLED: 'cancelled',
+} as const;
 
 const changeOf = (now: TaskSummary, before: TaskSummary | undefined): TailEventKind | null => {
   if (before?.state === now.state && before.attempt === now.attempt) return null;
@@ -38,6 +44,7 @@ const changeOf = (now: TaskSummary, before: TaskSummary | undefined): TailEventK
     case 'COMPLETED':
     case 'RESTARTED':
     case 'FORWARDED':
+    case 'CANCELLED':
       return ends[now.state];
     case 'DEAD':
       // Deaths come from the list of dead tasks, which has tasks of any age.

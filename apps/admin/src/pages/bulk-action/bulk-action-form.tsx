@@ -1,13 +1,24 @@
 import { zodResolver } from '@hookform/resolvers/zod';
-import { Textarea, TextInput } from '@mantine/core';
-import { issueMessage, limits, type OperationPreview } from '@spool/contracts';
+import { NativeSelect, Textarea, TextInput } from '@mantine/core';
+import {
+  actionTraits,
+  type ActionTraits,
+  issueMessage,
+  limits,
+  type OperationPreview,
+  unitOf,
+} from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
-import { useForm } from 'react-hook-form';
+import { useForm, type UseFormRegisterReturn } from 'react-hook-form';
 import { z } from 'zod';
+import { actionWords } from '../../action-words.js';
 import { useCreateOperation, type NewOperation } from '../../api/operations.js';
+import { useQueueNames } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
 import { Section } from '../../components/page.js';
+import { priorityChoices } from '../../components/task-actions.js';
+import { zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 
@@ -21,35 +32,87 @@ const optionalInteger = (max: number) =>
     );
 
 const formSchema = z.object({
+  /** The value that the action sets. */
+  value: z.string(),
   canary: optionalInteger(limits.operationCanary),
   ratePerSecond: optionalInteger(limits.operationRatePerSecond),
   reason: z.string().trim().max(limits.reasonCharacters, `At most ${limits.reasonCharacters} characters.`),
 });
 type FormValues = z.output<typeof formSchema>;
 
+const schemaOf = ({ action }: NewOperation): typeof formSchema => {
+  const { reason, value } = formSchema.shape;
+  if (action === 'hold')
+    return formSchema.extend({ reason: reason.min(1, 'Each held thread shows the reason.') });
+  return actionTraits[action].parameter === undefined
+    ? formSchema
+    : formSchema.extend({ value: value.min(1, 'Choose the new value.') });
+};
+
 const defaultCanary = 5;
 
 /** The default is a small canary, when there are more tasks than that. */
 const defaultValues = ({ action }: NewOperation, { eligible }: OperationPreview): FormValues => ({
-  canary: action === 'restart' && eligible > defaultCanary ? String(defaultCanary) : '',
+  value: '',
+  canary: actionTraits[action].awaitsEnds === true && eligible > defaultCanary ? String(defaultCanary) : '',
   ratePerSecond: '',
   reason: '',
 });
 
+const parameterOf = ({ parameter }: ActionTraits, value: string): Partial<NewOperation> => {
+  if (parameter === undefined || value === '') return {};
+  if (parameter === 'priority') return { priority: Number(value) };
+  return parameter === 'toQueue' ? { toQueue: value } : { [parameter]: new Date(value).toISOString() };
+};
+
 const withOptions = (
   operation: NewOperation,
-  { canary, ratePerSecond, reason }: FormValues,
+  { value, canary, ratePerSecond, reason }: FormValues,
 ): NewOperation => ({
   ...operation,
-  ...(canary === '' || operation.action === 'delete' ? {} : { canary: Number(canary) }),
+  ...parameterOf(actionTraits[operation.action], value),
+  ...(canary === '' ? {} : { canary: Number(canary) }),
   ...(ratePerSecond === '' ? {} : { ratePerSecond: Number(ratePerSecond) }),
   ...(reason === '' ? {} : { reason }),
 });
 
-const notes = {
-  restart: 'It continues when you close this tab. It can be paused, cancelled and undone.',
-  delete: 'The deletion is permanent.',
-} as const;
+interface ValueFieldProps {
+  readonly parameter: NonNullable<ActionTraits['parameter']>;
+  readonly field: UseFormRegisterReturn;
+  readonly error: string | undefined;
+}
+
+const ValueField = ({ parameter, field, error }: ValueFieldProps) => {
+  const queues = useQueueNames();
+  const input = { ...field, error };
+  if (parameter === 'toQueue')
+    return (
+      <NativeSelect
+        {...input}
+        label="New queue"
+        description="Its workers take the tasks."
+        data={['', ...queues]}
+      />
+    );
+  if (parameter === 'priority')
+    return (
+      <NativeSelect
+        {...input}
+        label="New priority"
+        description="0 goes first."
+        data={['', ...priorityChoices]}
+      />
+    );
+  return (
+    <TextInput
+      {...input}
+      label={parameter === 'until' ? 'Until (optional)' : 'Run at'}
+      description={`Local time, ${zoneName('local')}`}
+      type="datetime-local"
+      step={1}
+    />
+  );
+};
 
 interface BulkActionFormProps {
   readonly operation: NewOperation;
@@ -59,11 +122,12 @@ interface BulkActionFormProps {
 /** The options of a bulk action, and the button that starts it. */
 export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
   const { action } = operation;
+  const { subject, parameter, awaitsEnds = false, isFinal = false } = actionTraits[action];
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const create = useCreateOperation();
   const { register, handleSubmit, formState } = useForm<FormValues>({
-    resolver: zodResolver(formSchema, { error: issueMessage }),
+    resolver: zodResolver(schemaOf(operation), { error: issueMessage }),
     defaultValues: defaultValues(operation, preview),
   });
   const { errors } = formState;
@@ -73,11 +137,13 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
       notifyFailure: (error) => showFailure('The operation was not started', error),
     }),
   );
-  const isRestart = action === 'restart';
   return (
     <Section title="3. Options">
       <form className="bulk-action-form" onSubmit={(event) => void submit(event)}>
-        {isRestart && (
+        {parameter !== undefined && (
+          <ValueField parameter={parameter} field={register('value')} error={errors.value?.message} />
+        )}
+        {awaitsEnds && (
           <TextInput
             {...register('canary')}
             label="Canary"
@@ -90,7 +156,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
         <TextInput
           {...register('ratePerSecond')}
           label="Rate"
-          description="Tasks per second; empty for no limit."
+          description="So many per second; empty for no limit."
           placeholder="no limit"
           inputMode="numeric"
           error={errors.ratePerSecond?.message}
@@ -106,14 +172,18 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
         />
         <div className="bulk-action-start">
           <ActionButton
-            label={`${isRestart ? 'Restart' : 'Delete'} ${formatCounted(preview.eligible, 'task')}`}
+            label={`${actionWords[action].verb} ${formatCounted(preview.eligible, unitOf(action))}`}
             variant="filled"
-            disabledReason={missing ?? (preview.eligible === 0 ? 'The filter matches no dead task.' : null)}
+            disabledReason={missing ?? (preview.eligible === 0 ? `The filter matches no ${subject}.` : null)}
             isBusy={create.isPending}
-            isDestructive={!isRestart}
+            isDestructive={isFinal}
             onClick={() => void submit()}
           />
-          <span className="faint">{notes[action]}</span>
+          <span className="faint">
+            {isFinal
+              ? 'The deletion is permanent.'
+              : 'It continues when you close this tab. It can be paused, cancelled and undone.'}
+          </span>
         </div>
       </form>
     </Section>

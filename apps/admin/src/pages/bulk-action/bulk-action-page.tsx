@@ -1,26 +1,38 @@
 import { Button } from '@mantine/core';
-import type { OperationPreview, PreviewedThread } from '@spool/contracts';
-import { getRouteApi, Link } from '@tanstack/react-router';
+import {
+  actionTraits,
+  type OperationAction,
+  type OperationPreview,
+  type PreviewedThread,
+  unitOf,
+} from '@spool/contracts';
+import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useEffect } from 'react';
+import { actionWords } from '../../action-words.js';
+import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
 import { ErrorNotice, FactSkeletons } from '../../components/error-notice.js';
+import { ChoiceFilter } from '../../components/filters.js';
 import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { Dash } from '../../components/text.js';
 import { formatCount } from '../../format.js';
-import type { BulkActionSearch } from '../../routes/search.js';
+import { bulkActionSearch, type BulkActionSearch } from '../../routes/search.js';
 import type { Column } from '../../table/column.js';
 import { DataTable } from '../../table/data-table.js';
 import { OperationFilter } from '../operations/operation-progress.js';
 import { BulkActionForm } from './bulk-action-form.js';
 import './bulk-action.css';
 
-const route = getRouteApi('/console/dlq/plan');
+const exclusionReasons = {
+  in_another_operation: 'they are in another operation',
+  held_by_death: 'a death holds them, so retry, skip or drop it',
+} as const;
 
-const exclusionReasons = { in_another_operation: 'they are in another operation' } as const;
+const isOnDeadTasks = (action: OperationAction): boolean => actionTraits[action].subject === 'dead task';
 
-const PreviewQueues = ({ queues }: Pick<OperationPreview, 'queues'>) => (
+const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'queues'>) => (
   <ul className="preview-queues">
     {queues.map(({ queue, count, paused }) => (
       <li key={queue}>
@@ -28,7 +40,8 @@ const PreviewQueues = ({ queues }: Pick<OperationPreview, 'queues'>) => (
         {paused && (
           <>
             {' '}
-            <StatusBadge status="paused" /> they would wait until it is resumed
+            <StatusBadge status="paused" />
+            {actionTraits[action].awaitsEnds && ' they would wait until it is resumed'}
           </>
         )}
       </li>
@@ -39,10 +52,12 @@ const PreviewQueues = ({ queues }: Pick<OperationPreview, 'queues'>) => (
 const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => {
   const { action, eligible, total, notEligible, queues, withoutThread, threadCount } = preview;
   const sums = {
-    [action === 'restart' ? 'would be restarted' : 'would be deleted']: formatCount(eligible),
-    'threads affected': formatCount(threadCount),
-    'without a thread': formatCount(withoutThread),
-    excluded: formatCount(total - eligible),
+    [`would be ${actionTraits[action].done}`]: formatCount(eligible),
+    ...(unitOf(action) === 'task' && {
+      'threads affected': formatCount(threadCount),
+      'without a thread': formatCount(withoutThread),
+    }),
+    ...(isOnDeadTasks(action) && { excluded: formatCount(total - eligible) }),
   };
   return (
     <>
@@ -59,7 +74,9 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
           {formatCount(count)} excluded: {exclusionReasons[code]}.
         </p>
       ))}
-      {(queues.length > 1 || queues.some(({ paused }) => paused)) && <PreviewQueues queues={queues} />}
+      {(queues.length > 1 || queues.some(({ paused }) => paused)) && (
+        <PreviewQueues action={action} queues={queues} />
+      )}
     </>
   );
 };
@@ -156,50 +173,124 @@ const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: Affect
 };
 
 const newOperationOf = (search: BulkActionSearch): NewOperation => {
-  const { action = 'restart', ids, thread, error, queue, type, tag, group, from, to } = search;
-  const filter = { queue, threadId: thread, type, tag, errorType: error, group, from, to };
+  const { action = 'restart', ids, thread, error, priority, ...others } = search;
+  const filter = {
+    ...others,
+    threadId: thread,
+    errorType: error,
+    priority: priority === undefined ? undefined : Number(priority),
+  };
   return { action, filter: ids === undefined ? filter : { ...filter, ids: ids.split(',') } };
 };
 
-/** Puts the time of the first preview into the address, so that later deaths stay excluded. */
-const useFixedTime = (preview: OperationPreview | undefined): void => {
-  const { to } = route.useSearch();
-  const navigate = route.useNavigate();
+/** Puts the time of the first preview into the address, so that later subjects stay excluded. */
+const useFixedTime = ({ to }: BulkActionSearch, preview: OperationPreview | undefined): void => {
+  const navigate = useNavigate();
   const takenAt = preview?.takenAt;
   useEffect(() => {
     if (to !== undefined || takenAt === undefined) return;
-    void navigate({ search: (before) => ({ ...before, to: takenAt }), replace: true });
+    void navigate({ to: '.', search: (before) => ({ ...before, to: takenAt }), replace: true });
   }, [to, takenAt, navigate]);
 };
 
-const titles = { restart: 'Restart dead tasks', delete: 'Delete dead tasks' } as const;
+type Sample = NonNullable<OperationPreview['sample']>;
+
+const sampleColumns: readonly Column<Sample[number]>[] = [
+  { name: 'Task', width: 104, cell: ({ id }) => (id === null ? <Dash /> : <TaskLink id={id} />) },
+  {
+    name: 'Queue',
+    width: 150,
+    cell: ({ queue }) => (queue === null ? <Dash /> : <QueueLink queue={queue} />),
+  },
+  threadColumn(),
+];
+
+const Examples = ({ sample = [] }: Pick<OperationPreview, 'sample'>) =>
+  sample.length > 0 && (
+    <Section title="Examples">
+      <DataTable
+        label="Examples"
+        columns={sampleColumns}
+        rows={sample}
+        rowKey={(row) => JSON.stringify(row)}
+      />
+    </Section>
+  );
+
+const offeredGroups = 50;
+
+const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
+  const navigate = useNavigate();
+  const groups = useTopErrorGroups({ queue, limit: offeredGroups }).data?.items ?? [];
+  return (
+    <div className="filters">
+      <ChoiceFilter
+        label="Error group"
+        all="All"
+        value={group}
+        choices={groups.map((one) => ({
+          value: one.group,
+          label: `${one.queue}: ${one.errorType ?? ''} ${one.message}`,
+        }))}
+        onChange={(value) =>
+          void navigate({ to: '.', search: (before) => ({ ...before, group: value }), replace: true })
+        }
+      />
+    </div>
+  );
+};
+
+const Subjects = ({ operation: { action, filter } }: { readonly operation: NewOperation }) => (
+  <Section title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}>
+    {actionTraits[action].subject === 'failed thread' && <GroupChoice {...filter} />}
+    <OperationFilter action={action} filter={filter} />
+    <p className="section-text faint">
+      {isOnDeadTasks(action)
+        ? 'Tasks that die after this time are not included.'
+        : 'Later ones are not included.'}{' '}
+      {actionWords[action].effect}
+    </p>
+  </Section>
+);
+
+/** The form has the value that an action sets. All actions on enqueued tasks select the same, so one without stands in. */
+const previewedAs = (operation: NewOperation): NewOperation =>
+  actionTraits[operation.action].subject === 'enqueued task' ? { ...operation, action: 'cancel' } : operation;
 
 /** A bulk action before it starts: its tasks, its preview and its options. */
 export const BulkActionPage = () => {
-  const search = route.useSearch();
+  const search = bulkActionSearch.parse(useSearch({ strict: false }));
   const operation = newOperationOf(search);
-  const query = usePreview(operation);
+  const { action } = operation;
+  const query = usePreview(previewedAs(operation));
   const preview = query.data?.pages[0];
-  useFixedTime(preview);
+  useFixedTime(search, preview);
   const threads = query.data?.pages.flatMap((page) => page.threads.items) ?? [];
   return (
-    <Page title={titles[operation.action]} parent={<Link to="/dlq">Dead letter queue</Link>}>
-      <Section title="1. Tasks">
-        <OperationFilter filter={operation.filter} />
-        <p className="section-text faint">Tasks that die after this time are not included.</p>
-      </Section>
+    <Page
+      title={`${actionWords[action].verb} ${actionTraits[action].subject}s`}
+      parent={
+        isOnDeadTasks(action) ? (
+          <Link to="/dlq">Dead letter queue</Link>
+        ) : (
+          <Link to="/operations">Operations</Link>
+        )
+      }
+    >
+      <Subjects operation={operation} />
       {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
       {query.error === null && preview === undefined && <FactSkeletons />}
       {preview !== undefined && (
         <>
           <Section title="2. Preview">
-            <PreviewSummary preview={preview} />
+            <PreviewSummary preview={{ ...preview, action }} />
           </Section>
-          {operation.action === 'restart' && threads.length > 0 && (
+          {action === 'restart' && threads.length > 0 && (
             <Overtaken threads={threads} hasMore={query.hasNextPage} />
           )}
-          <BulkActionForm operation={operation} preview={preview} />
-          {operation.action === 'restart' && threads.length > 0 && (
+          <BulkActionForm key={action} operation={operation} preview={preview} />
+          <Examples sample={preview.sample} />
+          {action === 'restart' && threads.length > 0 && (
             <AffectedThreads
               threads={threads}
               hasMore={query.hasNextPage}

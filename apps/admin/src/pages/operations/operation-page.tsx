@@ -1,4 +1,5 @@
 import {
+  actionTraits,
   type Operation,
   type OperationDetail,
   type OperationFailureCode,
@@ -6,6 +7,7 @@ import {
   type OperationOutcome,
   type OperationTask,
   type RepeatedFailure,
+  unitOf,
 } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import {
@@ -23,14 +25,14 @@ import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
 import { Dash, ErrorSummary } from '../../components/text.js';
-import { RelativeTime } from '../../components/time.js';
+import { AbsoluteTime, RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 import { type Column, countColumn } from '../../table/column.js';
 import { DataTable } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { OperationBadge, OperationFilter, OperationReport, ProgressBar } from './operation-progress.js';
-import { describeOperation, operationTitle, pendingCount } from './operation-status.js';
+import { awaitsEnds, describeOperation, operationTitle, pendingCount } from './operation-status.js';
 import './operations.css';
 
 const route = getRouteApi('/console/operations/$operationId');
@@ -45,8 +47,9 @@ const commandFailures: Readonly<Record<OperationCommand, string>> = {
 const isFinished = ({ state }: Operation): boolean =>
   state === 'completed' || state === 'cancelled' || state === 'failed';
 
-const undoDisabledReason = ({ done, undo, verified }: Operation): string | null => {
+const undoDisabledReason = ({ action, done, undo, verified }: Operation): string | null => {
   if (undo === 'running') return 'The undo is in progress.';
+  if (!awaitsEnds({ action })) return done === 0 ? 'There is nothing to undo.' : null;
   if (undo === 'completed' && verified.waiting === 0)
     return 'The undo is complete: tasks that had started are unchanged.';
   if (done === 0) return 'No task is restarted yet.';
@@ -57,16 +60,30 @@ interface OperationProps {
   readonly operation: OperationDetail;
 }
 
+const undoTextsOf = ({ action, done, verified }: Operation) =>
+  awaitsEnds({ action })
+    ? {
+        title: 'Return tasks that have not started?',
+        confirmLabel: `Undo the ${action}`,
+        text: `Of ${formatCounted(verified.waiting, 'task')} still waiting, those that no worker has taken return to the DLQ under their old ids. Tasks that have started are unchanged.`,
+      }
+    : {
+        title: 'Undo the operation?',
+        confirmLabel: 'Undo the operation',
+        text: `Of ${formatCounted(done, unitOf(action))}, those that have not changed since become what they were before.`,
+      };
+
 const UndoAction = ({ operation }: OperationProps) => {
   const missing = useMissingPermission('operate');
   const command = useOperationCommand(operation.id);
   const pending = pendingCount(operation);
+  const { action } = operation;
+  const { text, ...labels } = undoTextsOf(operation);
   return (
     <ConfirmedAction
       label="Undo"
       disabledReason={missing ?? undoDisabledReason(operation)}
-      title="Return tasks that have not started?"
-      confirmLabel="Undo the restart"
+      {...labels}
       isBusy={command.isPending}
       onConfirm={(close) =>
         command.run('undo', {
@@ -75,11 +92,10 @@ const UndoAction = ({ operation }: OperationProps) => {
         })
       }
     >
-      Of {formatCounted(operation.verified.waiting, 'task')} still waiting, those that no worker has taken
-      return to the DLQ under their old ids. Tasks that have started are unchanged.
+      {text}
       {!isFinished(operation) &&
         pending > 0 &&
-        ` ${formatCounted(pending, 'pending task')} will not be restarted.`}
+        ` ${formatCounted(pending, `pending ${unitOf(action)}`)} will not be ${actionTraits[action].done}.`}
     </ConfirmedAction>
   );
 };
@@ -104,7 +120,7 @@ const OperationActions = ({ operation }: OperationProps) => {
         />
       )}
       {!isFinished(operation) && <ActionButton label="Cancel" {...button('cancel')} />}
-      {action === 'restart' && <UndoAction operation={operation} />}
+      {actionTraits[action].isFinal !== true && <UndoAction operation={operation} />}
     </>
   );
 };
@@ -125,13 +141,17 @@ const QueueLinks = ({ names }: { readonly names: readonly string[] }) => (
 
 const OperationFacts = ({ operation }: OperationProps) => {
   const { filter, queues, reason, createdBy, createdAt, finishedAt, verifiedAt } = operation;
-  const { ratePerSecond, canary } = operation;
-  const hasOtherQueues = queues.some((name) => name !== filter.queue);
+  const { ratePerSecond, canary, scheduledAt, priority, toQueue, until } = operation;
+  const hasOtherQueues = queues.some((name) => name !== filter.queue && name !== toQueue);
   return (
     <div className="operation-facts">
       <Facts
         facts={{
-          Filter: <OperationFilter filter={filter} />,
+          Filter: <OperationFilter action={operation.action} filter={filter} />,
+          'New time': scheduledAt !== undefined && <AbsoluteTime at={scheduledAt} />,
+          'New priority': priority !== undefined && String(priority),
+          'New queue': toQueue !== undefined && <QueueLink queue={toQueue} />,
+          Until: until !== undefined && <AbsoluteTime at={until} />,
           Queues: hasOtherQueues && <QueueLinks names={queues} />,
           Reason: reason !== null && <bdi>{reason}</bdi>,
           By: <bdi>{createdBy}</bdi>,
@@ -177,6 +197,11 @@ const failureColumns: readonly Column<RepeatedFailure>[] = [
 const failureReasons: Readonly<Record<OperationFailureCode, string>> = {
   already_restarted: 'they were already restarted',
   task_not_found: 'they were deleted, or their retention had ended',
+  task_not_enqueued: 'they had started, ended or left their queue',
+  task_cancelled: 'they were cancelled',
+  queue_not_found: 'the new queue was deleted',
+  thread_bound_to_queue: 'the two queues do not share their threads',
+  hold_changed: 'their hold had changed',
   internal_error: 'the service failed, and its log has the error',
 };
 
@@ -208,31 +233,43 @@ const outcomes: Readonly<Record<OperationOutcome, { readonly label: string; read
   failed_again: { label: 'failed again', icon: 'dead' },
   removed: { label: 'deleted since', icon: 'paused' },
   deleted: { label: 'deleted', icon: 'done' },
+  done: { label: 'done', icon: 'done' },
   failed: { label: 'not processed', icon: 'backoff' },
   undone: { label: 'returned', icon: 'restarted' },
 };
 
-const outcomesOfDelete: readonly OperationOutcome[] = ['pending', 'deleted', 'failed'];
+const outcomesOf = ({ action }: Operation): readonly OperationOutcome[] => {
+  if (awaitsEnds({ action })) return operationOutcome.exclude(['deleted', 'done']).options;
+  return actionTraits[action].isFinal === true
+    ? ['pending', 'deleted', 'failed']
+    : ['pending', 'done', 'failed', 'undone'];
+};
 
-const outcomeChoices = ({ action }: Operation) =>
-  operationOutcome.options
-    .filter((outcome) => (action === 'delete' ? outcomesOfDelete.includes(outcome) : outcome !== 'deleted'))
-    .map((outcome) => ({ value: outcome, label: outcomes[outcome].label }));
+const outcomeChoices = (operation: Operation) =>
+  outcomesOf(operation).map((outcome) => ({ value: outcome, label: outcomes[outcome].label }));
 
-const taskColumns: readonly Column<OperationTask>[] = [
+const taskCell = (id: string | null) => (id === null ? <Dash /> : <TaskLink id={id} />);
+
+const restartColumns: readonly Column<OperationTask>[] = [
+  { name: 'Dead task', width: 104, cell: ({ id }) => taskCell(id) },
+  { name: 'Restarted as', width: 110, cell: ({ newId }) => taskCell(newId) },
+];
+const taskColumn: Column<OperationTask> = { name: 'Task', width: 104, cell: ({ id }) => taskCell(id) };
+
+const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
   { name: 'Position', width: 64, align: 'end', showsOnPhone: false, cell: ({ place }) => formatCount(place) },
-  { name: 'Dead task', width: 104, cell: ({ id }) => <TaskLink id={id} /> },
-  {
-    name: 'Restarted as',
-    width: 110,
-    cell: ({ newId }) => (newId === null ? <Dash /> : <TaskLink id={newId} />),
-  },
+  ...(awaitsEnds(operation) ? restartColumns : [taskColumn]),
   {
     name: 'Outcome',
     width: 130,
     cell: ({ outcome }) => <StatusBadge status={outcomes[outcome].icon} label={outcomes[outcome].label} />,
   },
-  { name: 'Queue', width: 150, showsOnPhone: false, cell: ({ queue }) => <QueueLink queue={queue} /> },
+  {
+    name: 'Queue',
+    width: 150,
+    showsOnPhone: false,
+    cell: ({ queue }) => (queue === null ? <Dash /> : <QueueLink queue={queue} />),
+  },
   threadColumn({ showsOnPhone: false }),
 ];
 
@@ -241,7 +278,7 @@ const OperationTasks = ({ operation }: OperationProps) => {
   const navigate = route.useNavigate();
   return (
     <Section
-      title="Tasks"
+      title={unitOf(operation.action) === 'task' ? 'Tasks' : 'Threads'}
       aside={
         <ChoiceFilter
           label="Outcome"
@@ -256,7 +293,7 @@ const OperationTasks = ({ operation }: OperationProps) => {
     >
       <LiveTable
         label="Tasks of the operation"
-        columns={taskColumns}
+        columns={columnsOf(operation)}
         list={useOperationTasks(operation.id, outcome)}
         isFiltered={outcome !== undefined}
         emptyText="The operation has no tasks."
@@ -265,7 +302,7 @@ const OperationTasks = ({ operation }: OperationProps) => {
   );
 };
 
-/** A bulk restart or deletion: its progress, its results, and the commands on it. */
+/** An operation: its progress, its results, and the commands on it. */
 export const OperationPage = () => {
   const { operationId } = route.useParams();
   const query = useOperation(operationId);

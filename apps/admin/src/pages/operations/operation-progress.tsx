@@ -1,13 +1,19 @@
-import type { Operation, OperationFilterOut } from '@spool/contracts';
+import {
+  actionTraits,
+  type Operation,
+  type OperationFilterOut,
+  type OperationSubject,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
+import { actionWords } from '../../action-words.js';
 import { useErrorGroup } from '../../api/dead-tasks.js';
 import { QueueLink, ThreadLink } from '../../components/links.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
 import { UntrustedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
-import { operationStatus, type OperationStatus, pendingCount } from './operation-status.js';
+import { awaitsEnds, operationStatus, type OperationStatus, pendingCount } from './operation-status.js';
 import './operations.css';
 
 interface OperationProps {
@@ -21,6 +27,7 @@ const statusIcons: Readonly<Record<OperationStatus, TaskStatus>> = {
   verifying: 'backoff',
   verified: 'done',
   deleted: 'done',
+  done: 'done',
   cancelled: 'paused',
   failed: 'dead',
   undoing: 'running',
@@ -35,7 +42,7 @@ export const OperationBadge = ({ operation }: OperationProps) => {
 
 export const OperationLink = ({ operation: { id, action } }: OperationProps) => (
   <Link to="/operations/$operationId" params={{ operationId: id }}>
-    {action === 'restart' ? 'Restart' : 'Deletion'} <span className="untrusted">{id}</span>
+    {actionWords[action].noun} <span className="untrusted">{id}</span>
   </Link>
 );
 
@@ -54,7 +61,11 @@ const restartOutcomes = ({ verified }: Operation): OutcomeCount[] => [
 ];
 
 const otherOutcomes = (operation: Operation): OutcomeCount[] => [
-  { name: 'returned to the DLQ', tone: 'returned', count: operation.undone },
+  {
+    name: awaitsEnds(operation) ? 'returned to the DLQ' : 'undone',
+    tone: 'returned',
+    count: operation.undone,
+  },
   { name: 'not processed', tone: 'failed', count: operation.failed },
   { name: 'pending', tone: 'pending', count: pendingCount(operation) },
 ];
@@ -68,10 +79,9 @@ interface ProgressBarProps extends OperationProps {
 
 /** The outcomes of all tasks of an operation as one bar. */
 export const ProgressBar = ({ operation, isSlim = false }: ProgressBarProps) => {
-  const processed: OutcomeCount[] =
-    operation.action === 'restart'
-      ? restartOutcomes(operation)
-      : [{ name: 'deleted', tone: 'done', count: operation.done }];
+  const processed: OutcomeCount[] = awaitsEnds(operation)
+    ? restartOutcomes(operation)
+    : [{ name: actionTraits[operation.action].done, tone: 'done', count: operation.done }];
   const outcomes = [...processed, ...otherOutcomes(operation)].filter(isPresent);
   return (
     <div className="progress">
@@ -119,16 +129,16 @@ export const OperationReport = ({ operation }: OperationProps) => {
   );
   return (
     <div className="report">
-      {action === 'restart' && (
+      {awaitsEnds(operation) && (
         <dl className="report-sum" aria-label="Outcomes of the restarted tasks">
-          <ReportTerm name="restarted" count={done} />
+          <ReportTerm name={actionTraits[action].done} count={done} />
           {restarted.map((outcome, index) => (
             <ReportTerm key={outcome.name} {...outcome} sign={index === 0 ? '=' : '+'} />
           ))}
         </dl>
       )}
       <dl className="report-rest">
-        {action === 'delete' && <ReportTerm name="deleted" tone="done" count={done} />}
+        {!awaitsEnds(operation) && <ReportTerm name={actionTraits[action].done} tone="done" count={done} />}
         {otherOutcomes(operation)
           .filter(isPresent)
           .map((outcome) => (
@@ -155,7 +165,17 @@ const GroupLink = ({ group, queue }: { readonly group: string; readonly queue: s
   );
 };
 
-const partsOf = (filter: OperationFilterOut): Readonly<Record<string, ReactNode>> => {
+/** The event whose time the filter bounds. */
+const events: Readonly<Record<OperationSubject, string>> = {
+  'dead task': 'died',
+  'enqueued task': 'enqueued',
+  'cancelled task': 'cancelled',
+  thread: 'enqueued',
+  'held thread': 'held',
+  'failed thread': 'held',
+};
+
+const partsOf = (filter: OperationFilterOut, event: string): Readonly<Record<string, ReactNode>> => {
   const { ids, queue, threadId, type, tag, errorType, group, from, to } = filter;
   return {
     tasks: ids !== undefined && (ids.length === 1 ? ids[0] : `${ids.length} selected`),
@@ -163,17 +183,21 @@ const partsOf = (filter: OperationFilterOut): Readonly<Record<string, ReactNode>
     thread: threadId !== undefined && <ThreadLink threadId={threadId} queue={queue ?? null} />,
     type: type !== undefined && <UntrustedText text={type} />,
     tag: tag !== undefined && <UntrustedText text={tag} />,
+    phase: filter.phase ?? false,
+    priority: filter.priority ?? false,
+    'limit key': filter.limitKey !== undefined && <UntrustedText text={filter.limitKey} />,
     'error type': errorType !== undefined && <UntrustedText text={errorType} />,
     error: group !== undefined && <GroupLink group={group} queue={queue} />,
-    'died from': from !== undefined && <AbsoluteTime at={from} />,
-    'died before': to !== undefined && <AbsoluteTime at={to} />,
+    [`${event} from`]: from !== undefined && <AbsoluteTime at={from} />,
+    [`${event} before`]: to !== undefined && <AbsoluteTime at={to} />,
   };
 };
 
 /** The filter of an operation as a list. */
-export const OperationFilter = ({ filter }: { readonly filter: OperationFilterOut }) => {
-  const parts = Object.entries(partsOf(filter)).filter(([, value]) => value !== false);
-  if (parts.length === 0) return 'every dead task';
+export const OperationFilter = ({ action, filter }: Pick<Operation, 'action' | 'filter'>) => {
+  const { subject } = actionTraits[action];
+  const parts = Object.entries(partsOf(filter, events[subject])).filter(([, value]) => value !== false);
+  if (parts.length === 0) return `every ${subject}`;
   return (
     <ul className="operation-filter">
       {parts.map(([name, value]) => (

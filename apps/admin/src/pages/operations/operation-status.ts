@@ -1,15 +1,26 @@
-import type { Operation } from '@spool/contracts';
+import { actionTraits, type Operation, unitOf } from '@spool/contracts';
+import { actionWords } from '../../action-words.js';
 import { formatCount, formatCounted } from '../../format.js';
 
 /** The status of an operation. A completed restart is `verified` once the outcome of every task is known. */
 export type OperationStatus =
-  Exclude<Operation['state'], 'completed'> | 'verifying' | 'verified' | 'deleted' | 'undoing' | 'undone';
+  | Exclude<Operation['state'], 'completed'>
+  | 'verifying'
+  | 'verified'
+  | 'deleted'
+  | 'done'
+  | 'undoing'
+  | 'undone';
+
+/** Whether an operation runs dead tasks again, and counts how they end. */
+export const awaitsEnds = ({ action }: Pick<Operation, 'action'>): boolean =>
+  actionTraits[action].awaitsEnds === true;
 
 /** Returns the status of an operation. */
 export const operationStatus = ({ state, undo, action, verifiedAt }: Operation): OperationStatus => {
   if (undo !== null) return undo === 'running' ? 'undoing' : 'undone';
   if (state !== 'completed') return state;
-  if (action === 'delete') return 'deleted';
+  if (!awaitsEnds({ action })) return actionTraits[action].done === 'deleted' ? 'deleted' : 'done';
   return verifiedAt === null ? 'verifying' : 'verified';
 };
 
@@ -33,10 +44,8 @@ const describeResults = ({ verified: { passed, failedAgain, deleted, waiting } }
 
 const describeProgress = (operation: Operation): string => {
   const { action, done, total } = operation;
-  const progress = `${formatCount(done)} of ${formatCount(total)}`;
-  return action === 'delete'
-    ? `${progress} are deleted.`
-    : `${progress} are restarted: ${describeResults(operation)}.`;
+  const progress = `${formatCount(done)} of ${formatCount(total)} are ${actionTraits[action].done}`;
+  return awaitsEnds(operation) ? `${progress}: ${describeResults(operation)}.` : `${progress}.`;
 };
 
 const describeCanary = (operation: Operation): string => {
@@ -54,21 +63,29 @@ const describePaused = (operation: Operation): string => {
 
 const describeCompleted = (operation: Operation): string => {
   const { action, done, total, failed, verifiedAt } = operation;
-  if (total === 0) return 'The filter matched no dead task.';
-  const failures = failed === 0 ? '' : ` ${formatCounted(failed, 'task')} could not be processed.`;
-  if (action === 'delete') return `${formatCounted(done, 'task')} are deleted.${failures}`;
+  if (total === 0) return `The filter matched no ${actionTraits[action].subject}.`;
+  const failures = failed === 0 ? '' : ` ${formatCounted(failed, unitOf(action))} could not be processed.`;
+  if (!awaitsEnds(operation))
+    return `${formatCounted(done, unitOf(action))} ${done === 1 ? 'is' : 'are'} ${actionTraits[action].done}.${failures}`;
   return verifiedAt === null
     ? `All are restarted, and verification is in progress: ${describeResults(operation)}.${failures}`
     : `Completed and verified: ${describeResults(operation)}.${failures}`;
 };
 
 const describeCancelled = (operation: Operation): string => {
-  const pending = formatCounted(pendingCount(operation), 'task');
+  const pending = formatCounted(pendingCount(operation), unitOf(operation.action));
+  const place = actionTraits[operation.action].subject === 'dead task' ? 'in the DLQ' : 'unchanged';
   const progress = operation.done === 0 ? '' : ` ${describeProgress(operation)}`;
-  return `Cancelled: ${pending} stay in the DLQ.${progress}`;
+  return `Cancelled: ${pending} stay ${place}.${progress}`;
 };
 
-const describeUndo = ({ undo, undone, done, verified: { waiting } }: Operation): string => {
+const describeUndo = ({ action, undo, undone, done }: Operation): string => {
+  const count = formatCounted(undone, unitOf(action));
+  if (undo === 'running') return `The undo is in progress: ${count} so far.`;
+  return `Undone for ${count}${done === 0 ? '' : `; ${formatCount(done)} had changed since`}.`;
+};
+
+const describeUndoneRestart = ({ undo, undone, done, verified: { waiting } }: Operation): string => {
   if (undo === 'running')
     return `Tasks that have not started are returned to the DLQ: ${formatCount(undone)} so far.`;
   const kept = done === 0 ? '' : `; ${formatCount(done)} had already started and are unchanged`;
@@ -78,7 +95,8 @@ const describeUndo = ({ undo, undone, done, verified: { waiting } }: Operation):
 
 /** Describes the progress and the results of an operation in one or two sentences. */
 export const describeOperation = (operation: Operation): string => {
-  if (operation.undo !== null) return describeUndo(operation);
+  if (operation.undo !== null)
+    return awaitsEnds(operation) ? describeUndoneRestart(operation) : describeUndo(operation);
   switch (operation.state) {
     case 'running':
       return describeProgress(operation);
@@ -97,4 +115,4 @@ export const describeOperation = (operation: Operation): string => {
 
 /** Returns the heading of an operation. */
 export const operationTitle = ({ id, action, total }: Operation): string =>
-  `${action === 'restart' ? 'Restart' : 'Deletion'} of ${formatCounted(total, 'task')}, operation ${id}`;
+  `${actionWords[action].noun} of ${formatCounted(total, unitOf(action))}, operation ${id}`;

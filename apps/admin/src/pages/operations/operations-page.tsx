@@ -36,7 +36,7 @@ const columns: readonly Column<Operation>[] = [
   timeColumn('Started', ({ createdAt }) => createdAt),
 ];
 
-/** Bulk restarts and deletions, newest first. */
+/** Operations, newest first. */
 export const OperationsPage = () => {
   const navigate = route.useNavigate();
   return (
@@ -46,7 +46,7 @@ export const OperationsPage = () => {
         label="Operations"
         columns={columns}
         list={useOperations()}
-        emptyText="Bulk restarts and deletions of dead tasks are listed here."
+        emptyText="Bulk actions on tasks and threads are listed here."
         onOpen={({ id }) => void navigate({ to: '/operations/$operationId', params: { operationId: id } })}
       />
     </Page>

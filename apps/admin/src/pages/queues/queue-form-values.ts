@@ -22,11 +22,9 @@ const number = z.string().transform((text, context) => {
 
 const choice = z.string();
 
-/** A number whose field may be empty. */
-const optionalNumber = z
-  .string()
-  .transform((text) => (text.trim() === '' ? undefined : text))
-  .pipe(number.optional());
+/** A field that may be empty. */
+const optionalText = z.string().transform((text) => (text.trim() === '' ? undefined : text));
+const optionalNumber = optionalText.pipe(number.optional());
 
 const limit = z.object({
   maxInProgress: optionalNumber,
@@ -54,7 +52,11 @@ export const configurationForm = z
     deadLetter: z
       .object({ mode: choice, queue: z.string() })
       .transform(({ mode, queue }) => (mode === 'forward' && queue !== '' ? { mode, queue } : { mode })),
-    retention: z.object({ completedMs: duration, deadMs: duration }),
+    retention: z.object({
+      completedMs: duration,
+      deadMs: duration,
+      cancelledMs: optionalText.pipe(duration.optional()),
+    }),
     dedupWindowMs: duration,
     ordering: choice,
     retryOrder: choice,
@@ -90,6 +92,10 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   retention: {
     completedMs: formatExactDuration(configuration.retention.completedMs),
     deadMs: formatExactDuration(configuration.retention.deadMs),
+    cancelledMs:
+      configuration.retention.cancelledMs === undefined
+        ? ''
+        : formatExactDuration(configuration.retention.cancelledMs),
   },
   dedupWindowMs: formatExactDuration(configuration.dedupWindowMs),
   ordering: configuration.ordering,

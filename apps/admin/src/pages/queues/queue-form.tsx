@@ -126,6 +126,11 @@ const ConfigurationFields = () => {
         />
         <TextField name="retention.completedMs" label="Completed tasks are kept" />
         <TextField name="retention.deadMs" label="Dead tasks are kept" />
+        <TextField
+          name="retention.cancelledMs"
+          label="Cancelled tasks are kept"
+          placeholder="as long as dead ones"
+        />
       </FieldGroup>
       <FieldGroup title="Order and threads">
         <ChoiceField name="ordering" label="Order" data={orderings} />

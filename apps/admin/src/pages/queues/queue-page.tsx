@@ -17,6 +17,7 @@ import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useDeleteQueue, useQueue, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useAllWorkers } from '../../api/workers.js';
+import { PurgeAction } from '../../components/bulk-actions.js';
 import { ActionButton, ConfirmedAction, DialogButtons } from '../../components/buttons.js';
 import { ErrorGroupTable } from '../../components/error-groups.js';
 import { PartResult, QueryResult } from '../../components/error-notice.js';
@@ -172,6 +173,7 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
       <LookAheadAction queue={queue.name} />
       <PauseControl queue={queue} variant="default" size="xs" />
       <ActionButton label="Configure" disabledReason={useMissingPermission('admin')} onClick={onConfigure} />
+      <PurgeAction queue={queue.name} />
       <DeleteAction queue={queue} />
     </PageActions>
   </>
@@ -242,6 +244,7 @@ const Configuration = ({ queue }: QueueProps) => (
         'Maximum run time': queue.maxRunMs === 0 ? 'no limit' : formatExactDuration(queue.maxRunMs),
         'Dead tasks': <DeadLetterPolicy queue={queue} />,
         'Completed tasks': `kept ${formatExactDuration(queue.retention.completedMs)}`,
+        'Cancelled tasks': `kept ${formatExactDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)}`,
         'Dedup window': formatExactDuration(queue.dedupWindowMs),
         Order: queue.ordering === 'fair' ? 'fair: threads take turns' : 'earliest first',
         'A retry': queue.retryOrder === 'block' ? 'blocks its thread' : 'may be passed',

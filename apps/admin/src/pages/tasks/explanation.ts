@@ -7,6 +7,7 @@ const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
   DEAD: 'It is dead: it runs again only when an operator restarts it.',
   RESTARTED: 'It was restarted as a new task.',
   FORWARDED: 'It was forwarded to another queue as a new task.',
+  CANCELLED: 'It is cancelled. It can be restored until its retention ends.',
 };
 
 const taskLabel = (id: string | undefined): string => (id === undefined ? 'another task' : `task ${id}`);

@@ -11,9 +11,11 @@ import { useEffect } from 'react';
 import { useQueueNames } from '../../api/queues.js';
 import { useSuggestions, useTasks } from '../../api/search.js';
 import { useWorkerIds } from '../../api/workers.js';
+import { TaskBulkMenu } from '../../components/bulk-actions.js';
 import { FilterBar, type FilterField } from '../../components/filter-bar.js';
 import { QueueLink, threadColumn } from '../../components/links.js';
 import { Page } from '../../components/page.js';
+import { PageActions } from '../../components/page-actions.js';
 import { TaskPanel } from '../../components/task-details.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
 import { Dash, UntrustedText } from '../../components/text.js';
@@ -131,6 +133,11 @@ export const TasksPage = () => {
   return (
     <Page
       title="Tasks"
+      aside={
+        <PageActions>
+          <TaskBulkMenu text={q ?? ''} />
+        </PageActions>
+      }
       isFullHeight
       panel={
         open !== undefined && (

@@ -3,9 +3,11 @@ import type { HeldThread, ThreadSummary } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { z } from 'zod';
 import { useHeldThreads, useThreads } from '../../api/threads.js';
+import { BulkMenu } from '../../components/bulk-actions.js';
 import { QueueFilter, TextFilter } from '../../components/filters.js';
 import { Member, threadColumn, visibleTask } from '../../components/links.js';
 import { Page } from '../../components/page.js';
+import { PageActions } from '../../components/page-actions.js';
 import { Dash, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import type { ThreadsSearch } from '../../routes/search.js';
@@ -112,7 +114,23 @@ export const ThreadsPage = () => {
   const filterBy = (change: Partial<ThreadsSearch>) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace: true });
   return (
-    <Page title="Threads" isFullHeight>
+    <Page
+      title="Threads"
+      isFullHeight
+      aside={
+        <PageActions>
+          <BulkMenu
+            actions={show === 'held' ? ['release', 'retry', 'skip', 'drop'] : ['hold']}
+            filter={() => ({ queue })}
+            disabledReason={
+              show === undefined && prefix !== undefined
+                ? 'A bulk change cannot select by the beginning of an id.'
+                : null
+            }
+          />
+        </PageActions>
+      }
+    >
       <search className="filters" aria-label="Filter threads">
         <NativeSelect
           label="Show"

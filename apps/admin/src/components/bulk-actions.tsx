@@ -1,0 +1,91 @@
+import { Button, Menu } from '@mantine/core';
+import { actionTraits, compileFilter, type OperationAction } from '@spool/contracts';
+import { useNavigate } from '@tanstack/react-router';
+import { actionWords } from '../action-words.js';
+import { useMissingPermission } from '../api/session.js';
+import type { BulkActionSearch } from '../routes/search.js';
+import { ActionButton } from './buttons.js';
+
+interface BulkMenuProps {
+  readonly actions: readonly OperationAction[];
+  /** Returns the filter at the time of the click. */
+  readonly filter: () => BulkActionSearch;
+  readonly disabledReason?: string | null;
+}
+
+const label = 'Change all';
+
+/** A menu of actions on everything that a list matches. Each opens its plan. */
+export const BulkMenu = ({ actions, filter, disabledReason = null }: BulkMenuProps) => {
+  const navigate = useNavigate();
+  const reason = useMissingPermission('operate') ?? disabledReason;
+  if (reason !== null)
+    return <ActionButton label={label} disabledReason={reason} onClick={() => undefined} />;
+  return (
+    <Menu position="bottom-end" withInitialFocusPlaceholder={false}>
+      <Menu.Target>
+        <Button variant="default" size="xs">
+          {label}
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {actions.map((action) => (
+          <Menu.Item
+            key={action}
+            onClick={() => void navigate({ to: '/operations/plan', search: { action, ...filter() } })}
+          >
+            {actionWords[action].verb} {actionTraits[action].subject}s…
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+};
+
+const agoOf = (ageMs: number | undefined): string | undefined =>
+  ageMs === undefined ? undefined : new Date(Date.now() - ageMs).toISOString();
+
+/** An operation must not select more than the list shows, so a filter that it does not have disables the menu. */
+const findObstacle = ({ values, texts, issues }: ReturnType<typeof compileFilter>): string | null => {
+  const { state = 'ENQUEUED', minAgeMs, maxAgeMs } = values;
+  if (issues.length > 0) return 'Correct the filter first.';
+  if (texts.length > 0)
+    return 'A bulk change needs exact filters: no words, wildcards, workers, errors or payloads.';
+  if (state === 'ENQUEUED') return null;
+  if (state !== 'CANCELLED') return 'Only enqueued and cancelled tasks can be changed here.';
+  return (minAgeMs ?? maxAgeMs) === undefined ? null : 'Cancelled tasks cannot be selected by age.';
+};
+
+/** The bulk actions on the tasks that the text of a filter matches. */
+export const TaskBulkMenu = ({ text }: { readonly text: string }) => {
+  const compiled = compileFilter(text);
+  const { state, threadId, priority, minAgeMs, maxAgeMs, ...others } = compiled.values;
+  return (
+    <BulkMenu
+      actions={
+        state === 'CANCELLED' ? ['restore'] : ['reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge']
+      }
+      disabledReason={findObstacle(compiled)}
+      filter={() => ({
+        ...others,
+        thread: threadId,
+        priority: priority?.toString(),
+        from: agoOf(maxAgeMs),
+        to: agoOf(minAgeMs),
+      })}
+    />
+  );
+};
+
+/** Opens the plan of a queue's purge. */
+export const PurgeAction = ({ queue }: { readonly queue: string }) => {
+  const navigate = useNavigate();
+  return (
+    <ActionButton
+      label="Purge"
+      isDestructive
+      disabledReason={useMissingPermission('operate')}
+      onClick={() => void navigate({ to: '/operations/plan', search: { action: 'purge', queue } })}
+    />
+  );
+};

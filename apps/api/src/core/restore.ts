@@ -1,0 +1,79 @@
+import { TransactionConflict } from '../database/database-error.js';
+import { type CancelledTask, insertRestored, readCancelled } from '../store/cancelled-tasks.js';
+import { deleteFinished, lockFinished } from '../store/finished-tasks.js';
+import { lockQueuesShared, threadScopeOf } from '../store/queues.js';
+import { groupBy, idsOf } from '../store/sql.js';
+import { lockOrCreateThreads, threadKeyOf } from '../store/threads.js';
+import { changeTasks } from './change-tasks.js';
+import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
+import type { TaskTransaction } from './task-transactions.js';
+
+/**
+ * Makes the cancelled tasks among these ids ENQUEUED again, each with its id, time and attempts (R26). Returns their ids.
+ * Throws {@link TransactionConflict} when one was restored or deleted between its read and its lock.
+ */
+export const restoreCancelled = async (
+  transaction: TaskTransaction,
+  wanted: readonly string[],
+): Promise<Set<string>> => {
+  const { sql, counters } = transaction;
+  const cancelled = await readCancelled(sql, wanted);
+  const pinnedIds = new Set(idsOf(cancelled.filter(({ wasPinned }) => wasPinned)));
+  const ids = await insertAsWaiting(transaction, cancelled);
+  if (ids.length === 0) return new Set();
+  const locked = await loadLockedTasks(transaction, ids, { areHeld: false });
+  const tasks = [...locked.tasks.values()];
+  for (const { queueId } of tasks) {
+    counters.add(queueId, 'live', 1);
+    counters.add(queueId, 'waiting', 1);
+  }
+  await changeTasks(
+    transaction,
+    withTasksCounted(locked),
+    tasks.map(({ id, scheduledAtMs, attempt }) => ({
+      kind: 'returned',
+      id,
+      scheduledAtMs,
+      attempt,
+      takesFront: pinnedIds.has(id),
+    })),
+  );
+  // Finished tasks come after live ones in the lock order.
+  const finished = await lockFinished(sql, ids);
+  if (ids.some((id) => !locked.tasks.has(id) || finished.get(id)?.state !== 'CANCELLED'))
+    throw new TransactionConflict('A task to be restored moved meanwhile.');
+  await deleteFinished(sql, ids);
+  return new Set(ids);
+};
+
+/** Copies cancelled tasks into the threads that their thread ids name now; returns their ids. */
+const insertAsWaiting = async (
+  { sql }: TaskTransaction,
+  cancelled: readonly CancelledTask[],
+): Promise<string[]> => {
+  const queues = await lockQueuesShared(
+    sql,
+    cancelled.map(({ queueId }) => queueId),
+  );
+  const tasks = cancelled.flatMap(({ id, queueId, threadId }) => {
+    const queue = queues.get(queueId);
+    if (queue === undefined) return [];
+    const scopeQueueId = threadScopeOf(queue);
+    const thread =
+      threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
+    return { id, thread, threadKey: thread?.key ?? null };
+  });
+  const threads = tasks.flatMap(({ thread }) => thread ?? []);
+  if (threads.length > 0) lockOrCreateThreads(sql, threads);
+  if (tasks.length > 0) insertRestored(sql, tasks);
+  return idsOf(tasks);
+};
+
+/** The rows of the threads do not count the inserted members yet. */
+const withTasksCounted = (locked: LockedTasks): LockedTasks => {
+  const members = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
+  const threads = new Map(locked.threads);
+  for (const [key, thread] of locked.threads)
+    threads.set(key, { ...thread, size: thread.size + (members.get(key)?.length ?? 0) });
+  return { ...locked, threads };
+};

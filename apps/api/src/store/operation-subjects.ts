@@ -1,0 +1,301 @@
+import {
+  actionTraits,
+  type OperationAction,
+  type OperationFilter,
+  type OperationParameters,
+  type OperationPreview,
+} from '@spool/contracts';
+import type { Sql } from '../database/pipelined-session.js';
+import { isPinnedTask } from './cancelled-tasks.js';
+import { deadTaskSearch } from './dead-task-search.js';
+import { finishedState } from './finished-tasks.js';
+import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
+import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
+import { liveConditions, sharedConditions } from './task-search.js';
+import { fromView } from './task-views.js';
+
+/** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
+export interface OperationSelection extends Omit<OperationFilter, 'queue' | 'threadId'> {
+  readonly action: OperationAction;
+  /** Null for every queue. */
+  readonly queueIds: readonly number[] | null;
+  /** Null for any thread. */
+  readonly threadKeys: readonly string[] | null;
+}
+
+/** Whether a dead task `t` is pending in an operation on dead tasks that has not ended. */
+export const isDeadTaskTaken = `EXISTS (
+  SELECT 1 FROM operation_tasks p FORCE INDEX (operation_tasks_by_task)
+  STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id
+  WHERE p.task_id = t.id AND p.outcome = ${outcomeNumber.pending} AND w.state IN ('running', 'canary', 'paused')
+    AND w.action IN ('restart', 'delete'))`;
+
+const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at';
+
+const deadTasks = (selection: OperationSelection): Prepared => {
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  return [
+    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned
+     FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}`,
+    parameters,
+  ];
+};
+
+const timeConditions = (column: string, { from, to }: OperationSelection): Condition[] => {
+  const conditions: Condition[] = [];
+  if (from !== undefined) conditions.push([`${column} >= ?`, new Date(from)]);
+  if (to !== undefined) conditions.push([`${column} < ?`, new Date(to)]);
+  return conditions;
+};
+
+/** Tasks `t` that match the filters of a list and further conditions; `since` is the column that the times bound. */
+const tasksIn = (
+  { from, since, isPinned }: Readonly<Record<'from' | 'since' | 'isPinned', string>>,
+  selection: OperationSelection,
+  further: readonly Condition[],
+): Prepared => {
+  const conditions = [
+    ...sharedConditions({ ...selection, from: undefined, to: undefined }),
+    ...timeConditions(since, selection),
+    ...further,
+  ];
+  const { ids } = selection;
+  if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)]);
+  return [
+    `SELECT ${taskColumns}, ${since} AS since, NULL AS error_group, ${isPinned} AS is_pinned
+     ${from} WHERE ${whereOf(conditions)}`,
+    valuesOf(conditions),
+  ];
+};
+
+const liveIndexOf = ({ ids, threadKeys, queueIds }: OperationSelection): string => {
+  if (ids !== undefined) return 'PRIMARY';
+  if (threadKeys !== null) return 'tasks_line';
+  return queueIds === null ? 'PRIMARY' : 'tasks_ready';
+};
+
+const liveTasks = (selection: OperationSelection, further: readonly Condition[]): Prepared =>
+  tasksIn(
+    { from: fromView('tasks', liveIndexOf(selection)), since: 't.enqueued_at', isPinned: isPinnedTask },
+    selection,
+    further,
+  );
+
+/** The index has the cancelled tasks of each queue side by side, so the join begins with the queues. */
+const cancelledTasks = (selection: OperationSelection): Prepared => {
+  const from =
+    selection.ids === undefined
+      ? 'FROM queues q STRAIGHT_JOIN finished_tasks t FORCE INDEX (finished_tasks_by_end) ON t.queue_id = q.id'
+      : fromView('finished_tasks');
+  return tasksIn({ from, since: 't.finished_at', isPinned: 't.pinned' }, selection, [
+    [`t.state = ${finishedState.CANCELLED}`],
+  ]);
+};
+
+/** The threads without a hold that have a matching member, running or not. */
+const unheldThreads = (selection: OperationSelection): Prepared => {
+  const [members, parameters] = liveTasks(selection, liveConditions({ phase: selection.phase }));
+  return [
+    `SELECT ${noTaskId} AS id, MIN(m.queue_id) AS queue_id, m.thread_key, MIN(m.thread_id) AS thread_id,
+       MIN(m.scheduled_at) AS scheduled_at, MIN(m.since) AS since, NULL AS error_group, FALSE AS is_pinned
+     FROM (${members}) m LEFT JOIN thread_holds o ON o.thread_key = m.thread_key
+     WHERE m.thread_key IS NOT NULL AND o.thread_key IS NULL GROUP BY m.thread_key`,
+    parameters,
+  ];
+};
+
+const heldThreads = (selection: OperationSelection, further: readonly Condition[]): Prepared => {
+  const { queueIds, threadKeys, group, ids } = selection;
+  const conditions = [...timeConditions('held_at', selection), ...further];
+  if (queueIds !== null) conditions.push(['queue_id IN (?)', queueIds]);
+  if (threadKeys !== null) conditions.push(['thread_key IN (?)', keyValues(threadKeys)]);
+  if (group !== undefined) conditions.push(['error_group = ?', Buffer.from(group, 'hex')]);
+  if (ids !== undefined) conditions.push(['dead_task_id IN (?)', idValues(ids)]);
+  return [
+    `SELECT COALESCE(dead_task_id, ${noTaskId}) AS id, queue_id, thread_key, thread_id, held_at AS scheduled_at,
+       held_at AS since, error_group, FALSE AS is_pinned
+     FROM thread_holds WHERE ${whereOf(conditions)}`,
+    valuesOf(conditions),
+  ];
+};
+
+/** Selects one row a subject, with {@link taskColumns}, `since`, `error_group` and `is_pinned`. */
+const selectSubjects = (selection: OperationSelection): Prepared => {
+  switch (actionTraits[selection.action].subject) {
+    case 'dead task':
+      return deadTasks(selection);
+    case 'enqueued task':
+      return liveTasks(selection, liveConditions({ state: 'ENQUEUED', phase: selection.phase }));
+    case 'cancelled task':
+      return cancelledTasks(selection);
+    case 'thread':
+      return unheldThreads(selection);
+    case 'held thread':
+      return heldThreads(selection, []);
+    case 'failed thread':
+      return heldThreads(selection, [['dead_task_id IS NOT NULL']]);
+  }
+};
+
+/** No row has this queue, and SQL has no empty list. */
+const noQueueId = -1;
+
+const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
+  restart: isDeadTaskTaken,
+  delete: isDeadTaskTaken,
+  release: `(t.id <> ${noTaskId})`,
+};
+
+/** The subjects as a derived table `t`, and the condition for those that are left out. */
+const subjectsOf = (selection: OperationSelection) => {
+  const queueIds = selection.queueIds?.length === 0 ? [noQueueId] : selection.queueIds;
+  const [select, parameters] = selectSubjects({ ...selection, queueIds });
+  return {
+    table: `/* scan: everything that the filter selects */ (${select}) t`,
+    parameters,
+    isExcluded: exclusions[selection.action] ?? 'FALSE',
+  };
+};
+
+const readCount = async (sql: Sql, ...[statement, parameters]: Prepared): Promise<number> => {
+  const [row] = await sql.rows<{ count: string | number }>(statement, parameters);
+  return Number(row?.count ?? 0);
+};
+
+/** How many subjects a selection has, counted up to `max`. */
+export const countSelected = (sql: Sql, selection: OperationSelection, max: number): Promise<number> => {
+  const { table, parameters } = subjectsOf(selection);
+  return readCount(sql, `SELECT COUNT(*) AS count FROM (SELECT 1 FROM ${table} LIMIT ?) found`, [
+    ...parameters,
+    max,
+  ]);
+};
+
+/**
+ * The order of an operation's subjects `c`, in which none passes another member of its thread between two steps (R25).
+ * Tasks that leave or are postponed go last first; tasks that join or are brought forward go first first.
+ */
+const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters): Prepared => {
+  if (action === 'cancel' || action === 'purge') return ['c.is_pinned, c.scheduled_at DESC, c.id DESC', []];
+  if (scheduledAt === undefined) return ['c.is_pinned DESC, c.scheduled_at, c.id', []];
+  const time = new Date(scheduledAt);
+  return [
+    'ABS(TIMESTAMPDIFF(MICROSECOND, c.scheduled_at, ?)), IF(c.scheduled_at < ?, -c.id, c.id)',
+    [time, time],
+  ];
+};
+
+/** Lets an operation cover up to `max` subjects of a selection, without those left out; returns how many. */
+export const coverSelected = async (
+  sql: Sql,
+  operation: { readonly id: string; readonly parameters: OperationParameters },
+  selection: OperationSelection,
+  max: number,
+): Promise<number> => {
+  const { table, parameters, isExcluded } = subjectsOf(selection);
+  const [order, orderValues] = orderOf(selection.action, operation.parameters);
+  const statement = `
+    INSERT INTO operation_tasks (operation_id, place, task_id, queue_id, thread_key, thread_id, died_at, error_group, outcome)
+    SELECT ?, ROW_NUMBER() OVER (ORDER BY ${order}), c.id, c.queue_id, c.thread_key, c.thread_id, c.since, c.error_group,
+      ${outcomeNumber.pending}
+    FROM (SELECT t.* FROM ${table} WHERE NOT ${isExcluded} LIMIT ?) c`;
+  return (await sql.change(statement, [operation.id, ...orderValues, ...parameters, max])).affectedRows;
+};
+
+const insertQueues = `
+  INSERT /* scan: every task of the operation */ INTO operation_queues (operation_id, queue_id, name)
+  SELECT ?, c.queue_id, COALESCE(q.name, '${noQueueName}')
+  FROM (SELECT DISTINCT queue_id FROM operation_tasks WHERE operation_id = ?) c
+  LEFT JOIN queues q ON q.id = c.queue_id`;
+const insertQueuesById = `
+  INSERT INTO operation_queues (operation_id, queue_id, name) SELECT ?, q.id, q.name FROM queues q FORCE INDEX (PRIMARY)
+  WHERE q.id IN (?) ON DUPLICATE KEY UPDATE name = VALUES(name)`;
+const insertEveryQueue = `
+  INSERT /* scan: every queue */ INTO operation_queues (operation_id, queue_id, name)
+  SELECT ?, q.id, q.name FROM queues q`;
+
+/** Adds queues to those that a caller must cover to see an operation. */
+export const addCoveredQueues = async (
+  sql: Sql,
+  operationId: string,
+  queueIds: readonly number[],
+): Promise<void> => {
+  await sql.change(insertQueuesById, [operationId, queueIds]);
+};
+
+/** Stores the queues of an operation's tasks; where it covers none, the queues that were searched (null for every one). */
+export const storeCoveredQueues = async (
+  sql: Sql,
+  operationId: string,
+  searched: readonly number[] | null,
+): Promise<void> => {
+  const { affectedRows } = await sql.change(insertQueues, [operationId, operationId]);
+  if (affectedRows > 0 || searched?.length === 0) return;
+  if (searched === null) await sql.change(insertEveryQueue, [operationId]);
+  else await addCoveredQueues(sql, operationId, searched);
+};
+
+/** The subjects of one queue that an operation would find. */
+export interface SelectedOfQueue {
+  /** Null for holds that are listed under no queue. */
+  readonly queue: string | null;
+  readonly isPaused: boolean;
+  readonly count: number;
+  /** Those that are left out. */
+  readonly excluded: number;
+  /** Those that would be done and have no thread. */
+  readonly withoutThread: number;
+}
+
+interface QueueRow {
+  name: string | null;
+  paused: number;
+  count: string | number;
+  excluded: string | number | null;
+  without_thread: string | number | null;
+}
+
+/** Counts what a selection finds, by queue. */
+export const countByQueue = async (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
+  const { table, parameters, isExcluded } = subjectsOf(selection);
+  const statement = `
+    SELECT q.name, q.paused, c.count, c.excluded, c.without_thread FROM (
+      SELECT f.queue_id, COUNT(*) AS count, SUM(f.excluded) AS excluded, SUM(f.is_free AND NOT f.excluded) AS without_thread
+      FROM (SELECT t.queue_id, t.thread_key IS NULL AS is_free, ${isExcluded} AS excluded FROM ${table}) f
+      GROUP BY f.queue_id) c
+    LEFT JOIN queues q ON q.id = c.queue_id ORDER BY q.name`;
+  return (await sql.rows<QueueRow>(statement, parameters)).map((row) => ({
+    queue: row.name,
+    isPaused: row.paused === 1,
+    count: Number(row.count),
+    excluded: Number(row.excluded ?? 0),
+    withoutThread: Number(row.without_thread ?? 0),
+  }));
+};
+
+/** Counts the threads that a selection touches. A thread that spans queues counts once. */
+export const countThreadsTouched = (sql: Sql, selection: OperationSelection): Promise<number> => {
+  const { table, parameters, isExcluded } = subjectsOf(selection);
+  return readCount(
+    sql,
+    `SELECT COUNT(DISTINCT t.thread_key) AS count FROM ${table} WHERE NOT ${isExcluded}`,
+    parameters,
+  );
+};
+
+const sampleSize = 10;
+
+/** Some of the subjects of a selection. */
+export const selectSample = async (
+  sql: Sql,
+  selection: OperationSelection,
+): Promise<OperationPreview['sample']> => {
+  const { table, parameters, isExcluded } = subjectsOf(selection);
+  const rows = await sql.rows<{ id: string | null; name: string | null; thread_id: Buffer | null }>(
+    `SELECT NULLIF(c.id, ${noTaskId}) AS id, q.name, c.thread_id
+     FROM (SELECT t.* FROM ${table} WHERE NOT ${isExcluded} LIMIT ${sampleSize}) c
+     LEFT JOIN queues q ON q.id = c.queue_id ORDER BY c.id, c.thread_id`,
+    parameters,
+  );
+  return rows.map((row) => ({ id: row.id, queue: row.name, threadId: textOrNull(row.thread_id) }));
+};

@@ -1,0 +1,179 @@
+import { compareMembers } from '@spool/thread-engine';
+import type { Sql } from '../database/pipelined-session.js';
+import { deadTaskSearch } from './dead-task-search.js';
+import { finishedState } from './finished-tasks.js';
+import { isDeadTaskTaken, type OperationSelection } from './operation-subjects.js';
+import { keyValues } from './sql.js';
+
+/** How many of a thread's dead tasks a dry run names. */
+const tasksAThread = 10;
+
+/** A thread of which tasks would be restarted. */
+export interface SelectedThread {
+  readonly key: string;
+  readonly threadId: string;
+  readonly queueName: string;
+  readonly count: number;
+}
+
+/** A dead task of such a thread. */
+export interface SelectedTask {
+  readonly threadKey: string;
+  readonly id: string;
+  readonly queue: string;
+  readonly scheduledAtMs: number;
+  readonly diedAtMs: number;
+}
+
+/** A thread's dead tasks are next to each other in one index; where few of all are wanted, their own is read instead. */
+const threadIndex = ({ threadKeys, group }: OperationSelection, own: string): string =>
+  threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
+
+/** The threads that a selection touches, by key. */
+export const selectThreadsTouched = async (
+  sql: Sql,
+  selection: OperationSelection,
+  { afterKey, rows }: { readonly afterKey: string | null; readonly rows: number },
+): Promise<SelectedThread[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const statement = `
+    SELECT /* scan: every dead task that the filter selects */ c.thread_key, c.thread_id, q.name, c.count FROM (
+      SELECT t.thread_key, MIN(t.thread_id) AS thread_id, MIN(t.queue_id) AS queue_id, COUNT(*) AS count
+      FROM dead_tasks t FORCE INDEX (${threadIndex(selection, index)})
+      WHERE ${condition} AND t.thread_key > ? AND NOT ${isDeadTaskTaken}
+      GROUP BY t.thread_key ORDER BY t.thread_key LIMIT ?) c
+    JOIN queues q ON q.id = c.queue_id ORDER BY c.thread_key`;
+  const found = await sql.rows<{
+    thread_key: Buffer;
+    thread_id: Buffer;
+    name: string;
+    count: string | number;
+  }>(statement, [...parameters, Buffer.from(afterKey ?? '', 'hex'), rows]);
+  return found.map((row) => ({
+    key: row.thread_key.toString('hex'),
+    threadId: row.thread_id.toString('utf8'),
+    queueName: row.name,
+    count: Number(row.count),
+  }));
+};
+
+interface TaskRow {
+  thread_key: Buffer;
+  id: string;
+  name: string;
+  scheduled_at: Date;
+  died_at: Date;
+}
+
+/** The first dead tasks of these threads, in the order in which they would come back. */
+export const selectFirstOfThreads = async (
+  sql: Sql,
+  selection: OperationSelection,
+  threadKeys: readonly string[],
+): Promise<SelectedTask[]> => {
+  if (threadKeys.length === 0) return [];
+  const { condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const statement = `
+    SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at FROM (
+      SELECT t.thread_key, t.id, t.queue_id, t.scheduled_at, t.died_at,
+        ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY t.scheduled_at, t.id) AS place
+      FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
+      WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isDeadTaskTaken}) c
+    JOIN queues q ON q.id = c.queue_id WHERE c.place <= ${tasksAThread} ORDER BY c.thread_key, c.place`;
+  const keys = threadKeys.map((key) => Buffer.from(key, 'hex'));
+  return (await sql.rows<TaskRow>(statement, [keys, ...parameters])).map((row) => ({
+    threadKey: row.thread_key.toString('hex'),
+    id: row.id,
+    queue: row.name,
+    scheduledAtMs: row.scheduled_at.getTime(),
+    diedAtMs: row.died_at.getTime(),
+  }));
+};
+
+/** How far members and finished tasks of a thread are counted. */
+const membersCounted = 1_000;
+
+/** The other tasks of a thread in a preview. */
+export interface ThreadSurroundings {
+  readonly ahead: number;
+  readonly behind: number;
+}
+
+const countMembers = (comparison: string): string => `(SELECT COUNT(*) FROM (
+  SELECT 1 FROM tasks m FORCE INDEX (tasks_line)
+  WHERE m.thread_key = ? AND m.scheduled_at ${comparison} ? LIMIT ${membersCounted}) counted)`;
+const surroundings = `SELECT ? AS hex, ${countMembers('<=')} AS ahead, ${countMembers('>')} AS behind`;
+
+interface SurroundingsRow {
+  hex: string | Buffer;
+  ahead: string | number;
+  behind: string | number;
+}
+
+/** What is around dead tasks in their threads at a time: each of them the first of its thread. */
+export const readSurroundings = async (
+  sql: Sql,
+  firsts: readonly SelectedTask[],
+  nowMs: number,
+): Promise<Map<string, ThreadSurroundings>> => {
+  if (firsts.length === 0) return new Map();
+  const now = new Date(nowMs);
+  const parameters = firsts.flatMap(({ threadKey }) => {
+    const key = Buffer.from(threadKey, 'hex');
+    return [threadKey, key, now, key, now];
+  });
+  const statement = firsts.map(() => surroundings).join(' UNION ALL ');
+  const rows = await sql.rows<SurroundingsRow>(statement, parameters);
+  return new Map(
+    rows.map(({ hex, ahead, behind }) => [hex.toString(), { ahead: Number(ahead), behind: Number(behind) }]),
+  );
+};
+
+/** Completions of some threads in each queue since a time: found in the index of ends alone, as a history is. */
+const selectCompletions = (queueCount: number): string =>
+  Array.from(
+    { length: queueCount },
+    (_, index) => `
+  SELECT t.thread_key, t.id, t.scheduled_at, t.finished_at FROM (
+    SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
+    WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND finished_at >= ? AND thread_key IN (?)
+    ORDER BY finished_at DESC, id DESC LIMIT ?) found${index}
+  STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = found${index}.id`,
+  ).join(' UNION ALL');
+
+interface Completion {
+  readonly id: string;
+  readonly scheduledAtMs: number;
+  readonly endedAtMs: number;
+}
+
+const hasRunPast = (dead: SelectedTask, completed: Completion): boolean =>
+  completed.endedAtMs >= dead.diedAtMs && compareMembers(completed, dead) > 0;
+
+/** The number of tasks of these queues behind each dead one in its thread that completed after its death, by thread. */
+export const countRanPast = async (
+  sql: Sql,
+  firsts: readonly SelectedTask[],
+  { queueIds, fromMs }: { readonly queueIds: readonly number[]; readonly fromMs: number },
+): Promise<Map<string, number>> => {
+  if (firsts.length === 0 || queueIds.length === 0) return new Map();
+  const deadOf = new Map(firsts.map((dead) => [dead.threadKey, dead]));
+  const keys = keyValues(deadOf.keys());
+  const rows = await sql.rows<{ thread_key: Buffer; id: string; scheduled_at: Date; finished_at: Date }>(
+    selectCompletions(queueIds.length),
+    queueIds.flatMap((id) => [id, new Date(fromMs), keys, membersCounted * tasksAThread]),
+  );
+  const counts = new Map<string, number>();
+  for (const row of rows) {
+    const key = row.thread_key.toString('hex');
+    const dead = deadOf.get(key);
+    const completed = {
+      id: row.id,
+      scheduledAtMs: row.scheduled_at.getTime(),
+      endedAtMs: row.finished_at.getTime(),
+    };
+    if (dead !== undefined && hasRunPast(dead, completed)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return counts;
+};
