@@ -19,6 +19,7 @@ import {
   type TaskDetail,
   taskSummary,
   type TaskSummary,
+  routes,
 } from '@spool/contracts';
 import { z } from 'zod';
 import {
@@ -393,6 +394,17 @@ export class ApiReader {
   /** Pauses a schedule, which has no run after that. */
   async pauseSchedule(name: string): Promise<Schedule> {
     return scheduleSchema.parse(await this.send('POST', `/v1/schedules/${name}/pause`, {}));
+  }
+
+  /** Enqueues tasks outside the recorded history; returns their ids. */
+  async enqueue(queue: string, tasks: readonly object[]): Promise<string[]> {
+    const body = await this.send('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
+    return routes.enqueueBatch.responses[201].parse(body).tasks.map(({ id }) => id);
+  }
+
+  /** Begins the purge of a queue. */
+  async purge(queue: string): Promise<Operation> {
+    return operation.parse(await this.send('POST', `/v1/queues/${queue}/purge`, {}));
   }
 
   /** Creates an operation on dead tasks. */

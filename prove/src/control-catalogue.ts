@@ -30,7 +30,7 @@ export interface Control {
   readonly reason: RegExp;
   readonly trouble: Trouble;
   /** What must detect it, unless the usual traffic does. */
-  readonly workload?: 'commands' | 'limits';
+  readonly workload?: 'commands' | 'limits' | 'purges';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
 }
@@ -477,6 +477,19 @@ export const controls: readonly Control[] = [
     reason: /^L2: /,
     trouble: 'none',
     workload: 'limits',
+  },
+  {
+    name: 'a purge takes what arrived later',
+    layers: wrongApi(
+      'core/operation-steps.js',
+      'const pending = await readPending(transaction.sql, operation.id, limit);',
+      `const covered = await readPending(transaction.sql, operation.id, limit);
+      const newest = await transaction.sql.rows('SELECT id FROM tasks ORDER BY id DESC LIMIT ?', [limit]);
+      const pending = covered.map((task, index) => ({ ...task, taskId: newest[index]?.id ?? task.taskId }));`,
+    ),
+    reason: /^R25: purge \d+ took task \d+, which arrived later/,
+    trouble: 'none',
+    workload: 'purges',
   },
   {
     name: 'a priority is ignored',

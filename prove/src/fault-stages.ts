@@ -20,6 +20,7 @@ import {
 import { countEntries, type Entry, nowMs } from './history.js';
 import type { Installation, InstallationOptions } from './installation.js';
 import { LimitedTraffic } from './limited-traffic.js';
+import { purgeWhile } from './purges.js';
 import { Random } from './random.js';
 import {
   type Finding,
@@ -231,6 +232,17 @@ export const limitsStage: Stage = {
     const findings = [...(await traffic.check(recoveryMs)), ...internalErrors(installation)];
     return { counts: countEntries(entries), findings, notes: [traffic.summary] };
   },
+};
+
+/** A purge takes all that was there, and nothing else. */
+export const purgesStage: Stage = {
+  name: 'purges',
+  description: 'A queue is purged again and again while tasks arrive in its threads.',
+  weight: 0.25,
+  minMs: 4_000,
+  minOperations: 3,
+  run: async (context) =>
+    await purgeWhile(await context.open(), (calls) => goesOn(purgesStage, context, calls)),
 };
 
 export const networkFaultsStage = faultStage(networkFaults, {

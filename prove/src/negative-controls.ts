@@ -9,6 +9,7 @@ import { RecordingClient } from './clients.js';
 import { dequeueAndHangUp } from './faults.js';
 import { checkRows, type Installation } from './installation.js';
 import { LimitedTraffic } from './limited-traffic.js';
+import { purgeWhile } from './purges.js';
 import { compareWithOracle } from './random-histories.js';
 import { Random } from './random.js';
 import type { ControlRun, Finding, Stage, StageContext } from './stage.js';
@@ -174,6 +175,8 @@ const runOn = async (installation: Installation, trouble: Trouble, seed: number)
   return [...findings, ...rowFindings];
 };
 
+const purgeCalls = 9;
+
 const pressLimitsOn = async (installation: Installation, seed: number): Promise<Finding[]> => {
   const traffic = new LimitedTraffic(installation, new Random(seed));
   await traffic.prepare();
@@ -214,6 +217,8 @@ const runModified = async (
     const installation = await openModified({ program, replicas: 2, withProxies });
     try {
       if (workload === 'limits') return await pressLimitsOn(installation, seed);
+      if (workload === 'purges')
+        return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       return workload === 'commands'
         ? await commandOn(installation, seed)
         : await runOn(installation, trouble, seed);
