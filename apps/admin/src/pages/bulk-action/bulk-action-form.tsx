@@ -156,7 +156,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
         <TextInput
           {...register('ratePerSecond')}
           label="Rate"
-          description="So many per second; empty for no limit."
+          description="Per second; empty for no limit."
           placeholder="no limit"
           inputMode="numeric"
           error={errors.ratePerSecond?.message}

@@ -223,7 +223,7 @@ const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
   const navigate = useNavigate();
   const groups = useTopErrorGroups({ queue, limit: offeredGroups }).data?.items ?? [];
   return (
-    <div className="filters">
+    <div className="group-choice">
       <ChoiceFilter
         label="Error group"
         all="All"
