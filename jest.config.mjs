@@ -7,7 +7,7 @@ import { readTestServers } from './tools/test-run.mjs';
 const decorators = { legacyDecorator: true, decoratorMetadata: true, useDefineForClassFields: false };
 
 const common = {
-  testEnvironment: 'node',
+  testEnvironment: '<rootDir>/tools/jest-environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@spool/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
   moduleNameMapper: { '^(\\.{1,2}/.*)\\.js$': '$1' },

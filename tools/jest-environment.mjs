@@ -1,0 +1,38 @@
+/** Jest's environment for Node, without the two costs of its sandbox that grow with the work of a test. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { runInContext } from 'node:vm';
+import { TestEnvironment } from 'jest-environment-node';
+
+/** Globals that no test replaces. Fake timers replace `Date`. */
+const constantGlobals =
+  'Array, BigInt, Boolean, Buffer, Error, JSON, Map, Math, Number, Object, Promise, Reflect, Set, String, Symbol, Uint8Array, WeakMap';
+
+/**
+ * Before Node 24 every promise of a process pays for every storage that was ever used, and a storage keeps its sandbox
+ * in memory. Jest and Playwright make new ones for each file and never disable them.
+ *
+ * @type {Set<AsyncLocalStorage<unknown>>}
+ */
+const usedStorages = new Set();
+AsyncLocalStorage.prototype.run = new Proxy(Reflect.get(AsyncLocalStorage.prototype, 'run'), {
+  apply(run, storage, parameters) {
+    usedStorages.add(storage);
+    return Reflect.apply(run, storage, parameters);
+  },
+});
+
+export default class JestEnvironment extends TestEnvironment {
+  /** @override */
+  async setup() {
+    await super.setup();
+    // In a sandbox each read of a global calls into C++. A constant of the script scope is read directly.
+    if (this.context !== null) runInContext(`const { ${constantGlobals} } = globalThis;`, this.context);
+  }
+
+  /** @override */
+  async teardown() {
+    for (const storage of usedStorages) storage.disable();
+    usedStorages.clear();
+    await super.teardown();
+  }
+}
