@@ -15,7 +15,8 @@ const constantGlobals =
  */
 const usedStorages = new Set();
 AsyncLocalStorage.prototype.run = new Proxy(Reflect.get(AsyncLocalStorage.prototype, 'run'), {
-  apply(run, storage, parameters) {
+  /** @returns {unknown} */
+  apply(run, /** @type {AsyncLocalStorage<unknown>} */ storage, parameters) {
     usedStorages.add(storage);
     return Reflect.apply(run, storage, parameters);
   },

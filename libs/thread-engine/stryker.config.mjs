@@ -16,6 +16,7 @@ export default {
     enableFindRelatedTests: false,
     config: {
       ...unit,
+      testEnvironment: 'node',
       testMatch: [
         '<rootDir>/libs/thread-engine/src/**/*.spec.ts',
         '<rootDir>/libs/thread-engine/test/mutation-check.ts',

@@ -1,5 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { forecast, heldThreadPage, nextTasks, type Page, type ThreadRun } from '@spool/contracts';
+import { repair } from '../../src/core/repair.js';
+import { TaskTransactions } from '../../src/core/task-transactions.js';
+import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads.js';
 import { callerForQueues } from '../support/callers.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { OperationCalls } from '../support/operation-calls.js';
@@ -186,6 +189,25 @@ describe('R24: a blocking retry', () => {
     expect(idsOf(await readOneByOne<{ id: string }>(`${threadId}/members`))).toEqual([a, early.id, b, c]);
     await here.call('PATCH', `/v1/tasks/${a}`, { scheduledAt: early.enqueuedAt });
     expect(await drain(queue)).toBe('AEBC');
+  });
+});
+
+describe('A repair', () => {
+  it('keeps a held thread held, and its pinned member in front', async () => {
+    const { queue, threadId, a } = await makeLedger({ retryOrder: 'block' });
+    await here.fail([await here.takeOne(queue)], { retryAfterMs: 0 });
+    await here.command(threadId, 'hold', audit);
+    const kinds = await spool.application.app
+      .get(TaskTransactions)
+      .run({ kind: 'repair' }, async (transaction) => {
+        const leaseKey = threadKeyOf(0, threadId);
+        await lockThreads(transaction.sql, [leaseKey]);
+        promoteMembers(transaction.sql, [{ memberId: a, eligibleAtMs: 1, size: 3 }]);
+        return await repair(transaction, { kind: 'thread', leaseKey, taskIds: [] });
+      });
+    expect([kinds, await drain(queue)]).toEqual([['second_candidate'], '']);
+    await here.command(threadId, 'release');
+    expect(await drain(queue)).toBe('ABC');
   });
 });
 

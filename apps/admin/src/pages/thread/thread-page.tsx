@@ -42,7 +42,7 @@ import './thread.css';
 const columns: readonly Column<ThreadTaskRow>[] = [
   {
     name: 'Position',
-    width: 52,
+    width: 68,
     align: 'end',
     cell: (row) =>
       row.kind === 'dead' ? (
