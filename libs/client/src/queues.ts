@@ -64,6 +64,16 @@ export class Queues {
     return this.transport.call(routes.purgeQueue, { params: { queue }, body: request }, options);
   }
 
+  /** Opens the breaker of a queue until a probe completes (B6); `conflict` for a queue without one. */
+  openBreaker(queue: string, request: BodyOf<typeof routes.openBreaker> = {}, options?: CallOptions) {
+    return this.transport.call(routes.openBreaker, { params: { queue }, body: request }, options);
+  }
+
+  /** Closes the breaker of a queue without a probe (B6); `conflict` for a queue without one. */
+  closeBreaker(queue: string, request: BodyOf<typeof routes.closeBreaker> = {}, options?: CallOptions) {
+    return this.transport.call(routes.closeBreaker, { params: { queue }, body: request }, options);
+  }
+
   /** Deletes a queue that has neither live nor dead tasks; otherwise `queue_not_empty`. */
   delete(queue: string, options?: CallOptions) {
     return this.transport.call(routes.deleteQueue, { params: { queue } }, options);

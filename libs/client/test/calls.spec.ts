@@ -31,6 +31,8 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   pauseQueue: () => client.queues.pause('orders', { reason: 'a bad release' }),
   resumeQueue: () => client.queues.resume('orders'),
   purgeQueue: () => client.queues.purge('orders'),
+  openBreaker: () => client.queues.openBreaker('orders'),
+  closeBreaker: () => client.queues.closeBreaker('orders'),
   deleteQueue: () => client.queues.delete('orders'),
   enqueueTask: () => client.tasks.enqueue('orders', { payload: null }),
   enqueueBatch: () => client.tasks.enqueueBatch('orders', [{ payload: 1 }, { payload: 2 }]),

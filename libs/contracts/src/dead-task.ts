@@ -27,7 +27,7 @@ export type DeadTask = z.infer<typeof deadTask>;
 
 /** The id of an error group. */
 export const errorGroupId = z.string().regex(/^[0-9a-f]{16}$/, 'A group is 16 hexadecimal digits.');
-const errorType = z.string().min(1).max(200);
+const errorType = z.string().min(1).max(limits.errorTypeCharacters);
 
 /** The filter of a list of dead tasks; `from` and `to` bound `diedAt`. */
 export const deadTaskQuery = z.strictObject({

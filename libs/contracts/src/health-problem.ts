@@ -5,6 +5,7 @@ import { limits, queueName, taskId, timestampOut } from './scalars.js';
 /** The kinds of problems, the most urgent first among those of one severity. */
 export const healthProblemKind = z.enum([
   'no-workers',
+  'open-breaker',
   'silent-worker',
   'blocked-thread',
   'held-threads',

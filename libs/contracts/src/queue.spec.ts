@@ -25,6 +25,7 @@ describe('A queue’s configuration', () => {
       onDeath: 'advance',
       limits: {},
       inheritPriority: false,
+      breaker: null,
       threadScope: 'installation',
       description: '',
     });
@@ -102,5 +103,21 @@ describe('The messages of issues', () => {
     expect(errorOf(newTaskBatch, { tasks: [] })).toMatchObject({
       issues: [{ message: 'This must have at least 1 item.' }],
     });
+  });
+});
+
+describe('a breaker', () => {
+  const types = Array.from({ length: 20 }, () => 'x'.repeat(200));
+
+  it.each<[string, unknown[], unknown[]]>([
+    ['minAttempts', [1, 1_000_000], [0, 1_000_001]],
+    ['failureRatio', [0.001, 1], [0, 50]],
+    ['windowMs', [1, 86_400_000], [0, 86_400_001]],
+    ['probeEveryMs', [1, 86_400_000], [0, 86_400_001]],
+    ['rampMs', [0, 86_400_000], [-1, 86_400_001]],
+    ['errorTypes', [[], types], [[''], ['x'.repeat(201)], [...types, 'x']]],
+  ])('bounds %s', (name, valid, invalid) => {
+    const isValid = (value: unknown) => queueConfiguration.safeParse({ breaker: { [name]: value } }).success;
+    expect([...valid, ...invalid].filter(isValid)).toEqual(valid);
   });
 });

@@ -55,6 +55,34 @@ const limit = z.strictObject({
 export const queueLimits = z.strictObject({ ...limit.shape, perKey: limit.optional() });
 export type QueueLimits = z.output<typeof queueLimits>;
 
+const ratioRule = 'A failureRatio is above 0 and at most 1: 0.5 is half of the attempts.';
+
+/** Stops a queue while too many attempts fail, and probes until one completes (B1 to B6). Every part has a default. */
+export const queueBreaker = z.strictObject({
+  minAttempts: wholeNumber(1, limits.breakerAttempts).default(20),
+  failureRatio: z.number().gt(0, ratioRule).max(1, ratioRule).default(0.5),
+  windowMs: wholeNumber(1, limits.breakerMs).default(10_000),
+  probeEveryMs: wholeNumber(1, limits.breakerMs).default(5_000),
+  rampMs: wholeNumber(0, limits.breakerMs).default(0),
+  refundAttempts: z.boolean().default(true),
+  errorTypes: z
+    .array(z.string().min(1).max(limits.errorTypeCharacters))
+    .max(limits.breakerErrorTypes)
+    .default([])
+    .meta({ description: 'The error types that count as failures; empty for all.' }),
+});
+export type QueueBreaker = z.output<typeof queueBreaker>;
+
+/** The state of a queue's breaker. */
+export const breakerStatus = z.object({
+  state: z.enum(['closed', 'open']),
+  since: timestampOut.nullable().meta({ description: 'Null if it has never been open.' }),
+  reason: z.string().nullable().meta({ description: 'Why it is open.' }),
+  nextProbeAt: timestampOut.nullable().meta({ description: 'From when an open breaker allows a probe.' }),
+  rampUntil: timestampOut.nullable().meta({ description: 'Set during the ramp after it has closed.' }),
+});
+export type BreakerStatus = z.infer<typeof breakerStatus>;
+
 /** A queue's configuration. Every setting has a default. */
 export const queueConfiguration = z.strictObject({
   maxAttempts: wholeNumber(1, limits.attempts).default(5),
@@ -68,6 +96,7 @@ export const queueConfiguration = z.strictObject({
   retryOrder: z.enum(['compete', 'block']).default('compete'),
   onDeath: z.enum(['advance', 'hold']).default('advance'),
   limits: queueLimits.prefault({}),
+  breaker: queueBreaker.nullable().default(null),
   inheritPriority: z.boolean().default(false),
   threadScope: z.enum(['installation', 'queue']).default('installation'),
   description: z.string().max(limits.descriptionCharacters).default(''),
@@ -88,6 +117,7 @@ export const queuePatch = z
     retryOrder: z.unknown(),
     onDeath: z.unknown(),
     limits: z.record(z.string(), z.unknown()).nullable().optional(),
+    breaker: z.record(z.string(), z.unknown()).nullable().optional(),
     inheritPriority: z.unknown(),
     threadScope: z.unknown(),
     description: z.unknown(),
@@ -114,6 +144,7 @@ export const queue = z.object({
   paused: z.boolean(),
   pauseReason: z.string().nullable(),
   pausedAt: timestampOut.nullable(),
+  breakerStatus: breakerStatus.optional(),
   version: z.int(),
   createdAt: timestampOut,
   updatedAt: timestampOut,
@@ -145,7 +176,7 @@ export const queueDetail = z.object({
 export type QueueDetail = z.output<typeof queueDetail>;
 export type UnhandledType = QueueDetail['unhandledTypes'][number];
 
-/** A request to pause a queue. */
+/** A request to pause a queue, or to open or close its breaker. */
 export const pauseRequest = z
   .strictObject({ reason: z.string().max(limits.reasonCharacters).optional() })
   .default({});
@@ -202,6 +233,24 @@ export const queueRoutes = {
     params: queueParams,
     query: noMembers,
     body: noMembers.default({}),
+    responses: { 200: queue },
+  }),
+  openBreaker: route('POST', '/v1/queues/:queue/breaker/open', {
+    permission: ['operate'],
+    action: 'queue.open-breaker',
+    summary: 'Open the breaker of a queue (B6)',
+    params: queueParams,
+    query: noMembers,
+    body: pauseRequest,
+    responses: { 200: queue },
+  }),
+  closeBreaker: route('POST', '/v1/queues/:queue/breaker/close', {
+    permission: ['operate'],
+    action: 'queue.close-breaker',
+    summary: 'Close the breaker of a queue (B6)',
+    params: queueParams,
+    query: noMembers,
+    body: pauseRequest,
     responses: { 200: queue },
   }),
   deleteQueue: route('DELETE', '/v1/queues/:queue', {

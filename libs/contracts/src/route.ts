@@ -11,6 +11,8 @@ export const auditAction = z.enum([
   'queue.patch',
   'queue.pause',
   'queue.resume',
+  'queue.open-breaker',
+  'queue.close-breaker',
   'queue.delete',
   'queue.purge',
   'task.enqueue',

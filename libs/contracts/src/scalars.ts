@@ -41,6 +41,11 @@ export const limits = {
   maxInProgress: 100_000,
   rateTasks: 1_000_000,
   ratePerMs: 86_400_000,
+  breakerAttempts: 1_000_000,
+  /** Of the window, the time between probes, and the ramp. */
+  breakerMs: 86_400_000,
+  breakerErrorTypes: 20,
+  errorTypeCharacters: 200,
   /** The keys and the holders of slots that a response names. */
   namedInUse: 10,
   /** The tasks of a thread or a queue that a look ahead shows, and that a forecast plays. */

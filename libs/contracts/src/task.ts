@@ -79,6 +79,10 @@ export const taskSummary = z.object({
   phase: taskPhase.nullable(),
   attempt: z.int(),
   maxAttempts: z.int(),
+  refundedAttempts: z
+    .int()
+    .optional()
+    .meta({ description: 'The attempts that a breaker has added to `maxAttempts` (B5).' }),
   priority: z.int(),
   limitKey: z.string().optional(),
   tags: z.array(z.string()).optional(),
@@ -209,7 +213,16 @@ export type RescheduleRequest = z.output<typeof rescheduleRequest>;
 
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
 export const nextStep = z.object({
-  code: z.enum(['ready', 'at_time', 'after_task', 'after_resume', 'after_release', 'after_slot', 'none']),
+  code: z.enum([
+    'ready',
+    'at_time',
+    'after_task',
+    'after_resume',
+    'after_release',
+    'after_slot',
+    'after_probe',
+    'none',
+  ]),
   taskId: taskId.optional(),
   at: timestampOut.optional(),
 });
@@ -229,11 +242,14 @@ export const cause = z.object({
     'no_worker_for_type',
     'in_progress_limit',
     'rate_limit',
+    'breaker_open',
+    'breaker_ramp',
     'less_urgent_head',
   ]),
   taskId: taskId.optional(),
   workerId: z.string().optional(),
   queue: queueName.optional(),
+  since: timestampOut.optional(),
   until: timestampOut.optional(),
   reason: z.string().optional().meta({ description: 'The reason of a hold.' }),
   limitKey: z.string().optional().meta({ description: 'Set where the limit is that of a key.' }),

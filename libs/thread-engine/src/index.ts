@@ -1,3 +1,4 @@
+export * from './breaker.js';
 export * from './deduplication.js';
 export * from './failure.js';
 export * from './forecast.js';

@@ -65,6 +65,12 @@ export const useSetPaused = (queue: string) =>
     paused ? client.queues.pause(queue, reason === undefined ? {} : { reason }) : client.queues.resume(queue),
   );
 
+/** Opens or closes the breaker of a queue. */
+export const useSetBreaker = (queue: string) =>
+  useChange((isOpen: boolean) =>
+    isOpen ? client.queues.openBreaker(queue) : client.queues.closeBreaker(queue),
+  );
+
 /** The time that statistics cover, in milliseconds: up to now, or between two times. */
 export type StatisticsSpan =
   | { readonly kind: 'latest'; readonly spanMs: number; readonly stepMs: number }

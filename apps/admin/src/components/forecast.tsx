@@ -67,6 +67,8 @@ const reasonTexts: Partial<Record<LaterTask['reason'], string>> = {
   queue_paused: 'waits for the end of the pause',
   in_progress_limit: 'waits for a slot',
   rate_limit: 'waits for the rate',
+  breaker_open: 'waits for a probe of the open breaker',
+  breaker_ramp: 'waits for a slot; the ramp of the breaker ends',
 };
 
 const NextTask = ({ task, children }: { readonly task: TaskSummary; readonly children?: ReactNode }) => (

@@ -52,6 +52,7 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Type: task.type !== null && <UntrustedText text={task.type} />,
         Tags: task.tags !== undefined && <TagLinks tags={task.tags} />,
         Attempt: `${task.attempt} of ${task.maxAttempts}`,
+        'Refunded attempts': task.refundedAttempts,
         Priority: task.priority,
         'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
         Scheduled: <PreciseTime at={task.scheduledAt} />,

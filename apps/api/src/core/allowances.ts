@@ -2,20 +2,25 @@ import { type Cause, type LaterTask, type LimitUsage, limits } from '@spool/cont
 import {
   admitByKey,
   allowanceOf,
+  breakerAllowance,
   type Bucket,
   freeSlots,
   type Limit,
+  nextProbeAtMs,
   rateFreeAtMs,
+  startProbe,
   takeTokens,
   type Usage,
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { type BreakerNow, readBreaker, storeBreaker } from '../store/breakers.js';
 import { findLanes, type Lane } from '../store/lanes.js';
 import { countLeases, findSlotHolders, readBuckets, storeBuckets, wholeQueue } from '../store/limit-usage.js';
 import type { QueueRecord } from '../store/queues.js';
 import { firstPosition } from '../store/ready-index.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { causeOfBreaker } from './breakers.js';
 
 interface Keyed {
   readonly limitKey: string | null;
@@ -23,10 +28,11 @@ interface Keyed {
 
 const lanesPerPage = { first: 50, later: 1_000 } as const;
 
-/** How many tasks the limits of a queue let start at one instant: of the queue, and of each key (L1 to L3). */
+/** How many tasks the limits and the breaker of a queue let start at one instant: of the queue, and of each key. */
 export class Allowances {
   /** The buckets that were read; null for a full one. */
   private readonly buckets = new Map<string, Bucket | null>();
+  private breakerNow: BreakerNow | null = null;
 
   private constructor(
     private readonly sql: Sql,
@@ -35,15 +41,17 @@ export class Allowances {
     private readonly nowMs: number,
   ) {}
 
-  /** Reads what a queue has used. The allowances stay true only under `lockLimits`. */
+  /** Reads what a queue has used. The allowances stay true only under `lockBreaker` and `lockLimits`. */
   static async read(sql: Sql, queue: QueueRecord): Promise<Allowances> {
-    const [leases, buckets, nowMs] = await Promise.all([
+    const [leases, buckets, breakerNow, nowMs] = await Promise.all([
       countLeases(sql, queue.id),
       readBuckets(sql, queue.id, [wholeQueue]),
+      readBreaker(sql, queue),
       readClock(sql),
     ]);
     const allowances = new Allowances(sql, queue, leases, nowMs);
     allowances.buckets.set(wholeQueue, buckets.get(wholeQueue) ?? null);
+    allowances.breakerNow = breakerNow;
     return allowances;
   }
 
@@ -57,7 +65,11 @@ export class Allowances {
 
   /** The allowance of a key, or of the `wholeQueue`. */
   of(key: string): number {
-    return allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
+    const usage = this.usageOf(key);
+    const ofLimit = allowanceOf(this.limitOf(key), usage, this.nowMs);
+    if (key !== wholeQueue || this.breakerNow === null) return ofLimit;
+    const { policy, breaker } = this.breakerNow;
+    return Math.min(ofLimit, breakerAllowance(policy, breaker, usage.inProgress, this.nowMs));
   }
 
   /** Of tasks in order, those that their keys allow. */
@@ -80,14 +92,14 @@ export class Allowances {
     }
   }
 
-  /** The time until the first of the empty buckets that were read has a token; undefined if none is empty. */
+  /** The time until the next probe, or a token in an empty bucket that was read; undefined if neither is ahead. */
   get retryInMs(): number | undefined {
-    let firstMs = Infinity;
+    let firstMs = this.comingProbeAtMs;
     for (const key of this.buckets.keys()) firstMs = Math.min(firstMs, this.rateFreeAtMsOf(key) ?? Infinity);
     return firstMs === Infinity ? undefined : firstMs - this.nowMs;
   }
 
-  /** Takes the tokens of tasks whose leases start at a time. Their slots are the leases themselves (L5). */
+  /** Takes the tokens or the probe for tasks whose leases start at a time. Their slots are the leases themselves (L5). */
   spend(tasks: readonly Keyed[], startedAtMs: number): void {
     const spenders = groupBy(
       tasks.flatMap(({ limitKey }) => (limitKey === null ? [wholeQueue] : [wholeQueue, limitKey])),
@@ -100,6 +112,9 @@ export class Allowances {
         : [{ limitKey, ...takeTokens(rate, this.usageOf(limitKey).bucket, length, startedAtMs) }];
     });
     storeBuckets(this.sql, this.queue.id, buckets);
+    const breaker = this.breakerNow?.breaker;
+    if (breaker?.state === 'open' && tasks.length > 0)
+      storeBreaker(this.sql, this.queue.id, startProbe(breaker, startedAtMs));
   }
 
   /** The limits that hold a ready task back, those of its key first (L7). */
@@ -117,11 +132,15 @@ export class Allowances {
       const freeAtMs = this.rateFreeAtMsOf(key);
       if (freeAtMs !== null) causes.push({ code: 'rate_limit', ...subject, until: isoTime(freeAtMs) });
     }
+    const ofBreaker = this.breakerCauseAfter(0);
+    if (ofBreaker !== null) causes.push({ ...ofBreaker, taskId: task.id, queue: this.queue.name });
     return causes;
   }
 
   /** The limit that refuses a ready task once the tasks before it have started, and when its rate allows another. */
   refusalOf({ limitKey }: Keyed, started: readonly Keyed[]): Pick<LaterTask, 'reason' | 'at'> {
+    const ofBreaker = this.breakerCauseAfter(started.length);
+    if (ofBreaker !== null) return { reason: ofBreaker.code, at: ofBreaker.until ?? null };
     const ofKey = started.filter((task) => task.limitKey === limitKey).length;
     const [key, count] =
       limitKey !== null && ofKey >= this.of(limitKey) ? [limitKey, ofKey] : [wholeQueue, started.length];
@@ -155,6 +174,23 @@ export class Allowances {
       holders: holders.map(({ taskId, workerId }) => ({ taskId, workerId })),
       until: isoTime(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))),
     };
+  }
+
+  /** How the breaker holds tasks back once so many more have started. */
+  private breakerCauseAfter(started: number): Cause | null {
+    if (this.breakerNow === null) return null;
+    const { breaker } = this.breakerNow;
+    const after = breaker.state === 'open' && started > 0 ? startProbe(breaker, this.nowMs) : breaker;
+    return causeOfBreaker(
+      { ...this.breakerNow, breaker: after },
+      this.usageOf(wholeQueue).inProgress + started,
+    );
+  }
+
+  private get comingProbeAtMs(): number {
+    if (this.breakerNow?.breaker.state !== 'open') return Infinity;
+    const atMs = nextProbeAtMs(this.breakerNow.policy, this.breakerNow.breaker);
+    return atMs > this.nowMs ? atMs : Infinity;
   }
 
   private rateFreeAtMsOf(key: string): number | null {

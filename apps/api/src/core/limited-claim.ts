@@ -1,5 +1,6 @@
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { lockBreaker } from '../store/breakers.js';
 import { findKeyed, findLanes, findParked, type ParkedEntry, parkTasks } from '../store/lanes.js';
 import { lockLimits, wholeQueue } from '../store/limit-usage.js';
 import { findQueueNow, hasLimits, type QueueRecord } from '../store/queues.js';
@@ -27,6 +28,7 @@ export const lockWithinLimits = async (
   const { queue } = demand;
   if (!hasLimits(queue.configuration) && !(await hasLanes(sql, queue)))
     return await lockInMainLane(transaction, demand);
+  lockBreaker(sql, queue);
   lockLimits(sql, queue.id);
   const allowances = await Allowances.read(sql, queue);
   const wanted = Math.min(demand.wanted, allowances.of(wholeQueue));

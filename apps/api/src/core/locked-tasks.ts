@@ -13,7 +13,7 @@ import type { TaskTransaction } from './task-transactions.js';
  * `finished_tasks` when it moves there.
  *
  * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. In a limited
- * queue it may therefore lock its tasks, and insert their leases, after the queue's row of `rate_buckets`.
+ * queue it may therefore lock its tasks, and insert their leases, after the queue's rows of `breakers` and `rate_buckets`.
  */
 export const lockOrder = [
   'operation_creations',
@@ -25,6 +25,7 @@ export const lockOrder = [
   'threads',
   'tasks',
   'leases',
+  'breakers',
   'finished_tasks',
   'operation_tasks',
   'change_marks',

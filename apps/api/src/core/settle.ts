@@ -23,6 +23,7 @@ import { readFinished } from '../store/finished-tasks.js';
 import type { Lease } from '../store/leases.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
+import { type AttemptEnd, countInBreakers } from './breakers.js';
 import { changeTasks, failedOutcome, keepsTask, promotedFor } from './change-tasks.js';
 import {
   type Failure,
@@ -57,7 +58,9 @@ export const settle = async (
   const { sql } = transaction;
   const locked = await loadLockedTasks(transaction, idsOf(items), { areHeld: true });
   const { tasks, queues } = locked;
-  const decided = decideItems(locked, await withTokenStates(sql, tasks, queues, items));
+  const presented = await withTokenStates(sql, tasks, queues, items);
+  const refunded = await countInBreakers(transaction, locked, () => attemptEndsOf(locked, presented));
+  const decided = decideItems(locked, presented, refunded);
   const accepted = decided.filter((one) => one.refusal === null);
   const outcomes = accepted.map(({ outcome }) => outcome);
   const promotions = await changeTasks(transaction, locked, outcomes);
@@ -66,6 +69,18 @@ export const settle = async (
     if (one.refusal !== null) return one;
     const { task, outcome, item } = one;
     return { outcome, promoted: promotedFor(promotions, task, item.audit.caller), refusal: null };
+  });
+};
+
+type PresentedItem = SettleItem & { readonly state: TokenState };
+
+/** The attempts that items complete or fail: by the first item with the current token of each task. */
+const attemptEndsOf = ({ tasks }: LockedTasks, items: readonly PresentedItem[]): AttemptEnd[] => {
+  const current = items.filter(({ state, leaseToken }) => checkToken(state, leaseToken).kind === 'current');
+  return [...groupBy(current, ({ id }) => tasks.get(id))].flatMap(([task, [item]]): AttemptEnd[] => {
+    if (task === undefined || item === undefined || item.kind === 'release') return [];
+    if (item.kind === 'complete') return [{ task, failure: null }];
+    return [{ task, failure: { type: failureOf(item.error).type, retryable: item.retryable } }];
   });
 };
 
@@ -78,7 +93,8 @@ interface Accepted {
 
 const decideItems = (
   locked: LockedTasks,
-  items: readonly (SettleItem & { readonly state: TokenState })[],
+  items: readonly PresentedItem[],
+  refunded: ReadonlyMap<string, HeldTask>,
 ): (Accepted | { readonly refusal: ItemRefusal })[] => {
   const accepted = new Map<string, Accepted>();
   return items.map((item) => {
@@ -88,7 +104,7 @@ const decideItems = (
       earlier === undefined ? state : tokenStateAfter(state, endedLeaseOf(locked, earlier), leaseToken);
     const check = checkToken(stateNow, leaseToken);
     if (check.kind !== 'current') return { refusal: refusalOf(id, check) };
-    const task = locked.tasks.get(id);
+    const task = refunded.get(id) ?? locked.tasks.get(id);
     if (task === undefined) throw new Error(`Task ${id} is held but was not locked.`);
     const decided = { item, task, outcome: decideItem(locked, task, item), refusal: null };
     accepted.set(id, decided);

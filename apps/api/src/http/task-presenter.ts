@@ -57,6 +57,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   enqueuedAt: isoTime(task.enqueuedAtMs),
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
   ...optional('error', task.error),
+  ...optional('refundedAttempts', task.refundedAttempts || null),
   ...optional('lease', task.lease === null ? null : toLeaseResponse(task.lease)),
   ...optional('restartedFrom', task.restartedFrom),
   ...optional('restartedAs', task.state === 'RESTARTED' ? task.successorId : null),

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../config/config.js';
+import { countInBreakers } from '../core/breakers.js';
 import { type Failure, loadLockedTasks } from '../core/locked-tasks.js';
 import { changeTasks, failedOutcome } from '../core/change-tasks.js';
 import { TaskTransactions } from '../core/task-transactions.js';
@@ -76,8 +77,15 @@ export class ExpireLeases implements Job {
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,
       );
+      const refunded = await countInBreakers(transaction, locked, () =>
+        lapsed.map((task) => ({ task, failure: { type: lapse.type, retryable: true } })),
+      );
       const outcomes = lapsed.map((task) =>
-        failedOutcome(locked, task, { failure: lapse, retryable: true, retryAfterMs: null }),
+        failedOutcome(locked, refunded.get(task.id) ?? task, {
+          failure: lapse,
+          retryable: true,
+          retryAfterMs: null,
+        }),
       );
       await changeTasks(transaction, locked, outcomes);
       return lapsed;

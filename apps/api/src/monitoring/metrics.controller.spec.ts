@@ -7,6 +7,7 @@ const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers =
   id,
   name: `queue-${id}`,
   isPaused: false,
+  openBreaker: null,
   limits: {},
   tasks: { ready: id, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0, dead: 0, completed: 0 },
   oldestReadyAgeMs: id * 1_000,

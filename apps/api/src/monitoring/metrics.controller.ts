@@ -129,6 +129,11 @@ export const installationMetrics = (
       'Whether a queue is paused: 1 or 0.',
       (queues) => queues.filter(({ isPaused }) => isPaused).length,
     ),
+    gauge(
+      'spool_queue_breaker_open',
+      'Whether the breaker of a queue is open: 1 or 0.',
+      (queues) => queues.filter(({ openBreaker }) => openBreaker !== null).length,
+    ),
   ].join('\n');
 };
 
@@ -202,6 +207,11 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
       'spool_lease_lapses_total',
       'Attempts that failed since their worker fell silent.',
       ({ counts }) => counts.lapsed,
+    ),
+    counter(
+      'spool_attempts_refunded_total',
+      'Failed attempts that a breaker refunded.',
+      ({ counts }) => counts.refunded,
     ),
     counter(
       'spool_thread_overtakes_total',

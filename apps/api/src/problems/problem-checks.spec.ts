@@ -14,6 +14,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   workers: 1,
   pausedSinceMs: null,
   pauseReason: null,
+  openBreaker: null,
   flow: { enqueued: 0, finished: 0, waitP95Ms: null },
   runP95Ms: null,
   bounds: leaseBoundsOf(null, 30_000),
@@ -86,6 +87,14 @@ describe('A queue', () => {
       'waits in its threads',
       { oldestReadyAgeMs: 0, flow: { enqueued: 9, finished: 9, waitP95Ms: 6 * minuteMs } },
       ['long-wait warning'],
+    ],
+    [
+      'waits long behind its breaker',
+      {
+        oldestReadyAgeMs: hourMs,
+        openBreaker: { state: 'open' as const, sinceMs: 0, probedAtMs: 0, reason: null },
+      },
+      ['open-breaker critical'],
     ],
     ['is paused', { pausedSinceMs: nowMs - minuteMs, workers: 0 }, ['paused-queue info']],
     ['is paused for long', { pausedSinceMs: nowMs - 2 * hourMs }, ['paused-queue warning']],

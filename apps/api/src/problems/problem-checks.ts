@@ -109,8 +109,12 @@ const waitOf = (queue: QueueFacts): number => Math.max(queue.oldestReadyAgeMs, q
 const waitSeverity = (queue: QueueFacts): HealthProblemSeverity =>
   waitOf(queue) >= criticalWaitMs ? 'critical' : 'warning';
 
+/** A pause and an open breaker explain a backlog by themselves. */
+const isFlowing = ({ pausedSinceMs, openBreaker }: QueueFacts): boolean =>
+  pausedSinceMs === null && openBreaker === null;
+
 const fallsBehind = (queue: QueueFacts): boolean =>
-  queue.pausedSinceMs === null &&
+  isFlowing(queue) &&
   !hasNoWorkers(queue) &&
   surplusOf(queue) >= Math.max(leastSurplus, queue.flow.enqueued * leastSurplusPart) &&
   backlogOf(queue) >= leastSurplus &&
@@ -149,7 +153,7 @@ const findFallingBehind: Check = ({ queues, nowMs }) =>
   );
 
 const waitsLong = (queue: QueueFacts): boolean =>
-  queue.pausedSinceMs === null &&
+  isFlowing(queue) &&
   !hasNoWorkers(queue) &&
   !fallsBehind(queue) &&
   backlogOf(queue) > 0 &&
@@ -200,6 +204,23 @@ const findHeldThreads: Check = ({ queues }) =>
       since: isoTime(sinceMs),
       message: `${queue.name} has ${counted(threads, 'held thread')}${undecided}.`,
       numbers: { threads, deaths },
+    });
+  });
+
+const findOpenBreakers: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    if (queue.openBreaker === null) return [];
+    const { sinceMs, reason } = queue.openBreaker;
+    const openMs = Math.max(0, nowMs - sinceMs);
+    const backlog = backlogOf(queue) + queue.tasks.backoff;
+    return ofQueue(queue, {
+      kind: 'open-breaker',
+      severity: backlog > 0 ? 'critical' : 'warning',
+      since: isoTime(sinceMs),
+      message:
+        `The breaker of ${queue.name} has been open for ${inWords(openMs)}${reason === null ? '' : ` (${reason})`}: ` +
+        `${counted(backlog, 'task waits', 'tasks wait')} for a probe to complete.`,
+      numbers: { openMs, backlog },
     });
   });
 
@@ -400,6 +421,7 @@ const findLateSchedules: Check = ({ lateSchedules, queues, nowMs }) => {
 /** One check a kind. A new kind is added here, and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': findNoWorkers,
+  'open-breaker': findOpenBreakers,
   'silent-worker': findSilentWorkers,
   'blocked-thread': findBlockedThreads,
   'held-threads': findHeldThreads,

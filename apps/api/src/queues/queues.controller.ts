@@ -48,6 +48,16 @@ export class QueuesController {
     return this.queues.resume(params.queue, audit);
   }
 
+  @Serves(routes.openBreaker)
+  openBreaker({ params, body, audit }: Call<typeof routes.openBreaker>) {
+    return this.queues.setBreaker(params.queue, { state: 'open', ...body }, audit);
+  }
+
+  @Serves(routes.closeBreaker)
+  closeBreaker({ params, body, audit }: Call<typeof routes.closeBreaker>) {
+    return this.queues.setBreaker(params.queue, { state: 'closed', ...body }, audit);
+  }
+
   @Serves(routes.deleteQueue)
   delete({ params, audit }: Call<typeof routes.deleteQueue>) {
     return this.queues.delete(params.queue, audit);

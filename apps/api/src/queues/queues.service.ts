@@ -9,6 +9,7 @@ import {
 } from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
 import { Allowances } from '../core/allowances.js';
+import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../core/breakers.js';
 import { Notifier } from '../core/notifier.js';
 import { everyType } from '../core/type-walks.js';
 import { TransactionConflict, errorKindOf } from '../database/database-error.js';
@@ -19,6 +20,8 @@ import { checkPrecondition, type Precondition } from '../http/preconditions.js';
 import { validate } from '../http/serves.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
+import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../store/breakers.js';
+import { markChanged } from '../store/changes.js';
 import { type CountedQueue, removeCounters } from '../store/counters.js';
 import { removeLanes } from '../store/lanes.js';
 import { removeBucket } from '../store/limit-usage.js';
@@ -31,6 +34,7 @@ import {
   listQueues,
   lockAllQueues,
   lockQueue,
+  lockQueueShared,
   pausedSinceMs,
   type QueueRecord,
   removeQueue,
@@ -127,6 +131,19 @@ export class QueuesService {
     });
   }
 
+  /** Opens or closes the breaker of a queue (B6). Throws `queue_not_found`, and `conflict` for a queue without one. */
+  async setBreaker(name: string, command: BreakerCommand, audit: AuditContext): Promise<Queue> {
+    const record = await this.database.write(async (sql) => {
+      const queue = await lockQueueShared(sql, name);
+      if (queue === null) throw queueNotFound(name);
+      await commandBreaker(sql, queue, command, audit);
+      await markChanged(sql, 'queues', [queue.id]);
+      return queue;
+    });
+    this.notifier.notifyReady(record.id, everyType);
+    return await this.toResponse(record);
+  }
+
   /** Deletes a queue without live or dead tasks. Throws `queue_not_found`, `queue_not_empty`, `conflict`. */
   async delete(name: string, audit: AuditContext): Promise<void> {
     await this.database.write(async (sql) => {
@@ -141,6 +158,7 @@ export class QueuesService {
       }
       await checkNoSchedule(sql, current);
       await removeQueue(sql, current.id);
+      removeBreaker(sql, current.id);
       removeBucket(sql, current.id);
       removeLanes(sql, current.id);
       await deleteHoldsOfScope(sql, current.id);
@@ -169,27 +187,38 @@ export class QueuesService {
     const all = await this.database.read((sql) => listQueues(sql));
     const visible = all.filter(({ name }) => name > after && coversQueue(caller, name));
     const counts = await this.counts.count(visible.slice(0, query.limit).map(({ id }) => id));
+    const breakers = await this.breakersOf(visible.slice(0, query.limit));
     return page.of(
       visible,
-      (queue) => toQueueResponse(queue, counts.get(queue.id)),
+      (queue) => toQueueResponse(queue, counts.get(queue.id), breakers.get(queue.id)),
       ({ name }) => [name],
     );
   }
 
   private async toResponse(record: QueueRecord): Promise<Queue> {
     const counts = await this.counts.count([record.id]);
-    return toQueueResponse(record, counts.get(record.id));
+    const breakers = await this.breakersOf([record]);
+    return toQueueResponse(record, counts.get(record.id), breakers.get(record.id));
+  }
+
+  private async breakersOf(queues: readonly QueueRecord[]): Promise<ReadonlyMap<number, BreakerNow>> {
+    return queues.some(hasBreaker) ? await this.database.read((sql) => readBreakers(sql, queues)) : new Map();
   }
 }
 
 const noCounts = { ready: 0, scheduled: 0, backoff: 0, waiting: 0, inProgress: 0, dead: 0, completed: 0 };
 
-const toQueueResponse = (queue: QueueRecord, counted: CountedQueue | undefined): Queue => ({
+const toQueueResponse = (
+  queue: QueueRecord,
+  counted: CountedQueue | undefined,
+  breaker: BreakerNow | undefined,
+): Queue => ({
   name: queue.name,
   ...queue.configuration,
   paused: queue.isPaused,
   pauseReason: queue.pauseReason,
   pausedAt: isoTimeOrNull(pausedSinceMs(queue)),
+  ...(breaker && { breakerStatus: breakerStatusOf(breaker) }),
   version: queue.version,
   createdAt: isoTime(queue.createdAtMs),
   updatedAt: isoTime(queue.updatedAtMs),
@@ -252,6 +281,7 @@ const replaceConfiguration = async (
   }
   if (changesScope) await deleteHoldsOfScope(sql, current.id);
   await storeConfiguration(sql, current, configuration);
+  if (hasBreaker(current) !== (configuration.breaker !== null)) removeBreaker(sql, current.id);
 };
 
 const recordConfiguration = (
@@ -263,7 +293,7 @@ const recordConfiguration = (
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
 export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
-  const { backoff, deadLetter, retention, limits = {}, ...others } = patch;
+  const { backoff, deadLetter, retention, limits = {}, breaker, ...others } = patch;
   return validate(queueConfiguration, {
     ...current,
     ...others,
@@ -271,6 +301,7 @@ export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatc
     deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
     retention: { ...current.retention, ...retention },
     limits: mergeLimits(current.limits, limits) ?? {},
+    breaker: breaker === undefined ? current.breaker : mergeLimits(current.breaker, breaker),
   });
 };
 

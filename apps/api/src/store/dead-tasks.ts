@@ -23,6 +23,7 @@ export interface DeadTaskRecord {
   readonly queueId: number;
   readonly threadId: string | null;
   readonly type: string | null;
+  /** As it was enqueued, without refunds (B5). */
   readonly maxAttempts: number;
   readonly backoff: string | null;
   readonly scheduledAtMs: number;
@@ -44,6 +45,7 @@ interface DeadTaskRow {
   thread_id: Buffer | null;
   type: Buffer | null;
   max_attempts: number;
+  refunded_attempts: number;
   backoff: string | null;
   scheduled_at: Date;
   payload_bytes: number;
@@ -71,7 +73,7 @@ const copyLiveToDead = `
 const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const columns =
   'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.backoff, d.scheduled_at, d.payload_bytes, ' +
-  'd.traceparent, d.dead_letter, d.schedule, d.priority, d.limit_key, d.tags, d.settled_token';
+  'd.traceparent, d.dead_letter, d.schedule, d.priority, d.limit_key, d.tags, d.refunded_attempts, d.settled_token';
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
@@ -85,7 +87,7 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   queueId: row.queue_id,
   threadId: textOrNull(row.thread_id),
   type: textOrNull(row.type),
-  maxAttempts: row.max_attempts,
+  maxAttempts: row.max_attempts - row.refunded_attempts,
   backoff: row.backoff,
   scheduledAtMs: row.scheduled_at.getTime(),
   payloadBytes: row.payload_bytes,

@@ -1,5 +1,7 @@
 import type { QueueLimits } from '@spool/contracts';
+import type { OpenBreaker } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { readBreakers } from './breakers.js';
 import { type CounterTotals, readCounters } from './counters.js';
 import { fromParked } from './lanes.js';
 import { readQueues } from './queues.js';
@@ -26,6 +28,8 @@ export interface QueueNumbers {
   readonly name: string;
   readonly isPaused: boolean;
   readonly limits: QueueLimits;
+  /** Null unless the queue has a breaker that is open. */
+  readonly openBreaker: OpenBreaker | null;
   readonly tasks: PhaseCounts;
   /** 0 while no task is ready. */
   readonly oldestReadyAgeMs: number;
@@ -209,6 +213,7 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
     sql,
     queues.filter((row) => row.had_limits === 1).map(({ id }) => id),
   );
+  const breakers = await readBreakers(sql, [...limited.values()]);
   const ids = queues.map(({ id }) => id);
   const counters = await readCounters(sql, ids);
   const eligible = await walkTwice(sql, ids);
@@ -222,11 +227,13 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
     schemaVersion: Number(schema?.version ?? 0),
     queues: queues.map(({ id, name, paused }) => {
       const walk = eligible.get(id) ?? emptyWalk;
+      const breaker = breakers.get(id)?.breaker;
       return {
         id,
         name,
         isPaused: paused === 1,
         limits: limited.get(id)?.configuration.limits ?? {},
+        openBreaker: breaker?.state === 'open' ? breaker : null,
         tasks: phasesOf(counters.get(id) ?? noCounters, walk),
         oldestReadyAgeMs: walk.oldestReadyAgeMs,
         heldThreadMs: held.get(id) ?? 0,

@@ -24,7 +24,7 @@ export interface QueueFlow {
 /** The facts about a queue from which its problems follow. */
 export interface QueueFacts extends Pick<
   QueueNumbers,
-  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers'
+  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers' | 'openBreaker'
 > {
   /** Null while it is not paused. */
   readonly pausedSinceMs: number | null;
@@ -286,6 +286,7 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
         runP95Ms,
         pausedSinceMs: pausedSinceMs(record),
         pauseReason: record.pauseReason,
+        openBreaker: queue.openBreaker,
         flow: flowOf(flows.get(id)),
         bounds: expected.boundsOf(runP95Ms, record.configuration.keepaliveTimeoutMs),
         deadToLookAt: Math.max(0, tasks.dead - Number(dead.get(id)?.resolved ?? 0)),

@@ -41,7 +41,7 @@ export const quantileOf = (histogram: readonly number[], part: number): number |
 };
 
 /** The counted events of tasks. A lapse is also counted as a failure, and so is a death. */
-type TaskEvent = 'enqueued' | 'completed' | 'failed' | 'died' | 'lapsed' | 'overtook';
+type TaskEvent = 'enqueued' | 'completed' | 'failed' | 'died' | 'lapsed' | 'refunded' | 'overtook';
 
 /** The measured durations: `wait` from the scheduled time to the dequeue, `run` from there to the end of the attempt. */
 export type Measured = 'wait' | 'run';
@@ -56,7 +56,7 @@ export interface StatsOfQueue {
 }
 
 const noStats = (): StatsOfQueue => ({
-  counts: { enqueued: 0, completed: 0, failed: 0, died: 0, lapsed: 0, overtook: 0 },
+  counts: { enqueued: 0, completed: 0, failed: 0, died: 0, lapsed: 0, refunded: 0, overtook: 0 },
   wait: emptyHistogram(),
   run: emptyHistogram(),
   sumMs: { wait: 0, run: 0 },
@@ -68,6 +68,7 @@ const events = [
   'failed',
   'died',
   'lapsed',
+  'refunded',
   'overtook',
 ] as const satisfies readonly TaskEvent[];
 
@@ -145,7 +146,7 @@ export class QueueStats {
 }
 
 /** The events that statistics store. */
-type StoredEvent = Exclude<TaskEvent, 'lapsed' | 'overtook'>;
+type StoredEvent = Exclude<TaskEvent, 'lapsed' | 'refunded' | 'overtook'>;
 
 /** The widths of buckets in seconds: ten seconds are kept for two hours, five minutes for eight days. */
 export const statisticsWidths = { fine: 10, coarse: 300 } as const;

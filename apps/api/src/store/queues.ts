@@ -9,11 +9,14 @@ import { threadKeyOf, type ThreadScope } from './threads.js';
 
 /** A configuration of an earlier version lacks the settings that came later. */
 const withLaterSettings = (stored: unknown): unknown =>
-  Object.assign({ limits: {}, inheritPriority: false, retryOrder: 'compete', onDeath: 'advance' }, stored);
+  Object.assign(
+    { limits: {}, breaker: null, inheritPriority: false, retryOrder: 'compete', onDeath: 'advance' },
+    stored,
+  );
 
-/** Whether a configuration has a limit that can hold a task back. */
-export const hasLimits = ({ limits }: QueueConfiguration): boolean =>
-  isLimiting(limits) || isLimiting(limits.perKey);
+/** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 39). */
+export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
+  isLimiting(limits) || isLimiting(limits.perKey) || breaker !== null;
 
 /** A queue as stored. */
 @Entity('queues')

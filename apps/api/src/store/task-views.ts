@@ -17,6 +17,7 @@ export interface TaskRecord {
   readonly phase: Phase | null;
   readonly attempt: number;
   readonly maxAttempts: number;
+  readonly refundedAttempts: number;
   readonly scheduledAtMs: number;
   readonly eligibleAtMs: number | null;
   readonly enqueuedAtMs: number;
@@ -67,6 +68,7 @@ export interface TaskViewRow {
   type: Buffer | null;
   attempt: number;
   max_attempts: number;
+  refunded_attempts: number;
   scheduled_at: Date;
   enqueued_at: Date;
   restarted_from: string | null;
@@ -115,7 +117,7 @@ export const fromView = (table: TaskTable, index = 'PRIMARY'): string => `
 export const selectView = (table: TaskTable, index = 'PRIMARY'): string => `
   SELECT '${table}' AS source, t.id, t.queue_id, q.name AS queue_name, q.paused AS queue_paused, t.thread_key,
     t.thread_id, t.type, t.attempt, t.max_attempts, t.scheduled_at, t.enqueued_at, t.restarted_from, t.dead_letter, t.schedule,
-    t.priority, t.limit_key, t.tags, NOW(3) AS now, ${ownColumns[table]}
+    t.priority, t.limit_key, t.tags, t.refunded_attempts, NOW(3) AS now, ${ownColumns[table]}
   ${fromView(table, index)}`;
 
 const leaseOf = (row: TaskViewRow): TaskRecord['lease'] =>
@@ -167,6 +169,7 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecor
     phase: state === 'ENQUEUED' ? phaseOfRow(row) : null,
     attempt: row.attempt,
     maxAttempts: row.max_attempts,
+    refundedAttempts: row.refunded_attempts,
     scheduledAtMs: row.scheduled_at.getTime(),
     eligibleAtMs: msOrNull(row.ready_at ?? null),
     enqueuedAtMs: row.enqueued_at.getTime(),

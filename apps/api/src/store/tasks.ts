@@ -26,6 +26,7 @@ export const carriedColumns = [
   'type',
   'attempt',
   'max_attempts',
+  'refunded_attempts',
   'backoff',
   'scheduled_at',
   'enqueued_at',

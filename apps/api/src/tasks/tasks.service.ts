@@ -188,9 +188,11 @@ const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => 
   return await (await Allowances.read(sql, queue)).explain(ready);
 };
 
-/** What a limited task waits for: a slot, else the later of its rates. Null where no limit holds it back. */
+/** What a limited task waits for: a probe, a slot, else the later of its rates. Null where no limit holds it back. */
 const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
-  const slots = causes.find(({ code }) => code === 'in_progress_limit');
+  const breaker = causes.find(({ code }) => code === 'breaker_open');
+  if (breaker !== undefined) return { code: 'after_probe', taskId: breaker.taskId, at: breaker.until };
+  const slots = causes.find(({ code }) => code === 'in_progress_limit' || code === 'breaker_ramp');
   if (slots !== undefined) return { code: 'after_slot', taskId: slots.taskId };
   const [rate] = causes
     .filter(({ code }) => code === 'rate_limit')

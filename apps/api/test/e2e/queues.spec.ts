@@ -166,6 +166,34 @@ describe('a queue', () => {
     await tasks.deleteBatch([first.id, second.id]);
   });
 
+  it('gets a breaker by its form, shows it open, explains a task found by its tag, and closes it', async () => {
+    const { queues, tasks } = stage.client;
+    await queues.put('guarded');
+    const { id } = await tasks.enqueue('guarded', { payload: 1, tags: ['order:4711'] });
+    const { page, faults } = await stage.open('/queues/guarded?edit=yes');
+    await page.getByRole('combobox', { name: 'Breaker' }).selectOption('on');
+    await page.getByLabel('Probe every').fill('1 h');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(page.getByText('probes every 1 h'));
+    await queues.openBreaker('guarded', { reason: 'the provider is away' });
+    const banner = page.getByRole('region', { name: 'Open breaker' });
+    await expectShown(banner.getByText('the provider is away'));
+
+    await page.keyboard.press('Control+k');
+    await page.getByLabel('Go to any id, thread or command').fill('order:4711');
+    await page.getByRole('button', { name: `Task ${id}` }).click();
+    await expectShown(page.getByText('the breaker of queue guarded opened'));
+    await expectShown(page.getByRole('link', { name: 'order:4711' }));
+
+    await page.goBack();
+    await page.getByRole('button', { name: 'Close breaker' }).click();
+    await page.getByRole('button', { name: 'Close it' }).click();
+    await banner.waitFor({ state: 'detached' });
+    expect((await queues.get('guarded')).breakerStatus?.state).toBe('closed');
+    expect(faults).toEqual([]);
+    await tasks.deleteBatch([id]);
+  });
+
   it('is configured, unless it was changed meanwhile', async () => {
     await stage.client.queues.put('configured', {});
     const { page } = await stage.open('/queues/configured');

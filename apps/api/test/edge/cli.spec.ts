@@ -398,3 +398,23 @@ describe('The command line: queues, tasks and threads', () => {
     expect(await running.ended()).toMatchObject({ code: 0, stderr: '' });
   });
 });
+
+describe('The command line: breakers and tags', () => {
+  it('sets and opens a breaker, and explains a task that it finds by a tag', async () => {
+    const calls = new TaskCalls(spool.call);
+    const queue = await calls.makeQueue();
+    await calls.enqueue(queue);
+    const settings = ['--ramp', '30s', '--no-refund', '--error-type', 'A', '--error-type', 'B'];
+    expect(await cli.json('queues', 'breaker', 'set', queue, ...settings)).toMatchObject({
+      breaker: { minAttempts: 20, rampMs: 30_000, refundAttempts: false, errorTypes: ['A', 'B'] },
+    });
+    const opened = await cli.run(['queues', 'breaker', 'open', queue, '--reason', 'repairs']);
+    expect(opened.stdout).toMatch(/is open since .+ \(repairs\), next probe at /);
+    await cli.run(['enqueue', queue, '1', '--tag', 'order:1', '--tag', 'shop:2']);
+    const { items } = await cli.json<Page<TaskSummary>>('tasks', '--tag', 'shop:2');
+    expect(items).toMatchObject([{ tags: ['order:1', 'shop:2'] }]);
+    expect((await cli.run(['tasks', 'explain', items[0]?.id ?? ''])).stdout).toContain(
+      `The breaker of ${queue} is open since`,
+    );
+  });
+});

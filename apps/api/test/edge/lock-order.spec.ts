@@ -158,6 +158,7 @@ let service: ReturnType<typeof connect>;
 
 beforeAll(async () => {
   await store.addQueue('copies');
+  await store.addQueue('guarded', { breaker: {} });
   await store.addQueue('ledger', { onDeath: 'hold' });
   await store.addQueue('limited', { inheritPriority: true, limits: { perKey: { maxInProgress: 1 } } });
   await store.addQueue('forwarding', { deadLetter: { mode: 'forward', queue: 'copies' } });
@@ -289,7 +290,14 @@ const transitions: Record<
         { ...request, complete: [...(await dequeue(1))] },
         claimantOf(),
       );
+      const exchangeGuarded = (held: typeof complete) =>
+        service.exchanges.exchange('guarded', { ...request, complete: held }, claimantOf());
+      await enqueue([{ threadId: 'c' }]);
+      await enqueue([{ threadId: 'd' }, { threadId: 'd' }], 'guarded');
+      const { tasks } = await exchangeGuarded([...(await dequeue(1))]);
+      await exchangeGuarded([...tasks]);
     },
+    'breakers',
     'queues',
     'threads',
     'tasks',

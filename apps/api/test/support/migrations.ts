@@ -26,6 +26,7 @@ const {
   retryOrder: _retryOrder,
   onDeath: _onDeath,
   limits: _limits,
+  breaker: _breaker,
   inheritPriority: _inheritPriority,
   ...firstConfiguration
 } = queueConfiguration.parse({});

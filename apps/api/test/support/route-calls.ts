@@ -51,6 +51,15 @@ const configuration = {
   onDeath: 'advance',
   threadScope: 'installation',
   inheritPriority: false,
+  breaker: {
+    minAttempts: 1_000,
+    failureRatio: 0.5,
+    windowMs: 1_000,
+    probeEveryMs: 100,
+    rampMs: 0,
+    refundAttempts: true,
+    errorTypes: ['Broken'],
+  },
   limits: { maxInProgress: 1_000, perKey: { rate: { tasks: 10, perMs: 1_000, burst: 2 } } },
   description: 'Orders',
 };
@@ -80,6 +89,8 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   pauseQueue: { params: { queue: 'scratch' }, body: { reason: 'repairs' } },
   resumeQueue: { params: { queue: 'scratch' }, body: {} },
   purgeQueue: { params: { queue: 'scratch' }, body: { reason: 'a load test' } },
+  openBreaker: { params: { queue: 'scratch' }, body: { reason: 'repairs' } },
+  closeBreaker: { params: { queue: 'scratch' }, body: { reason: 'repaired' } },
   deleteQueue: { params: { queue: 'nowhere' } },
   enqueueTask: { params: byQueue, body: newTask },
   enqueueBatch: { params: byQueue, body: { tasks: [newTask, { payload: null, delayMs: 5 }] } },
@@ -413,6 +424,8 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
   pauseQueue: async (given) => ({ params: { queue: await given.queue() }, body: { reason: 'repairs' } }),
   resumeQueue: async (given) => ({ params: { queue: await given.queue() } }),
   purgeQueue: async (given) => ({ params: { queue: await given.queue() } }),
+  openBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
+  closeBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
   deleteQueue: async (given) => ({ params: { queue: await given.queue() } }),
   enqueueTask: async (given) => ({ params: { queue: await given.queue() }, body: { payload: 1 } }),
   enqueueBatch: async (given) => ({

@@ -20,6 +20,7 @@ import { readTextFile, withContext, type CommandContext } from '../context.js';
 import { messageOf, usageError } from '../errors.js';
 import { confirm, formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addPurge } from './bulk.js';
+import { addBreaker, describeBreaker, describeBreakerStatus } from './breaker.js';
 
 interface QueueOptions {
   readonly config?: string;
@@ -218,6 +219,7 @@ const showQueue = async (
     ['queue', queue.name],
     ['description', queue.description],
     ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
+    ['breaker state', describeBreakerStatus(queue)],
     ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
     ['  ready', counts.ready],
     ['  scheduled', counts.scheduled],
@@ -248,6 +250,7 @@ const showQueue = async (
     ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
     ['limit', describeLimit(queue.limits)],
     ['limit of a key', describeLimit(queue.limits.perKey)],
+    ['breaker', describeBreaker(queue)],
     ['thread scope', queue.threadScope],
     ['version', queue.version],
     ['changed', formatTime(queue.updatedAt)],
@@ -320,4 +323,5 @@ export const addQueues = (program: Command): void => {
   addConfigurationCommands(queues);
   addControlCommands(queues);
   addPurge(queues);
+  addBreaker(queues);
 };

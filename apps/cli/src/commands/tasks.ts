@@ -63,6 +63,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['attempts', `${task.attempt} of ${task.maxAttempts}`],
     ['priority', task.priority],
     ['limit key', task.limitKey],
+    ['refunded attempts', task.refundedAttempts],
     ['tags', task.tags?.join(', ')],
     ['scheduled', formatTime(task.scheduledAt)],
     ['enqueued', formatTime(task.enqueuedAt)],
@@ -99,6 +100,8 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
       return 'when its queue is resumed';
     case 'after_release':
       return at === undefined ? 'when its thread is released' : withTime('when the hold ends at', at);
+    case 'after_probe':
+      return 'as a probe, or when the breaker has closed';
     case 'after_slot':
       return 'when a slot is free';
     case 'none':
@@ -129,6 +132,10 @@ const describeCause = (cause: Cause): string => {
       return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ')}.`;
     case 'rate_limit':
       return `${limited} ${withTime('is at its rate until', until)}.`;
+    case 'breaker_open':
+      return `The breaker of ${queue ?? ''} ${withTime('is open since', cause.since)}${withTime(', next probe at', until)}.`;
+    case 'breaker_ramp':
+      return `The breaker of ${queue ?? ''} allows ${cause.limit ?? ''} in progress ${withTime('and ramps up until', until)}.`;
     case 'less_urgent_head':
       return `It is more urgent than task ${taskId ?? ''}, which waits with priority ${cause.priority ?? ''}.`;
     case 'no_worker_seen':

@@ -62,6 +62,7 @@ const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly 
 
 const problemIcons: Record<HealthProblemKind, TaskStatus> = {
   'no-workers': 'ready',
+  'open-breaker': 'paused',
   'silent-worker': 'running',
   'blocked-thread': 'waiting',
   'held-threads': 'paused',

@@ -1,4 +1,10 @@
-import { queueConfiguration, type QueueConfiguration, type QueueLimits } from '@spool/contracts';
+import {
+  queueBreaker,
+  type QueueBreaker,
+  queueConfiguration,
+  type QueueConfiguration,
+  type QueueLimits,
+} from '@spool/contracts';
 import { z } from 'zod';
 import { formatExactDuration, parseDuration } from '../../format.js';
 
@@ -21,6 +27,7 @@ const number = z.string().transform((text, context) => {
 });
 
 const choice = z.string();
+const flag = choice.transform((text) => text === 'true');
 
 /** A field that may be empty. */
 const optionalText = z.string().transform((text) => (text.trim() === '' ? undefined : text));
@@ -42,6 +49,34 @@ const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.input<typeo
   },
 });
 
+const breakerSettings = z.object({
+  minAttempts: number,
+  failureRatio: number,
+  windowMs: duration,
+  probeEveryMs: duration,
+  rampMs: duration,
+  refundAttempts: flag,
+  errorTypes: z.string().transform((text) => text.split('\n').filter((line) => line !== '')),
+});
+
+type BreakerValues = z.input<typeof breakerSettings>;
+
+/** The fields of a breaker that is off are hidden, so they must have no issues. */
+const breaker = z
+  .custom<BreakerValues & { mode: string }>()
+  .transform(({ mode, ...values }) => (mode === 'on' ? values : null))
+  .pipe(breakerSettings.nullable());
+
+const breakerValuesOf = (settings: QueueBreaker): BreakerValues => ({
+  minAttempts: String(settings.minAttempts),
+  failureRatio: String(settings.failureRatio),
+  windowMs: formatExactDuration(settings.windowMs),
+  probeEveryMs: formatExactDuration(settings.probeEveryMs),
+  rampMs: formatExactDuration(settings.rampMs),
+  refundAttempts: String(settings.refundAttempts),
+  errorTypes: settings.errorTypes.join('\n'),
+});
+
 /** A queue's configuration as texts of a form. They are parsed and then validated by the schema of the contract. */
 export const configurationForm = z
   .object({
@@ -61,7 +96,8 @@ export const configurationForm = z
     ordering: choice,
     retryOrder: choice,
     onDeath: choice,
-    inheritPriority: choice.transform((text) => text === 'true'),
+    inheritPriority: flag,
+    breaker,
     limits: limit.extend({
       perKey: limit.transform((given) =>
         (given.maxInProgress ?? given.rate) === undefined ? undefined : given,
@@ -103,6 +139,10 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   onDeath: configuration.onDeath,
   inheritPriority: String(configuration.inheritPriority),
   limits: { ...limitValuesOf(configuration.limits), perKey: limitValuesOf(configuration.limits.perKey) },
+  breaker: {
+    ...breakerValuesOf(configuration.breaker ?? queueBreaker.parse({})),
+    mode: configuration.breaker === null ? 'off' : 'on',
+  },
   threadScope: configuration.threadScope,
   description: configuration.description,
 });

@@ -88,6 +88,40 @@ const LimitFields = ({
   </FieldGroup>
 );
 
+const refunds = [
+  { value: 'true', label: 'are refunded' },
+  { value: 'false', label: 'count as usual' },
+];
+
+const BreakerSettingFields = () => (
+  <>
+    <ChoiceField name="breaker.refundAttempts" label="Failures while it is open" data={refunds} />
+    <TextField name="breaker.failureRatio" label="Failure ratio" description="That opens it, up to 1" />
+    <TextField name="breaker.minAttempts" label="Fewest attempts" description="That open it" />
+    <TextField name="breaker.windowMs" label="Window" description="How long an attempt counts" />
+    <TextField name="breaker.probeEveryMs" label="Probe every" description="While it is open" />
+    <TextField name="breaker.rampMs" label="Ramp" description="From its closing to full speed" />
+    <Textarea
+      label="Error types"
+      description="One a line"
+      placeholder="all"
+      autosize
+      spellCheck={false}
+      {...useField('breaker.errorTypes')}
+    />
+  </>
+);
+
+const BreakerFields = () => {
+  const mode = useWatch<ConfigurationValues, 'breaker.mode'>({ name: 'breaker.mode' });
+  return (
+    <FieldGroup title="Outages">
+      <ChoiceField name="breaker.mode" label="Breaker" data={['off', 'on']} />
+      {mode === 'on' && <BreakerSettingFields />}
+    </FieldGroup>
+  );
+};
+
 const ConfigurationFields = () => {
   const { control } = useFormContext<ConfigurationValues>();
   const backoffType = useWatch({ control, name: 'backoff.type' });
@@ -147,6 +181,7 @@ const ConfigurationFields = () => {
       </FieldGroup>
       <LimitFields title="Limits of the queue" path="limits" />
       <LimitFields title="Limits of each key" path="limits.perKey" />
+      <BreakerFields />
       <Textarea label="Description" autosize minRows={2} {...useField('description')} />
     </>
   );

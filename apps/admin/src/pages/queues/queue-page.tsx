@@ -33,6 +33,7 @@ import { showFailure, showSuccess, showUndoable } from '../../components/toasts.
 import { formatCount, formatExactDuration } from '../../format.js';
 import type { QueueSearch } from '../../routes/search.js';
 import { WorkerTable } from '../workers/workers-page.js';
+import { BreakerBanner, BreakerControl, describeBreaker } from './breaker.js';
 import { EnqueuePanel } from './enqueue-panel.js';
 import { ConfigurePanel } from './queue-form.js';
 
@@ -172,6 +173,7 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
       <ActionButton label="Enqueue" disabledReason={useMissingPermission('enqueue')} onClick={onEnqueue} />
       <LookAheadAction queue={queue.name} />
       <PauseControl queue={queue} variant="default" size="xs" />
+      <BreakerControl queue={queue} />
       <ActionButton label="Configure" disabledReason={useMissingPermission('admin')} onClick={onConfigure} />
       <PurgeAction queue={queue.name} />
       <DeleteAction queue={queue} />
@@ -276,6 +278,8 @@ const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
       <Facts
         facts={{
           'In progress': describeSlots(inProgress, maxInProgress),
+          Breaker: queue.breaker && describeBreaker(queue.breaker),
+          'Ramp ends': queue.breakerStatus?.rampUntil && <RelativeTime at={queue.breakerStatus.rampUntil} />,
           Rate: describeRate(rate),
           'Next dequeue': rate && (rateFreeAt === null ? 'allowed now' : <RelativeTime at={rateFreeAt} />),
           'Slots of a key': perKey?.maxInProgress,
@@ -308,6 +312,7 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
   const groups = useTopErrorGroups({ queue: name, limit: shownGroups });
   return (
     <>
+      <BreakerBanner queue={queue} />
       {queue.description !== '' && (
         <p className="page-text">
           <bdi>{queue.description}</bdi>

@@ -50,9 +50,10 @@ const rateColumn = (
 
 const nameColumn: Column<Queue> = {
   name: 'Queue',
-  cell: ({ name, paused, pauseReason }) => (
+  cell: ({ name, paused, pauseReason, breakerStatus }) => (
     <span className="member">
       <QueueLink queue={name} />
+      {breakerStatus?.state === 'open' && <span className="faint">breaker open</span>}
       {paused && <StatusBadge status="paused" />}
       {pauseReason !== null && (
         <bdi className="faint" title={pauseReason}>

@@ -26,11 +26,15 @@ const possessive = (taskId: string | undefined, context: ExplanationContext): st
 
 /** Describes the limit that holds a task back, and who has its slots. */
 export const describeLimit = (
-  { code, queue, limitKey, limit, holders = [], until }: Cause,
+  { code, queue, limitKey, limit, holders = [], since, until }: Cause,
   nowMs: number,
 ): string => {
   const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
   if (code === 'rate_limit') return `the rate of ${limited} allows the next task${timeLabel(until, nowMs)}`;
+  if (code === 'breaker_open')
+    return `the breaker of ${limited} opened${timeLabel(since, nowMs)} (next probe due${timeLabel(until, nowMs)})`;
+  if (code === 'breaker_ramp')
+    return `the breaker of ${limited} is ramping up and allows ${limit ?? ''} in progress`;
   const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
   return `${limited} is at its limit of ${limit ?? ''} in progress (${named})`;
 };
@@ -59,6 +63,8 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
       return `queue ${cause.queue ?? ''} is paused`;
     case 'in_progress_limit':
     case 'rate_limit':
+    case 'breaker_open':
+    case 'breaker_ramp':
       return describeLimit(cause, nowMs);
     case 'less_urgent_head':
       return `${taskLabel(cause.taskId)} waits with the less urgent priority ${cause.priority ?? ''}`;
@@ -87,6 +93,8 @@ export const describeNextStep = (next: NextStep, context: ExplanationContext): s
       return `${subjectOf(next.taskId, context)} runs when its queue is resumed.`;
     case 'after_release':
       return `The thread goes on when it is released${timeLabel(next.at, context.nowMs)}.`;
+    case 'after_probe':
+      return `${subjectOf(next.taskId, context)} runs as a probe, or when the breaker has closed.`;
     case 'after_slot':
       return `${subjectOf(next.taskId, context)} may run when a slot is free.`;
     case 'none':

@@ -98,6 +98,8 @@ export const describeHeadStep = (next: NextStep, head: TaskSummary, context: Tim
       return `${head.id} runs when queue ${head.queue} is resumed.`;
     case 'after_release':
       return `${head.id} waits until the hold ends.`;
+    case 'after_probe':
+      return `${head.id} runs as a probe, or when the breaker of ${head.queue} has closed.`;
     case 'after_slot':
       return `${head.id} may run when a slot is free.`;
     case 'after_task':
@@ -122,6 +124,8 @@ const describeIdleCause = (cause: Cause, head: TaskSummary, nowMs: number): stri
       return `no worker of ${queue ?? head.queue} asks for the type of the head, ${head.id}`;
     case 'in_progress_limit':
     case 'rate_limit':
+    case 'breaker_open':
+    case 'breaker_ramp':
       return describeLimit(cause, nowMs);
     case 'thread_held':
       return 'the thread is held';

@@ -26,6 +26,7 @@ import { CreateDeploys1764730001000 } from './1764730001000-create-deploys.js';
 import { CreatePrioritiesAndLimits1764740000000 } from './1764740000000-create-priorities-and-limits.js';
 import { CreateThreadHolds1764750000000 } from './1764750000000-create-thread-holds.js';
 import { CreateTaskTags1764751000000 } from './1764751000000-create-task-tags.js';
+import { CreateBreakers1764751001000 } from './1764751001000-create-breakers.js';
 import { ExtendOperations1764752000000 } from './1764752000000-extend-operations.js';
 import { CreateAwaitedEndings1764753000000 } from './1764753000000-create-awaited-endings.js';
 import { CreateTaskLogs1764753001000 } from './1764753001000-create-task-logs.js';
@@ -63,6 +64,7 @@ export const migrations: readonly Migration[] = [
   CreatePrioritiesAndLimits1764740000000,
   CreateThreadHolds1764750000000,
   CreateTaskTags1764751000000,
+  CreateBreakers1764751001000,
   ExtendOperations1764752000000,
   CreateAwaitedEndings1764753000000,
   CreateTaskLogs1764753001000,

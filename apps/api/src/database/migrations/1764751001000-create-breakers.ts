@@ -1,0 +1,36 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** Each lock increments `turns`: a Galera cluster detects conflicts only between rows that were written. */
+const createBreakers = `
+CREATE TABLE IF NOT EXISTS breakers (
+  queue_id INT UNSIGNED NOT NULL,
+  state    TEXT CHARACTER SET utf8mb4 NULL,
+  turns    BIGINT UNSIGNED NOT NULL DEFAULT 0,
+  PRIMARY KEY (queue_id)
+) ENGINE=InnoDB`;
+
+const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
+
+/** Keeps the state of breakers, and the attempts that they refunded to each task (ADR 39). */
+export class CreateBreakers1764751001000 implements MigrationInterface {
+  readonly name = 'CreateBreakers1764751001000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createBreakers);
+    for (const table of taskTables)
+      if (!(await runner.hasColumn(table, 'refunded_attempts')))
+        await runner.query(
+          `ALTER TABLE ${table} ADD COLUMN refunded_attempts SMALLINT UNSIGNED NOT NULL DEFAULT 0`,
+        );
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    // The version before refuses to change a configuration with settings that it does not know.
+    await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.breaker')
+      WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.breaker')`);
+    for (const table of taskTables)
+      if (await runner.hasColumn(table, 'refunded_attempts'))
+        await runner.query(`ALTER TABLE ${table} DROP COLUMN refunded_attempts`);
+    await runner.query('DROP TABLE IF EXISTS breakers');
+  }
+}

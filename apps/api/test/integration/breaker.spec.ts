@@ -1,0 +1,205 @@
+import { describe, expect, it } from '@jest/globals';
+import {
+  auditEntry,
+  healthProblems,
+  nextTasks,
+  pageOf,
+  type Problem,
+  type QueueBreaker,
+} from '@spool/contracts';
+import { countStatements } from '../support/database-faults.js';
+import { eventually, lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
+import { untilWaiting } from '../support/long-poll.js';
+import { idsOf, readAnswer, repeat, setUpReplicas } from '../support/task-calls.js';
+
+const { spool, sibling, here, elsewhere } = setUpReplicas();
+
+const hourMs = 3_600_000;
+const outage = { error: { type: 'HTTP_503', message: 'The provider is away' }, retryAfterMs: 0 };
+
+/** A queue with ten tasks of one attempt. No time of it comes while the tests run. */
+const makeQueue = async (breaker: Partial<QueueBreaker> = {}): Promise<string> => {
+  const queue = await here.makeQueue({
+    maxAttempts: 1,
+    keepaliveTimeoutMs: hourMs,
+    breaker: { minAttempts: 3, windowMs: hourMs, probeEveryMs: hourMs, ...breaker },
+  });
+  await here.enqueueBatch(queue, repeat(10));
+  return queue;
+};
+
+const take = (queue: string, max = 10) => here.dequeue(queue, { max });
+const statusOf = async (queue: string) => (await elsewhere.queue(queue)).breakerStatus;
+const command = (queue: string, verb: 'open' | 'close', body = {}) =>
+  elsewhere.call('POST', `/v1/queues/${queue}/breaker/${verb}`, body);
+const patch = (queue: string, breaker: unknown) =>
+  elsewhere.call('PATCH', `/v1/queues/${queue}`, { breaker });
+
+const makeProbeDue = (queue: string) =>
+  spool.database.write((sql) =>
+    sql.change(
+      `UPDATE breakers SET state = JSON_SET(state, '$.probedAtMs', 0)
+       WHERE queue_id = (SELECT id FROM queues WHERE name = ?)`,
+      [queue],
+    ),
+  );
+
+describe('A breaker', () => {
+  it('opens by the attempts of all replicas, hands out one probe, and closes when one completes (B1 to B3)', async () => {
+    const queue = await makeQueue();
+    const held = await take(queue, 5);
+    await here.complete(held.slice(0, 1));
+    expect(await here.fail(held.slice(1, 2), outage)).toMatchObject([{ outcome: 'dead' }]);
+    expect(await elsewhere.fail(held.slice(2, 4), outage)).toMatchObject([
+      { outcome: 'retrying' },
+      { outcome: 'retrying' },
+    ]);
+    await here.complete(held.slice(4));
+    expect(await statusOf(queue)).toMatchObject({ state: 'open', reason: '3 of 4 attempts failed' });
+    expect(await take(queue)).toEqual([]);
+
+    await makeProbeDue(queue);
+    const racing = [here, elsewhere].flatMap((calls) => [
+      calls.dequeue(queue, { max: 10 }),
+      calls.dequeue(queue, { max: 10, types: [null] }),
+    ]);
+    const probes = (await Promise.all(racing)).flat();
+    const dequeue = { workerId: 'worker-1', max: 10 };
+    const fail = probes.map(({ id, leaseToken }) => ({ id, leaseToken, ...outage }));
+    expect(await here.exchange(queue, { fail, dequeue })).toMatchObject({
+      fail: [{ outcome: 'retrying' }],
+      tasks: [],
+    });
+
+    const waiting = elsewhere.dequeue(queue, { max: 10, waitMs: 30_000 });
+    await untilWaiting(sibling, queue);
+    await makeProbeDue(queue);
+    const complete = (await waiting).map(({ id, leaseToken }) => ({ id, leaseToken }));
+    expect((await here.exchange(queue, { complete, dequeue })).tasks).toHaveLength(6);
+    const log = readAnswer(
+      pageOf(auditEntry),
+      200,
+      await spool.call('GET', `/v1/audit?target=queue:${queue}&limit=2`),
+    );
+    expect(log.items.map(({ action, actor }) => `${action} ${actor.type}`)).toEqual([
+      'queue.close-breaker system',
+      'queue.open-breaker system',
+    ]);
+  });
+
+  it('B5: refunds an attempt once, keeps it in the history, and leaves restarts alone', async () => {
+    const queue = await makeQueue({ minAttempts: 1 });
+    const task = await here.takeOne(queue);
+    const repeated = { code: 'already_settled', outcome: 'retrying' };
+    expect(await here.fail([task, task], outage)).toMatchObject([{ outcome: 'retrying' }, repeated]);
+    expect(await elsewhere.fail([task], outage)).toMatchObject([repeated]);
+    expect(await here.task(task.id)).toMatchObject({
+      attempt: 1,
+      maxAttempts: 2,
+      refundedAttempts: 1,
+      history: [{ outcome: 'failed' }],
+    });
+    await patch(queue, null);
+    await here.fail(await take(queue));
+    await here.restart({ ids: [task.id] });
+    expect(await take(queue)).toMatchObject([{ attempt: 1, maxAttempts: 1 }]);
+    await patch(queue, {});
+    expect(await statusOf(queue)).toMatchObject({ state: 'closed', since: null });
+  });
+
+  it('counts lapses, but no release, no task that is taken back, and no other error type', async () => {
+    const queue = await makeQueue({ minAttempts: 1, errorTypes: ['KEEPALIVE_LAPSED', 'TAKEN_BACK'] });
+    const held = await take(queue, 4);
+    await here.takeBack(idsOf(held.slice(0, 1)));
+    await here.release(held.slice(1, 2));
+    await here.fail(held.slice(2, 3), outage);
+    await lapseAtOnce(spool, idsOf(held.slice(3)));
+    await sweepOnce(spool);
+    expect(await statusOf(queue)).toMatchObject({ state: 'open', reason: '1 of 2 attempts failed' });
+    expect(await here.task(held[3]?.id ?? '')).toMatchObject({ state: 'ENQUEUED', refundedAttempts: 1 });
+  });
+
+  it('is opened and closed by hand, is explained, and ramps up (B4, B6)', async () => {
+    const queue = await makeQueue({ rampMs: 24 * hourMs });
+    const { id } = await here.enqueue(queue);
+    expect((await command(queue, 'open', { reason: 'repairs' })).body).toMatchObject({
+      breakerStatus: { state: 'open', reason: 'repairs' },
+    });
+    const { since, nextProbeAt } = (await statusOf(queue)) ?? {};
+    expect(Date.parse(nextProbeAt ?? '') - Date.parse(since ?? '')).toBe(hourMs);
+    const waiting = here.dequeue(queue, { max: 10, waitMs: 30_000 });
+    await untilWaiting(spool, queue);
+    const { causes, next } = await here.explain(id);
+    expect(causes).toContainEqual({ code: 'breaker_open', taskId: id, queue, since, until: nextProbeAt });
+    expect(next).toEqual({ code: 'after_probe', taskId: id, at: nextProbeAt });
+
+    await command(queue, 'close');
+    const first = await waiting;
+    expect([first.length, await take(queue)]).toEqual([1, []]);
+    const ramp = { code: 'breaker_ramp', limit: 1, until: (await statusOf(queue))?.rampUntil };
+    expect((await here.explain(id)).causes[0]).toMatchObject(ramp);
+    await here.complete(first);
+    expect(await take(queue)).toHaveLength(1);
+    expect((await patch(queue, { rampMs: 0 })).body).toMatchObject({
+      breaker: { minAttempts: 3, rampMs: 0 },
+    });
+    expect(await take(queue)).toHaveLength(9);
+  });
+
+  it('shows in the look ahead', async () => {
+    const queue = await makeQueue({ rampMs: 24 * hourMs });
+    const lookAhead = async () => {
+      const { items, later } = readAnswer(nextTasks, 200, await here.call('GET', `/v1/queues/${queue}/next`));
+      return { ids: idsOf(items), reason: later[0]?.reason, at: later[0]?.at };
+    };
+    await command(queue, 'open');
+    const at = (await statusOf(queue))?.nextProbeAt ?? '';
+    expect(await lookAhead()).toEqual({ ids: [], reason: 'breaker_open', at });
+    await makeProbeDue(queue);
+    const beforeProbe = await lookAhead();
+    expect(beforeProbe).toMatchObject({ ids: [(await here.takeOne(queue)).id], reason: 'breaker_open' });
+    expect(Date.parse(beforeProbe.at ?? '')).toBeGreaterThanOrEqual(Date.parse(at));
+    await command(queue, 'close');
+    expect(await lookAhead()).toMatchObject({ ids: [], reason: 'breaker_ramp' });
+  });
+
+  it('is a problem and a metric while it is open', async () => {
+    const queue = await makeQueue();
+    await here.fail(await take(queue), outage);
+    const problem = await eventually('the problem', async () => {
+      const { items } = readAnswer(
+        healthProblems,
+        200,
+        await spool.call('GET', `/v1/problems?queue=${queue}`),
+      );
+      return items.find(({ kind }) => kind === 'open-breaker') ?? null;
+    });
+    expect(problem.message).toContain('(10 of 10 attempts failed)');
+    const samples = [
+      `spool_queue_breaker_open{queue="${queue}"} 1`,
+      `spool_attempts_refunded_total{queue="${queue}"} 10`,
+    ];
+    await until('the metrics', async () => {
+      const response = await fetch(`${spool.url}/metrics`, {
+        headers: { authorization: `Bearer ${spool.apiKey}` },
+      });
+      const lines = (await response.text()).split('\n');
+      return samples.every((sample) => lines.includes(sample));
+    });
+  });
+
+  it('costs a queue without one no statement, and holds on every replica once it is added', async () => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
+    const sent = countStatements(spool.database, /\bbreakers\b|\btask_tags\b/);
+    await here.enqueueBatch(queue, repeat(3));
+    await here.fail(await take(queue, 1), outage);
+    await here.complete(await take(queue, 1));
+    expect(sent()).toBe(0);
+    const { status, body } = await here.call<Problem>('POST', `/v1/queues/${queue}/breaker/open`);
+    expect([status, body.detail]).toEqual([409, expect.stringContaining('has no breaker')]);
+    await patch(queue, { probeEveryMs: hourMs });
+    await command(queue, 'open');
+    expect(await take(queue)).toEqual([]);
+    expect(sent()).toBeGreaterThan(0);
+  });
+});

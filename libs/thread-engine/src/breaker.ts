@@ -1,0 +1,155 @@
+/** When the breaker of a queue opens, and how it closes. */
+export interface BreakerPolicy {
+  readonly minAttempts: number;
+  readonly failureRatio: number;
+  readonly windowMs: number;
+  readonly probeEveryMs: number;
+  readonly rampMs: number;
+  readonly refundAttempts: boolean;
+  /** The error types that count as failures; empty for all. */
+  readonly errorTypes: readonly string[];
+}
+
+/** The attempts that ended within a tenth of the window. */
+interface WindowSlice {
+  readonly fromMs: number;
+  readonly attempts: number;
+  readonly failures: number;
+}
+
+interface ClosedBreaker {
+  readonly state: 'closed';
+  /** Null if it has never been open. */
+  readonly sinceMs: number | null;
+  readonly slices: readonly WindowSlice[];
+}
+
+/** A breaker that hands out probes only. */
+export interface OpenBreaker {
+  readonly state: 'open';
+  readonly sinceMs: number;
+  /** The start of the last probe; before the first, the time of the opening. */
+  readonly probedAtMs: number;
+  readonly reason: string | null;
+}
+
+/** The state of a queue's breaker. */
+export type Breaker = ClosedBreaker | OpenBreaker;
+
+/** A breaker that has counted nothing yet. */
+export const newBreaker: Breaker = { state: 'closed', sinceMs: null, slices: [] };
+
+/** Opens a breaker. One that is open keeps its times, so that no command adds or delays a probe (B2, B6). */
+export const openBreaker = (breaker: Breaker, reason: string | null, nowMs: number): Breaker =>
+  breaker.state === 'open'
+    ? { ...breaker, reason: reason ?? breaker.reason }
+    : { state: 'open', sinceMs: nowMs, probedAtMs: nowMs, reason };
+
+/** Closes an open breaker, with an empty window (B3, B6). */
+export const closeBreaker = (breaker: Breaker, nowMs: number): Breaker =>
+  breaker.state === 'open' ? { state: 'closed', sinceMs: nowMs, slices: [] } : breaker;
+
+/** From when an open breaker allows the next probe (B2). */
+export const nextProbeAtMs = ({ probeEveryMs }: BreakerPolicy, { probedAtMs }: OpenBreaker): number =>
+  probedAtMs + probeEveryMs;
+
+/** A breaker after its probe has started (B2). */
+export const startProbe = (breaker: OpenBreaker, nowMs: number): Breaker => ({
+  ...breaker,
+  probedAtMs: nowMs,
+});
+
+const rampSteps = 10;
+
+/** The slots of a breaker that has just closed, and the end of its ramp; null outside a ramp (B4). */
+export const rampOf = (
+  { rampMs }: BreakerPolicy,
+  { state, sinceMs }: Breaker,
+  nowMs: number,
+): { readonly slots: number; readonly untilMs: number } | null => {
+  if (state === 'open' || sinceMs === null || nowMs < sinceMs || nowMs >= sinceMs + rampMs) return null;
+  return { slots: 2 ** Math.floor(((nowMs - sinceMs) * rampSteps) / rampMs), untilMs: sinceMs + rampMs };
+};
+
+/** How many tasks a breaker lets start now, beside those in progress (B2, B4). */
+export const breakerAllowance = (
+  policy: BreakerPolicy,
+  breaker: Breaker,
+  inProgress: number,
+  nowMs: number,
+): number => {
+  if (breaker.state === 'open') return nowMs >= nextProbeAtMs(policy, breaker) ? 1 : 0;
+  return Math.max(0, (rampOf(policy, breaker, nowMs)?.slots ?? Infinity) - inProgress);
+};
+
+/** An attempt that completed, failed or lapsed. */
+export interface EndedAttempt {
+  readonly startedAtMs: number;
+  readonly maxAttempts: number;
+  /** Null for a completion. */
+  readonly failure: { readonly type: string | null; readonly retryable: boolean } | null;
+}
+
+const isFailure = ({ errorTypes }: BreakerPolicy, { failure }: EndedAttempt): boolean =>
+  failure !== null && (errorTypes.length === 0 || errorTypes.some((type) => type === failure.type));
+
+const windowSlices = 10;
+
+/** The window with further attempts. A clock that steps back drops the slices that lie ahead of it. */
+const slide = (slices: readonly WindowSlice[], added: WindowSlice, windowMs: number): WindowSlice[] => {
+  const kept = slices.filter(({ fromMs }) => fromMs > added.fromMs - windowMs && fromMs <= added.fromMs);
+  const last = kept.at(-1);
+  if (last === undefined || added.fromMs >= last.fromMs + windowMs / windowSlices) return [...kept, added];
+  return [...kept.slice(0, -1), { ...last, ...sumOf([last, added]) }];
+};
+
+const sumOf = (slices: readonly WindowSlice[]): Omit<WindowSlice, 'fromMs'> => ({
+  attempts: slices.reduce((sum, { attempts }) => sum + attempts, 0),
+  failures: slices.reduce((sum, { failures }) => sum + failures, 0),
+});
+
+/** Whether an attempt began before its breaker closed: it belongs to an outage that is over. */
+const isOfLastOutage = ({ sinceMs }: Breaker, { startedAtMs }: EndedAttempt, nowMs: number): boolean =>
+  sinceMs !== null && startedAtMs < sinceMs && sinceMs <= nowMs;
+
+const breakerAfter = (
+  policy: BreakerPolicy,
+  breaker: Breaker,
+  ended: readonly EndedAttempt[],
+  nowMs: number,
+): Breaker => {
+  if (breaker.state === 'open') {
+    const hasPassed = ended.some(
+      ({ failure, startedAtMs }) => failure === null && startedAtMs > breaker.sinceMs,
+    );
+    return hasPassed ? closeBreaker(breaker, nowMs) : breaker;
+  }
+  const counted = ended.filter((attempt) => !isOfLastOutage(breaker, attempt, nowMs));
+  const failed = counted.filter((attempt) => isFailure(policy, attempt));
+  const added = { fromMs: nowMs, attempts: counted.length, failures: failed.length };
+  const slices = slide(breaker.slices, added, policy.windowMs);
+  const { attempts, failures } = sumOf(slices);
+  return attempts >= policy.minAttempts && failures / attempts >= policy.failureRatio
+    ? openBreaker(breaker, `${failures} of ${attempts} attempts failed`, nowMs)
+    : { ...breaker, slices };
+};
+
+/** Refunds raise `maxAttempts` no further, so that the history of a task that never succeeds has an end. */
+const mostAttempts = 1_000;
+
+/** Decides what attempts that end together do to their breaker (B1, B3), and which of them are refunded (B5). */
+export const decideBreaker = <Attempt extends EndedAttempt>(
+  policy: BreakerPolicy,
+  before: Breaker,
+  ended: readonly Attempt[],
+  nowMs: number,
+): { readonly breaker: Breaker; readonly refunded: Attempt[] } => {
+  const breaker = breakerAfter(policy, before, ended, nowMs);
+  const isOutage = before.state === 'open' || breaker.state === 'open';
+  const isRefunded = (attempt: Attempt): boolean =>
+    (isOutage || isOfLastOutage(before, attempt, nowMs)) &&
+    isFailure(policy, attempt) &&
+    attempt.failure?.retryable === true &&
+    attempt.maxAttempts < mostAttempts;
+  return { breaker, refunded: policy.refundAttempts ? ended.filter(isRefunded) : [] };
+};

@@ -1,0 +1,142 @@
+import { describe, expect, it } from '@jest/globals';
+import { allowedStates, type Ending, violationOfProbes } from '@spool/oracle/breaker.js';
+import * as fc from 'fast-check';
+import {
+  type Breaker,
+  breakerAllowance,
+  type BreakerPolicy,
+  closeBreaker,
+  decideBreaker,
+  type EndedAttempt,
+  newBreaker,
+  openBreaker,
+  startProbe,
+} from '../src/breaker.js';
+
+const policy: BreakerPolicy = {
+  minAttempts: 3,
+  failureRatio: 0.5,
+  windowMs: 1_000,
+  probeEveryMs: 100,
+  rampMs: 1_000,
+  refundAttempts: true,
+  errorTypes: [],
+};
+const open = openBreaker(newBreaker, null, 5_000);
+const closed = closeBreaker(open, 6_000);
+const nowMs = 7_000;
+
+const passed: EndedAttempt = { startedAtMs: 6_000, maxAttempts: 5, failure: null };
+const failed: EndedAttempt = { ...passed, failure: { type: 'HTTP_503', retryable: true } };
+const fatal: EndedAttempt = { ...passed, failure: { type: 'HTTP_503', retryable: false } };
+const untyped: EndedAttempt = { ...passed, failure: { type: null, retryable: true } };
+const early = (attempt: EndedAttempt): EndedAttempt => ({ ...attempt, startedAtMs: 5_000 });
+const failedTwiceAt = (atMs: number): Breaker =>
+  decideBreaker(policy, newBreaker, [failed, failed], atMs).breaker;
+
+const outcomeOf = (before: Breaker, ended: EndedAttempt[], changes: Partial<BreakerPolicy> = {}) => {
+  const { breaker, refunded } = decideBreaker({ ...policy, ...changes }, before, ended, nowMs);
+  return [breaker.state, refunded.length];
+};
+
+describe('A breaker', () => {
+  it.each<[string, Breaker, EndedAttempt[], state: string, refunds: number]>([
+    ['B1: stays closed below minAttempts', closed, [failed, failed], 'closed', 0],
+    ['B1: stays closed below the ratio', closed, [passed, passed, failed], 'closed', 0],
+    ['B1: opens at the ratio', closed, [failed, passed, passed, untyped], 'open', 2],
+    ['B1: counts earlier attempts in the window', failedTwiceAt(6_001), [failed], 'open', 1],
+    ['B1: counts none before the window', failedTwiceAt(6_000), [failed], 'closed', 0],
+    ['B1: counts none ahead of the clock', failedTwiceAt(7_001), [failed], 'closed', 0],
+    [
+      'B1: opens after the clock stepped back',
+      closeBreaker(open, 9_000),
+      [failed, failed, failed],
+      'open',
+      3,
+    ],
+    ['B3: closes when a probe completes', open, [failed, passed], 'closed', 1],
+    ['B3: stays open when a probe fails', open, [failed], 'open', 1],
+    ['B3: stays open when an attempt of before completes', open, [early(passed)], 'open', 0],
+    [
+      'B5: refunds late failures of an outage, and stays closed',
+      closed,
+      [failed, failed, failed].map(early),
+      'closed',
+      3,
+    ],
+    ['B5: refunds no failure that is not retryable', closed, [fatal, fatal, fatal], 'open', 0],
+    [
+      'B5: refunds up to 1,000 attempts',
+      open,
+      [999, 1_000].map((maxAttempts) => ({ ...failed, maxAttempts })),
+      'open',
+      1,
+    ],
+  ])('%s', (_title, before, ended, ...expected) => {
+    expect(outcomeOf(before, ended)).toEqual(expected);
+  });
+
+  it('counts and refunds only its error types', () => {
+    const only = { errorTypes: ['HTTP_503'] };
+    expect(outcomeOf(closed, [failed, untyped, untyped], only)).toEqual(['closed', 0]);
+    expect(outcomeOf(closed, [failed, failed, untyped], only)).toEqual(['open', 2]);
+    expect(outcomeOf(open, [untyped], only)).toEqual(['open', 0]);
+  });
+
+  it('B5: refunds nothing without refundAttempts', () => {
+    expect(outcomeOf(open, [failed], { refundAttempts: false })).toEqual(['open', 0]);
+  });
+
+  it('B6: keeps its times when a command is repeated', () => {
+    expect(openBreaker(open, 'repairs', nowMs)).toEqual({ ...open, reason: 'repairs' });
+    expect(closeBreaker(closed, nowMs)).toEqual(closed);
+  });
+
+  it.each<[string, Breaker, inProgress: number, atMs: number, allowance: number]>([
+    ['allows everything at first', newBreaker, 9, 0, Infinity],
+    ['B2: allows nothing before a probe is due', open, 0, 5_099, 0],
+    ['B2: allows a probe beside running tasks', open, 9, 5_100, 1],
+    ['B2: saves no probes', open, 0, 99_000, 1],
+    ['B4: begins its ramp with one slot', closed, 0, 6_000, 1],
+    ['B4: doubles the slots each tenth', closed, 3, 6_300, 5],
+    ['B4: allows nothing above its slots', closed, 3, 6_100, 0],
+    ['B4: ends its ramp', closed, 900, 7_000, Infinity],
+    ['B4: has no ramp ahead of the clock', closed, 9, 5_999, Infinity],
+  ])('%s', (_title, ...[breaker, inProgress, atMs, allowance]) => {
+    expect(breakerAllowance(policy, breaker, inProgress, atMs)).toBe(allowance);
+  });
+});
+
+describe('The oracle', () => {
+  it('B1: allows each state that random attempts lead to', () => {
+    const steps = fc.array(fc.tuple(fc.nat(300), fc.boolean()), { maxLength: 100, size: 'max' });
+    fc.assert(
+      fc.property(steps, fc.integer({ min: 1, max: 10 }), (given, minAttempts) => {
+        const strict = { ...policy, minAttempts, failureRatio: 0.75 };
+        const endings: Ending[] = [];
+        let breaker = newBreaker;
+        for (const [gapMs, hasFailed] of given) {
+          const atMs = (endings.at(-1)?.atMs ?? 0) + gapMs;
+          endings.push({ atMs, hasFailed });
+          ({ breaker } = decideBreaker(strict, breaker, [hasFailed ? failed : passed], atMs));
+          expect(allowedStates(strict, endings)).toContain(breaker.state);
+          if (breaker.state === 'open') return;
+        }
+      }),
+    );
+  });
+
+  it('B2: allows the probes of a greedy worker, and none more', () => {
+    const probes: number[] = [];
+    let breaker = open;
+    for (let atMs = 5_000; atMs < 5_400 && breaker.state === 'open'; atMs += 10) {
+      if (breakerAllowance(policy, breaker, 0, atMs) === 0) continue;
+      probes.push(atMs);
+      breaker = startProbe(breaker, atMs);
+    }
+    const span = { fromMs: 5_000, toMs: 5_400 };
+    expect([probes, violationOfProbes(100, span, probes)]).toEqual([[5_100, 5_200, 5_300], null]);
+    for (const atMs of [5_001, 5_200, 5_399])
+      expect(violationOfProbes(100, span, [...probes, atMs])).toContain(`at ${atMs}`);
+  });
+});
