@@ -1,5 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import {
+  type AuditEntry,
+  auditEntry,
   dequeueResponse,
   enqueuedTask,
   exchangeResponse,
@@ -348,6 +350,11 @@ export class ApiReader {
   /** All tasks of a queue, in one state or in any. */
   tasks(queue: string, state?: TaskSummary['state']): Promise<TaskSummary[]> {
     return this.all(page, '/v1/tasks', { queue, ...(state === undefined ? {} : { state }) });
+  }
+
+  /** The entries of the audit log about a target, newest first. */
+  audit(target: string): Promise<AuditEntry[]> {
+    return this.all(pageOf(auditEntry), '/v1/audit', { target });
   }
 
   /** All operations, newest first. */

@@ -30,7 +30,7 @@ export interface Control {
   readonly reason: RegExp;
   readonly trouble: Trouble;
   /** What must detect it, unless the usual traffic does. */
-  readonly workload?: 'commands' | 'limits' | 'purges';
+  readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
 }
@@ -490,6 +490,28 @@ export const controls: readonly Control[] = [
     reason: /^R25: purge \d+ took task \d+, which arrived later/,
     trouble: 'none',
     workload: 'purges',
+  },
+  {
+    name: 'an open breaker hands out more than one probe',
+    layers: wrongEngine(
+      'breaker.js',
+      'nextProbeAtMs(policy, breaker) ? 1 : 0',
+      'nextProbeAtMs(policy, breaker) ? 2 : 0',
+    ),
+    reason: /^B2: /,
+    trouble: 'none',
+    workload: 'breaker',
+  },
+  {
+    name: 'a breaker does not refund the attempts that open it',
+    layers: wrongEngine(
+      'breaker.js',
+      "before.state === 'open' || breaker.state === 'open'",
+      "before.state === 'open'",
+    ),
+    reason: /^B5: /,
+    trouble: 'none',
+    workload: 'breaker',
   },
   {
     name: 'a priority is ignored',

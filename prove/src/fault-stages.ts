@@ -4,6 +4,7 @@ import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { findGaleraPrograms, GaleraCluster } from '@spool/test-bed/galera.js';
 import { findClockEnvironment, findProgram, SmallDisk } from '@spool/test-bed/machine.js';
 import { createConnection } from 'mysql2/promise';
+import { BreakerTraffic } from './breaker-traffic.js';
 import {
   clientFaults,
   clusterFaults,
@@ -212,25 +213,32 @@ export const shortFaultsStage = faultStage([killedReplica, cutEitherSide, fewHan
 /** The limits of queues, measured from outside. */
 export const limitsStage: Stage = {
   name: 'limits',
-  description: 'Workers press against slots and rates while replicas are killed and COMMITs are cut.',
+  description:
+    'Workers press against slots, rates and a breaker while replicas are killed and COMMITs are cut.',
   weight: 1.5,
   minMs: 15_000,
   minOperations,
   async run(context) {
     const installation = await context.open({ withProxies: true });
     const random = new Random(context.seed);
-    const traffic = new LimitedTraffic(installation, random.fork());
-    await traffic.prepare();
+    const workloads = [
+      new LimitedTraffic(installation, random.fork()),
+      new BreakerTraffic(installation, random.fork()),
+    ];
+    for (const traffic of workloads) await traffic.prepare();
     const { entries } = installation.recorder;
     let isOver = false;
     await Promise.all([
       injectAll([killedReplica, cutEitherSide], { installation, random }, context.deadlineMs).finally(
         () => (isOver = true),
       ),
-      traffic.runWhile(() => !isOver || goesOn(limitsStage, context, entries.length)),
+      ...workloads.map((traffic) =>
+        traffic.runWhile(() => !isOver || goesOn(limitsStage, context, entries.length)),
+      ),
     ]);
-    const findings = [...(await traffic.check(recoveryMs)), ...internalErrors(installation)];
-    return { counts: countEntries(entries), findings, notes: [traffic.summary] };
+    const checked = await Promise.all(workloads.map((traffic) => traffic.check(recoveryMs)));
+    const findings = [...checked.flat(), ...internalErrors(installation)];
+    return { counts: countEntries(entries), findings, notes: workloads.map(({ summary }) => summary) };
   },
 };
 

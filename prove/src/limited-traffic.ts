@@ -27,6 +27,21 @@ const countLeases = `
   SELECT t.limit_key, COUNT(*) AS count FROM leases l JOIN tasks t ON t.id = l.task_id
   JOIN queues q ON q.id = t.queue_id WHERE q.name = 'slots' GROUP BY t.limit_key`;
 
+/** Repeats `work`, which counts the tasks that it ends, until a queue is empty. False if none ended for so long. */
+export const drainQueue = async (
+  reader: ApiReader,
+  queue: string,
+  timeoutMs: number,
+  work: () => Promise<number>,
+): Promise<boolean> => {
+  for (let untilMs = performance.now() + timeoutMs; performance.now() < untilMs;) {
+    if ((await work()) > 0) untilMs = performance.now() + timeoutMs;
+    const { ready, waiting, backoff, inProgress } = await reader.counts(queue);
+    if (ready + waiting + backoff + inProgress === 0) return true;
+  }
+  return false;
+};
+
 /** Producers and workers that press against the limits of two queues, while the leases are counted from outside. */
 export class LimitedTraffic {
   private readonly reader: ApiReader;
@@ -131,15 +146,10 @@ export class LimitedTraffic {
     ).length;
   }
 
-  /** Works until the queue is empty, or no task has ended for so long. */
-  private async drain(queue: QueueName, patienceMs: number): Promise<Finding[]> {
+  private async drain(queue: QueueName, timeoutMs: number): Promise<Finding[]> {
     const client = this.clientNamed('closer');
-    for (let untilMs = performance.now() + patienceMs; performance.now() < untilMs;) {
-      if ((await this.work(client, queue)) > 0) untilMs = performance.now() + patienceMs;
-      const { ready, waiting, backoff, inProgress } = await this.reader.counts(queue);
-      if (ready + waiting + backoff + inProgress === 0) return [];
-    }
-    return [{ rule: 'L5', text: `the tasks of ${queue} are never dequeued` }];
+    const isEmpty = await drainQueue(this.reader, queue, timeoutMs, () => this.work(client, queue));
+    return isEmpty ? [] : [{ rule: 'L5', text: `the tasks of ${queue} are never dequeued` }];
   }
 
   private async sampleWhile(condition: () => boolean): Promise<void> {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { createConnection } from 'mysql2/promise';
+import { BreakerTraffic } from './breaker-traffic.js';
 import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
 import { RecordingClient } from './clients.js';
 import { dequeueAndHangUp } from './faults.js';
@@ -177,8 +178,7 @@ const runOn = async (installation: Installation, trouble: Trouble, seed: number)
 
 const purgeCalls = 9;
 
-const pressLimitsOn = async (installation: Installation, seed: number): Promise<Finding[]> => {
-  const traffic = new LimitedTraffic(installation, new Random(seed));
+const press = async (traffic: LimitedTraffic | BreakerTraffic): Promise<Finding[]> => {
   await traffic.prepare();
   const untilMs = performance.now() + 2 * sliceMs;
   await traffic.runWhile(() => performance.now() < untilMs);
@@ -216,9 +216,10 @@ const runModified = async (
     const withProxies = trouble.startsWith('cut');
     const installation = await openModified({ program, replicas: 2, withProxies });
     try {
-      if (workload === 'limits') return await pressLimitsOn(installation, seed);
       if (workload === 'purges')
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
+      if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
+      if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)
         : await runOn(installation, trouble, seed);
