@@ -1,8 +1,6 @@
 /** `npm run demo`: delivers order webhooks in single file for each customer and checks the receiver's records. */
-import { readFile } from 'node:fs/promises';
-import path from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import { SpoolClient } from '@spool/client';
+import type { SpoolClient } from '@spool/client';
+import { print, runDemo, untilIdle } from './demo.js';
 import { checkDeliveries, type Finding } from './proof.js';
 import { startReceiver, startWorker, type Receiver, type Webhook } from './receiver.js';
 
@@ -16,27 +14,19 @@ const pageSize = 200;
 const refusedOneIn = 250;
 const maxAttemptsOfRefused = 3;
 const maxAttempts = 20;
-const pollMs = 500;
+const failsOneIn = 40;
 
 /** The orders that the receiver refuses until it is repaired. */
 const refusedOrders: ReadonlySet<number> = new Set(
   Array.from({ length: orderCount / refusedOneIn }, (_, index) => index * refusedOneIn + 7),
 );
 
-const print = (text: string): void => void process.stdout.write(`\r${text.padEnd(40)}\n`);
+let isRepaired = false;
 
-/** Reads SPOOL_URL and SPOOL_API_KEY, else the credentials of the first start. Throws when there are none. */
-const readSettings = async (): Promise<{ readonly url: string; readonly apiKey: string }> => {
-  const { SPOOL_URL: url, SPOOL_API_KEY: apiKey, SPOOL_DATA_DIR: dataDirectory = '.data' } = process.env;
-  if (url !== undefined && apiKey !== undefined) return { url, apiKey };
-  const file = path.join(dataDirectory, 'first-credentials.json');
-  try {
-    // Spool's first start wrote the file.
-    const written = JSON.parse(await readFile(file, 'utf8')) as { url: string; apiKey: string };
-    return { url: url ?? written.url, apiKey: apiKey ?? written.apiKey };
-  } catch (cause) {
-    throw new Error(`There is no ${file}: set SPOOL_URL and SPOOL_API_KEY.`, { cause });
-  }
+/** The receiver fails at random, and refuses some orders until it is repaired. */
+const statusOf = (order: number): number => {
+  if (refusedOrders.has(order) && !isRepaired) return 422;
+  return Math.random() * failsOneIn < 1 ? 503 : 204;
 };
 
 const taskFor = (order: number, run: string, url: string) => {
@@ -88,17 +78,6 @@ const restart = async (client: SpoolClient, ids: string[]): Promise<string> => {
   return enqueuedAt;
 };
 
-/** Waits until no order is open. Counts may be seconds old, so only counts from after `sinceTime` are final. */
-const untilIdle = async (client: SpoolClient, sinceTime: string): Promise<void> => {
-  for (;;) {
-    const { counts, countedAt } = await client.queues.get(queue);
-    const open = counts.ready + counts.scheduled + counts.backoff + counts.waiting + counts.inProgress;
-    process.stdout.write(`\r  ${open} open, ${counts.dead} dead        `);
-    if (open === 0 && countedAt > sinceTime) return;
-    await pause(pollMs);
-  }
-};
-
 const deliverAll = async (client: SpoolClient, url: string, receiver: Receiver): Promise<Finding[]> => {
   const run = `demo${Date.now().toString(36)}`;
   print(
@@ -109,38 +88,19 @@ const deliverAll = async (client: SpoolClient, url: string, receiver: Receiver):
     startWorker(client, { queue, workerId: `${run}-worker-${index + 1}` }),
   );
   print(`${workerCount} workers deliver them to a receiver that is slow and fails at random.`);
-  await untilIdle(client, enqueuedAt);
+  await untilIdle(client, queue, enqueuedAt);
 
   const dead = await listDead(client, run);
   print(
     `${dead.length} orders died because the receiver refuses them. It is repaired, and they are restarted: ${url}/dlq`,
   );
-  receiver.repair();
-  await untilIdle(client, dead.length === 0 ? '' : await restart(client, dead));
+  isRepaired = true;
+  await untilIdle(client, queue, dead.length === 0 ? '' : await restart(client, dead));
   await Promise.all(workers.map((worker) => worker.stop()));
   return checkDeliveries(receiver.deliveries, { orders: orderCount, refusedOrders, deadListed: dead.length });
 };
 
-const main = async (): Promise<number> => {
-  const settings = await readSettings();
-  const receiver = await startReceiver(refusedOrders);
-  try {
-    const findings = await deliverAll(new SpoolClient(settings), settings.url, receiver);
-    print('The records of the receiver:');
-    for (const { statement, holds, detail } of findings) {
-      print(`  ${holds ? 'yes' : 'NO '}  ${statement} (${detail})`);
-    }
-    return findings.every(({ holds }) => holds) ? 0 : 1;
-  } finally {
-    receiver.close();
-  }
-};
-
-try {
-  process.exitCode = await main();
-} catch (error) {
-  process.stderr.write(
-    `${error instanceof Error ? error.message : String(error)} Is Spool running (npm start)?\n`,
-  );
-  process.exitCode = 1;
-}
+await runDemo(async (client, url) => {
+  const receiver = await startReceiver(statusOf);
+  return await deliverAll(client, url, receiver).finally(() => receiver.close());
+});

@@ -61,14 +61,13 @@ const countAccepted = (deliveries: readonly Delivery[]): Map<number, number> => 
   return times;
 };
 
-/** Compares the records of the receiver with the expected result. */
-export const checkDeliveries = (deliveries: readonly Delivery[], expected: Expected): Finding[] => {
+/** Checks that so many orders were delivered once each, in single file for each customer. */
+const checkOrders = (deliveries: readonly Delivery[], orders: number): Finding[] => {
   const accepted = countAccepted(deliveries);
-  const missing = expected.orders - accepted.size;
+  const missing = orders - accepted.size;
   const twice = [...accepted.values()].filter((times) => times > 1).length;
   const overlaps = countOverlaps(deliveries);
   const outOfOrder = countOutOfOrder(deliveries);
-  const { refusedOrders, deadListed } = expected;
   return [
     {
       statement: 'no two deliveries to one customer overlapped',
@@ -83,9 +82,18 @@ export const checkDeliveries = (deliveries: readonly Delivery[], expected: Expec
     {
       statement: 'every order was delivered',
       holds: missing === 0,
-      detail: `${missing} of ${expected.orders} missing`,
+      detail: `${missing} of ${orders} missing`,
     },
     { statement: 'none was accepted twice', holds: twice === 0, detail: `${twice} accepted twice` },
+  ];
+};
+
+/** Compares the records of the receiver with the expected result. */
+export const checkDeliveries = (deliveries: readonly Delivery[], expected: Expected): Finding[] => {
+  const { orders, refusedOrders, deadListed } = expected;
+  const accepted = countAccepted(deliveries);
+  return [
+    ...checkOrders(deliveries, orders),
     {
       statement: 'the refused orders died, were listed, restarted and delivered',
       holds: deadListed === refusedOrders.size && [...refusedOrders].every((order) => accepted.has(order)),
@@ -93,3 +101,24 @@ export const checkDeliveries = (deliveries: readonly Delivery[], expected: Expec
     },
   ];
 };
+
+/** The orders of a queue after an outage: how many there were and died, and the records of its receiver. */
+export interface OutageRecord {
+  readonly orders: number;
+  readonly dead: number;
+  readonly deliveries: readonly Delivery[];
+}
+
+const describeLosses = ({ orders, dead, deliveries }: OutageRecord): string =>
+  `${dead} of ${orders} dead, ${deliveries.filter(({ accepted }) => !accepted).length} failed calls`;
+
+/** Checks that the queue with a breaker lost nothing, and that the dead of the other are the orders that never came. */
+export const checkOutage = (guarded: OutageRecord, plain: OutageRecord): Finding[] => [
+  { statement: 'with the breaker no order died', holds: guarded.dead === 0, detail: describeLosses(guarded) },
+  ...checkOrders(guarded.deliveries, guarded.orders),
+  {
+    statement: 'without it orders died',
+    holds: plain.dead > 0 && plain.dead === plain.orders - countAccepted(plain.deliveries).size,
+    detail: describeLosses(plain),
+  },
+];

@@ -27,13 +27,10 @@ export interface Receiver {
   readonly url: string;
   /** All deliveries so far. */
   readonly deliveries: readonly Delivery[];
-  /** Makes it accept the orders that it refused before. */
-  repair(): void;
   close(): void;
 }
 
 const maxDelayMs = 25;
-const failsOneIn = 40;
 const concurrency = 50;
 
 const readOrder = async (request: IncomingMessage): Promise<Order> => {
@@ -43,20 +40,17 @@ const readOrder = async (request: IncomingMessage): Promise<Order> => {
   return JSON.parse(Buffer.concat(chunks).toString('utf8')) as Order;
 };
 
-/** Starts a receiver that is slow, fails at random, and refuses some orders until it is repaired. */
-export const startReceiver = async (refusedOrders: ReadonlySet<number>): Promise<Receiver> => {
+/** Starts a slow receiver that responds to each order with an HTTP status. */
+export const startReceiver = async (statusOf: (order: number) => number): Promise<Receiver> => {
   const deliveries: Delivery[] = [];
-  let isRepaired = false;
 
   const receive = async (request: IncomingMessage): Promise<number> => {
     const startedMs = performance.now();
     const { customer, order } = await readOrder(request);
     await pause(1 + Math.random() * maxDelayMs);
-    const isRefused = refusedOrders.has(order) && !isRepaired;
-    const accepted = !isRefused && Math.random() * failsOneIn >= 1;
-    deliveries.push({ customer, order, startedMs, endedMs: performance.now(), accepted });
-    if (accepted) return 204;
-    return isRefused ? 422 : 503;
+    const status = statusOf(order);
+    deliveries.push({ customer, order, startedMs, endedMs: performance.now(), accepted: status < 300 });
+    return status;
   };
 
   const server = createServer((request, response) => {
@@ -69,9 +63,6 @@ export const startReceiver = async (refusedOrders: ReadonlySet<number>): Promise
   return {
     url: `http://127.0.0.1:${address.port}/webhooks`,
     deliveries,
-    repair: () => {
-      isRepaired = true;
-    },
     close: () => {
       server.close();
       server.closeAllConnections();
