@@ -5,6 +5,26 @@ rule_files:
 evaluation_interval: 1m
 
 tests:
+  - name: a breaker alerts when it stays open, and its workers are not blamed
+    interval: 1m
+    input_series:
+      - { series: 'spool_queue_breaker_open{queue="away"}', values: '1x10' }
+      - { series: 'spool_queue_breaker_open{queue="back"}', values: '1 1 0x8' }
+      - { series: 'spool_queue_oldest_ready_age_seconds{queue="away"}', values: '900x10' }
+      - { series: 'spool_queue_workers{queue="away"}', values: '2x10' }
+      - { series: 'spool_queue_paused{queue="away"}', values: '0x10' }
+    alert_rule_test:
+      - { alertname: SpoolTasksWaitLong, eval_time: 10m, exp_alerts: [] }
+      - { alertname: SpoolBreakerOpen, eval_time: 1m, exp_alerts: [] }
+      - alertname: SpoolBreakerOpen
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: critical, queue: away }
+            exp_annotations:
+              summary: The breaker of the queue away is open
+              description: The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.
+              runbook: docs/runbooks.md#a-breaker-is-open
+
   - name: a queue with workers is left alone, one without is not, nor is a paused one blamed
     interval: 1m
     input_series:

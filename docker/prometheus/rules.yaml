@@ -19,6 +19,7 @@ groups:
           max by (queue) (spool_queue_oldest_ready_age_seconds) > 600
           and on (queue) max by (queue) (spool_queue_workers) > 0
           and on (queue) max by (queue) (spool_queue_paused) == 0
+          unless on (queue) max by (queue) (spool_queue_breaker_open) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -59,6 +60,15 @@ groups:
           summary: 'The queue {{ $labels.queue }} is at its limit'
           description: 'Its limit holds tasks back for more than five minutes. More workers do not help.'
           runbook: docs/runbooks.md#a-queue-is-at-its-limit
+
+      - alert: SpoolBreakerOpen
+        expr: max by (queue) (spool_queue_breaker_open) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The breaker of the queue {{ $labels.queue }} is open'
+          description: 'The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.'
+          runbook: docs/runbooks.md#a-breaker-is-open
 
       - alert: SpoolSchedulesLate
         expr: max(spool_schedules_late) > 0
