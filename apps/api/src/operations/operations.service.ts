@@ -340,6 +340,9 @@ const commandIn = async (
   const before = await lockOperation(sql, id);
   if (before === null) throw operationNotFound(id);
   await toVisibleResponse(sql, before, audit.caller);
+  // The threads of an operation were checked for its creator only.
+  if (canHoldUpOthers(before.action) && before.createdBy !== audit.caller.name)
+    requireSharedThreads(audit.caller);
   const counts = (await readOperationCounts(sql, [id])).get(id);
   if (counts === undefined) throw operationNotFound(id);
   const decision = decideCommand(snapshotOf(before, counts), command);

@@ -359,5 +359,7 @@ describe('An operation on threads (R28)', () => {
     const request = { name: 'alone', scopes: ['operate'], queues: [queue], sharesThreads: false };
     const { key } = readAnswer(createdApiKey, 201, await spool.call('POST', '/v1/api-keys', request));
     expect(await refusalOf({ action: 'hold', reason: 'mine' }, spool.callWith(key))).toBe('forbidden');
+    const held = await operations.run({ action: 'hold', filter: { queue }, reason: 'of another' });
+    expect((await spool.callWith(key)('POST', `/v1/operations/${held.id}/undo`)).status).toBe(403);
   });
 });
