@@ -347,7 +347,7 @@ export const galeraStage: Stage = {
   name: 'galera',
   description:
     'Three Galera nodes on one machine with one writer, which is killed, stalled and replaced while it lives.',
-  weight: 5,
+  weight: 4.5,
   minMs: 90_000,
   minOperations,
   run: (context) => withPrerequisites(findPrograms, () => runOnCluster(context)),
