@@ -170,6 +170,7 @@ async function test(options) {
   const stop = listenForStop();
   const { signal } = stop;
   await preparePackages(root, { signal });
+  if (parts.has('edge')) await preparePackages(path.join(root, 'tools', 'openapi'), { signal });
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);

@@ -21,7 +21,8 @@ import { OpenConnections } from './http/connections.js';
 import { ProblemFilter } from './http/problem.js';
 import { Redaction } from './http/redaction.js';
 import { useBodyParser } from './http/request-body.js';
-import { admitExpectations, fastifyOptions, useSecurityHeaders } from './http/server.js';
+import { useResponseHeaders } from './http/responses.js';
+import { admitExpectations, fastifyOptions, useCors, useSecurityHeaders } from './http/server.js';
 import { UnknownRoutes } from './http/unknown-routes.js';
 import { createLogger, NestLogger } from './monitoring/logger.js';
 import { Metrics } from './monitoring/metrics.js';
@@ -59,6 +60,7 @@ const buildApplication = async (
   connections.watch(server.server);
   admitExpectations(server.server);
   await useSecurityHeaders(server);
+  await useCors(server, parts.config.corsOrigins);
   await server.register(fastifyStatic, { serve: false, preCompressed: true });
   const app = await NestFactory.create<NestFastifyApplication>(AppModule.with(parts), adapter, {
     logger: new NestLogger(parts.logger),
@@ -67,6 +69,7 @@ const buildApplication = async (
   });
   app.useGlobalFilters(new ProblemFilter());
   useBodyParser(server);
+  useResponseHeaders(server);
   useHooks(server, {
     access: app.get(AccessControl),
     lastKnownCallers: new LastKnownCallers(app.get(AccessControl)),

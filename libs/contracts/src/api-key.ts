@@ -66,6 +66,7 @@ export const apiKeyRoutes = {
     summary: 'Create an API key; it is shown once',
     query: noMembers,
     body: newApiKey,
+    takesIdempotencyKey: true,
     responses: { 201: createdApiKey },
   }),
   rotateApiKey: route('POST', '/v1/api-keys/:id/rotate', {
@@ -75,6 +76,7 @@ export const apiKeyRoutes = {
     params: apiKeyParams,
     query: noMembers,
     body: keyRotation,
+    takesIdempotencyKey: true,
     responses: { 200: createdApiKey },
   }),
   deleteApiKey: route('DELETE', '/v1/api-keys/:id', {

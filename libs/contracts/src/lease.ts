@@ -176,7 +176,8 @@ export const exchangeRequest = z
   })
   .refine(({ complete, fail, dequeue }) => complete.length + fail.length > 0 || dequeue !== undefined, {
     message: 'An exchange settles or dequeues something: send "complete", "fail" or "dequeue".',
-  });
+  })
+  .meta({ minProperties: 1 });
 export type ExchangeRequest = z.output<typeof exchangeRequest>;
 
 /** One result per settled item, in request order, and the dequeued tasks. */

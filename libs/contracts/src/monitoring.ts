@@ -145,6 +145,8 @@ export const monitoringRoutes = {
     summary: 'Note a deploy, which the statistics and their charts show',
     query: noMembers,
     body: newDeploy,
+    takesIdempotencyKey: true,
+    location: '/v1/statistics',
     responses: { 201: deploy },
   }),
   streamEvents: route('GET', '/v1/events', {
@@ -169,7 +171,7 @@ export const monitoringRoutes = {
     responses: { 200: z.string() },
   }),
   openapi: route('GET', '/openapi.json', {
-    permission: 'signed-in',
+    permission: 'public',
     summary: 'The OpenAPI document',
     responses: { 200: z.unknown() },
   }),

@@ -372,6 +372,7 @@ export const operationRoutes = {
     summary: 'Apply an action to everything that matches a filter, or preview that',
     query: listQuery,
     body: operationRequest,
+    takesIdempotencyKey: true,
     responses: { 200: operationPreview, 202: operation },
   }),
   purgeQueue: route('POST', '/v1/queues/:queue/purge', {

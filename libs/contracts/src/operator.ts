@@ -39,7 +39,8 @@ export const operatorPatch = z
   })
   .refine((patch) => Object.values(patch).some((value) => value !== undefined), {
     message: 'Send at least one of "role", "queues", "enabled" and "password".',
-  });
+  })
+  .meta({ minProperties: 1 });
 export type OperatorPatch = z.output<typeof operatorPatch>;
 
 /** An operator without its password. */
@@ -75,6 +76,7 @@ export const operatorRoutes = {
     summary: 'Create an operator; a generated password is shown once',
     query: noMembers,
     body: newOperator,
+    takesIdempotencyKey: true,
     responses: { 201: createdOperator },
   }),
   getOperator: route('GET', '/v1/operators/:id', {

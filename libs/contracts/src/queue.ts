@@ -193,6 +193,7 @@ export const queueRoutes = {
     params: queueParams,
     query: noMembers,
     body: queueConfiguration.prefault({}),
+    isVersioned: true,
     responses: { 200: queue, 201: queue },
   }),
   patchQueue: route('PATCH', '/v1/queues/:queue', {
@@ -202,6 +203,7 @@ export const queueRoutes = {
     params: queueParams,
     query: noMembers,
     body: queuePatch,
+    isVersioned: true,
     responses: { 200: queue },
   }),
   listQueues: route('GET', '/v1/queues', {
@@ -215,6 +217,7 @@ export const queueRoutes = {
     summary: 'A queue with its counts, and the types that no worker asks for',
     params: queueParams,
     query: noMembers,
+    isVersioned: true,
     responses: { 200: queueDetail },
   }),
   pauseQueue: route('POST', '/v1/queues/:queue/pause', {

@@ -74,6 +74,15 @@ interface AnyRoute {
   readonly body?: z.ZodType;
   /** The most bytes of a body; small by default. */
   readonly bodyBytes?: number;
+  /** Whether a repetition with the same `Idempotency-Key` returns the first response. */
+  readonly takesIdempotencyKey?: true;
+  /** Whether its resource has a version: as its `ETag`, and for `If-Match` where the route changes it. */
+  readonly isVersioned?: true;
+  /**
+   * The `Location` of a 201 or 202, with `:name` for a parameter of the path or a member of the response. The default is
+   * the route's own path, followed by `/:id` for a POST.
+   */
+  readonly location?: string;
   /** The schema of each successful response by status; null for a response without a body. */
   readonly responses: Readonly<Record<number, z.ZodType | null>>;
 }

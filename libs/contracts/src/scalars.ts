@@ -29,6 +29,9 @@ export const limits = {
   /** Of one task, over all its attempts: the oldest lines are dropped. */
   logLines: 1_000,
   logBytes: 64 * 1024,
+  idempotencyKeyCharacters: 255,
+  idempotencyKeyMs: 86_400_000,
+  requestIdCharacters: 64,
   listItems: 200,
   defaultListItems: 50,
   historyCompletions: 50_000,
@@ -111,7 +114,10 @@ export const decimalId = (noun: string) =>
     .refine(isWithinBigint, `${noun} is at most ${largestBigint}.`);
 
 /** A task's id: a decimal string, compared as a number. */
-export const taskId = decimalId('A task id').meta({ description: 'A task id.', examples: ['4812'] });
+export const taskId = decimalId('A task id').meta({
+  description: 'A task id, at most 2^63 − 1.',
+  examples: ['4812'],
+});
 
 /** The token of one dequeue. It grows with every later dequeue of a thread, so it is a fencing token (R12). */
 export const leaseToken = decimalId('A lease token').meta({
@@ -127,29 +133,33 @@ export const queueName = z
     'A queue name has 1 to 100 characters of A-Z, a-z, 0-9, dot, underscore and hyphen.',
   )
   .refine((name) => name !== '.' && name !== '..', 'A queue name is not "." or "..": no URL can carry them.')
-  .meta({ description: 'A queue name.', examples: ['orders'] });
+  .meta({ description: 'A queue name.', not: { enum: ['.', '..'] }, examples: ['orders'] });
 
 interface TextRule {
-  readonly forbidden: RegExp;
+  /** Part of the OpenAPI document, so it uses no flags and no Unicode properties. */
+  readonly form: RegExp;
   /** Completes the sentence that begins with the field's name. */
   readonly requirement: string;
 }
 
+const controlCharacters = String.raw`\x00-\x1f\x7f-\x9f`;
+const withoutCharacters = (ranges: string): RegExp => new RegExp(`^[^${ranges}]*$`);
+
 const plainText: TextRule = {
-  forbidden: /\p{Cc}/u,
+  form: withoutCharacters(controlCharacters),
   requirement: 'must be well-formed text without control characters',
 };
 /** For names that people read: one name cannot be displayed as another. */
 const plainName: TextRule = {
-  forbidden: /[\p{Cc}\u202a-\u202e\u2066-\u2069]/u,
+  form: withoutCharacters(`${controlCharacters}\\u202a-\\u202e\\u2066-\\u2069`),
   requirement:
     'must be well-formed text without control characters and without characters that turn the direction of ' +
     'writing (U+202A to U+202E, U+2066 to U+2069)',
 };
 const follows =
-  ({ forbidden }: TextRule) =>
+  ({ form }: TextRule) =>
   (text: string): boolean =>
-    !forbidden.test(text) && text.isWellFormed();
+    form.test(text) && text.isWellFormed();
 
 const longestUtf8PerCodeUnit = 3;
 
@@ -184,7 +194,12 @@ export const threadId = z
     `A threadId has at most ${limits.threadIdBytes} bytes of UTF-8: send a hash of a longer one.`,
   )
   .refine(follows(plainText), `A threadId ${plainText.requirement}.`)
-  .meta({ description: 'A thread id: any text of 1 to 255 bytes.', examples: ['customer-42'] });
+  .meta({
+    description: 'A thread id: any text of 1 to 255 bytes.',
+    maxLength: limits.threadIdBytes,
+    pattern: plainText.form.source,
+    examples: ['customer-42'],
+  });
 
 /** Names the tasks of a queue that share its `perKey` limits (L3): 1 to 255 bytes of UTF-8, compared byte by byte. */
 export const limitKey = z
@@ -196,7 +211,9 @@ export const limitKey = z
   )
   .refine(follows(plainText), `A limitKey ${plainText.requirement}.`)
   .meta({
-    description: 'Tasks of one key share the perKey limits of their queue.',
+    description: 'Tasks of one key share the perKey limits of their queue. 1 to 255 bytes.',
+    maxLength: limits.limitKeyBytes,
+    pattern: plainText.form.source,
     examples: ['customer-42'],
   });
 
@@ -236,7 +253,8 @@ export const priority = z
 export const priorityText = z
   .string()
   .regex(/^[0-9]$/, priorityRule)
-  .transform(Number);
+  .transform(Number)
+  .meta({ type: 'integer', minimum: 0, maximum: limits.leastUrgentPriority });
 
 const label = (name: string, rule: TextRule = plainText) =>
   z
@@ -246,7 +264,8 @@ const label = (name: string, rule: TextRule = plainText) =>
       (text) => [...text].length <= limits.labelCharacters,
       `"${name}" has at most ${limits.labelCharacters} characters.`,
     )
-    .refine(follows(rule), `"${name}" ${rule.requirement}.`);
+    .refine(follows(rule), `"${name}" ${rule.requirement}.`)
+    .meta({ maxLength: limits.labelCharacters, pattern: rule.form.source });
 
 /** The name that an operator signs in with. */
 export const username = label('username', plainName).meta({ examples: ['ann'] });
@@ -279,7 +298,7 @@ export const timestampIn = z.iso
   .datetime({ offset: true, error: 'A time is ISO 8601 with an offset, such as "2026-11-30T01:02:03.004Z".' })
   .transform((text) => Date.parse(text))
   .refine((ms) => ms >= earliestMs && ms <= latestMs, 'A time lies between 1970 and 9999.')
-  .meta({ description: 'ISO 8601 with any offset.' });
+  .meta({ description: 'ISO 8601 with any offset, from 1970 on.' });
 
 /** A time in a response: ISO 8601 in UTC with milliseconds. */
 export const timestampOut = z.string().meta({ format: 'date-time', examples: ['2026-11-30T01:02:03.004Z'] });
@@ -315,7 +334,8 @@ export const wholeNumberText = (name: string, minimum: number, maximum: number) 
     .string()
     .regex(/^[0-9]{1,9}$/, `"${name}" is a whole number from ${minimum} to ${maximum}.`)
     .transform(Number)
-    .pipe(wholeNumber(minimum, maximum));
+    .pipe(wholeNumber(minimum, maximum))
+    .meta({ type: 'integer', minimum, maximum });
 
 /** The query parameters that every list has: page size and cursor. */
 export const paging = {

@@ -30,7 +30,7 @@ export const scheduleName = z
     (name) => name !== '.' && name !== '..',
     'A schedule name is not "." or "..": no URL can carry them.',
   )
-  .meta({ description: 'A schedule name.', examples: ['nightly-report'] });
+  .meta({ description: 'A schedule name.', not: { enum: ['.', '..'] }, examples: ['nightly-report'] });
 
 /** Times by a cron expression in a time zone. */
 export interface CronSpec {
@@ -233,6 +233,7 @@ export const scheduleRoutes = {
     query: noMembers,
     body: scheduleConfiguration,
     bodyBytes: limits.taskBodyBytes,
+    isVersioned: true,
     responses: { 200: schedule, 201: schedule },
   }),
   patchSchedule: route('PATCH', '/v1/schedules/:name', {
@@ -243,6 +244,7 @@ export const scheduleRoutes = {
     query: noMembers,
     body: schedulePatch,
     bodyBytes: limits.taskBodyBytes,
+    isVersioned: true,
     responses: { 200: schedule },
   }),
   listSchedules: route('GET', '/v1/schedules', {
@@ -256,6 +258,7 @@ export const scheduleRoutes = {
     summary: 'A schedule with its next time and its latest outcomes',
     params: scheduleParams,
     query: noMembers,
+    isVersioned: true,
     responses: { 200: schedule },
   }),
   listScheduleRuns: route('GET', '/v1/schedules/:name/runs', {
@@ -290,6 +293,7 @@ export const scheduleRoutes = {
     params: scheduleParams,
     query: noMembers,
     body: noMembers.default({}),
+    takesIdempotencyKey: true,
     responses: { 200: scheduleRun },
   }),
   backfillSchedule: route('POST', '/v1/schedules/:name/backfill', {

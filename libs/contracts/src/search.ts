@@ -12,7 +12,7 @@ import {
   threadId,
   workerId,
 } from './scalars.js';
-import { type TaskQuery, taskSummary } from './task.js';
+import { type TaskQuery, type TaskState, taskSummary } from './task.js';
 
 /** One part of a filter: `state:dead`, or a word. */
 export interface FilterPart {
@@ -43,7 +43,7 @@ export const formatFilterPart = ({ key, value }: FilterPart): string => {
 export const formatFilter = (parts: readonly FilterPart[]): string | undefined =>
   parts.length === 0 ? undefined : parts.map(formatFilterPart).join(' ');
 
-type StateQuery = Pick<TaskQuery, 'state' | 'phase'>;
+type StateQuery = Pick<TaskQuery, 'phase'> & { state?: TaskState | undefined };
 
 /** The values of `state:`, with the tasks that each selects. */
 export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, StateQuery>([

@@ -140,6 +140,13 @@ export type TaskDetail = z.infer<typeof taskDetail>;
  */
 export const dedupMatch = z.enum(['task', 'key']);
 
+/**
+ * The effect of a repeated `dedupKey` on its task: `keep` has none. While the task has not started, `replace` gives it
+ * the new payload, and `debounce` the new time as well. After its start, both enqueue a new task.
+ */
+export const dedupMode = z.enum(['keep', 'replace', 'debounce']);
+export type DedupMode = z.infer<typeof dedupMode>;
+
 /** A new task in a request. */
 export const newTask = z
   .strictObject({
@@ -155,6 +162,7 @@ export const newTask = z
     backoff: backoff.optional(),
     dedupKey: dedupKey.optional(),
     dedupMatch: dedupMatch.optional(),
+    dedupMode: dedupMode.optional(),
     traceparent: traceparent.optional(),
     awaited: z.boolean().optional().meta({
       description:
@@ -164,6 +172,18 @@ export const newTask = z
   .refine((given) => given.scheduledAt === undefined || given.delayMs === undefined, {
     path: ['delayMs'],
     message: 'Send "scheduledAt" or "delayMs", not both.',
+  })
+  .refine((given) => given.dedupMode === undefined || given.dedupKey !== undefined, {
+    path: ['dedupKey'],
+    message: '"dedupMode" needs a "dedupKey".',
+  })
+  .refine((given) => given.dedupMode !== 'debounce' || (given.delayMs ?? given.scheduledAt) !== undefined, {
+    path: ['delayMs'],
+    message: 'A debounce needs "delayMs": the quiet time after which the task runs.',
+  })
+  .meta({
+    dependentRequired: { dedupMode: ['dedupKey'] },
+    dependentSchemas: { scheduledAt: { properties: { delayMs: { not: {} } } } },
   });
 /** A new task after validation: the payload is JSON text, times are milliseconds. */
 export type NewTask = z.output<typeof newTask>;
@@ -173,17 +193,37 @@ export type NewTaskInput = z.input<typeof newTask>;
 /** New tasks that are enqueued all or nothing. */
 export const newTaskBatch = z.strictObject({ tasks: z.array(newTask).min(1).max(limits.batchItems) });
 
-/** An enqueued task, or the first task of its `dedupKey` (only its id after that task's deletion or retention). */
-export const enqueuedTask = z.union([
-  task.extend({ deduplicated: z.literal(true).optional() }),
-  z.object({ id: taskId, deduplicated: z.literal(true) }),
-]);
+/** A new task, or the first task of its `dedupKey`. */
+export const acceptedTask = task.extend({ deduplicated: z.literal(true).optional() });
+
+/** The first task of a `dedupKey` after its deletion or retention. */
+export const forgottenTask = z.object({ id: taskId, deduplicated: z.literal(true) });
+
+/** The result of an enqueue. */
+export const enqueuedTask = z.union([acceptedTask, forgottenTask]);
 export type EnqueuedTask = z.infer<typeof enqueuedTask>;
+
+/** States in a query: separated by commas, or as a repeated parameter. */
+const taskStates = z
+  .custom<TaskState | readonly TaskState[]>()
+  .transform((given, context): TaskState[] => {
+    const names = String(given).split(',');
+    const states = taskState.options.filter((state) => names.includes(state));
+    if (states.length < names.length)
+      context.addIssue(`This must be one or more of ${taskState.options.join(', ')}, each once.`);
+    return states;
+  })
+  .meta({
+    type: 'array',
+    items: { type: 'string', enum: taskState.options },
+    minItems: 1,
+    uniqueItems: true,
+  });
 
 /** The filter of a list of tasks; `from` and `to` bound `enqueuedAt`. */
 export const taskQuery = z.strictObject({
   queue: queueName.optional(),
-  state: taskState.optional(),
+  state: taskStates.optional(),
   phase: taskPhase.optional(),
   threadId: threadId.optional(),
   type: taskType.optional(),
@@ -208,7 +248,8 @@ export const rescheduleRequest = z
   .refine((given) => given.scheduledAt !== undefined || given.priority !== undefined, {
     path: ['scheduledAt'],
     message: 'Send "scheduledAt", "priority", or both.',
-  });
+  })
+  .meta({ minProperties: 1 });
 export type RescheduleRequest = z.output<typeof rescheduleRequest>;
 
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
@@ -311,7 +352,9 @@ export const taskRoutes = {
     query: noMembers,
     body: newTask,
     bodyBytes: limits.taskBodyBytes,
-    responses: { 201: enqueuedTask, 200: enqueuedTask },
+    takesIdempotencyKey: true,
+    location: '/v1/tasks/:id',
+    responses: { 201: acceptedTask, 200: enqueuedTask },
   }),
   enqueueBatch: route('POST', '/v1/queues/:queue/tasks/batch', {
     permission: ['enqueue'],
@@ -321,6 +364,8 @@ export const taskRoutes = {
     query: noMembers,
     body: newTaskBatch,
     bodyBytes: limits.requestBodyBytes,
+    takesIdempotencyKey: true,
+    location: '/v1/tasks?queue=:queue',
     responses: { 201: z.object({ tasks: z.array(enqueuedTask) }) },
   }),
   listTasks: route('GET', '/v1/tasks', {

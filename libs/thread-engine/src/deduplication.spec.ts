@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type DedupRequest, deduplicate } from './deduplication.js';
+import { decideReplacement, type DedupRequest, deduplicate } from './deduplication.js';
 
 describe('The tasks of a request', () => {
   const fresh = (index: number) => ({ kind: 'new', index });
@@ -32,5 +32,15 @@ describe('The tasks of a request', () => {
   it('with keys that alone decide', () => {
     const requests = [request('a=other', true), request('b'), request('b=other', true)];
     expect(deduplicate(requests, new Map([['a', first('7')]]))).toEqual([known('7'), fresh(0), repeated(0)]);
+  });
+});
+
+describe('A replaced task', () => {
+  it.each([
+    ['keeps its time', 0, null, 10],
+    ['gets the time of a debounce', 0, 20, 20],
+    ['stays as it is once it has started', 1, 20, null],
+  ])('%s', (_, attempt, debouncedToMs, expected) => {
+    expect(decideReplacement({ attempt, scheduledAtMs: 10 }, debouncedToMs)).toBe(expected);
   });
 });

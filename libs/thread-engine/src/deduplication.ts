@@ -53,3 +53,18 @@ export const deduplicate = (
     return { kind: 'new', index: newTasks - 1 };
   });
 };
+
+/** The live task of a key, when a later task asks to replace it. */
+export interface ReplacedTask {
+  readonly attempt: number;
+  readonly scheduledAtMs: number;
+}
+
+/**
+ * The time of a task that a later one replaces: its own, or `debouncedToMs`. Null for a task that has started, even if it
+ * waits for a retry: its work may be half done, so the later task is a new one.
+ */
+export const decideReplacement = (
+  { attempt, scheduledAtMs }: ReplacedTask,
+  debouncedToMs: number | null,
+): number | null => (attempt > 0 ? null : (debouncedToMs ?? scheduledAtMs));

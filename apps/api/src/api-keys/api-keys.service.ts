@@ -6,6 +6,7 @@ import { type AuditContext, type Caller, requireEveryQueue } from '../auth/calle
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue, timeValue } from '../http/cursor.js';
+import { writeOnce } from '../http/idempotency.js';
 import { SpoolError } from '../spool-error.js';
 import {
   type ApiKeyRecord,
@@ -43,7 +44,7 @@ export class ApiKeysService {
   async create(request: NewApiKey, audit: AuditContext): Promise<CreatedApiKey> {
     requireEveryQueue(audit.caller);
     const { id, secret } = generateApiKey();
-    const record = await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       await insertApiKey(sql, {
         id,
         name: request.name,
@@ -55,9 +56,8 @@ export class ApiKeysService {
       });
       const created = await readAgain(sql, id);
       recordAudit(sql, audit, { target: { type: 'api-key', id }, after: toAuditState(created) });
-      return created;
+      return { ...toApiKeyResponse(created), key: writeApiKey({ id, secret }) };
     });
-    return { ...toApiKeyResponse(record), key: writeApiKey({ id, secret }) };
   }
 
   /**
@@ -67,7 +67,7 @@ export class ApiKeysService {
   async rotate(id: string, overlapMs: number, audit: AuditContext): Promise<CreatedApiKey> {
     requireEveryQueue(audit.caller);
     const { secret } = generateApiKey();
-    const record = await this.database.write(async (sql) => {
+    const response = await writeOnce(this.database, audit, async (sql) => {
       const { previousEndsAtMs } = await lockKey(sql, id);
       if (previousEndsAtMs !== null && overlapMs !== 0)
         throw new SpoolError(
@@ -81,10 +81,10 @@ export class ApiKeysService {
         target: { type: 'api-key', id },
         after: { name: rotated.name, previousSecretEndsAt: isoTimeOrNull(rotated.previousEndsAtMs) },
       });
-      return rotated;
+      return { ...toApiKeyResponse(rotated), key: writeApiKey({ id, secret }) };
     });
     this.access.forget(id);
-    return { ...toApiKeyResponse(record), key: writeApiKey({ id, secret }) };
+    return response;
   }
 
   /** Revokes a key: at once on this replica, within a second on the others. Throws `not_found`, or `conflict` for the caller's own key. */

@@ -158,6 +158,15 @@ const environmentSchema = z
     SPOOL_TRUSTED_PROXIES: optional(
       list('a comma-separated list of addresses and networks, such as 10.0.0.0/8', isAddressRange),
     ).describe('Proxies whose `X-Forwarded-*` headers are trusted'),
+    SPOOL_CORS_ORIGINS: optional(
+      list(
+        'a comma-separated list of origins, such as https://shop.example, or `*`',
+        (entry) => entry === '*' || isOrigin(entry),
+      ),
+    ).describe('Origins whose pages may call the API with a key'),
+    SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
+      .default('on')
+      .describe('Whether `/openapi.json` can be read without credentials'),
     SPOOL_ADMIN_PASSWORD: optional(
       text('8 to 1000 characters', ({ length }) => length >= 8 && length <= 1_000),
     ).describe('First start: the password of the operator `admin`, instead of a random one'),
@@ -286,6 +295,8 @@ const configOf = (environment: Environment) => ({
   dataDirectory: environment.SPOOL_DATA_DIR,
   publicUrl: environment.SPOOL_PUBLIC_URL,
   trustedProxies: environment.SPOOL_TRUSTED_PROXIES ?? [],
+  corsOrigins: environment.SPOOL_CORS_ORIGINS ?? [],
+  isOpenApiPublic: environment.SPOOL_PUBLIC_OPENAPI === 'on',
   adminPassword: environment.SPOOL_ADMIN_PASSWORD,
   apiKey: environment.SPOOL_API_KEY,
   localSignIn: environment.SPOOL_LOCAL_SIGN_IN,

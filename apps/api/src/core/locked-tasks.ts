@@ -16,6 +16,7 @@ import type { TaskTransaction } from './task-transactions.js';
  * queue it may therefore lock its tasks, and insert their leases, after the queue's rows of `breakers` and `rate_buckets`.
  */
 export const lockOrder = [
+  'idempotency_keys',
   'operation_creations',
   'operations',
   'schedules',

@@ -11,6 +11,7 @@ import { addressGroupOf, clientAddressOf } from './client-address.js';
 import type { OpenConnections, OpenResponse } from './connections.js';
 import { writeJson } from './json.js';
 import type { Redaction } from './redaction.js';
+import { checkAccept } from './responses.js';
 import { checkHead } from './server.js';
 import type { UnknownRoutes } from './unknown-routes.js';
 
@@ -212,13 +213,26 @@ export class RateLimit {
     private readonly readClockMs: () => number = () => performance.now(),
   ) {}
 
-  /** Counts a request. Throws `rate_limited` when the subject exceeds the limit. */
-  take(subject: string, loadClass: LoadClass): void {
+  /** Counts a request, and reports the allowance in its reply. Throws `rate_limited` when the subject exceeds the limit. */
+  take(subject: string, loadClass: LoadClass, reply?: FastifyReply): void {
     if (this.perSecond === 0) return;
     const bucket = this.bucketOf(subject);
     const least = loadClass === 'settling' ? 1 - this.perSecond : 1;
-    if (bucket.tokens < least) throw this.exceeded(least - bucket.tokens);
-    bucket.tokens -= 1;
+    const isExceeded = bucket.tokens < least;
+    if (!isExceeded) bucket.tokens -= 1;
+    if (reply !== undefined) this.report(bucket, reply);
+    if (isExceeded) throw this.exceeded(least - bucket.tokens);
+  }
+
+  /** Sets the RateLimit headers, unless another limit has less left. */
+  private report({ tokens }: Bucket, reply: FastifyReply): void {
+    const remaining = Math.max(0, Math.floor(tokens));
+    if (remaining > Number(reply.getHeader('ratelimit-remaining') ?? Infinity)) return;
+    reply.headers({
+      'ratelimit-limit': this.perSecond,
+      'ratelimit-remaining': remaining,
+      'ratelimit-reset': Math.ceil(1 - tokens / this.perSecond),
+    });
   }
 
   /** The subject's bucket, filled up to now. The least recently seen subject is dropped beyond the limit of subjects. */
@@ -256,13 +270,13 @@ export class RateLimits {
   }
 
   /** Counts a request from an address; health checks do not count. Throws `rate_limited`. */
-  admitAddress(address: string, route: Route | undefined): void {
-    if (!healthRoutes.has(route)) this.byAddress.take(addressGroupOf(address), loadClassOf(route));
+  admitAddress(address: string, route: Route | undefined, reply: FastifyReply): void {
+    if (!healthRoutes.has(route)) this.byAddress.take(addressGroupOf(address), loadClassOf(route), reply);
   }
 
   /** Counts a request of an authenticated caller. Throws `rate_limited`. */
-  admitCaller({ name }: Caller, route: Route): void {
-    this.byCaller.take(name, loadClassOf(route));
+  admitCaller({ name }: Caller, route: Route, reply: FastifyReply): void {
+    this.byCaller.take(name, loadClassOf(route), reply);
   }
 }
 
@@ -293,7 +307,7 @@ const admit = (parts: HookParts, request: FastifyRequest, reply: FastifyReply): 
   request.openResponse = open;
   request.address = clientAddressOf(request);
   const route = request.routeOptions.config.spoolRoute;
-  parts.rates.admitAddress(request.address, route);
+  parts.rates.admitAddress(request.address, route, reply);
   const loadClass = isWaitingRead(route, request.url) ? 'waiting' : loadClassOf(route);
   const share = parts.load.admit(loadClass, addressGroupOf(request.address));
   request.load = share;
@@ -307,16 +321,17 @@ export const openResponseOf = ({ openResponse }: FastifyRequest): OpenResponse =
 };
 
 /** Runs before the body is read: the bytes of an unauthenticated caller are never parsed. */
-const checkAccess = async (parts: HookParts, request: FastifyRequest): Promise<void> => {
+const checkAccess = async (parts: HookParts, request: FastifyRequest, reply: FastifyReply): Promise<void> => {
   const route = request.routeOptions.config.spoolRoute;
   if (route === undefined)
     throw new SpoolError('forbidden', 'This route names no permission, so no caller has it.');
-  if (route.permission === 'public') return;
+  if (route.permission === 'public') return checkAccept(route, request);
   const isScrape = route.path === routes.metrics.path;
   request.caller = await (isScrape ? parts.lastKnownCallers : parts.access).authenticate(request);
   request.load?.assign(request.caller.name);
-  parts.rates.admitCaller(request.caller, route);
+  parts.rates.admitCaller(request.caller, route, reply);
   authorize(route, request.caller, request.params);
+  checkAccept(route, request);
 };
 
 /** Long polls and streams take long on purpose. */
@@ -380,7 +395,7 @@ export const useHooks = (server: FastifyInstance, parts: HookParts): void => {
     // A task is claimed for a caller that can receive it now, not after the long polls before it on its connection.
     if (isWaitingRoute(request)) await openResponseOf(request).turn();
     if (!request.is404) {
-      await checkAccess(parts, request);
+      await checkAccess(parts, request, reply);
       return undefined;
     }
     await parts.unknownRoutes.respond(request, reply);

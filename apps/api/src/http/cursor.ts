@@ -1,7 +1,7 @@
-import { createCipheriv, createDecipheriv, createHmac } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { queueName } from '@spool/contracts';
 import { z } from 'zod';
+import { decrypt, encrypt } from '../encryption.js';
 import { validationFailed } from '../spool-error.js';
 
 /** Parses a value in a cursor; null for a text of another form. */
@@ -41,8 +41,6 @@ type ListQuery = Readonly<Record<string, unknown>> & {
 
 const cursorSchema = z.array(z.string());
 
-const nonceBytes = 12;
-const tagBytes = 16;
 /** Plain texts are padded to a multiple of this, because the length of a position could tell something too. */
 const blockCharacters = 48;
 
@@ -76,29 +74,13 @@ export class Cursors {
   seal(scope: string, texts: readonly string[]): string {
     const text = JSON.stringify(texts);
     const plain = text.padEnd(Math.ceil(text.length / blockCharacters) * blockCharacters);
-    const nonce = createHmac('sha256', this.key)
-      .update(JSON.stringify([scope, plain]))
-      .digest()
-      .subarray(0, nonceBytes);
-    const cipher = createCipheriv('aes-256-gcm', this.key, nonce).setAAD(Buffer.from(scope));
-    const sealed = Buffer.concat([cipher.update(plain, 'utf8'), cipher.final()]);
-    return Buffer.concat([nonce, sealed, cipher.getAuthTag()]).toString('base64url');
+    return encrypt(this.key, scope, plain).toString('base64url');
   }
 
   /** The texts of a position; null for a text that is no cursor of this scope. */
   open(scope: string, cursor: string): readonly string[] | null {
-    const bytes = Buffer.from(cursor, 'base64url');
-    if (bytes.length <= nonceBytes + tagBytes) return null;
-    const nonce = bytes.subarray(0, nonceBytes);
-    const decipher = createDecipheriv('aes-256-gcm', this.key, nonce, { authTagLength: tagBytes })
-      .setAAD(Buffer.from(scope))
-      .setAuthTag(bytes.subarray(-tagBytes));
-    try {
-      const plain = Buffer.concat([decipher.update(bytes.subarray(nonceBytes, -tagBytes)), decipher.final()]);
-      return cursorSchema.safeParse(parseJson(plain.toString('utf8'))).data ?? null;
-    } catch {
-      return null;
-    }
+    const plain = decrypt(this.key, scope, Buffer.from(cursor, 'base64url'));
+    return plain === null ? null : (cursorSchema.safeParse(parseJson(plain)).data ?? null);
   }
 }
 

@@ -15,6 +15,10 @@ const opaquePart = /"[^"]*"/g;
 /** A version as the `ETag` header writes it. */
 export const entityTagOf = (version: number): string => `"${version}"`;
 
+/** Whether the `If-None-Match` of a read names an entity tag, weak or not. */
+export const namesEntityTag = (header: string | undefined, entityTag: string): boolean =>
+  header === '*' || (header?.match(opaquePart)?.includes(entityTag.replace(/^W\//, '')) ?? false);
+
 /**
  * Reads `If-None-Match: *`, `If-Match: *` and `If-Match` with entity tags; a tag that no resource ever had is one
  * that does not match. Throws `validation_failed` for anything else in these headers.

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { type IncomingMessage, type Server, STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
+import cors from '@fastify/cors';
 import helmet from '@fastify/helmet';
 import { limits } from '@spool/contracts';
 import {
@@ -92,11 +93,17 @@ export const admitExpectations = (server: Server): void => {
   server.on('checkExpectation', (request, response) => server.emit('request', request, response));
 };
 
+/** The form of a caller's `X-Request-Id` that is kept. It is safe in logs and in exported tables. */
+const requestIdForm = new RegExp(`^[A-Za-z0-9][A-Za-z0-9._:/+=-]{0,${limits.requestIdCharacters - 1}}$`);
+
+const requestIdOf = ({ headers: { 'x-request-id': given } }: Pick<IncomingMessage, 'headers'>): string =>
+  typeof given === 'string' && requestIdForm.test(given) ? given : randomUUID();
+
 /** The options of the HTTP server. */
 export const fastifyOptions = (config: Config, logger: Logger) => ({
   loggerInstance: logger,
   logController: new LogController({ disableRequestLogging: true, requestIdLogLabel: 'requestId' }),
-  genReqId: () => randomUUID(),
+  genReqId: requestIdOf,
   requestIdHeader: false as const,
   trustProxy: config.trustedProxies.length === 0 ? false : [...config.trustedProxies],
   bodyLimit: limits.requestBodyBytes,
@@ -136,5 +143,18 @@ export const useSecurityHeaders = async (server: FastifyInstance): Promise<void>
     frameguard: { action: 'deny' },
     referrerPolicy: { policy: 'no-referrer' },
     crossOriginEmbedderPolicy: false,
+  });
+};
+
+/** Lets pages of these origins call with an API key. Never with the console's session: credentials are not allowed. */
+export const useCors = async (server: FastifyInstance, origins: readonly string[]): Promise<void> => {
+  if (origins.length === 0) return;
+  await server.register(cors, {
+    origin: origins.includes('*') ? '*' : origins.map((origin) => new URL(origin).origin),
+    methods: ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE'],
+    exposedHeaders:
+      'ETag, Location, Retry-After, X-Request-Id, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset',
+    maxAge: 600,
+    strictPreflight: false,
   });
 };

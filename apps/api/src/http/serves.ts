@@ -6,6 +6,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { type AuditContext, auditContextOf, type Caller } from '../auth/caller.js';
 import { openResponseOf } from './admission.js';
+import { withIdempotency } from './idempotency.js';
 import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../spool-error.js';
 
 const mostIssues = 100;
@@ -119,7 +120,8 @@ const readCall = (route: Route, request: FastifyRequest, reply: FastifyReply): C
     },
     get audit() {
       if (!changesSomething(route)) throw new Error(`${route.path} changes nothing.`);
-      return auditContextOf(route, callerOf(), request);
+      const audit = auditContextOf(route, callerOf(), request);
+      return route.takesIdempotencyKey === true ? withIdempotency(audit, request, body) : audit;
     },
     get disconnected() {
       return openResponseOf(request).disconnected;

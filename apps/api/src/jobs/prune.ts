@@ -18,6 +18,7 @@ import {
   type FinishedState,
   lockFinished,
 } from '../store/finished-tasks.js';
+import { pruneIdempotencyKeys } from '../store/idempotency-keys.js';
 import { pruneBuckets } from '../store/limit-usage.js';
 import { pruneOperations } from '../store/operations.js';
 import { pruneStatistics } from '../store/queue-stats.js';
@@ -148,6 +149,7 @@ export class PruneHousekeeping implements Job {
     let pruned = 0;
     for (const prune of [
       pruneDedupKeys,
+      pruneIdempotencyKeys,
       pruneAwaitedEndings,
       pruneBuckets,
       pruneCommitMarkers,

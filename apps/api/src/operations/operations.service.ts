@@ -21,6 +21,7 @@ import { awaitsEnds, snapshotOf, usedUntilUsFrom } from '../core/operation-steps
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idValue, Cursors, numberValue } from '../http/cursor.js';
+import { writeOnce } from '../http/idempotency.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { narrowByTag } from '../store/dead-task-search.js';
@@ -77,7 +78,7 @@ export class OperationsService {
    * {@link selectionOf} does.
    */
   async create(request: OperationRequest, audit: AuditContext): Promise<Operation> {
-    const operation = await this.database.write((sql) => createIn(sql, request, audit));
+    const operation = await writeOnce(this.database, audit, (sql) => createIn(sql, request, audit));
     this.notifier.notifyOperation();
     return operation;
   }

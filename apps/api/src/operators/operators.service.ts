@@ -7,6 +7,7 @@ import { errorKindOf } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue } from '../http/cursor.js';
+import { writeOnce } from '../http/idempotency.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import {
@@ -56,13 +57,12 @@ export class OperatorsService {
     const password = request.password ?? generatePassword();
     const passwordHash = await hashPassword(password);
     const { username, role, queues: queuePatterns } = request;
-    const operator = await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       const id = await insertUnique(sql, { username, role, queuePatterns, passwordHash });
       const created = await findById(sql, id);
       recordAudit(sql, audit, { target: { type: 'operator', id }, after: toAuditState(created) });
-      return created;
+      return { ...toOperatorResponse(created), ...(request.password === undefined ? { password } : {}) };
     });
-    return { ...toOperatorResponse(operator), ...(request.password === undefined ? { password } : {}) };
   }
 
   /**

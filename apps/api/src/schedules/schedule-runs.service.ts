@@ -3,10 +3,11 @@ import { type BackfillRequest, limits, type Page, type ScheduleRun, type TaskSta
 import type { AuditContext, Caller } from '../auth/caller.js';
 import { payloadBytesAtOnce, writeBackfill, writeTriggeredRun } from '../core/schedule-runs.js';
 import { nextTimeOf, timesBetween } from '../core/schedule-times.js';
-import { TaskTransactions } from '../core/task-transactions.js';
+import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, timeValue } from '../http/cursor.js';
+import { runOnce } from '../http/idempotency.js';
 import { queueNotFound, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import {
@@ -54,16 +55,9 @@ export class ScheduleRunsService {
 
   /** Enqueues a schedule's task now, whatever else is live. Throws `schedule_not_found`. */
   trigger(name: string, audit: AuditContext): Promise<ScheduleRun> {
-    return this.transactions.run(purpose, async (transaction) => {
-      const { sql } = transaction;
-      const { record, queue } = await lockVisible(sql, name, audit.caller);
-      const run = await writeTriggeredRun(transaction, record, await readClock(sql));
-      if (run === undefined || run.taskId === null) throw queueNotFound(queue);
-      const response = toRunResponse(run, enqueuedStates([run]));
-      const after = { dueAt: response.dueAt, taskId: response.taskId };
-      recordAudit(sql, audit, { target: { type: 'schedule', id: name }, queue, after });
-      return response;
-    });
+    return this.transactions.run(purpose, (transaction) =>
+      runOnce(transaction.sql, audit, () => triggerIn(transaction, name, audit)),
+    );
   }
 
   /**
@@ -95,6 +89,21 @@ export class ScheduleRunsService {
     });
   }
 }
+
+const triggerIn = async (
+  transaction: TaskTransaction,
+  name: string,
+  audit: AuditContext,
+): Promise<ScheduleRun> => {
+  const { sql } = transaction;
+  const { record, queue } = await lockVisible(sql, name, audit.caller);
+  const run = await writeTriggeredRun(transaction, record, await readClock(sql));
+  if (run === undefined || run.taskId === null) throw queueNotFound(queue);
+  const response = toRunResponse(run, enqueuedStates([run]));
+  const after = { dueAt: response.dueAt, taskId: response.taskId };
+  recordAudit(sql, audit, { target: { type: 'schedule', id: name }, queue, after });
+  return response;
+};
 
 /** The decided times of a schedule within a request, and their runs. Throws `validation_failed`. */
 const pastTimes = async (sql: Sql, record: ScheduleRecord, { from, to }: BackfillRequest) => {

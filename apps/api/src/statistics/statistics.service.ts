@@ -13,6 +13,7 @@ import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '.
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import { Cursors, queueNameValue } from '../http/cursor.js';
+import { writeOnce } from '../http/idempotency.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { type DeployRecord, insertDeploy, readDeploys } from '../store/deploys.js';
@@ -60,7 +61,7 @@ export class StatisticsService {
   async noteDeploy({ note, queue }: NewDeploy, audit: AuditContext): Promise<Deploy> {
     if (queue === undefined && !coversEveryQueue(audit.caller))
       throw new SpoolError('forbidden', 'You do not cover every queue: send the "queue" of the deploy.');
-    return await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       const queueId = (await visibleQueueIds(sql, audit.caller, queue))?.[0] ?? null;
       const atMs = await readClock(sql);
       const id = await insertDeploy(sql, { atMs, queueId, note });

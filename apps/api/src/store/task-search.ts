@@ -10,7 +10,8 @@ import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecord
 import { textCondition } from './text-search.js';
 
 /** A page of tasks: the filters, the id that the page ends below, the number of rows. */
-export interface TaskSelection extends Omit<TaskQuery, 'queue' | 'threadId' | 'limit' | 'cursor'> {
+export interface TaskSelection extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'> {
+  readonly state?: TaskState | undefined;
   /** The queues to search; null for every queue. */
   readonly queueIds: readonly number[] | null;
   /** The keys of one thread id in each scope; null for any thread. */
@@ -54,12 +55,12 @@ const stepOf = ({ texts = [] }: TaskSelection): { idsPerWindow: bigint; idsPerCh
 const maxCandidates = 5_000;
 
 /**
- * Finds tasks in every table, newest first. A selection that an index narrows to a few thousand candidates is read
+ * Searches the tables of a selection. A selection that an index narrows to a few thousand candidates is read
  * through that index. Any other one walks the primary keys for a bounded time, so no combination of filters is slow.
  */
-export const searchTasks = async (sql: Sql, selection: TaskSelection): Promise<FoundTasks> => {
+const searchParts = async (sql: Sql, selection: TaskSelection): Promise<SearchedRows[]> => {
   const { queueIds, belowId, rows } = selection;
-  if (queueIds?.length === 0) return { rows: [], searchedDownTo: null };
+  if (queueIds?.length === 0) return [];
   const parts: SearchedRows[] = [];
   const unindexed: TaskSource[] = [];
   const tagged = await findRarelyTagged(sql, selection.tag);
@@ -74,6 +75,18 @@ export const searchTasks = async (sql: Sql, selection: TaskSelection): Promise<F
     else parts.push(await readCandidates(sql, source, candidates, selection));
   }
   parts.push(await walk(sql, unindexed, selection));
+  return parts;
+};
+
+/** Finds tasks in every table, newest first. `states` selects several states in place of the selection's one. */
+export const searchTasks = async (
+  sql: Sql,
+  selection: TaskSelection,
+  states: readonly (TaskState | undefined)[] = [selection.state],
+): Promise<FoundTasks> => {
+  const { rows } = selection;
+  const parts: SearchedRows[] = [];
+  for (const state of states) parts.push(...(await searchParts(sql, { ...selection, state })));
   const searchedDownTo = sortedIds(parts.flatMap((part) => part.searchedDownTo ?? [])).at(-1) ?? null;
   const newest = parts
     .flatMap(({ found }) => found)
@@ -162,7 +175,7 @@ const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: Tas
   conditions: [...conditions, ...texts.map((text) => textCondition(table, text, state))],
 });
 
-const denseStates = new Set<TaskQuery['state']>([undefined, 'ENQUEUED', 'COMPLETED', 'DEAD']);
+const denseStates = new Set<TaskSelection['state']>([undefined, 'ENQUEUED', 'COMPLETED', 'DEAD']);
 
 /** Whether nearly every row fits, so that a read along the primary key fills a page at once. */
 const isDense = ({

@@ -5,6 +5,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import {
   bytesOrNull,
+  deferRows,
   deletionById,
   hexOrNull,
   idList,
@@ -335,3 +336,18 @@ export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Ma
   const rows = await sql.rows<{ id: string; payload: string }>(selectPayloads, [idList(ids)]);
   return new Map(rows.map((row) => [row.id, row.payload]));
 };
+
+const updatePayloadsById = `
+  UPDATE ${rowTable({ id: 'BIGINT', payload: 'MEDIUMTEXT CHARACTER SET utf8mb4', bytes: 'INT' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.payload = j.payload, t.payload_bytes = j.bytes`;
+
+/** Replaces the payloads of locked tasks. */
+export const updatePayloads = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly payload: string }[],
+): Promise<void> =>
+  deferRows(
+    sql,
+    updatePayloadsById,
+    tasks.map(({ id, payload }) => ({ id, payload, bytes: Buffer.byteLength(payload) })),
+  );

@@ -1,30 +1,42 @@
-import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { defaultPriority, type EnqueuedTask, type NewTask } from '@spool/contracts';
-import { type DedupRequest, deduplicate, type DeduplicatedTask, phaseOf } from '@spool/thread-engine';
+import { phaseOf } from '@spool/thread-engine';
 import { type AuditContext, requireSharedThreads } from '../auth/caller.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../core/call-batcher.js';
 import { insertTasks, type Placement, type ThreadInsert } from '../core/insert.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { runOnce } from '../http/idempotency.js';
 import { RawJson } from '../http/json.js';
 import { toTaskResponse } from '../http/task-presenter.js';
-import { queueNotFound, SpoolError } from '../spool-error.js';
+import { queueNotFound } from '../spool-error.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { markAwaited, mayLoseEndings } from '../store/awaited-endings.js';
-import { lockDedupKeys, openDedupWindows } from '../store/dedup-keys.js';
+import { markChanged } from '../store/changes.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
 import { storedTags } from '../store/task-tags.js';
+import { idsOf } from '../store/sql.js';
 import { readWholeTask } from '../store/task-views.js';
 import { insertTaskRows, insertTaskRowsAtEnd, knownIds, type TaskInsert } from '../store/tasks.js';
-import { threadKeyOf } from '../store/threads.js';
 import { isoTime } from '../time-text.js';
+import {
+  type AcceptedTask,
+  applyDedupKeys,
+  isReplacing,
+  openWindows,
+  threadOf,
+  withLastReplacements,
+} from './deduplication.js';
 
 interface EnqueueCall {
   readonly tasks: readonly NewTask[];
   readonly audit: AuditContext;
 }
+
+/** Whether a call needs a transaction of its own: it commits with its key, or its effect depends on the call before it. */
+const runsAlone = ({ tasks, audit }: EnqueueCall): boolean =>
+  audit.idempotency !== undefined || tasks.some(isReplacing);
 
 /** Enqueues tasks, all of a request or none. Concurrent requests for one queue share a transaction. */
 @Injectable()
@@ -40,7 +52,7 @@ export class EnqueueService {
         );
         return await responses();
       },
-      { ...taskBatches, sizeOf: ({ tasks }) => tasks.length },
+      { ...taskBatches, sizeOf: (call) => (runsAlone(call) ? taskBatches.batchSize : call.tasks.length) },
     );
   }
 
@@ -59,6 +71,8 @@ const enqueueIn = async (
   queueName: string,
   calls: readonly EnqueueCall[],
 ): Promise<() => Promise<EnqueuedTask[][]>> => {
+  const [first] = calls;
+  if (first?.audit.idempotency !== undefined) return await enqueueOnce(transaction, queueName, first);
   const tasks = calls.flatMap((call) => call.tasks);
   const needsIds =
     tasks.some(({ dedupKey, awaited }) => dedupKey !== undefined || awaited === true) ||
@@ -67,6 +81,32 @@ const enqueueIn = async (
     ? await enqueueStepwise(transaction, queueName, calls)
     : await enqueueAtOnce(transaction, queueName, calls);
 };
+
+/** Enqueues a call with an `Idempotency-Key`. Payloads are not stored with the key: a repetition has the same ones. */
+const enqueueOnce = async (
+  transaction: TaskTransaction,
+  queueName: string,
+  call: EnqueueCall,
+): Promise<() => Promise<EnqueuedTask[][]>> => {
+  const stored = await runOnce(transaction.sql, call.audit, async () => {
+    const responses = await enqueueStepwise(transaction, queueName, [call]);
+    return (await responses()).flat().map(withoutTexts);
+  });
+  const repeated = await readRepeated(
+    transaction.sql,
+    idsOf(stored.filter((task) => task.deduplicated === true)),
+  );
+  const tasks = withLastReplacements(call.tasks);
+  const responses = stored.map((task, index) =>
+    task.deduplicated === true
+      ? (repeated.get(task.id) ?? task)
+      : { ...task, payload: new RawJson(at(tasks, index).payload) },
+  );
+  return () => Promise.resolve([responses]);
+};
+
+const withoutTexts = (task: EnqueuedTask): EnqueuedTask =>
+  task.deduplicated === true ? { id: task.id, deduplicated: true } : { ...task, payload: null };
 
 const isAudited = ({ audit }: EnqueueCall): boolean => audit.isAudited;
 
@@ -131,18 +171,7 @@ const enqueueStepwise = async (
   const { sql } = transaction;
   const tasks = calls.flatMap((call) => call.tasks);
   const queue = await lockQueue(transaction, queueName, calls);
-  const { dedupWindowMs } = queue.configuration;
-  // Without a window the requests of one batch do not deduplicate each other either.
-  const dedups = tasks.map((task) => (dedupWindowMs === 0 ? null : toDedupRequest(task)));
-  const known = await lockDedupKeys(
-    sql,
-    queue.id,
-    dedups.flatMap((dedup) => dedup?.key ?? []),
-  );
-  const sources = deduplicate(dedups, known).map(requireNoConflict);
-  const fresh = tasks.filter((_task, index) => at(sources, index).kind === 'new');
-  const freshDedups = dedups.filter((_dedup, index) => at(sources, index).kind === 'new');
-
+  const { sources, fresh, replaced } = await applyDedupKeys(transaction, queue, tasks);
   const inserts = fresh.map((task) => toThreadInsert(task, queue));
   const { ids: inserted, placements } = await insertTasks(transaction, inserts, async (placed) =>
     knownIds(
@@ -153,16 +182,13 @@ const enqueueStepwise = async (
     ),
   );
   const ids = await inserted.all();
-  if (mayLoseEndings(queue))
-    markAwaited(
-      sql,
-      ids.filter((_id, index) => at(fresh, index).awaited === true),
-    );
-  const expiresAtMs = (placements[0]?.enqueuedAtMs ?? 0) + dedupWindowMs;
-  const windows = freshDedups.flatMap((dedup, index) =>
-    dedup === null ? [] : [{ key: dedup.key, digest: dedup.digest, taskId: at(ids, index), expiresAtMs }],
-  );
-  openDedupWindows(sql, queue.id, windows);
+  const stored = [
+    ...replaced,
+    ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placements, index) })),
+  ];
+  openWindows(sql, queue, stored);
+  if (mayLoseEndings(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
+  if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
 
   const idOf = (source: AcceptedTask): string =>
     source.kind === 'known' ? source.taskId : at(ids, source.index);
@@ -176,7 +202,7 @@ const enqueueStepwise = async (
     calls.map((call) => call.tasks),
     responses,
   );
-  for (const [index, { audit }] of calls.entries()) recordEnqueued(sql, audit, at(result, index), queue);
+  for (const [index, call] of calls.entries()) recordEnqueued(sql, call, at(result, index), queue);
   return () => Promise.resolve(result);
 };
 
@@ -186,31 +212,6 @@ const requireThreads = ({ tasks, audit }: EnqueueCall, queue: QueueRecord): void
   if (tasks.some(({ threadId }) => (threadId ?? null) !== null)) requireSharedThreads(audit.caller);
 };
 
-/** The key and a digest of the payload's text, the type and the thread; null without a key. */
-const toDedupRequest = ({ dedupKey, dedupMatch, payload, type, threadId }: NewTask): DedupRequest | null => {
-  if (dedupKey === undefined) return null;
-  const digest = createHash('sha256')
-    .update(JSON.stringify([type ?? null, threadId ?? null]))
-    .update(payload)
-    .digest('hex');
-  return { key: dedupKey, digest, isKeyEnough: dedupMatch === 'key' };
-};
-
-type AcceptedTask = Exclude<DeduplicatedTask, { readonly kind: 'conflict' }>;
-
-/** Throws `dedup_conflict` for a task whose key belongs to another one. */
-const requireNoConflict = (source: DeduplicatedTask): AcceptedTask => {
-  if (source.kind !== 'conflict') return source;
-  const { key, taskId } = source;
-  const first = taskId === null ? 'another task of this request' : `task ${taskId}`;
-  throw new SpoolError(
-    'dedup_conflict',
-    `The dedupKey "${key}" belongs to ${first}, with another payload, type or thread: send another key, or ` +
-      '"dedupMatch": "key" to get that task.',
-    taskId === null ? {} : { facts: { taskId } },
-  );
-};
-
 /** An item of a list that has one for every task. */
 const at = <Item>(items: readonly Item[], index: number): Item => {
   const item = items[index];
@@ -218,20 +219,16 @@ const at = <Item>(items: readonly Item[], index: number): Item => {
   return item;
 };
 
-const toThreadInsert = (task: NewTask, queue: QueueRecord): ThreadInsert => {
-  const scopeQueueId = threadScopeOf(queue);
-  const threadId = task.threadId ?? null;
-  return {
-    queue,
-    type: task.type ?? null,
-    priority: task.priority ?? defaultPriority,
-    limitKey: task.limitKey ?? null,
-    thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
-    kind: 'arrival',
-    requestedAtMs: task.scheduledAt ?? null,
-    delayMs: task.delayMs ?? null,
-  };
-};
+const toThreadInsert = (task: NewTask, queue: QueueRecord): ThreadInsert => ({
+  queue,
+  type: task.type ?? null,
+  priority: task.priority ?? defaultPriority,
+  limitKey: task.limitKey ?? null,
+  thread: threadOf(task, queue),
+  kind: 'arrival',
+  requestedAtMs: task.scheduledAt ?? null,
+  delayMs: task.delayMs ?? null,
+});
 
 const toTaskInsert = (
   task: NewTask,
@@ -297,11 +294,13 @@ const readRepeated = async (sql: Sql, ids: readonly string[]): Promise<Map<strin
 
 const recordEnqueued = (
   sql: Sql,
-  audit: AuditContext,
+  { tasks, audit }: EnqueueCall,
   responses: readonly EnqueuedTask[],
   { name }: QueueRecord,
 ): void => {
   if (!audit.isAudited) return;
-  const fresh = responses.filter(({ deduplicated }) => deduplicated !== true);
-  recordAuditOfTasks(sql, audit, { ids: fresh.map(({ id }) => id), queues: [name] });
+  const changed = responses.filter(
+    ({ deduplicated }, index) => deduplicated !== true || isReplacing(at(tasks, index)),
+  );
+  recordAuditOfTasks(sql, audit, { ids: [...new Set(idsOf(changed))], queues: [name] });
 };

@@ -72,14 +72,15 @@ export class TasksService {
   list(query: TaskQuery, caller: Caller): Promise<Page<TaskSummary>> {
     const page = this.cursors.page('tasks', query, [idValue]);
     return this.database.readSnapshot(async (sql) => {
-      const { queue, threadId, ...filters } = query;
-      const { rows, searchedDownTo } = await searchTasks(sql, {
+      const { queue, threadId, state: states, ...filters } = query;
+      const selection = {
         ...filters,
         queueIds: await visibleQueueIds(sql, caller, queue),
         threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
         belowId: page.after?.[0] ?? null,
         rows: page.rows,
-      });
+      };
+      const { rows, searchedDownTo } = await searchTasks(sql, selection, states);
       const found = page.of(rows, toTaskSummaryResponse, ({ id }) => [id]);
       return searchedDownTo === null ? found : { ...found, nextCursor: page.cursorAt([searchedDownTo]) };
     });

@@ -107,12 +107,17 @@ describe('The console', () => {
     }
   });
 
-  it.each(['/v1/queues', '/v1/nothing', '/metrics', '/openapi.json', '/health/nothing'])(
+  it.each(['/v1/queues', '/v1/nothing', '/metrics', '/health/nothing'])(
     'is not the response of %s to a browser',
     async (target) => {
       expect((await get(target, asPage)).status).toBe(401);
     },
   );
+
+  it('is not the response of the public /openapi.json to a browser', async () => {
+    const { headers } = await get('/openapi.json', { accept: 'text/html,*/*;q=0.8' });
+    expect(headers.get('content-type')).toContain('application/json');
+  });
 
   it('is not the response to programs, nor to other methods', async () => {
     expect((await get('/queues', { accept: 'application/json' })).status).toBe(401);

@@ -15,7 +15,7 @@ interface Document {
   readonly paths: Record<string, Record<string, Operation>>;
 }
 
-const spool = setUpSpool();
+const spool = setUpSpool({ environment: { SPOOL_PUBLIC_OPENAPI: 'off' } });
 let document: Document;
 
 beforeAll(async () => {
@@ -83,10 +83,10 @@ describe('The OpenAPI document', () => {
   it('has the responses, problems and security of each operation', () => {
     for (const [path, , operation] of operations()) {
       expect(Object.keys(operation.responses)).toEqual(
-        expect.arrayContaining([expect.stringMatching(/^20/), '4XX', '5XX']),
+        expect.arrayContaining([expect.stringMatching(/^20/), '400', '429', '500', '503', 'default']),
       );
       expect(operation.security.length === 0).toBe(
-        path.startsWith('/health/') || waysIn.includes(operation.operationId),
+        path.startsWith('/health/') || path === '/openapi.json' || waysIn.includes(operation.operationId),
       );
     }
   });
@@ -94,7 +94,33 @@ describe('The OpenAPI document', () => {
   it('rejects unknown members of request bodies', () => {
     const schema =
       document.paths['/v1/queues/{queue}/tasks']?.['post']?.requestBody?.content['application/json']?.schema;
-    expect(schema).toMatchObject({ type: 'object', additionalProperties: false, required: ['payload'] });
+    expect(schema).toEqual({ $ref: '#/components/schemas/NewTask' });
+    expect(resolve('#/components/schemas/NewTask')).toMatchObject({
+      type: 'object',
+      additionalProperties: false,
+      required: ['payload'],
+    });
+  });
+
+  it('names every object, and leaves every response open for new members', () => {
+    expect(JSON.stringify(document.paths)).not.toContain('"properties"');
+    const reached = new Set(referencesIn(operations().map(([, , { responses }]) => responses)));
+    for (const reference of reached) for (const next of referencesIn(resolve(reference))) reached.add(next);
+    expect(reached).toContain('#/components/schemas/Backoff');
+    expect(JSON.stringify([...reached].map(resolve))).not.toContain('"additionalProperties":false');
+  });
+
+  it('has the bounds that the service checks, also of queries and patches', () => {
+    expect(resolve('#/components/schemas/NewTask/properties/dedupKey')).toMatchObject({ maxLength: 100 });
+    expect(resolve('#/components/schemas/QueuePatch/properties/maxAttempts')).toMatchObject({
+      anyOf: [{ type: 'integer', maximum: 1_000 }, { type: 'null' }],
+    });
+    const limit = document.paths['/v1/tasks']?.['get']?.parameters.find(({ name }) => name === 'limit');
+    expect(limit).toMatchObject({ schema: { type: 'integer', minimum: 1, maximum: 200 } });
+  });
+
+  it('needs credentials where SPOOL_PUBLIC_OPENAPI is off', async () => {
+    expect((await spool.callAnonymously('GET', '/openapi.json')).status).toBe(401);
   });
 });
 

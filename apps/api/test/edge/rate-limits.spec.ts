@@ -34,6 +34,12 @@ describe('A limit of requests a second', () => {
     expect(refused?.body.code).toBe('rate_limited');
     expect(refused?.body.detail).toContain('2 requests per second');
     expect(Number(refused?.headers.get('retry-after'))).toBeGreaterThanOrEqual(1);
+    expect(Object.fromEntries(refused?.headers ?? [])).toMatchObject({
+      'ratelimit-limit': '2',
+      'ratelimit-remaining': '0',
+      'ratelimit-reset': '1',
+    });
+    expect(answers.map(({ headers }) => headers.get('ratelimit-remaining'))).toContain('1');
     expect(await tryOften(2, settle(eager))).toEqual([200, 200]);
     expect((await spool.call('GET', '/v1/queues')).status).toBe(200);
   });

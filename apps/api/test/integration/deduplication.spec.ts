@@ -1,8 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import { enqueuedTask, type NewTaskInput, type Problem } from '@spool/contracts';
+import { enqueuedTask, limits, type NewTaskInput, type Problem } from '@spool/contracts';
 import { z } from 'zod';
 import { deletionOfExpired } from '../../src/store/sql.js';
+import { callerForQueues } from '../support/callers.js';
 import { sweepOnce } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
 import { idsOf, readAnswer, setUpReplicas, TaskCalls } from '../support/task-calls.js';
@@ -222,5 +223,108 @@ describe('A dedupKey', () => {
     ];
     expect((await here.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks })).status).toBe(400);
     expect((await send(here, queue, { dedupKey: 'a' })).status).toBe(201);
+  });
+});
+
+describe('A dedupMode', () => {
+  const replacing = { dedupKey: 'a', dedupMode: 'replace' } as const;
+  const debouncing = { dedupKey: 'a', dedupMode: 'debounce', delayMs: 3_600_000 } as const;
+
+  it('replaces the payload of a waiting task in its place, and enqueues anew once that has started', async () => {
+    const queue = await here.makeQueue();
+    const member = { ...replacing, threadId: queue };
+    const first = await here.enqueue(queue, { ...member, payload: 1 });
+    const payload = { text: '"😀\\' };
+    expect(await send(elsewhere, queue, { ...member, payload })).toEqual({
+      status: 200,
+      task: { ...first, payload, deduplicated: true },
+    });
+    const running = await here.takeOne(queue);
+    const second = await here.enqueue(queue, { ...member, payload: 3 });
+    expect((await send(here, queue, { ...member, payload: 4 })).task).toMatchObject({
+      id: second.id,
+      payload: 4,
+    });
+    expect((await here.task(running.id)).payload).toEqual(payload);
+    await here.delete([first.id, second.id]);
+    expect((await send(here, queue, member)).status).toBe(201);
+  });
+
+  it('debounces beyond the window, and lets the thread elect again', async () => {
+    const queue = await here.makeQueue({ dedupWindowMs: 1 });
+    const member = { ...debouncing, threadId: queue };
+    const first = await here.enqueue(queue, member);
+    const sibling = await here.enqueue(queue, { threadId: queue, delayMs: 2 * member.delayMs });
+    await sweepOnce(spool);
+    await sendBatch(queue, [
+      { ...member, delayMs: 3 * member.delayMs },
+      { threadId: freshName('new'), delayMs: member.delayMs },
+    ]);
+    expect((await here.thread(queue))?.head).toMatchObject({ id: sibling.id });
+    await send(here, queue, { ...member, delayMs: 0, payload: 'last' });
+    expect(await here.takeOne(queue)).toMatchObject({ id: first.id, payload: 'last' });
+  });
+
+  it('leaves one task of racing requests, and the last payload of a batch', async () => {
+    const queue = await here.makeQueue();
+    const sent = await Promise.all(
+      [here, elsewhere, here, elsewhere].map((calls, payload) =>
+        send(calls, queue, { ...debouncing, payload }),
+      ),
+    );
+    expect(sent.map(({ task }) => task)).toMatchObject([0, 1, 2, 3].map((payload) => ({ payload })));
+    const batch = await sendBatch(
+      queue,
+      [4, 5].map((payload) => ({ ...debouncing, payload })),
+    );
+    expect(batch).toMatchObject([{ payload: 5 }, { payload: 5 }]);
+    expect(await here.tasks({ queue })).toHaveLength(1);
+  });
+
+  it.each([
+    ['another thread', { ...replacing, threadId: 'other' }, {}, 'dedup_conflict'],
+    ['another type', { ...replacing, type: 'other' }, {}, 'dedup_conflict'],
+    ['no key', { dedupMode: 'replace' }, {}, 'validation_failed'],
+    ['a debounce without a delay', { ...debouncing, delayMs: undefined }, {}, 'validation_failed'],
+    ['a queue without a window', replacing, { dedupWindowMs: 0 }, 'conflict'],
+  ])('is refused with %s', async (_, given, configuration, code) => {
+    const queue = await here.makeQueue(configuration);
+    await here.enqueue(queue, { dedupKey: 'a' });
+    expect(
+      (await here.call('POST', `/v1/queues/${queue}/tasks`, { payload: 1, ...given })).body,
+    ).toMatchObject({ code });
+  });
+});
+
+describe('An Idempotency-Key', () => {
+  const post = (queue: string, { call = here.call, payload = 1, key = queue } = {}) =>
+    call('POST', `/v1/queues/${queue}/tasks`, { payload }, { 'idempotency-key': key });
+
+  it('enqueues once for racing requests, also without a window, and belongs to one request of one caller', async () => {
+    const queue = await here.makeQueue({ dedupWindowMs: 0 });
+    const responses = await Promise.all(
+      [here, elsewhere, here, elsewhere].map(({ call }) => post(queue, { call })),
+    );
+    const [task, ...others] = await here.tasks({ queue });
+    expect(others).toEqual([]);
+    for (const response of responses)
+      expect(response).toMatchObject({ status: 201, body: { id: task?.id, payload: 1 } });
+    expect(await post(queue, { payload: 2 })).toMatchObject({
+      status: 422,
+      body: { code: 'idempotency_key_reused' },
+    });
+    expect((await post(queue, { payload: 2, call: await callerForQueues(spool, ['*']) })).status).toBe(201);
+  });
+
+  it('is free after a refusal and after its expiry, and has a limit of length', async () => {
+    const queue = freshName('later');
+    const key = 'k'.repeat(limits.idempotencyKeyCharacters);
+    expect((await post(queue, { key })).status).toBe(404);
+    await here.putQueue(queue);
+    expect((await post(queue, { key })).status).toBe(201);
+    await spool.database.write((sql) => sql.change(`UPDATE idempotency_keys SET expires_at = '2020-01-01'`));
+    await sweepOnce(spool);
+    expect((await post(queue, { key, payload: 2 })).status).toBe(201);
+    expect((await post(queue, { key: `${key}k` })).status).toBe(400);
   });
 });

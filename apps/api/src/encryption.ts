@@ -1,0 +1,31 @@
+import { createCipheriv, createDecipheriv, createHmac } from 'node:crypto';
+
+const nonceBytes = 12;
+const tagBytes = 16;
+
+/** Encrypts a text for a scope with a key of 32 bytes. Equal texts have equal bytes, as the nonce is made from the text. */
+export const encrypt = (key: Buffer, scope: string, plain: string): Buffer => {
+  const nonce = createHmac('sha256', key)
+    .update(JSON.stringify([scope, plain]))
+    .digest()
+    .subarray(0, nonceBytes);
+  const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(scope));
+  const sealed = Buffer.concat([cipher.update(plain, 'utf8'), cipher.final()]);
+  return Buffer.concat([nonce, sealed, cipher.getAuthTag()]);
+};
+
+/** The text of encrypted bytes; null for another key, another scope, or changed bytes. */
+export const decrypt = (key: Buffer, scope: string, bytes: Buffer): string | null => {
+  if (bytes.length <= nonceBytes + tagBytes) return null;
+  const nonce = bytes.subarray(0, nonceBytes);
+  const decipher = createDecipheriv('aes-256-gcm', key, nonce, { authTagLength: tagBytes })
+    .setAAD(Buffer.from(scope))
+    .setAuthTag(bytes.subarray(-tagBytes));
+  try {
+    return Buffer.concat([decipher.update(bytes.subarray(nonceBytes, -tagBytes)), decipher.final()]).toString(
+      'utf8',
+    );
+  } catch {
+    return null;
+  }
+};

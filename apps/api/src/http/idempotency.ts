@@ -1,0 +1,72 @@
+import { createHash, createHmac } from 'node:crypto';
+import { limits } from '@spool/contracts';
+import type { FastifyRequest } from 'fastify';
+import type { AuditContext } from '../auth/caller.js';
+import { readSessionToken } from '../auth/credentials.js';
+import type { Database } from '../database/database.js';
+import type { Sql } from '../database/pipelined-session.js';
+import { decrypt, encrypt } from '../encryption.js';
+import { SpoolError, validationFailed } from '../spool-error.js';
+import { lockIdempotencyKey, storeIdempotentResult } from '../store/idempotency-keys.js';
+
+/** The form of an `Idempotency-Key`. */
+export const idempotencyKeyForm = new RegExp(`^[ -~]{1,${limits.idempotencyKeyCharacters}}$`);
+
+const digestBytes = 16;
+const scope = 'idempotency';
+
+/** Adds the `Idempotency-Key` of a request with a validated body to its context. Throws `validation_failed`. */
+export const withIdempotency = (
+  audit: AuditContext,
+  { headers, url }: FastifyRequest,
+  body: unknown,
+): AuditContext => {
+  const key = headers['idempotency-key'];
+  if (key === undefined) return audit;
+  if (typeof key !== 'string' || !idempotencyKeyForm.test(key)) {
+    const message = `An Idempotency-Key has 1 to ${limits.idempotencyKeyCharacters} characters of printable ASCII, such as a UUID.`;
+    throw validationFailed([{ path: '/headers/idempotency-key', message }]);
+  }
+  const credentials = headers.authorization ?? readSessionToken(headers.cookie) ?? '';
+  const digest = createHash('sha256')
+    .update(`${audit.caller.name}\n${key}`)
+    .digest()
+    .subarray(0, digestBytes);
+  const secret = createHmac('sha256', credentials)
+    .update(JSON.stringify([key, url, body]))
+    .digest();
+  return { ...audit, idempotency: { digest, secret } };
+};
+
+/**
+ * Runs the work of a transaction, unless a request with the same `Idempotency-Key` has: then returns that result, which
+ * must be plain JSON. Key and effect are committed together, and a concurrent repetition waits for the lock of the key.
+ * Throws `idempotency_key_reused`.
+ */
+export const runOnce = async <Result extends object>(
+  sql: Sql,
+  { idempotency }: AuditContext,
+  work: () => Promise<Result>,
+): Promise<Result> => {
+  if (idempotency === undefined) return await work();
+  const { digest, secret } = idempotency;
+  const stored = await lockIdempotencyKey(sql, digest);
+  if (stored === null) {
+    const result = await work();
+    storeIdempotentResult(sql, digest, encrypt(secret, scope, JSON.stringify(result)));
+    return result;
+  }
+  const text = decrypt(secret, scope, stored);
+  if (text !== null) return JSON.parse(text) as Result;
+  throw new SpoolError(
+    'idempotency_key_reused',
+    'A request with this Idempotency-Key took effect, with another address, body or secret: send a new key for a new request.',
+  );
+};
+
+/** Runs a transaction as {@link runOnce} does. */
+export const writeOnce = <Result extends object>(
+  database: Database,
+  audit: AuditContext,
+  work: (sql: Sql) => Promise<Result>,
+): Promise<Result> => database.write((sql) => runOnce(sql, audit, () => work(sql)));
