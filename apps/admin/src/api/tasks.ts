@@ -7,6 +7,17 @@ import { bodyWithPayload, client, useChange, useRead } from './client.js';
 export const useTask = (id: string) =>
   useRead(['tasks', 'detail', id], (options) => client.tasks.get(id, options), { changes: ['tasks'] });
 
+const logEveryMs = 2_000;
+
+/** The log of a task. A new line causes no event, so the log of a running task is polled. */
+export const useTaskLog = (id: string, isRunning: boolean) =>
+  useQuery({
+    queryKey: ['tasks', 'log', id],
+    queryFn: ({ signal }) => client.tasks.logs(id, { signal }),
+    meta: { changes: ['tasks'] },
+    refetchInterval: isRunning && logEveryMs,
+  });
+
 /** The reasons why a task is not running. */
 export const useExplanation = (id: string) =>
   useRead(['tasks', 'explanation', id], (options) => client.tasks.explain(id, options), {

@@ -40,7 +40,9 @@ export const queueSearch = z.object({
 export type QueueSearch = z.output<typeof queueSearch>;
 
 /** One task; `tab` is the open tab. */
-export const taskSearch = z.object({ tab: choice(['error', 'payload', 'attempts', 'result', 'audit']) });
+export const taskSearch = z.object({
+  tab: choice(['error', 'payload', 'attempts', 'log', 'result', 'audit']),
+});
 /** The tabs of a task. */
 export type TaskTab = NonNullable<z.output<typeof taskSearch>['tab']>;
 

@@ -187,6 +187,20 @@ describe('a task', () => {
     expect(faults).toEqual([]);
   });
 
+  it('shows the lines of its log as they come', async () => {
+    const { queues, tasks } = stage.client;
+    await queues.put('logging', { keepaliveTimeoutMs: 600_000 });
+    const { id } = await tasks.enqueue('logging', { payload: 1 });
+    const [held] = (await tasks.dequeue('logging', { workerId: 'logger' })).tasks;
+    const { page, faults } = await stage.open(`/tasks/${id}?tab=log`);
+    await expectShown(page.getByText('The log is empty.'));
+
+    await tasks.log(id, { leaseToken: held?.leaseToken ?? '', lines: [{ message: '<b>Card charged</b>' }] });
+
+    await expectShown(page.getByText('<b>Card charged</b>'));
+    expect(faults).toEqual([]);
+  });
+
   it('is restarted with an edited payload', async () => {
     await stage.client.queues.put('edited', {});
     const id = await makeDeadTask(stage.client, 'edited', { payload: { url: 'htp://x' } }, failure);

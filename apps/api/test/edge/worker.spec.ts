@@ -437,3 +437,35 @@ describe('A stop', () => {
     expect(() => worker.start()).toThrow('make a new one');
   });
 });
+
+describe('A running handler', () => {
+  it('gets its signal after a deletion without a keepalive, also in a worker that waits for no task', async () => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: 3_600_000 });
+    const handle: Handlers = async (task) => {
+      task.log('begun');
+      await once(task.signal, 'abort');
+    };
+    const { record } = startWorker(queue, handle, { concurrency: 1, prefetch: 0 });
+    const { id } = await here.enqueue(queue);
+    await until('a line of the run', async () => (await makeClient().tasks.logs(id)).lines.length > 0);
+
+    await here.delete([id]);
+
+    await until('the lost lease', () => record.leaseLost.length > 0);
+    expect(record).toMatchObject({ leaseLost: [{ task: { id }, loss: 'refused' }], settled: [] });
+  });
+
+  it('has its last lines in the log, in order, when its task is settled', async () => {
+    const queue = await here.makeQueue({ maxAttempts: 1 });
+    const lines = Array.from({ length: 150 }, (_, index) => ({ message: String(index), level: 'warn' }));
+    const { record } = startWorker(queue, (task) => {
+      for (const { message } of lines) task.log(message, 'warn');
+      throw new Error('broken');
+    });
+    const { id } = await here.enqueue(queue);
+
+    await untilSettled(record, 1);
+
+    expect(await makeClient().tasks.logs(id)).toMatchObject({ lines });
+  });
+});

@@ -27,6 +27,8 @@ export class HeldTask {
   /** Why its run was cancelled; null while it was not. */
   cancelReason: Error | null = null;
   onCancel: (() => void) | null = null;
+  /** Whether its handler has read the signal, and so can react to a lost lease. */
+  isSignalUsed = false;
   readonly #controller = new AbortController();
 
   constructor(
@@ -37,6 +39,7 @@ export class HeldTask {
 
   /** Fires on {@link cancel}, with the reason. The platform creates it on first use: most handlers never use it. */
   get signal(): AbortSignal {
+    this.isSignalUsed = true;
     return this.#controller.signal;
   }
 
@@ -100,10 +103,20 @@ export const leaseEndAfterWaitMs = (
 export const keepaliveDelayMs = (timeoutMs: number, hasFailed: boolean): number =>
   hasFailed ? timeoutMs / 12 : timeoutMs / 3;
 
+/** With two round trips, a handler's signal fires within a second of the deletion of its task. */
+const checkEveryMs = 500;
+const checkTimeoutMs = 2_000;
+
+const inBatches = (tasks: readonly HeldTask[]): HeldTask[][] =>
+  Array.from({ length: Math.ceil(tasks.length / limits.batchItems) }, (_, index) =>
+    tasks.slice(index * limits.batchItems, (index + 1) * limits.batchItems),
+  );
+
 /** Extends the leases of all held tasks, with a timer of its own, and detects lost leases. */
 export class Leases {
   #timeoutMs = 0;
   #keepaliveTimer: ReturnType<typeof setTimeout> | undefined;
+  #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
   #isSendingProgress = false;
@@ -121,9 +134,11 @@ export class Leases {
   start(timeoutMs: number): void {
     this.#timeoutMs = timeoutMs;
     this.#scheduleKeepalive(false);
+    this.#scheduleCheck();
   }
 
   stop(): void {
+    clearTimeout(this.#checkTimer);
     clearTimeout(this.#keepaliveTimer);
     this.#clearExpiry();
     this.#ending.abort(new Error('The worker has ended.'));
@@ -177,6 +192,29 @@ export class Leases {
     }
   }
 
+  #scheduleCheck(): void {
+    if (!this.#ending.signal.aborted)
+      this.#checkTimer = setTimeout(() => void this.#checkAll(), checkEveryMs);
+  }
+
+  async #checkAll(): Promise<void> {
+    const watched = [...this.held.in('running')].filter(
+      (held) => held.isSignalUsed && held.cancelReason === null,
+    );
+    // The keepalives report an outage, and find every loss that a failed check misses.
+    await Promise.allSettled(inBatches(watched).map((batch) => this.#check(batch)));
+    this.#scheduleCheck();
+  }
+
+  /** A check reads without a lock, so a keepalive confirms each loss. */
+  async #check(batch: readonly HeldTask[]): Promise<void> {
+    const items = batch.map(({ task: { id, leaseToken } }) => ({ id, leaseToken }));
+    const options = { signal: this.#ending.signal, timeoutMs: checkTimeoutMs };
+    const lost = new Set((await this.settings.client.tasks.checkLeases(items, options)).lost);
+    const suspects = batch.filter(({ task, phase }) => phase === 'running' && lost.has(task.id));
+    if (suspects.length > 0) await this.#extend(suspects);
+  }
+
   #withProgress(): HeldTask[] {
     return this.held.leased().filter(({ phase, progress }) => phase === 'running' && progress !== null);
   }
@@ -189,10 +227,7 @@ export class Leases {
   }
 
   async #extendAll(): Promise<void> {
-    const leased = this.held.leased();
-    const batches = Array.from({ length: Math.ceil(leased.length / limits.batchItems) }, (_, index) =>
-      leased.slice(index * limits.batchItems, (index + 1) * limits.batchItems),
-    );
+    const batches = inBatches(this.held.leased());
     const succeeded = await Promise.all(batches.map((batch) => this.#extend(batch)));
     this.#scheduleKeepalive(succeeded.includes(false));
   }

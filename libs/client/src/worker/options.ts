@@ -1,4 +1,4 @@
-import { limits, type LeasedTask, type SettledOutcome, taskType } from '@spool/contracts';
+import { limits, type LeasedTask, type LogLevel, type SettledOutcome, taskType } from '@spool/contracts';
 import { childLogger, type Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
 import { errorOf, failureOf, type LeaseLoss } from './errors.js';
@@ -16,6 +16,8 @@ export interface WorkerTask<Payload = unknown> extends LeasedTask {
   readonly signal: AbortSignal;
   /** Sends the progress of the task: any JSON up to 8 KiB; the latest counts. Throws a TypeError for more. */
   progress(value: unknown): void;
+  /** Adds a line to the log that Spool keeps with the task: the latest 1,000 lines within 64 KiB. Default level `info`. */
+  log(message: string, level?: LogLevel): void;
 }
 
 /**
@@ -93,7 +95,8 @@ export interface WorkerBehaviour {
 export type WorkerOptions = WorkerConnection & WorkerBehaviour;
 
 /** The activity of a worker during which an error happened. */
-export type WorkerActivity = 'reading the queue' | 'taking' | 'settling' | 'keeping alive' | 'listening';
+export type WorkerActivity =
+  'reading the queue' | 'taking' | 'settling' | 'keeping alive' | 'logging' | 'listening';
 
 /** The events of a worker by name. */
 export interface WorkerEvents {

@@ -14,6 +14,7 @@ import {
 } from './errors.js';
 import type { HeldTask, HeldTasks, Settlement } from './leases.js';
 import { taskLogger, type WorkerEmitter, type WorkerSettings, type WorkerTask } from './options.js';
+import { RunLog } from './run-log.js';
 
 /** The end of a handler's run; `abandoned` if its signal fired and it did not return in time. */
 export type RunEnding =
@@ -98,12 +99,18 @@ const endingOf = (
     );
   });
 
-const workerTaskOf = (held: HeldTask, onProgress: () => void, logger: Logger | null): WorkerTask => ({
+const workerTaskOf = (
+  held: HeldTask,
+  onProgress: () => void,
+  logger: Logger | null,
+  log: RunLog,
+): WorkerTask => ({
   ...held.task,
   logger: logger === null ? silentLogger : taskLogger(logger, held.task),
   get signal() {
     return held.signal;
   },
+  log: (message, level) => log.add(message, level),
   progress: (value) => {
     jsonTextOf(value, '/progress', progressText);
     held.progress = { value };
@@ -188,11 +195,14 @@ export class Runs {
     const { settings, onProgress } = this.parts;
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
-    const task = workerTaskOf(held, onProgress, settings.logger);
+    const log = new RunLog(held, this.parts);
+    const task = workerTaskOf(held, onProgress, settings.logger, log);
     const run = async () => await settings.onRun(task, async () => await handler.handle(task));
     const running = run();
     if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
+    const lastLines = log.close();
+    if (lastLines !== null) await lastLines;
     if (ending.kind === 'abandoned') this.#keepSlot(held, running);
     return ending;
   }

@@ -1,12 +1,12 @@
 import { Tabs } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
-import type { TaskDetail, TaskError } from '@spool/contracts';
+import type { TaskDetail, TaskError, TaskLog } from '@spool/contracts';
 import { IconHelpCircle } from '@tabler/icons-react';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useAudit } from '../../api/audit.js';
 import { useMissingPermission } from '../../api/session.js';
-import { useExplanation, useTask } from '../../api/tasks.js';
+import { useExplanation, useTask, useTaskLog } from '../../api/tasks.js';
 import { CopyText } from '../../components/buttons.js';
 import { describeError, QueryResult } from '../../components/error-notice.js';
 import { JsonView } from '../../components/json-view.js';
@@ -104,6 +104,28 @@ const PayloadTab = ({ task }: TaskProps) => (
   />
 );
 
+const logAsText = ({ lines }: TaskLog): string =>
+  lines
+    .map(({ at, attempt, level, message }) => `${at}  attempt ${attempt}  ${level.padEnd(5)}  ${message}`)
+    .join('\n');
+
+const LogTab = ({ task }: TaskProps) => (
+  <QueryResult query={useTaskLog(task.id, task.state === 'IN_PROGRESS')}>
+    {(log) =>
+      log.lines.length === 0 ? (
+        <p className="section-text">The log is empty. A handler adds lines with task.log().</p>
+      ) : (
+        <>
+          {log.dropped > 0 && (
+            <p className="faint section-text">Earlier lines that are no longer kept: {log.dropped}.</p>
+          )}
+          <UntrustedBlock label="Lines of the log" text={logAsText(log)} />
+        </>
+      )
+    }
+  </QueryResult>
+);
+
 const AuditEntries = ({ id }: { readonly id: string }) => (
   <LiveTable
     label="Audit entries of this task"
@@ -132,6 +154,7 @@ const tabsOf = (task: TaskDetail): TabContent[] => {
   tabs.push({ tab: 'payload', label: 'Payload', body: <PayloadTab task={task} /> });
   const label = history.length === 0 ? 'Attempts' : `Attempts ${history.length}`;
   tabs.push({ tab: 'attempts', label, body: <AttemptTable attempts={history} /> });
+  tabs.push({ tab: 'log', label: 'Log', body: <LogTab task={task} /> });
   if (result !== undefined)
     tabs.push({ tab: 'result', label: 'Result', body: <JsonView label="Result" value={result} /> });
   tabs.push({ tab: 'audit', label: 'Audit', body: <AuditTab id={id} /> });
