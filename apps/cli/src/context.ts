@@ -3,9 +3,12 @@ import path from 'node:path';
 import { SpoolClient, SpoolConnectionError } from '@spool/client';
 import type { Command } from 'commander';
 import { CommandError, exitCodes, interruption, messageOf, usageError } from './errors.js';
+import { profileNamed, readProfiles } from './profiles.js';
 import { Output } from './terminal.js';
 
-interface GlobalOptions {
+/** The options that every command takes. */
+export interface GlobalOptions {
+  readonly profile?: string;
   readonly url?: string;
   readonly apiKeyFile?: string;
   readonly json?: true;
@@ -46,7 +49,8 @@ const readFirstCredentials = async (environment: Environment): Promise<Credentia
   }
 };
 
-const checkUrl = (url: string): string => {
+/** An address without its last slash. Throws a usage error for an invalid one. */
+export const checkUrl = (url: string): string => {
   const parsed = URL.canParse(url) ? new URL(url) : null;
   if (parsed === null || !/^https?:$/.test(parsed.protocol))
     throw usageError(`"${url}" is no address of Spool: give one such as ${defaultUrl}.`);
@@ -54,16 +58,28 @@ const checkUrl = (url: string): string => {
 };
 
 /**
- * Finds the address and the key. Options precede the environment, which precedes the first credentials. Their key is
- * sent to their own address only.
+ * Finds the address and the key: from options, a named profile, the environment, the default profile, or the first
+ * credentials, in this order. A stored key is sent to its own address only.
  */
-const readSettings = async (options: GlobalOptions, environment: Environment) => {
-  const first = await readFirstCredentials(environment);
-  const url = checkUrl(options.url ?? environment['SPOOL_URL'] ?? first?.url ?? defaultUrl);
-  if (options.apiKeyFile !== undefined)
-    return { url, apiKey: (await readTextFile(options.apiKeyFile)).trim() };
-  const firstKey = first !== null && withoutSlash(first.url) === url ? first.apiKey : undefined;
-  return { url, apiKey: environment['SPOOL_API_KEY'] ?? firstKey };
+export const readSettings = async (options: GlobalOptions, environment: Environment) => {
+  const profiles = await readProfiles();
+  const name = options.profile ?? environment['SPOOL_PROFILE'];
+  const named = name === undefined ? undefined : profileNamed(profiles, name);
+  const byDefault = profiles.find(({ isDefault }) => isDefault === true);
+  const first = (await readFirstCredentials(environment)) ?? undefined;
+  const url = checkUrl(
+    options.url ?? named?.url ?? environment['SPOOL_URL'] ?? byDefault?.url ?? first?.url ?? defaultUrl,
+  );
+  const ofThisUrl = <Stored extends { readonly url: string }>(stored: Stored | undefined) =>
+    stored !== undefined && withoutSlash(stored.url) === url ? stored : undefined;
+  const readKey = async (file: string | undefined) =>
+    file === undefined ? undefined : (await readTextFile(file)).trim();
+  const apiKey =
+    (await readKey(options.apiKeyFile ?? ofThisUrl(named)?.apiKeyFile)) ??
+    environment['SPOOL_API_KEY'] ??
+    (await readKey(ofThisUrl(byDefault)?.apiKeyFile)) ??
+    ofThisUrl(first)?.apiKey;
+  return { url, apiKey };
 };
 
 /** The context of a running command. */

@@ -2,61 +2,27 @@ import { readFileSync } from 'node:fs';
 import { Command, CommanderError } from 'commander';
 import { addAudit, addKeys, addOperators } from './commands/access.js';
 import { addBulk } from './commands/bulk.js';
+import { addCompletion } from './commands/completion.js';
 import { addDead } from './commands/dead.js';
 import { addEnqueue } from './commands/enqueue.js';
 import { addForecast } from './commands/forecast.js';
 import { addInstallation, addProblems, addWorkers } from './commands/installation.js';
 import { addOperations } from './commands/operations.js';
+import { addProfiles } from './commands/profiles.js';
 import { addQueues } from './commands/queues.js';
 import { addSchedules } from './commands/schedules.js';
 import { addTail } from './commands/tail.js';
 import { addTasks } from './commands/tasks.js';
 import { addThreads } from './commands/threads.js';
+import { addWork } from './commands/work.js';
 import { errorReportOf, exitCodes, interruption, type ErrorReport, type ExitCode } from './errors.js';
 import { escapedJson, escapeText, styled } from './terminal.js';
-
-const completionsOf = (command: Command): string => {
-  const commands = command.commands.flatMap((each) => [each.name(), ...each.aliases()]);
-  const options = [command, command.parent].flatMap((each) => each?.options.map(({ long }) => long) ?? []);
-  return [...commands, ...options, '--help'].filter((word) => word !== null && word !== undefined).join(' ');
-};
-
-/** The branches of a shell's `case`; those of subcommands precede those of their groups. */
-const branchesOf = (program: Command): string[] =>
-  program.commands.flatMap((group) =>
-    [group.name(), ...group.aliases()].flatMap((name) => [
-      ...group.commands.map(
-        (command) => `    '${name} ${command.name()} ') words='${completionsOf(command)}' ;;`,
-      ),
-      `    '${name} '*) words='${completionsOf(group)}' ;;`,
-    ]),
-  );
-
-const completionScript = (program: Command): string => `_spool() {
-  local words
-  case "\${COMP_WORDS[*]:1:$((COMP_CWORD < 3 ? COMP_CWORD - 1 : 2))} " in
-    ' ') words='${completionsOf(program)}' ;;
-${branchesOf(program).join('\n')}
-  esac
-  COMPREPLY=($(compgen -W "$words" -- "\${COMP_WORDS[COMP_CWORD]}"))
-}
-complete -o default -F _spool spool`;
-
-const addCompletion = (program: Command): void => {
-  program
-    .command('completion')
-    .description('Print the completion script for bash')
-    .addHelpText(
-      'after',
-      '\nIn ~/.bashrc:\n  source <(spool completion)\nIn ~/.zshrc:\n  autoload -U bashcompinit && bashcompinit && source <(spool completion)',
-    )
-    .action(() => void process.stdout.write(`${completionScript(program)}\n`));
-};
 
 const helpFooter = `
 Environment:
   SPOOL_URL       the address of Spool, instead of --url
   SPOOL_API_KEY   the API key, instead of --api-key-file
+  SPOOL_PROFILE   a profile, instead of --profile
   NO_COLOR        no colours
   DATABASE_URL    the database, for check and migrate
 In the directory of npm start, .data/first-credentials.json has the address and the key.
@@ -87,6 +53,7 @@ const makeProgram = (isJson: boolean): Command => {
     .version(version)
     .option('--url <url>', 'the address of Spool (default: that of npm start here, or http://127.0.0.1:3000)')
     .option('--api-key-file <file>', 'a file with the API key')
+    .option('--profile <profile>', 'the address and the key of a profile')
     .option('--json', 'JSON for scripts instead of tables')
     .configureHelp({ showGlobalOptions: true })
     .showHelpAfterError('(see spool --help, or --help after any command)')
@@ -97,6 +64,7 @@ const makeProgram = (isJson: boolean): Command => {
   for (const add of [
     addQueues,
     addEnqueue,
+    addWork,
     addTail,
     addTasks,
     addThreads,
@@ -111,6 +79,7 @@ const makeProgram = (isJson: boolean): Command => {
     addOperators,
     addAudit,
     addInstallation,
+    addProfiles,
     addCompletion,
   ])
     add(program);

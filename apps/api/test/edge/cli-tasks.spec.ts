@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import type { DeadTaskGroup, Operation, Page, RestartResult } from '@spool/contracts';
+import type { DeadTaskGroup, LeasedTask, Operation, Page, RestartResult } from '@spool/contracts';
 import { commandLine, commandLineOf } from '../support/command-line.js';
 import { expectConsistent } from '../support/consistency.js';
-import { setUpFolder } from '../support/eventually.js';
+import { setUpFolder, until } from '../support/eventually.js';
 import { setUpSpool, startSpool } from '../support/spool.js';
 import { idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
@@ -377,5 +377,74 @@ describe('The command line: held threads', () => {
       'ledger-7 is held: audit\n',
     );
     expect(await printed('next ledger')).toContain('thread_held');
+  });
+});
+
+describe('spool work', () => {
+  it('settles each task by the exit code of a command, with its output and its log', async () => {
+    const queue = await tasks.makeQueue({ backoff: { initialMs: 3_600_000 } });
+    const [done = '', retried, dead = ''] = idsOf(
+      await tasks.enqueueBatch(
+        queue,
+        [0, 1, 65].map((payload) => ({ payload })),
+      ),
+    );
+    const command = [
+      'work',
+      queue,
+      '--exec',
+      'read code; echo "[$SPOOL_TASK_ID]"; echo "got $code" >&2; exit $code',
+    ];
+    expect(await cli.run([...command, '--once'])).toMatchObject({ code: 0, stdout: `${done} completed\n` });
+    expect(await cli.run([...command, '--until-empty'])).toMatchObject({
+      code: 0,
+      stdout: `${retried} retrying\n${dead} dead\n`,
+    });
+    expect((await tasks.task(done)).result).toEqual([Number(done)]);
+    expect((await cli.run(['tasks', 'logs', done])).stdout).toMatch(/attempt 1 +info +got 0\n$/);
+    expect(await cli.run(['tasks', 'wait', dead])).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('The command ended with 65. got 65'),
+    });
+  });
+
+  it('kills the command of a deleted task, goes on, and stops at Ctrl-C', async () => {
+    const queue = await tasks.makeQueue();
+    const [stuck = '', next] = idsOf(await tasks.enqueueBatch(queue, [{ payload: 600 }, { payload: 0 }]));
+    const running = cli.start('work', queue, '--exec', 'trap "" TERM; sleep $(cat)');
+    await until('a run', async () => (await tasks.task(stuck)).state === 'IN_PROGRESS');
+    await tasks.delete([stuck]);
+    await running.untilPrinted(`${next} completed`);
+    running.signal('SIGINT');
+    expect(await running.ended()).toMatchObject({ code: 0, stdout: `${stuck} lost\n${next} completed\n` });
+  });
+
+  it.each([
+    ['complete', ['--result', '[7]'], { state: 'COMPLETED', result: [7] }],
+    ['fail', ['--message', 'no', '--no-retry'], { state: 'DEAD', error: { message: 'no' } }],
+    ['release', ['--delay', '1h'], { phase: 'scheduled', attempt: 0 }],
+  ])('takes a task by hand, to %s it', async (verb, options, expected) => {
+    const { queue } = await tasks.enqueue(await tasks.makeQueue());
+    const { id, leaseToken } = await cli.json<LeasedTask>('work', 'take', queue);
+    await cli.json('work', verb, id, leaseToken, ...options);
+    expect(await tasks.task(id)).toMatchObject(expected);
+  });
+});
+
+describe('A profile', () => {
+  const home = setUpFolder();
+
+  it('supplies an address, and a key for that address only', async () => {
+    const keyFile = path.join(home(), 'key');
+    await writeFile(keyFile, `${spool.apiKey}\n`);
+    const bare = commandLine({}, home());
+    await bare.json('profiles', 'set', 'live', '--url', spool.url, '--api-key-file', keyFile);
+    const elsewhere = commandLine({ SPOOL_URL: 'http://127.0.0.1:1', SPOOL_API_KEY: 'other' }, home());
+    expect((await elsewhere.run(['workers', '--profile', 'live'])).code).toBe(0);
+    await bare.json('profiles', 'use', 'live');
+    expect((await bare.run(['workers'])).code).toBe(0);
+    expect((await bare.run(['workers', '--url', spool.url.toUpperCase()])).code).toBe(4);
+    expect(await bare.json('profiles', 'delete', 'live')).toEqual({ items: [] });
+    expect((await bare.run(['workers', '--profile', 'live'])).code).toBe(2);
   });
 });

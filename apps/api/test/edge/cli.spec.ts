@@ -202,11 +202,16 @@ describe('docs/cli.md', () => {
     const script = `source <(spool completion)
       ${complete('spool', 'qu')}
       ${complete('spool', 'dlq', 're')}
-      ${complete('spool', 'queues', 'create', 'orders', '--keep')}`;
+      ${complete('spool', 'queues', 'create', 'orders', '--keep')}
+      ${complete('spool', '--json', 'enqueue', 'tabb')}
+      ${complete('spool', 'tasks', '-q', 'tabb')}`;
+    await new TaskCalls(spool.call).putQueue('tabbed');
     expect((await runShell(script)).trim().split('\n')).toEqual([
       'queues queue',
       'resolve reopen restart',
       '--keepalive-timeout --keep-completed --keep-dead',
+      'tabbed',
+      'tabbed',
     ]);
   });
 });

@@ -44,7 +44,12 @@ export const commandLine = (
 ): CommandLine => {
   const start = (...given: string[]): Run => {
     const child = spawn(process.execPath, [program, ...given], {
-      env: { PATH: process.env['PATH'], SPOOL_DATA_DIR: directory, ...environment },
+      env: {
+        PATH: process.env['PATH'],
+        SPOOL_DATA_DIR: directory,
+        XDG_CONFIG_HOME: directory,
+        ...environment,
+      },
       stdio: ['pipe', 'pipe', 'pipe'],
     });
     let stdout = '';

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { SpoolProblem } from '@spool/client';
-import { limits, type NewTaskInput } from '@spool/contracts';
+import { limits, type NewTaskInput, type DedupMode } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -36,6 +36,7 @@ interface EnqueueOptions {
   readonly limitKey?: string;
   readonly tag?: string[];
   readonly dedupKey?: string;
+  readonly dedupMode?: DedupMode;
   readonly dedupPrefix?: string;
   readonly batch: number;
   readonly skip: number;
@@ -216,6 +217,7 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
       limitKey,
       tags: options.tag,
       dedupKey,
+      dedupMode: options.dedupMode,
     },
   };
 };
@@ -303,6 +305,7 @@ export const addEnqueue = (program: Command): void => {
     .option('--tag <tag>', 'a tag by which the tasks are found; can be repeated', repeatedArgument)
     .option('--max-attempts <number>', 'instead of the queue’s', wholeNumberArgument)
     .option('--dedup-key <key>', 'the dedup key of one payload: a second enqueue returns the first task')
+    .option('--dedup-mode <mode>', 'replace or debounce: a second enqueue changes the waiting task')
     .option('--dedup-prefix <text>', 'the prefix of dedup keys, which end with the number of the line')
     .option('--batch <number>', 'tasks per call', wholeNumberArgument, limits.batchItems)
     .option('--skip <number>', 'skip so many lines', wholeNumberArgument, 0)

@@ -11,6 +11,7 @@ import {
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
+  durationArgument,
   listCommand,
   printList,
   subcommand,
@@ -23,6 +24,7 @@ import { CommandError, exitCodes } from '../errors.js';
 import {
   confirm,
   escapedJson,
+  escapeText,
   formatCount,
   formatTime,
   type Column,
@@ -222,10 +224,38 @@ const addListCommand = (tasks: Command): void => {
     );
 };
 
+const printLog = async ({ client, output }: CommandContext, id: string): Promise<void> => {
+  const log = await client.tasks.logs(id);
+  if (output.isJson) return await output.document(log);
+  if (log.lines.length === 0) output.note('The log is empty.');
+  if (log.dropped > 0) output.note(`No longer kept: ${formatCount(log.dropped, 'earlier line')}.`);
+  for (const { at, attempt, level, message } of log.lines)
+    await output.line(`${formatTime(at)}  attempt ${attempt}  ${level.padEnd(5)}  ${escapeText(message)}`);
+};
+
+const waitForTask = async (
+  context: CommandContext,
+  id: string,
+  { timeout }: { timeout?: number },
+): Promise<void> => {
+  const task = await context.client.tasks.waitFor(id, {
+    signal: context.signal,
+    timeoutMs: timeout ?? Infinity,
+  });
+  await showTask(context, task);
+  if (task.state !== 'COMPLETED') throw new CommandError(`Task ${id} is ${task.state}.`, exitCodes.refused);
+};
+
 const addReadCommands = (tasks: Command): void => {
   subcommand(tasks, 'show <id>', 'Show a task in any state, with its payload and its attempts').action(
     withContext(async (context, id: string) => showTask(context, await context.client.tasks.get(id))),
   );
+  subcommand(tasks, 'logs <id>', 'Print the lines that workers logged for a task').action(
+    withContext(printLog),
+  );
+  subcommand(tasks, 'wait <id>', 'Wait for the end of a task and show it; exit with 1 unless it completed')
+    .option('--timeout <duration>', 'exit with 3 after this time', durationArgument)
+    .action(withContext(waitForTask));
   subcommand(
     tasks,
     'explain <id>',
