@@ -382,6 +382,8 @@ export const operationRoutes = {
     params: queueParams,
     query: noMembers,
     body: pauseRequest,
+    takesIdempotencyKey: true,
+    location: '/v1/operations/:id',
     responses: { 202: operation },
   }),
   listOperations: route('GET', '/v1/operations', {

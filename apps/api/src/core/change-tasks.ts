@@ -379,6 +379,7 @@ const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void
     .flatMap((change): AwaitedEnding[] => {
       const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, error: null };
       if (change.kind === 'completed') return [{ ...ended, state: 'COMPLETED', result: change.result }];
+      if (isCancellation(change)) return [{ ...ended, state: 'CANCELLED' }];
       if (change.kind !== 'dead') return [];
       const { type, message } = change.failure;
       return [{ ...ended, state: 'DEAD', error: { type, message } }];

@@ -43,13 +43,16 @@ describe('A read with waitMs', () => {
     },
   );
 
-  it('returns a discarded death, and 404 after a deletion', async () => {
+  it('returns a discarded death, a cancellation, and 404 after a deletion', async () => {
     const [dying, deleted] = [await takeNew(unretained), await takeNew(unretained)];
-    const reads = Promise.all([readWaiting(dying.id), readWaiting(deleted.id)]);
-    await untilWaiters(2);
+    const cancelled = await here.enqueue(await here.makeQueue(unretained));
+    const reads = Promise.all([cancelled, dying, deleted].map(({ id }) => readWaiting(id)));
+    await untilWaiters(3);
+    await client().operations.create({ action: 'cancel', filter: { queue: cancelled.queue } });
     await elsewhere.fail([dying], { retryable: false });
     await elsewhere.delete([deleted.id]);
     expect(await reads).toMatchObject([
+      { body: { state: 'CANCELLED' } },
       { body: { state: 'DEAD', error: { message: 'broken' } } },
       { body: { code: 'task_not_found' } },
     ]);
