@@ -163,6 +163,9 @@ export const newTask = z
     dedupKey: dedupKey.optional(),
     dedupMatch: dedupMatch.optional(),
     dedupMode: dedupMode.optional(),
+    dedupWindowMs: wholeNumber(0, limits.dedupWindowMs)
+      .optional()
+      .meta({ description: 'The window of its `dedupKey`, instead of that of the queue.' }),
     traceparent: traceparent.optional(),
     awaited: z.boolean().optional().meta({
       description:

@@ -48,10 +48,10 @@ export const applyDedupKeys = async (
   queue: QueueRecord,
   given: readonly NewTask[],
 ): Promise<Deduplicated> => {
-  if (queue.configuration.dedupWindowMs === 0) return withoutWindow(queue, given);
-  const keys = given.flatMap(({ dedupKey }) => dedupKey ?? []);
+  const keyed = given.map((task) => (windowMsOf(task, queue) === 0 ? withoutKey(queue, task) : task));
+  const keys = keyed.flatMap(({ dedupKey }) => dedupKey ?? []);
   const known = await lockDedupKeys(transaction.sql, queue.id, keys);
-  const tasks = withLastReplacements(given);
+  const tasks = withLastReplacements(keyed);
   const candidates = new Map<string, NewTask>();
   for (const task of tasks.filter(isReplacing)) {
     const first = known.get(keyOf(task));
@@ -70,8 +70,6 @@ export const applyDedupKeys = async (
 
 /** Opens the windows of the keys of stored tasks. That of a replaceable task begins when the task is due. */
 export const openWindows = (sql: Sql, queue: QueueRecord, stored: readonly StoredTask[]): void => {
-  const { dedupWindowMs } = queue.configuration;
-  if (dedupWindowMs === 0) return;
   const windows = stored.flatMap(({ id, task, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
     const delayMs = isReplacing(task)
@@ -79,19 +77,22 @@ export const openWindows = (sql: Sql, queue: QueueRecord, stored: readonly Store
       : 0;
     return dedup === null
       ? []
-      : [{ ...dedup, taskId: id, expiresAtMs: enqueuedAtMs + delayMs + dedupWindowMs }];
+      : [{ ...dedup, taskId: id, expiresAtMs: enqueuedAtMs + delayMs + windowMsOf(task, queue) }];
   });
   openDedupWindows(sql, queue.id, windows);
 };
 
-/** Without a window every task is new, also within one batch. Throws `conflict` for a task that relies on a window. */
-const withoutWindow = ({ name }: QueueRecord, tasks: readonly NewTask[]): Deduplicated => {
-  if (tasks.some(isReplacing))
+const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
+  task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
+
+/** Without a window a task is new, also within one batch. Throws `conflict` for a task that relies on a window. */
+const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
+  if (isReplacing(task))
     throw new SpoolError(
       'conflict',
-      `"dedupMode" needs a window: set "dedupWindowMs" of the queue ${name} above 0.`,
+      `"dedupMode" needs a window: set "dedupWindowMs" of the queue ${name} above 0, or that of the task.`,
     );
-  return { sources: tasks.map((_task, index) => ({ kind: 'new', index })), fresh: tasks, replaced: [] };
+  return { ...task, dedupKey: undefined };
 };
 
 /** The key of a task; empty, as no key is, for a task without one. */
