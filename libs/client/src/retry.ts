@@ -10,12 +10,18 @@ export interface RetryOptions {
   readonly initialDelayMs?: number;
   /** The longest delay, in milliseconds, unless the server asks for more; default 5,000. */
   readonly maxDelayMs?: number;
+  /**
+   * Whether a call that creates something gets a random `Idempotency-Key`, where a retry would not be safe otherwise; default
+   * false. Such an enqueue has a transaction of its own.
+   */
+  readonly idempotencyKeys?: boolean;
 }
 
 /** A call that has been sent. */
 export interface SentCall {
   readonly route: Route;
   readonly body: unknown;
+  readonly headers: Readonly<Record<string, string>>;
 }
 
 /** Returns the delay before the next attempt of a failed call, in milliseconds; null for no retry. */
@@ -68,18 +74,31 @@ const idempotentRoutes = new Set<Route>([
   routes.previewSchedule,
 ]);
 
+/** A repeated `replace` or `debounce` enqueues a second task once the first has started. */
 const hasDedupKey = (task: unknown): boolean =>
-  typeof task === 'object' && task !== null && 'dedupKey' in task && typeof task.dedupKey === 'string';
+  isRecord(task) &&
+  typeof task['dedupKey'] === 'string' &&
+  (task['dedupMode'] ?? 'keep') === 'keep' &&
+  task['dedupWindowMs'] !== 0;
 
 const enqueuedTasks = (body: unknown): unknown[] =>
   typeof body === 'object' && body !== null && 'tasks' in body && Array.isArray(body.tasks) ? body.tasks : [];
 
+const takesIdempotencyKey = (route: Route): boolean => 'takesIdempotencyKey' in route;
+
 /** Whether a call may be sent again when its effect is unknown. A call that dequeues never may. */
-const isIdempotent = ({ route, body }: SentCall): boolean => {
+const isIdempotent = ({ route, body, headers }: SentCall): boolean => {
   if (route.method === 'GET' || idempotentRoutes.has(route)) return true;
+  if (takesIdempotencyKey(route) && new Headers(headers).has('idempotency-key')) return true;
   if (route === routes.enqueueTask) return hasDedupKey(body);
   return route === routes.enqueueBatch && enqueuedTasks(body).every(hasDedupKey);
 };
+
+/** Adds a random `Idempotency-Key` to a call that becomes idempotent by it. */
+export const withIdempotencyKey = (call: SentCall): SentCall =>
+  takesIdempotencyKey(call.route) && !isIdempotent(call)
+    ? { ...call, headers: { ...call.headers, 'idempotency-key': globalThis.crypto.randomUUID() } }
+    : call;
 
 const transientStatuses: ReadonlySet<number> = new Set([408, 429, 502, 503, 504]);
 

@@ -24,7 +24,7 @@ type NewTasks<Payloads extends readonly unknown[]> = {
 export class Tasks {
   constructor(private readonly transport: Transport) {}
 
-  /** Enqueues a task; `deduplicated` marks the first task of a repeated `dedupKey`. A `JsonBody` is not retried. */
+  /** Enqueues a task; `deduplicated` marks the first task of a repeated `dedupKey`. The key of a `JsonBody` allows no retry. */
   enqueue<Payload>(queue: string, task: NewTask<Payload> | JsonBody, options?: CallOptions) {
     return this.transport.call(routes.enqueueTask, { params: { queue }, body: task }, options);
   }

@@ -10,6 +10,7 @@ import {
   type RetryPolicy,
   type SentCall,
   wait,
+  withIdempotencyKey,
 } from './retry.js';
 
 type QueryValue<Name, Value> = Name extends 'limit' ? number | undefined : Input<Value, Name> | undefined;
@@ -198,6 +199,7 @@ export class Transport {
   readonly #fetch: typeof fetch;
   readonly #timeoutMs: number;
   readonly #retry: RetryPolicy;
+  readonly #generatesKeys: boolean;
   readonly #headers: SpoolClientOptions['headers'];
   readonly #middleware: readonly CallMiddleware[];
   readonly #logger: Logger;
@@ -208,6 +210,7 @@ export class Transport {
     this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
     this.#retry = retryPolicyOf(options.retry);
+    this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
     this.#logger = options.logger ?? silentLogger;
@@ -243,11 +246,13 @@ export class Transport {
 
   async #withDeadline(route: Route, call: Call, options: CallOptions): Promise<unknown> {
     const body = bodyTextOf(route, call.body);
+    const given = { route, body: call.body, headers: call.headers };
+    const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
     const deadline = new Deadline(options.timeoutMs ?? this.#timeoutMs, options.signal);
     const { signal } = deadline;
-    const init: AbortableInit = { ...this.#init(route, call.headers, body !== null), body, signal };
+    const init: AbortableInit = { ...this.#init(route, sent.headers, body !== null), body, signal };
     try {
-      return await this.#withRetries(() => this.#send(call.url, init), { route, body: call.body }, deadline);
+      return await this.#withRetries(() => this.#send(call.url, init), sent, deadline);
     } finally {
       deadline.clear();
     }

@@ -68,6 +68,8 @@ const notIdempotent: Record<string, () => Promise<unknown>> = {
   'an enqueue without a dedupKey': () => client.tasks.enqueue('orders', { payload: 1 }),
   'a batch in which one task has none': () =>
     client.tasks.enqueueBatch('orders', [{ payload: 1, dedupKey: 'a' }, { payload: 2 }]),
+  'a replacing enqueue': () =>
+    client.tasks.enqueue('orders', { payload: 1, dedupKey: 'a', dedupMode: 'replace' }),
   'a dequeue': () => client.tasks.dequeue('orders', { workerId: 'w' }),
   'an exchange': () => client.tasks.exchange('orders', { complete: [held], dequeue: { workerId: 'w' } }),
   'a deletion': () => client.tasks.delete('1'),
@@ -159,6 +161,18 @@ describe('A call that is not idempotent', () => {
 });
 
 describe('An enqueue', () => {
+  it('gets one generated key for all its attempts, on request and where it needs one', async () => {
+    answerInTurn(hangUp, refuse(503), succeed);
+    const { tasks } = client.child({ retry: { ...quick, idempotencyKeys: true } });
+    await tasks.enqueue('orders', { payload: 1 });
+    await tasks.enqueue('orders', { payload: 1 });
+    await tasks.enqueue('orders', { payload: 1, dedupKey: 'a' });
+    await tasks.enqueue('orders', { payload: 1 }, { headers: { 'Idempotency-Key': 'own' } });
+    const [first, ...others] = server.requests.map(({ headers }) => headers['idempotency-key']);
+    expect(others).toEqual([first, first, expect.any(String), undefined, 'own']);
+    expect(others[2]).not.toBe(first);
+  });
+
   it('is retried for as long as its timeout allows, also without a key while no connection is made', async () => {
     const gone = await startRecordingServer();
     await gone.stop();
