@@ -45,6 +45,7 @@ export default {
       displayName: 'unit',
       testMatch: [
         '<rootDir>/libs/**/*.spec.ts',
+        '<rootDir>/examples/test/**/*.spec.ts',
         '<rootDir>/apps/*/src/**/*.spec.ts',
         '<rootDir>/tools/**/!(*.integration).spec.ts',
         '<rootDir>/bench/src/**/*.spec.ts',

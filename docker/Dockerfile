@@ -9,8 +9,10 @@ COPY apps/api/package.json apps/api/
 COPY apps/admin/package.json apps/admin/
 COPY apps/cli/package.json apps/cli/
 COPY apps/cli/bin apps/cli/bin
+COPY examples/package.json examples/
 COPY libs/client/package.json libs/client/
 COPY libs/contracts/package.json libs/contracts/
+COPY libs/nestjs/package.json libs/nestjs/
 COPY libs/oracle/package.json libs/oracle/
 COPY libs/test-bed/package.json libs/test-bed/
 COPY libs/thread-engine/package.json libs/thread-engine/

@@ -30,6 +30,8 @@ const cases: [file: string, text: string, rule: string | undefined][] = [
   ['libs/client/src/contracts.ts', `import '@spool/contracts';`, undefined],
   ['libs/client/src/engine.ts', `import '@spool/thread-engine';`, 'no-restricted-imports'],
   ['libs/client/src/escape.ts', `import '../../../apps/api/src/main.js';`, 'no-restricted-imports'],
+  ['libs/client/src/testing/engine.ts', `import '@spool/thread-engine';`, undefined],
+  ['libs/nestjs/src/contracts.ts', `import '@spool/contracts';`, 'no-restricted-imports'],
   ['apps/cli/src/client.ts', `import '@spool/client'; import 'commander'; import 'node:fs';`, undefined],
   ['apps/cli/src/engine.ts', `import '@spool/thread-engine';`, 'no-restricted-imports'],
   ['apps/cli/src/sql.ts', `import 'mysql2/promise';`, 'no-restricted-imports'],

@@ -11,7 +11,14 @@ import { runQuietly, withExclusiveLock } from './processes.mjs';
  * @typedef {{ packages?: Record<string, LockedPackage> }} Lockfile
  */
 
-const sourceRoots = ['apps', 'libs', 'tsconfig.base.json', 'package-lock.json', 'tools/compile.mjs'];
+const sourceRoots = [
+  'apps',
+  'libs',
+  'tsconfig.base.json',
+  'package-lock.json',
+  'tools/compile.mjs',
+  'tools/build-package.mjs',
+];
 const outputs = ['apps/api/dist/main.js', 'apps/admin/dist/index.html'];
 const unbuiltFolders = new Set(['node_modules', 'dist', 'test']);
 

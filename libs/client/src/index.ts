@@ -19,6 +19,22 @@ export {
   type ProblemDescription,
   type SpoolProblemCode,
 } from './errors.js';
+export {
+  defineJobs,
+  JobFailedError,
+  JobQueue,
+  JobValidationError,
+  type JobDefinition,
+  type JobDefinitions,
+  type JobHandlers,
+  type JobOptions,
+  type Jobs,
+  type JobsOptions,
+  type NewJob,
+  type QueueOf,
+  type ResultOf,
+  type TaskOf,
+} from './jobs.js';
 export { withDates, type Serializable, type WithDates } from './json.js';
 export type { LogFields, Logger } from './logger.js';
 export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from './monitoring.js';

@@ -92,6 +92,10 @@ export class NoHandlerError extends Error {
 /** The error of a result that cannot be stored. It is not retried: a second run would repeat the work in vain. */
 export class UnusableResultError extends NonRetryableError {
   override readonly name: string = 'UNUSABLE_RESULT';
+
+  constructor(cause: unknown) {
+    super(errorOf(cause).message, { cause });
+  }
 }
 
 /** A failed attempt in a request. */

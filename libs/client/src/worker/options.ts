@@ -236,7 +236,8 @@ const minWaitMs = 1_000;
 const maxTasks = 10_000;
 const maxTimerMs = 2 ** 31 - 1;
 
-const wholeNumber = (name: string, value: number, [min, max]: readonly [number, number]): number => {
+/** Returns the value of an option. Throws a RangeError unless it is a whole number within the bounds. */
+export const wholeNumber = (name: string, value: number, [min, max]: readonly [number, number]): number => {
   if (Number.isInteger(value) && value >= min && value <= max) return value;
   throw new RangeError(`"${name}" is a whole number from ${min} to ${max}, not ${value}.`);
 };

@@ -48,7 +48,7 @@ const complete = (result: unknown): Settlement => {
   try {
     return { kind: 'complete', result, bytes: itemBytes + jsonTextOf(result, '/result', resultText).length };
   } catch (cause) {
-    return fail(new UnusableResultError(errorOf(cause).message, { cause }));
+    return fail(new UnusableResultError(cause));
   }
 };
 
@@ -99,24 +99,41 @@ const endingOf = (
     );
   });
 
+/** Has `signal` as an own property, so that copies of a task keep it. All tasks share one getter, which keeps them cheap. */
+class LazySignal {
+  static readonly #property = {
+    enumerable: true,
+    get(this: LazySignal): AbortSignal {
+      return this.#held.signal;
+    },
+  };
+
+  declare readonly signal: AbortSignal;
+  readonly #held: HeldTask;
+
+  constructor(held: HeldTask) {
+    this.#held = held;
+    Object.defineProperty(this, 'signal', LazySignal.#property);
+  }
+}
+
 const workerTaskOf = (
   held: HeldTask,
   onProgress: () => void,
   logger: Logger | null,
   log: RunLog,
-): WorkerTask => ({
-  ...held.task,
-  logger: logger === null ? silentLogger : taskLogger(logger, held.task),
-  get signal() {
-    return held.signal;
-  },
-  log: (message, level) => log.add(message, level),
-  progress: (value) => {
-    jsonTextOf(value, '/progress', progressText);
-    held.progress = { value };
-    onProgress();
-  },
-});
+): WorkerTask => {
+  const reporting: Pick<WorkerTask, 'logger' | 'log' | 'progress'> = {
+    logger: logger === null ? silentLogger : taskLogger(logger, held.task),
+    log: (message, level) => log.add(message, level),
+    progress: (value) => {
+      jsonTextOf(value, '/progress', progressText);
+      held.progress = { value };
+      onProgress();
+    },
+  };
+  return Object.assign(new LazySignal(held), held.task, reporting);
+};
 
 const weightOfLatestRun = 0.1;
 
@@ -170,7 +187,7 @@ export class Runs {
     let free = settings.concurrency - held.in('running').size - this.overdue;
     for (const next of held.in('waiting')) {
       if (free <= 0) return;
-      if (occupiedLanes.has(laneOf(next.task))) {
+      if (occupiedLanes.size > 0 && occupiedLanes.has(laneOf(next.task))) {
         awaitingLanes.add(onEnd);
         continue;
       }

@@ -1,0 +1,244 @@
+import type { Task } from '@spool/contracts';
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { brand } from './errors.js';
+import { assertSerializable } from './json.js';
+import type { SpoolClient } from './spool-client.js';
+import type { NewTask } from './tasks.js';
+import type { CallOptions } from './transport.js';
+import { NonRetryableError, UnusableResultError } from './worker/errors.js';
+import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
+
+/** The schemas of one type of task, of any library that implements Standard Schema. */
+export interface JobDefinition {
+  readonly payload: StandardSchemaV1;
+  readonly result?: StandardSchemaV1;
+}
+
+/** Jobs by the type of their tasks. */
+export type JobDefinitions = Readonly<Record<string, JobDefinition>>;
+
+/** The options of {@link defineJobs}. */
+export interface JobsOptions {
+  /** Who applies the schemas; default `both`. A reader that does not gets no defaults and no transformations. */
+  readonly validate?: 'both' | 'producer' | 'worker' | 'none';
+}
+
+type Part = keyof JobDefinition;
+type TypeOf<Definitions> = keyof Definitions & string;
+
+/** Spool stores the input of a schema, and its readers get the output. */
+type ValueOf<Job, Name extends Part, Side extends 'input' | 'output'> =
+  Job extends Record<Name, infer Schema extends StandardSchemaV1>
+    ? NonNullable<Schema['~standard']['types']>[Side]
+    : unknown;
+
+/** The fields of a new task beside its type and payload. */
+export type JobOptions = Omit<NewTask, 'type' | 'payload'>;
+
+/** A task of one of the jobs. */
+export type NewJob<Definitions> = {
+  [Type in TypeOf<Definitions>]: JobOptions & {
+    readonly type: Type;
+    readonly payload: ValueOf<Definitions[Type], 'payload', 'input'>;
+  };
+}[TypeOf<Definitions>];
+
+type JobHandler<Job> = (
+  task: WorkerTask<ValueOf<Job, 'payload', 'output'>>,
+) => ValueOf<Job, 'result', 'input'> | Promise<ValueOf<Job, 'result', 'input'>>;
+
+/** Handlers for some or all of the jobs. */
+export type JobHandlers<Definitions> = {
+  readonly [Type in keyof Definitions]?:
+    JobHandler<Definitions[Type]> | (HandlerLimits & { readonly handle: JobHandler<Definitions[Type]> });
+};
+
+interface Defined {
+  readonly definitions: JobDefinitions;
+}
+
+/** The task that the handler of a job gets: `TaskOf<typeof jobs, 'order.charge'>`. */
+export type TaskOf<Of extends Defined, Type extends keyof Of['definitions']> = WorkerTask<
+  ValueOf<Of['definitions'][Type], 'payload', 'output'>
+>;
+/** The value that the handler of a job returns. */
+export type ResultOf<Of extends Defined, Type extends keyof Of['definitions']> = ValueOf<
+  Of['definitions'][Type],
+  'result',
+  'input'
+>;
+/** The producer of jobs: `QueueOf<typeof jobs>`. */
+export type QueueOf<Of extends Defined> = JobQueue<Of['definitions']>;
+
+const issueText = ({ path = [], message }: StandardSchemaV1.Issue): string => {
+  const names = path.map((segment) => String(typeof segment === 'object' ? segment.key : segment));
+  return names.length === 0 ? message : `${names.join('.')}: ${message}`;
+};
+
+/** A payload or a result does not match its schema. In a handler it lets the task die: a retry would fail too. */
+export class JobValidationError extends NonRetryableError {
+  static {
+    brand(this, 'JobValidationError');
+  }
+
+  override readonly name: string = 'JobValidationError';
+
+  constructor(
+    readonly type: string,
+    readonly part: Part,
+    readonly issues: readonly StandardSchemaV1.Issue[],
+  ) {
+    super(`The ${part} of "${type}" is invalid: ${issues.map(issueText).join('; ')}`);
+  }
+}
+
+/** The task whose result was awaited has ended without one. */
+export class JobFailedError extends Error {
+  static {
+    brand(this, 'JobFailedError');
+  }
+
+  override readonly name = 'JobFailedError';
+
+  constructor(readonly task: Task) {
+    super(`Task ${task.id} is ${task.state}${task.error === undefined ? '.' : `: ${task.error.message}`}`);
+  }
+}
+
+/** A value as its reader gets it. A schema that JSON cannot satisfy, such as that of a Date, thus fails at the writer. */
+const asStored = (value: unknown, part: Part): unknown => {
+  if (value === undefined) return undefined;
+  try {
+    assertSerializable(value, `/${part}`);
+  } catch (error) {
+    throw part === 'result' ? new UnusableResultError(error) : error;
+  }
+  return JSON.parse(JSON.stringify(value));
+};
+
+/** Types of tasks with their schemas, shared by producers and workers. */
+export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
+  readonly #validatesInProducer: boolean;
+  readonly #validatesInWorker: boolean;
+
+  constructor(
+    readonly definitions: Definitions,
+    { validate = 'both' }: JobsOptions = {},
+  ) {
+    this.#validatesInProducer = validate === 'both' || validate === 'producer';
+    this.#validatesInWorker = validate === 'both' || validate === 'worker';
+  }
+
+  /** The producer of these jobs in one queue. */
+  queue(client: SpoolClient, name: string): JobQueue<Definitions> {
+    return new JobQueue(client, name, this);
+  }
+
+  /** The `handlers` of a worker. Throws a RangeError for a type that is not defined. */
+  handlers(handlers: JobHandlers<Definitions>): HandlersByType;
+  handlers(handlers: object): HandlersByType {
+    const validating = Object.entries(handlers as HandlersByType).map(([type, handler]) => {
+      const { handle, ...limits } = typeof handler === 'function' ? { handle: handler } : handler;
+      return [type, { ...limits, handle: this.#validating(type, handle) }] as const;
+    });
+    return Object.fromEntries(validating);
+  }
+
+  /** Validates a new task, for an outbox or a schedule. Rejects with a JobValidationError. */
+  async task(job: NewJob<Definitions>): Promise<NewTask> {
+    if (this.#validatesInProducer) await this.#parse(job.type, 'payload', asStored(job.payload, 'payload'));
+    return job;
+  }
+
+  /** The result of a task that has ended. Rejects with a JobFailedError unless it is COMPLETED. */
+  resultOf<Type extends TypeOf<Definitions>>(
+    type: Type,
+    task: Task,
+  ): Promise<ValueOf<Definitions[Type], 'result', 'output'>>;
+  async resultOf(type: string, task: Task): Promise<unknown> {
+    if (task.type !== type)
+      throw new RangeError(`Task ${task.id} has the type "${task.type}", not "${type}".`);
+    if (task.state !== 'COMPLETED') throw new JobFailedError(task);
+    return this.#validatesInProducer ? this.#parse(type, 'result', task.result) : task.result;
+  }
+
+  #validating(type: string, handle: Handler): Handler {
+    const hasResult = this.#definitionOf(type).result !== undefined;
+    if (!this.#validatesInWorker) return handle;
+    return async (task) => {
+      // A copy would read `signal`, and the worker would check a lease that no handler watches.
+      const result = await handle(
+        Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
+      );
+      if (hasResult) await this.#parse(type, 'result', asStored(result, 'result'));
+      return result;
+    };
+  }
+
+  #definitionOf(type: string): JobDefinition {
+    const definition = Object.hasOwn(this.definitions, type) ? this.definitions[type] : undefined;
+    if (definition !== undefined) return definition;
+    throw new RangeError(
+      `No job has the type "${type}". Defined are: ${Object.keys(this.definitions).join(', ')}.`,
+    );
+  }
+
+  async #parse(type: string, part: Part, value: unknown): Promise<unknown> {
+    const schema = this.#definitionOf(type)[part];
+    if (schema === undefined) return value;
+    const parsed = await schema['~standard'].validate(value);
+    if (parsed.issues !== undefined) throw new JobValidationError(type, part, parsed.issues);
+    return parsed.value;
+  }
+}
+
+/** Defines types of tasks by the schemas of their payloads and results. */
+export const defineJobs = <Definitions extends JobDefinitions>(
+  definitions: Definitions,
+  options?: JobsOptions,
+): Jobs<Definitions> => new Jobs(definitions, options);
+
+/** Enqueues typed jobs into one queue, and waits for their results. */
+export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
+  constructor(
+    readonly client: SpoolClient,
+    readonly name: string,
+    private readonly jobs: Jobs<Definitions>,
+  ) {}
+
+  /** Enqueues a job. Rejects with a JobValidationError before anything is sent. */
+  async enqueue<Type extends TypeOf<Definitions>>(
+    type: Type,
+    payload: ValueOf<Definitions[Type], 'payload', 'input'>,
+    fields: JobOptions = {},
+    options?: CallOptions,
+  ) {
+    return this.client.tasks.enqueue(this.name, await this.jobs.task({ ...fields, type, payload }), options);
+  }
+
+  /** Enqueues up to 1,000 jobs, all or nothing. */
+  async enqueueBatch(jobs: readonly NewJob<Definitions>[], options?: CallOptions) {
+    const tasks = await Promise.all(jobs.map((job) => this.jobs.task(job)));
+    return this.client.tasks.enqueueBatch(this.name, tasks, options);
+  }
+
+  /** Enqueues a job and returns its result. Rejects with a JobFailedError when its task ends without one. */
+  async enqueueAndWait<Type extends TypeOf<Definitions>>(
+    type: Type,
+    payload: ValueOf<Definitions[Type], 'payload', 'input'>,
+    fields: JobOptions = {},
+    options?: CallOptions,
+  ): Promise<ValueOf<Definitions[Type], 'result', 'output'>> {
+    const task = await this.jobs.task({ ...fields, type, payload });
+    return this.jobs.resultOf(type, await this.client.tasks.enqueueAndWait(this.name, task, options));
+  }
+
+  /** Waits for the result of a job. Rejects with a JobFailedError when its task ends without one. */
+  async waitFor<Type extends TypeOf<Definitions>>(
+    type: Type,
+    id: string,
+    options?: CallOptions,
+  ): Promise<ValueOf<Definitions[Type], 'result', 'output'>> {
+    return this.jobs.resultOf(type, await this.client.tasks.waitFor(id, options));
+  }
+}

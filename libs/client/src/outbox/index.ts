@@ -1,0 +1,11 @@
+export {
+  mysql2Driver,
+  pgDriver,
+  prismaDriver,
+  typeOrmDriver,
+  type Dialect,
+  type OutboxDriver,
+} from './drivers.js';
+export { Outbox, type OutboxOptions } from './outbox.js';
+export type { OutboxRelay, RelayOptions } from './relay.js';
+export type { OutboxStatus, RefusedTask } from './table.js';

@@ -1,0 +1,95 @@
+import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
+import { z } from 'zod';
+import { assertSerializable, isRecord } from '../json.js';
+import type { NewTask } from '../tasks.js';
+import { wholeNumber } from '../worker/options.js';
+import type { OutboxDriver } from './drivers.js';
+import { OutboxRelay, type RelayOptions } from './relay.js';
+import { OutboxTable, type OutboxStatus, type RefusedTask } from './table.js';
+
+/** The options of an outbox. */
+export interface OutboxOptions {
+  /** Default `spool_outbox`. */
+  readonly table?: string;
+  /**
+   * How long Spool keeps the key of each task, whatever the queue's window is, in milliseconds: one minute to 30 days, the
+   * default. A relay that crashes must be back within that time, or it can enqueue its last batch twice.
+   */
+  readonly dedupWindowMs?: number;
+}
+
+const minDedupWindowMs = 60_000;
+const request = z.object({ queue: queueName, task: newTask });
+
+/** Enqueues tasks in the transactions of the application's database: a task exists exactly if its transaction commits. */
+export class Outbox<Transaction> {
+  readonly #table: OutboxTable<Transaction>;
+  readonly #dedupWindowMs: number;
+
+  /** Throws a RangeError for an option out of range. */
+  constructor(
+    driver: OutboxDriver<Transaction>,
+    { table = 'spool_outbox', dedupWindowMs = limits.dedupWindowMs }: OutboxOptions = {},
+  ) {
+    this.#table = new OutboxTable(driver, table);
+    this.#dedupWindowMs = wholeNumber('dedupWindowMs', dedupWindowMs, [
+      minDedupWindowMs,
+      limits.dedupWindowMs,
+    ]);
+  }
+
+  /** The statement that creates the table, for a migration. */
+  get tableDefinition(): string {
+    return this.#table.definition;
+  }
+
+  /** Creates the table, unless it exists. */
+  createTable(): Promise<void> {
+    return this.#table.create();
+  }
+
+  /**
+   * Writes a task in a transaction. A task without a `dedupKey` gets a random one. Rejects with a TypeError for an invalid
+   * task, while the transaction can still roll back.
+   */
+  async enqueue<Payload>(transaction: Transaction, queue: string, task: NewTask<Payload>): Promise<void> {
+    if (!isRecord(transaction))
+      throw new TypeError('Pass the transaction first: enqueue(transaction, queue, task).');
+    if ((task.dedupMode ?? 'keep') !== 'keep')
+      throw new TypeError(
+        'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
+      );
+    assertSerializable(task.payload, '/payload');
+    const dedupKey = task.dedupKey ?? `outbox-${globalThis.crypto.randomUUID()}`;
+    const keyed = {
+      ...task,
+      dedupKey,
+      dedupWindowMs: Math.max(task.dedupWindowMs ?? 0, this.#dedupWindowMs),
+    };
+    const { error } = request.safeParse(JSON.parse(JSON.stringify({ queue, task: keyed })), {
+      error: issueMessage,
+    });
+    if (error !== undefined) throw new TypeError(`Spool would refuse this task.\n${z.prettifyError(error)}`);
+    await this.#table.insert(transaction, queue, keyed);
+  }
+
+  /** A relay that moves committed tasks to Spool. Any number of them may run at once. */
+  relay(options: RelayOptions): OutboxRelay {
+    return new OutboxRelay(this.#table, options);
+  }
+
+  /** The backlog, for a health check or a metric. */
+  status(): Promise<OutboxStatus> {
+    return this.#table.readStatus();
+  }
+
+  /** The first 100 tasks that Spool refuses. Each holds back the later tasks of its thread. */
+  refused(): Promise<RefusedTask[]> {
+    return this.#table.readRefused();
+  }
+
+  /** Deletes a refused task by the id of its row, so that its thread moves on. */
+  discard(id: string): Promise<void> {
+    return this.#table.delete([id]);
+  }
+}

@@ -1,0 +1,1 @@
+export { MemorySpool, type DrainOptions, type MemorySpoolOptions } from './memory-spool.js';

@@ -1,0 +1,274 @@
+import {
+  limits,
+  type CompleteItem,
+  type CompleteResult,
+  type DequeueRequest,
+  type FailItem,
+  type FailResult,
+  type KeepaliveItem,
+  type KeepaliveResult,
+  type LeasedTask,
+  type NewLogLines,
+  type ReleaseItem,
+  type ReleaseResult,
+} from '@spool/contracts';
+import {
+  allowanceOf,
+  checkToken,
+  comparePositions,
+  decideDeadRoute,
+  decideFailure,
+  decideRelease,
+  decideReturn,
+  leaseExpiryMs,
+  rankOf,
+  takeTokens,
+  type Limit,
+} from '@spool/thread-engine';
+import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
+import { Refusal, type RouteHandlers } from './router.js';
+import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
+import { insert } from './tasks.js';
+
+/** The limits that count a task: that of its queue (null), and that of its key. */
+const limitsOf = ({ queue, fields: { limitKey = null } }: TaskRecord): Map<string | null, Limit> => {
+  const { perKey = {}, ...ofQueue } = queue.configuration.limits;
+  const all = new Map<string | null, Limit>([[null, ofQueue]]);
+  return limitKey === null ? all : all.set(limitKey, perKey);
+};
+
+/** The tasks that a dequeue may take, in their order (R2, R14, R20, L1 to L3). Each counts once it is leased. */
+export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRecord, void, undefined> {
+  if (queue.pause !== null) return;
+  const tasks = store.list(queue);
+  const running = tasks.filter(({ lease }) => lease !== null);
+  const allows = ([key, limit]: [string | null, Limit]): boolean => {
+    const inProgress = running.filter(({ fields }) => key === null || fields.limitKey === key).length;
+    return allowanceOf(limit, { inProgress, bucket: queue.buckets.get(key) ?? null }, store.nowMs) > 0;
+  };
+  const positions = tasks.flatMap((task) => {
+    const { id, eligibleAtMs, fields } = task;
+    return eligibleAtMs === null || eligibleAtMs > store.nowMs
+      ? []
+      : { id, task, rank: rankOf(fields.priority, eligibleAtMs) };
+  });
+  for (const { task } of positions.sort(comparePositions)) {
+    if ([...limitsOf(task)].every(allows)) yield task;
+    if (task.lease !== null) running.push(task);
+  }
+}
+
+const expiryMsOf = (
+  { nowMs }: Store,
+  { queue }: TaskRecord,
+  startedAtMs: number,
+  extendMs: number | undefined,
+): number => {
+  const { keepaliveTimeoutMs, maxRunMs } = queue.configuration;
+  return leaseExpiryMs({ startedAtMs, nowMs, extendMs: extendMs ?? keepaliveTimeoutMs, maxRunMs });
+};
+
+const claim = (
+  store: Store,
+  task: TaskRecord,
+  { workerId, keepaliveTimeoutMs }: DequeueRequest,
+): LeasedTask => {
+  const { nowMs } = store;
+  const { buckets } = task.queue;
+  for (const [key, { rate }] of limitsOf(task))
+    if (rate !== undefined) buckets.set(key, takeTokens(rate, buckets.get(key) ?? null, 1, nowMs));
+  const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
+  task.lease = { token: store.nextId(), workerId, startedAtMs: nowMs, heardAtMs: nowMs, expiresAtMs };
+  task.state = 'IN_PROGRESS';
+  task.attempt += 1;
+  task.eligibleAtMs = null;
+  return toLeased(task, task.lease);
+};
+
+const dequeue = async (
+  store: Store,
+  queue: QueueRecord,
+  request: DequeueRequest,
+  signal: AbortSignal | null,
+) => {
+  const taken: LeasedTask[] = [];
+  const take = (): boolean => {
+    for (const task of readyTasks(store, queue)) {
+      if (request.types?.includes(task.fields.type ?? null) !== false)
+        taken.push(claim(store, task, request));
+      if (taken.length === request.max) break;
+    }
+    return taken.length > 0;
+  };
+  await store.until(take, request.waitMs, signal);
+  return taken;
+};
+
+interface Held {
+  readonly task: TaskRecord;
+  readonly lease: LeaseRecord;
+}
+
+/** The task that a token holds (R12). Throws `task_not_found`, `lease_lost` or `already_settled`. */
+const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'leaseToken'>): Held => {
+  const task = store.task(id);
+  const { lease } = task;
+  const settledOutcome = task.outcomeByToken.get(leaseToken) ?? null;
+  const check = checkToken({ exists: true, currentToken: lease?.token ?? null, settledOutcome }, leaseToken);
+  if (check.kind === 'current' && lease !== null) return { task, lease };
+  if (check.kind !== 'already_settled')
+    throw new Refusal('lease_lost', 'This lease no longer holds the task.');
+  throw new Refusal(check.kind, 'This token has settled the task before.', { outcome: check.outcome });
+};
+
+const complete = (store: Store, item: CompleteItem): CompleteResult => {
+  const { task, lease } = heldBy(store, item);
+  const { nowMs } = store;
+  task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome: 'completed' });
+  task.outcomeByToken.set(lease.token, 'completed');
+  task.state = 'COMPLETED';
+  task.result = item.result;
+  task.end = { atMs: nowMs, keptUntilMs: nowMs + task.queue.configuration.retention.completedMs };
+  return { id: task.id, status: 'ok', ...store.move(task, { kind: 'leaves', id: task.id }) };
+};
+
+const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {
+  const { id, attempt, fields } = task;
+  const origin = { taskId: id, queue: task.queue.name, threadId: fields.threadId ?? null, attempt };
+  const deadLetter = { ...origin, diedAt: isoTime(store.nowMs), error: lastErrorOf(task) };
+  const arrival = {
+    ...fields,
+    threadId: null,
+    scheduledAt: store.nowMs,
+    maxAttempts: undefined,
+    backoff: undefined,
+  };
+  task.state = 'FORWARDED';
+  task.links.forwardedAs = insert(store, target, arrival, { deadLetter }).id;
+};
+
+/** Routes a dead task (R6), and holds its thread if its queue says so (R23). */
+const die = (store: Store, task: TaskRecord) => {
+  const { nowMs } = store;
+  const { id } = task;
+  const { deadLetter, retention, onDeath } = task.queue.configuration;
+  const target = store.queues.get(deadLetter.queue ?? '');
+  const route = decideDeadRoute({
+    mode: deadLetter.mode,
+    retentionMs: retention.deadMs,
+    hasTarget: target !== undefined,
+  });
+  task.state = 'DEAD';
+  task.end = { atMs: nowMs, keptUntilMs: nowMs + (route === 'discard' ? 0 : retention.deadMs) };
+  if (route === 'forward' && target !== undefined) forward(store, task, target);
+  const hold = {
+    reason: `task ${id} died`,
+    until: null,
+    heldAt: isoTime(nowMs),
+    heldBy: 'system',
+    deadTaskId: id,
+  };
+  return store.move(task, { kind: 'leaves', id }, onDeath === 'hold' ? hold : undefined);
+};
+
+const failAttempt = (
+  store: Store,
+  { task, lease }: Held,
+  failure: Omit<FailItem, 'id' | 'leaseToken'>,
+  outcome: 'failed' | 'lapsed',
+): FailResult => {
+  const { nowMs } = store;
+  const { id, attempt, queue } = task;
+  const { maxAttempts, backoff = queue.configuration.backoff } = task.fields;
+  const { retryable, retryAfterMs = null } = failure;
+  const { type = null, message, stack } = failure.error;
+  const error = { type, message, stack: stack ?? undefined };
+  task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
+  // Jitter takes nothing off, so that tests are repeatable.
+  const decided = decideFailure({ attempt, maxAttempts, backoff, retryable, retryAfterMs, nowMs, random: 1 });
+  if (outcome === 'failed') task.outcomeByToken.set(lease.token, decided.outcome);
+  if (decided.outcome === 'dead') return { id, status: 'ok', outcome: 'dead', ...die(store, task) };
+  task.state = 'ENQUEUED';
+  const promoted = store.move(
+    task,
+    decideReturn({ id, ...decided }, 'failure', queue.configuration.retryOrder),
+  );
+  return { id, status: 'ok', outcome: 'retrying', scheduledAt: isoTime(task.scheduledAtMs), ...promoted };
+};
+
+const fail = (store: Store, item: FailItem): FailResult =>
+  failAttempt(store, heldBy(store, item), item, 'failed');
+
+/** Fails the attempt of a lease that has lapsed (R7). */
+export const lapse = (store: Store, held: Held): void => {
+  const error = {
+    type: 'KEEPALIVE_LAPSED',
+    message: 'The keepalive timeout passed without a word from the worker.',
+  };
+  failAttempt(store, held, { error, retryable: true }, 'lapsed');
+};
+
+const release = (store: Store, item: ReleaseItem): ReleaseResult => {
+  const { task } = heldBy(store, item);
+  const { id, queue } = task;
+  const { attempt, scheduledAtMs } = decideRelease({
+    ...task,
+    delayMs: item.delayMs ?? null,
+    nowMs: store.nowMs,
+  });
+  task.state = 'ENQUEUED';
+  task.attempt = attempt;
+  const promoted = store.move(
+    task,
+    decideReturn({ id, scheduledAtMs }, 'release', queue.configuration.retryOrder),
+  );
+  return { id, status: 'ok', scheduledAt: isoTime(scheduledAtMs), ...promoted };
+};
+
+const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
+  const { task, lease } = heldBy(store, item);
+  lease.heardAtMs = store.nowMs;
+  lease.expiresAtMs = expiryMsOf(store, task, lease.startedAtMs, item.extendMs);
+  lease.progress = item.progress ?? lease.progress;
+  return { id: task.id, status: 'ok', leaseExpiresAt: isoTime(lease.expiresAtMs) };
+};
+
+const appendLog = (store: Store, id: string, { leaseToken, lines }: NewLogLines): undefined => {
+  const { log, attempt } = heldBy(store, { id, leaseToken }).task;
+  log.lines.push(...lines.map((line) => ({ at: isoTime(store.nowMs), attempt, ...line })));
+  log.dropped += log.lines.splice(0, log.lines.length - limits.logLines).length;
+};
+
+/** The routes of tasks for workers. */
+export const leaseHandlers = (store: Store): RouteHandlers => {
+  const each = <Item extends { readonly id: string }, Result>(
+    items: readonly Item[],
+    act: (store: Store, item: Item) => Result,
+  ) => items.map((item) => toItemResult(item.id, () => act(store, item)));
+  return {
+    dequeue: async ({ params, body, signal }) => ({
+      tasks: await dequeue(store, store.queue(params.queue), body, signal),
+    }),
+    exchange: async ({ params, body, signal }) => {
+      const queue = store.queue(params.queue);
+      const settled = { complete: each(body.complete, complete), fail: each(body.fail, fail) };
+      if (body.dequeue === undefined) return { ...settled, tasks: [] };
+      const waitMs = body.complete.length + body.fail.length > 0 ? 0 : body.dequeue.waitMs;
+      return { ...settled, tasks: await dequeue(store, queue, { ...body.dequeue, waitMs }, signal) };
+    },
+    completeTask: ({ params, body }) => complete(store, { ...params, ...body }),
+    completeTasks: ({ body }) => ({ results: each(body.items, complete) }),
+    failTask: ({ params, body }) => fail(store, { ...params, ...body }),
+    failTasks: ({ body }) => ({ results: each(body.items, fail) }),
+    releaseTask: ({ params, body }) => release(store, { ...params, ...body }),
+    releaseTasks: ({ body }) => ({ results: each(body.items, release) }),
+    keepaliveTask: ({ params, body }) => keepalive(store, { ...params, ...body }),
+    keepaliveTasks: ({ body }) => ({ results: each(body.items, keepalive) }),
+    checkLeases: ({ body }) => ({
+      lost: body.items.flatMap(({ id, leaseToken }) =>
+        store.find(id)?.lease?.token === leaseToken ? [] : id,
+      ),
+    }),
+    appendTaskLog: ({ params, body }) => appendLog(store, params.id, body),
+  };
+};

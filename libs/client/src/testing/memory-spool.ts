@@ -1,0 +1,114 @@
+import { limits, queueConfiguration, queueName, type routes, type TaskDetail } from '@spool/contracts';
+import { SpoolClient } from '../spool-client.js';
+import type { BodyOf } from '../transport.js';
+import { wholeNumber } from '../worker/options.js';
+import { lapse, leaseHandlers, readyTasks } from './leases.js';
+import { putQueue, queueHandlers, threadHandlers } from './queues.js';
+import { toDetail } from './responses.js';
+import { fetchOf, validate } from './router.js';
+import { Store, type TaskRecord } from './store.js';
+import { taskHandlers } from './tasks.js';
+
+/** The state in which a Spool in memory begins. */
+export interface MemorySpoolOptions {
+  /** The configurations of its queues by name, created in this order. */
+  readonly queues?: Readonly<Record<string, BodyOf<typeof routes.putQueue>>>;
+  /** The time of its clock; default the present. */
+  readonly now?: Date;
+}
+
+/** The options of {@link MemorySpool.drain}. */
+export interface DrainOptions {
+  /** Waits for this queue only. */
+  readonly queue?: string;
+  /** In milliseconds of real time; default 30,000. */
+  readonly timeoutMs?: number;
+}
+
+/**
+ * A Spool in memory, for tests. The service's contracts validate its requests, and the service's engine decides order,
+ * retries, holds and limits. Its clock stands still until {@link advance}. A call or an option that it lacks rejects
+ * with a SpoolProblem of status 501 that names it.
+ */
+export class MemorySpool {
+  /** A client of this Spool, for producers and for workers. */
+  readonly client: SpoolClient;
+  /** Serves the REST API at any address, for code that creates its own client. */
+  readonly fetch: typeof fetch;
+  readonly #store: Store;
+
+  /** Throws an Error for an invalid or unsupported configuration. */
+  constructor({ queues = {}, now = new Date() }: MemorySpoolOptions = {}) {
+    const store = new Store(now.getTime());
+    for (const [name, configuration = {}] of Object.entries(queues))
+      putQueue(store, validate(queueName, name), validate(queueConfiguration, configuration));
+    const serve = fetchOf({
+      ...queueHandlers(store),
+      ...taskHandlers(store),
+      ...leaseHandlers(store),
+      ...threadHandlers(store),
+      live: () => ({ status: 'ok' }),
+      ready: () => ({ status: 'ok' }),
+    });
+    this.#store = store;
+    this.fetch = (address, init) => serve(address, init).finally(() => store.notify());
+    this.client = new SpoolClient({ url: 'http://spool.invalid', fetch: this.fetch, retry: false });
+  }
+
+  /** The time of its clock. */
+  get now(): Date {
+    return new Date(this.#store.nowMs);
+  }
+
+  /** The tasks of a queue, or all, in every state and with their payloads, oldest first. */
+  tasks(queue?: string): TaskDetail[] {
+    const store = this.#store;
+    return store
+      .list(queue === undefined ? undefined : store.queue(queue))
+      .map((task) => toDetail(store, task));
+  }
+
+  /** Moves the clock by up to 400 days. Tasks become due, holds end, and leases lapse, also those of running handlers. */
+  advance(durationMs: number): void {
+    const store = this.#store;
+    const endMs = store.nowMs + wholeNumber('durationMs', durationMs, [0, limits.delayMs]);
+    for (let next = this.#nextExpiry(); next !== undefined && next.atMs <= endMs; next = this.#nextExpiry()) {
+      store.nowMs = next.atMs;
+      next.expire();
+    }
+    store.nowMs = endMs;
+    store.notify();
+  }
+
+  /** Waits until workers have settled every task that can run now. Rejects after the timeout, naming one that is left. */
+  async drain({ queue, timeoutMs = 30_000 }: DrainOptions = {}): Promise<void> {
+    let left: TaskRecord | undefined;
+    await this.#store.until(() => (left = this.#firstUnfinished(queue)) === undefined, timeoutMs, null);
+    if (left === undefined) return;
+    const reason = left.lease === null ? 'is ready: start a worker for its type' : 'is still in progress';
+    throw new Error(`Not drained within ${timeoutMs} ms. Task ${left.id} of "${left.queue.name}" ${reason}.`);
+  }
+
+  #firstUnfinished(name: string | undefined): TaskRecord | undefined {
+    const store = this.#store;
+    for (const queue of name === undefined ? store.queues.values() : [store.queue(name)]) {
+      const task =
+        store.list(queue).find(({ lease }) => lease !== null) ?? readyTasks(store, queue).next().value;
+      if (task !== undefined) return task;
+    }
+    return undefined;
+  }
+
+  #nextExpiry() {
+    const store = this.#store;
+    const leases = store.list().flatMap((task) => {
+      const { lease } = task;
+      return lease === null ? [] : { atMs: lease.expiresAtMs, expire: () => lapse(store, { task, lease }) };
+    });
+    const holds = [...store.threads.values()].flatMap((thread) => {
+      const until = thread.hold?.until ?? null;
+      return until === null ? [] : { atMs: Date.parse(until), expire: () => store.setHold(thread, null) };
+    });
+    return [...leases, ...holds].sort((left, right) => left.atMs - right.atMs)[0];
+  }
+}

@@ -1,0 +1,163 @@
+import {
+  isLive,
+  queueConfiguration,
+  type HoldRequest,
+  type HoldResult,
+  type QueueConfiguration,
+  type ResolveRequest,
+} from '@spool/contracts';
+import { compareMembers } from '@spool/thread-engine';
+import { toQueue, toSummary } from './responses.js';
+import { pageOf, Refusal, requireSupported, type RouteHandlers } from './router.js';
+import { isoTime, type QueueRecord, type Store, type ThreadRecord } from './store.js';
+import { restart } from './tasks.js';
+
+const supportedOptions: readonly (keyof QueueConfiguration)[] = [
+  'maxAttempts',
+  'backoff',
+  'keepaliveTimeoutMs',
+  'maxRunMs',
+  'deadLetter',
+  'retention',
+  'dedupWindowMs',
+  'ordering',
+  'retryOrder',
+  'onDeath',
+  'limits',
+  'threadScope',
+  'description',
+];
+
+const checkConfiguration = (store: Store, name: string, configuration: QueueConfiguration): void => {
+  const defaults: Readonly<Record<string, unknown>> = queueConfiguration.parse({});
+  const changed = Object.entries(configuration).filter(
+    ([option, value]) => JSON.stringify(value) !== JSON.stringify(defaults[option]),
+  );
+  requireSupported('queue option', Object.fromEntries(changed), supportedOptions);
+  for (
+    let target = configuration.deadLetter.queue;
+    target !== undefined;
+    target = store.queue(target).configuration.deadLetter.queue
+  ) {
+    if (target === name || !store.queues.has(target))
+      throw new Refusal(
+        'validation_failed',
+        `Dead tasks cannot go to "${target}": create it first, and avoid a cycle.`,
+      );
+  }
+};
+
+/** Creates a queue, or replaces its configuration. */
+export const putQueue = (store: Store, name: string, configuration: QueueConfiguration): QueueRecord => {
+  checkConfiguration(store, name, configuration);
+  const { nowMs } = store;
+  const queue: QueueRecord = store.queues.get(name) ?? {
+    name,
+    configuration,
+    version: 0,
+    createdAtMs: nowMs,
+    updatedAtMs: nowMs,
+    pause: null,
+    dedupKeys: new Map(),
+    buckets: new Map(),
+  };
+  if (
+    configuration.threadScope !== queue.configuration.threadScope &&
+    store.list(queue).some(({ state }) => isLive(state))
+  )
+    throw new Refusal('conflict', '"threadScope" can change only while the queue has no live tasks.');
+  store.queues.set(
+    name,
+    Object.assign(queue, { configuration, version: queue.version + 1, updatedAtMs: nowMs }),
+  );
+  return queue;
+};
+
+/** The routes of queues. */
+export const queueHandlers = (store: Store): RouteHandlers => {
+  const setPause = (name: string, pause: QueueRecord['pause']) =>
+    toQueue(store, Object.assign(store.queue(name), { pause }));
+  return {
+    putQueue: ({ params, body }) => toQueue(store, putQueue(store, params.queue, body)),
+    getQueue: ({ params }) => ({ ...toQueue(store, store.queue(params.queue)), unhandledTypes: [] }),
+    listQueues: ({ query }) =>
+      pageOf(
+        [...store.queues.keys()].sort().map((name) => toQueue(store, store.queue(name))),
+        query,
+        [],
+      ),
+    pauseQueue: ({ params, body }) =>
+      setPause(params.queue, { atMs: store.nowMs, reason: body.reason ?? null }),
+    resumeQueue: ({ params }) => setPause(params.queue, null),
+  };
+};
+
+const toHoldResult = ({ threadId, queue, hold }: ThreadRecord): HoldResult => ({ threadId, queue, hold });
+
+const holdThread = (
+  store: Store,
+  thread: ThreadRecord,
+  { reason, until = null }: HoldRequest,
+): HoldResult => {
+  if (until !== null && until <= store.nowMs)
+    throw new Refusal('validation_failed', '"until" has passed: send a later time, or none.');
+  const heldAt = thread.hold?.heldAt ?? isoTime(store.nowMs);
+  if (thread.hold?.deadTaskId === undefined)
+    store.setHold(thread, {
+      reason,
+      until: until === null ? null : isoTime(until),
+      heldAt,
+      heldBy: 'key:memory',
+    });
+  return toHoldResult(thread);
+};
+
+const releaseThread = (store: Store, thread: ThreadRecord): HoldResult => {
+  store.setHold(thread, null);
+  return toHoldResult(thread);
+};
+
+const resolveThread = (
+  store: Store,
+  thread: ThreadRecord,
+  { action, deadTaskId }: ResolveRequest,
+): HoldResult => {
+  const id = thread.hold?.deadTaskId;
+  if (id === undefined || id !== (deadTaskId ?? id))
+    throw new Refusal('conflict', `No such death holds thread "${thread.threadId}".`);
+  const isDead = store.find(id)?.state === 'DEAD';
+  if (action === 'drop' && isDead) store.delete(store.task(id));
+  if (action !== 'retry') return releaseThread(store, thread);
+  if (!isDead) throw new Refusal('conflict', `Task ${id} is not in the DLQ. Send "skip" to move on.`);
+  return { newId: restart(store, id), ...toHoldResult(thread) };
+};
+
+/** The routes of threads and their holds (R22, R23). */
+export const threadHandlers = (store: Store): RouteHandlers => {
+  const named = ({ threadId }: { threadId: string }, queue: string | undefined) =>
+    store.thread(threadId, queue === undefined ? undefined : store.queue(queue));
+  return {
+    holdThread: ({ params, query, body }) => holdThread(store, named(params, query.queue), body),
+    releaseThread: ({ params, query }) => releaseThread(store, named(params, query.queue)),
+    resolveThread: ({ params, query, body }) => resolveThread(store, named(params, query.queue), body),
+    listThreadHolds: ({ query }) => {
+      const holds = [...store.threads.values()].flatMap(({ threadId, queue, members, hold }) =>
+        hold === null || threadId !== (query.threadId ?? threadId)
+          ? []
+          : { threadId, queue, size: members.size, ...hold },
+      );
+      return { ...pageOf(holds, query, ['threadId']), total: holds.length };
+    },
+    listMembers: ({ params, query: { queue, ...query } }) => {
+      const { current, members } = named(params, queue);
+      if (current === null)
+        throw new Refusal('thread_not_found', `No thread "${params.threadId}" has members.`);
+      const inOrder = new Set([current, ...[...members].sort(compareMembers)]);
+      return pageOf(
+        [...inOrder].map((task) => toSummary(store, task)),
+        query,
+        [],
+      );
+    },
+  };
+};

@@ -1,0 +1,122 @@
+import type { ItemRefusal, LeasedTask, Queue, Task, TaskDetail, TaskSummary } from '@spool/contracts';
+import { phaseOf } from '@spool/thread-engine';
+import { Refusal } from './router.js';
+import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
+
+const parsed = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
+
+const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs }: TaskRecord) => ({
+  id,
+  queue: queue.name,
+  threadId: fields.threadId ?? null,
+  type: fields.type ?? null,
+  attempt,
+  maxAttempts: fields.maxAttempts,
+  priority: fields.priority,
+  limitKey: fields.limitKey ?? undefined,
+  tags: fields.tags?.length === 0 ? undefined : fields.tags,
+  scheduledAt: isoTime(scheduledAtMs),
+  enqueuedAt: isoTime(enqueuedAtMs),
+});
+
+/** The last error of a task, without its stack. */
+export const lastErrorOf = ({ history }: TaskRecord) => {
+  const { type = null, message = '' } = history.at(-1)?.error ?? {};
+  return { type, message };
+};
+
+/** A task in a list. */
+export const toSummary = ({ nowMs }: Store, task: TaskRecord): TaskSummary => {
+  const { state, lease, end } = task;
+  return {
+    ...basicsOf(task),
+    ...task.links,
+    state,
+    phase:
+      state === 'ENQUEUED' ? phaseOf({ ...task, isQueuePaused: task.queue.pause !== null, nowMs }) : null,
+    finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
+    error: task.history.at(-1)?.error && lastErrorOf(task),
+    lease:
+      lease === null
+        ? undefined
+        : {
+            workerId: lease.workerId,
+            startedAt: isoTime(lease.startedAtMs),
+            heardAt: isoTime(lease.heardAtMs),
+            expiresAt: isoTime(lease.expiresAtMs),
+            progress: parsed(lease.progress),
+          },
+  };
+};
+
+/** A task with its payload and result. */
+export const toTask = (store: Store, task: TaskRecord): Task => ({
+  ...toSummary(store, task),
+  payload: parsed(task.fields.payload),
+  result: parsed(task.result),
+});
+
+/** The attempt that a lease holds. */
+export const toRunningAttempt = ({ attempt }: TaskRecord, { workerId, startedAtMs }: LeaseRecord) => ({
+  attempt,
+  workerId,
+  startedAt: isoTime(startedAtMs),
+  endedAt: null,
+  outcome: null,
+});
+
+/** A task with its attempts. */
+export const toDetail = (store: Store, task: TaskRecord): TaskDetail => ({
+  ...toTask(store, task),
+  history: [...task.history, ...(task.lease === null ? [] : [toRunningAttempt(task, task.lease)])],
+});
+
+/** A task for its worker. */
+export const toLeased = (task: TaskRecord, lease: LeaseRecord): LeasedTask => ({
+  ...basicsOf(task),
+  payload: parsed(task.fields.payload),
+  traceparent: task.fields.traceparent,
+  leaseToken: lease.token,
+  leaseExpiresAt: isoTime(lease.expiresAtMs),
+});
+
+/** A queue with its counts. */
+export const toQueue = (store: Store, queue: QueueRecord): Queue => {
+  const { nowMs } = store;
+  const tasks = store.list(queue);
+  const placeOf = (task: TaskRecord) =>
+    task.state === 'ENQUEUED' ? phaseOf({ ...task, isQueuePaused: false, nowMs }) : task.state;
+  const at = (place: ReturnType<typeof placeOf>) => tasks.filter((task) => placeOf(task) === place);
+  const readyTimesMs = at('ready').flatMap(({ eligibleAtMs }) => eligibleAtMs ?? []);
+  return {
+    name: queue.name,
+    ...queue.configuration,
+    paused: queue.pause !== null,
+    pauseReason: queue.pause?.reason ?? null,
+    pausedAt: queue.pause && isoTime(queue.pause.atMs),
+    version: queue.version,
+    createdAt: isoTime(queue.createdAtMs),
+    updatedAt: isoTime(queue.updatedAtMs),
+    counts: {
+      ready: readyTimesMs.length,
+      scheduled: at('scheduled').length,
+      backoff: at('backoff').length,
+      waiting: at('waiting').length,
+      inProgress: at('IN_PROGRESS').length,
+      dead: at('DEAD').length,
+      completed: at('COMPLETED').length,
+    },
+    oldestReadyAt: readyTimesMs.length === 0 ? null : isoTime(Math.min(...readyTimesMs)),
+    countedAt: isoTime(nowMs),
+  };
+};
+
+/** The result of an item of a batch, or its refusal. */
+export const toItemResult = <Result>(id: string, act: () => Result): Result | ItemRefusal => {
+  try {
+    return act();
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return { id, status: 'error', code: error.code, detail: error.message, ...error.facts };
+  }
+};

@@ -1,0 +1,143 @@
+import {
+  issueMessage,
+  isTooLarge,
+  problemStatus,
+  routes,
+  type Page,
+  type Problem,
+  type ProblemCode,
+  type Route,
+} from '@spool/contracts';
+import type { z } from 'zod';
+import { isRecord } from '../json.js';
+import type { AnswerOf } from '../transport.js';
+
+/** An error response, as the service gives it. */
+export class Refusal extends Error {
+  constructor(
+    readonly code: ProblemCode,
+    detail: string,
+    readonly facts: Pick<Problem, 'errors' | 'newId' | 'outcome' | 'taskId'> = {},
+  ) {
+    super(detail);
+  }
+}
+
+/** A call or an option that only the service has. Its status is 501. */
+export class Unsupported extends Error {
+  constructor(feature: string) {
+    super(`MemorySpool does not support ${feature}: test it with a running Spool.`);
+  }
+}
+
+/** Refuses every member that is not listed, so that a new option of the contracts is never ignored silently. */
+export const requireSupported = (kind: string, given: object, supported: readonly string[]): void => {
+  const name = Object.keys(given).find((member) => !supported.includes(member));
+  if (name !== undefined) throw new Unsupported(`the ${kind} "${name}"`);
+};
+
+/** A page of the items whose members equal the filters of the query. `positionOf` ascends along the list. */
+export const pageOf = <Item extends Readonly<Record<string, unknown>>>(
+  items: readonly Item[],
+  { limit, cursor, ...filters }: { readonly limit: number; readonly cursor?: string | undefined },
+  filterNames: readonly (keyof Item & string)[],
+  positionOf: (item: Item, index: number) => number = (_item, index) => index,
+): Page<Item> & { items: Item[] } => {
+  requireSupported('filter', filters, filterNames);
+  const matching = items
+    .filter((item) => Object.entries(filters).every(([name, wanted]) => [wanted].flat().includes(item[name])))
+    .map((item, index) => ({ item, position: positionOf(item, index) }))
+    .filter(({ position }) => cursor === undefined || position >= Number(cursor));
+  return {
+    items: matching.slice(0, limit).map(({ item }) => item),
+    nextCursor: matching[limit]?.position.toString() ?? null,
+  };
+};
+
+type Routes = typeof routes;
+type Part = 'params' | 'query' | 'body';
+type RequestOf<Called> = { readonly [Name in Part & keyof Called]: z.output<Called[Name]> } & {
+  readonly signal: AbortSignal | null;
+  readonly idempotencyKey: string | null;
+};
+
+/** The implementations of routes by name. Each gets its validated request. */
+export type RouteHandlers = {
+  readonly [Name in keyof Routes]?: (
+    request: RequestOf<Routes[Name]>,
+  ) => AnswerOf<Routes[Name]> | Promise<AnswerOf<Routes[Name]>>;
+};
+
+/** Parses a part of a request. Throws `validation_failed` or `payload_too_large`. */
+export const validate = <Output>(schema: z.ZodType<Output>, value: unknown): Output => {
+  const parsed = schema.safeParse(value, { error: issueMessage });
+  if (parsed.success) return parsed.data;
+  const { issues } = parsed.error;
+  const errors = issues.map(({ path, message }) => ({ path: ['', ...path.map(String)].join('/'), message }));
+  const detail = errors.map(({ path, message }) => `${path}: ${message}`).join(' ');
+  throw new Refusal(issues.some(isTooLarge) ? 'payload_too_large' : 'validation_failed', detail, { errors });
+};
+
+/** Paths without parameters come first: `/v1/tasks/delete` is no task. */
+const catalogue = Object.entries<Route>(routes)
+  .map(([name, route]) => ({
+    name,
+    route,
+    pattern: new RegExp(`^${route.path.replaceAll(/:(\w+)/g, '(?<$1>[^/]+)')}$`),
+  }))
+  .sort((left, right) => Number(left.route.path.includes(':')) - Number(right.route.path.includes(':')));
+
+const dispatch = async (
+  handlers: RouteHandlers,
+  request: Request,
+  signal: AbortSignal | null,
+): Promise<Response> => {
+  const { pathname, searchParams } = new URL(request.url);
+  const found = catalogue.find(
+    ({ route, pattern }) => route.method === request.method && pattern.test(pathname),
+  );
+  if (found === undefined) throw new Refusal('not_found', `There is no route ${request.method} ${pathname}.`);
+  const { name, route, pattern } = found;
+  const handle = handlers[name as keyof Routes] as ((request: object) => unknown) | undefined;
+  if (handle === undefined) throw new Unsupported(`${name} (${route.method} ${route.path})`);
+  const header = ['if-match', 'if-none-match'].find((one) => request.headers.has(one));
+  if (header !== undefined) throw new Unsupported(`the header "${header}"`);
+  const text = await request.text();
+  const parameters = Object.entries(pattern.exec(pathname)?.groups ?? {});
+  const parse = (part: Part, value: unknown) => route[part] && validate(route[part], value);
+  signal?.throwIfAborted();
+  const answer = await handle({
+    params: parse(
+      'params',
+      Object.fromEntries(parameters.map(([key, value]) => [key, decodeURIComponent(value)])),
+    ),
+    query: parse('query', Object.fromEntries(searchParams)),
+    body: parse('body', text === '' ? undefined : JSON.parse(text)),
+    signal,
+    idempotencyKey: request.headers.get('idempotency-key'),
+  });
+  return isRecord(answer) ? Response.json(answer) : new Response(null, { status: 204 });
+};
+
+const problemOf = (error: unknown) => {
+  if (error instanceof Unsupported) return { status: 501, code: 'unsupported', detail: error.message };
+  const { code, message, facts } =
+    error instanceof Refusal ? error : new Refusal('internal_error', String(error));
+  return { status: problemStatus[code], code, detail: message, ...facts };
+};
+
+/** A `fetch` that validates requests by the contracts and passes them to the handlers. */
+export const fetchOf =
+  (handlers: RouteHandlers): typeof fetch =>
+  async (address, { signal = null, ...init } = {}) => {
+    try {
+      return await dispatch(handlers, new Request(address, init), signal);
+    } catch (error) {
+      signal?.throwIfAborted();
+      const problem = problemOf(error);
+      return Response.json(
+        { type: 'about:blank', title: problem.code, requestId: 'memory', ...problem },
+        { status: problem.status },
+      );
+    }
+  };

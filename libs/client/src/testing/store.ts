@@ -1,0 +1,221 @@
+import {
+  isLive,
+  type EnqueuedTask,
+  type NewTask,
+  type QueueConfiguration,
+  type TaskAttempt,
+  type TaskLog,
+  type TaskState,
+  type TaskSummary,
+  type ThreadHold,
+} from '@spool/contracts';
+import {
+  compareMembers,
+  decideEligibleAtMs,
+  decideThread,
+  type Bucket,
+  type KnownTask,
+  type SettledOutcome,
+  type ThreadChange,
+} from '@spool/thread-engine';
+import { Refusal } from './router.js';
+
+/** A queue with the state of its keys and rates. */
+export interface QueueRecord {
+  readonly name: string;
+  readonly createdAtMs: number;
+  readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
+  /** By limit key; null for the whole queue. */
+  readonly buckets: Map<string | null, Bucket>;
+  configuration: QueueConfiguration;
+  version: number;
+  updatedAtMs: number;
+  pause: { readonly atMs: number; readonly reason: string | null } | null;
+}
+
+/** A thread. Its record outlives its members, as its hold does (R22). */
+export interface ThreadRecord {
+  readonly threadId: string;
+  /** The queue whose own thread it is. */
+  readonly queue: string | null;
+  readonly members: Set<TaskRecord>;
+  current: TaskRecord | null;
+  isPinned: boolean;
+  hold: ThreadHold | null;
+}
+
+/** A worker's hold on a task. */
+export interface LeaseRecord {
+  readonly token: string;
+  readonly workerId: string;
+  readonly startedAtMs: number;
+  heardAtMs: number;
+  expiresAtMs: number;
+  progress?: string | undefined;
+}
+
+/** A task in any state. */
+export interface TaskRecord {
+  readonly id: string;
+  readonly queue: QueueRecord;
+  readonly thread: ThreadRecord | null;
+  readonly enqueuedAtMs: number;
+  readonly history: TaskAttempt[];
+  readonly log: TaskLog;
+  readonly outcomeByToken: Map<string, SettledOutcome>;
+  readonly links: Pick<TaskSummary, 'restartedFrom' | 'restartedAs' | 'forwardedAs' | 'deadLetter'>;
+  fields: NewTask & { readonly maxAttempts: number; readonly priority: number };
+  state: TaskState;
+  attempt: number;
+  scheduledAtMs: number;
+  /** Null while it runs, or waits in its thread. */
+  eligibleAtMs: number | null;
+  lease: LeaseRecord | null;
+  end: { readonly atMs: number; readonly keptUntilMs: number } | null;
+  result?: string | undefined;
+}
+
+/** A time as responses carry it. */
+export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
+
+/** The records of a Spool in memory, its clock, and the application of the engine's plans. */
+export class Store {
+  readonly queues = new Map<string, QueueRecord>();
+  readonly threads = new Map<string, ThreadRecord>();
+  readonly tasks = new Map<string, TaskRecord>();
+  readonly enqueuesByKey = new Map<string, { readonly request: string; readonly enqueued: EnqueuedTask[] }>();
+  readonly #waiting = new Set<() => void>();
+  #lastId = 0;
+
+  constructor(public nowMs: number) {}
+
+  /** The next task id or lease token. */
+  nextId(): string {
+    this.#lastId += 1;
+    return String(this.#lastId);
+  }
+
+  /** Throws `queue_not_found`. */
+  queue(name: string): QueueRecord {
+    const queue = this.queues.get(name);
+    if (queue === undefined)
+      throw new Refusal('queue_not_found', `There is no queue "${name}": create it first.`);
+    return queue;
+  }
+
+  /** The thread that an id names in a queue, or in the installation. */
+  thread(threadId: string, within: QueueRecord | undefined): ThreadRecord {
+    const queue = within?.configuration.threadScope === 'queue' ? within.name : null;
+    const key = JSON.stringify([queue, threadId]);
+    const thread = this.threads.get(key) ?? {
+      threadId,
+      queue,
+      members: new Set(),
+      current: null,
+      isPinned: false,
+      hold: null,
+    };
+    this.threads.set(key, thread);
+    return thread;
+  }
+
+  /** A task that is live or within its retention. */
+  find(id: string): TaskRecord | undefined {
+    const task = this.tasks.get(id);
+    return (task?.end?.keptUntilMs ?? Infinity) > this.nowMs ? task : undefined;
+  }
+
+  /** Throws `task_not_found`. */
+  task(id: string): TaskRecord {
+    const task = this.find(id);
+    if (task === undefined) throw new Refusal('task_not_found', `There is no task ${id}.`);
+    return task;
+  }
+
+  /** The tasks of a queue, or all, oldest first. */
+  list(queue?: QueueRecord): TaskRecord[] {
+    return [...this.tasks.values()].filter(
+      (task) => (queue ?? task.queue) === task.queue && this.find(task.id) !== undefined,
+    );
+  }
+
+  /** Applies the arrival, return or leaving of a task. Returns the other member that it makes eligible. */
+  move(task: TaskRecord, change: ThreadChange, hold?: ThreadHold | null): { promoted?: string } {
+    const { thread } = task;
+    const promoted = thread === null ? task : this.#plan(thread, { task, change }, hold);
+    task.lease = null;
+    if (change.kind === 'leaves') task.eligibleAtMs = null;
+    else task.scheduledAtMs = change.scheduledAtMs;
+    if (promoted !== null && (promoted !== task || change.kind !== 'leaves')) this.#promote(promoted);
+    return promoted === null || promoted === task ? {} : { promoted: promoted.id };
+  }
+
+  /** Holds or releases a thread (R22). */
+  setHold(thread: ThreadRecord, hold: ThreadHold | null): void {
+    const promoted = this.#plan(thread, null, hold);
+    if (promoted !== null) this.#promote(promoted);
+  }
+
+  /** Deletes a task in any state (R8). */
+  delete(task: TaskRecord): { promoted?: string } {
+    this.tasks.delete(task.id);
+    return isLive(task.state) ? this.move(task, { kind: 'leaves', id: task.id }) : {};
+  }
+
+  /** Lets the waiting calls check their conditions. */
+  notify(): void {
+    for (const check of this.#waiting) check();
+  }
+
+  /** Waits until a condition holds, for at most `waitMs` of real time or until the signal fires. */
+  until(holds: () => boolean, waitMs: number, signal: AbortSignal | null): Promise<void> {
+    if (holds() || waitMs === 0) return Promise.resolve();
+    return new Promise((resolve) => {
+      const end = (): void => {
+        clearTimeout(timer);
+        this.#waiting.delete(check);
+        signal?.removeEventListener('abort', end);
+        resolve();
+      };
+      const check = (): void => {
+        if (holds()) end();
+      };
+      const timer = setTimeout(end, waitMs);
+      this.#waiting.add(check);
+      signal?.addEventListener('abort', end);
+    });
+  }
+
+  #promote(task: TaskRecord): void {
+    task.eligibleAtMs = decideEligibleAtMs(task.queue.configuration.ordering, task.scheduledAtMs, this.nowMs);
+  }
+
+  #plan(
+    thread: ThreadRecord,
+    moved: { task: TaskRecord; change: ThreadChange } | null,
+    hold = thread.hold,
+  ): TaskRecord | null {
+    const { current, members, isPinned } = thread;
+    const [earliestOther = null] = [...members]
+      .filter((member) => member !== current && member !== moved?.task)
+      .sort(compareMembers);
+    const [inProgress, head] = current?.lease === null ? [null, current] : [current, null];
+    const snapshot = {
+      inProgress,
+      head,
+      earliestOther,
+      size: members.size,
+      isHeld: thread.hold !== null,
+      isPinned,
+    };
+    const plan = decideThread(snapshot, moved === null ? [] : [moved.change], hold !== null);
+    if (moved?.change.kind === 'arrives') members.add(moved.task);
+    if (moved?.change.kind === 'leaves') members.delete(moved.task);
+    if (plan.demotedId !== null) this.task(plan.demotedId).eligibleAtMs = null;
+    const arrival = plan.current === null ? null : (moved?.task ?? null);
+    thread.current = plan.current?.kind === 'member' ? this.task(plan.current.id) : arrival;
+    thread.isPinned = plan.isPinned;
+    thread.hold = hold;
+    return plan.promoted === null ? null : thread.current;
+  }
+}

@@ -1,0 +1,286 @@
+import {
+  defaultPriority,
+  isLive,
+  type EnqueuedTask,
+  type NewTask,
+  type RescheduleRequest,
+  type RestartRequest,
+} from '@spool/contracts';
+import {
+  compareMembers,
+  decideReplacement,
+  decideReturn,
+  deduplicate,
+  scheduleArrival,
+  scheduleRestart,
+  scheduleRetryInFront,
+  type DedupRequest,
+} from '@spool/thread-engine';
+import { lastErrorOf, toDetail, toItemResult, toSummary, toTask } from './responses.js';
+import { pageOf, Refusal, requireSupported, Unsupported, type RouteHandlers } from './router.js';
+import { isoTime, type QueueRecord, type Store, type TaskRecord } from './store.js';
+
+const supportedFields: readonly (keyof NewTask)[] = [
+  'payload',
+  'type',
+  'threadId',
+  'scheduledAt',
+  'delayMs',
+  'priority',
+  'limitKey',
+  'maxAttempts',
+  'backoff',
+  'dedupKey',
+  'dedupMatch',
+  'dedupMode',
+  'dedupWindowMs',
+  'traceparent',
+  'awaited',
+  'tags',
+];
+
+const requestedAtMsOf = ({ scheduledAt, delayMs }: NewTask, nowMs: number): number | null =>
+  scheduledAt ?? (delayMs === undefined ? null : nowMs + delayMs);
+
+/** Adds a task (R4). The restart of the task whose death holds the thread goes in front, and ends the hold (R23). */
+export const insert = (
+  store: Store,
+  queue: QueueRecord,
+  fields: NewTask,
+  links: TaskRecord['links'] = {},
+): TaskRecord => {
+  const { nowMs } = store;
+  const {
+    threadId = null,
+    maxAttempts = queue.configuration.maxAttempts,
+    priority = defaultPriority,
+  } = fields;
+  const thread = threadId === null ? null : store.thread(threadId, queue);
+  // This clock never steps back, so the previous arrival makes no difference.
+  const { scheduledAtMs } = scheduleArrival({
+    requestedAtMs: requestedAtMsOf(fields, nowMs),
+    nowMs,
+    lastArrivalMs: null,
+  });
+  const task: TaskRecord = {
+    id: store.nextId(),
+    queue,
+    thread,
+    links,
+    fields: { ...fields, maxAttempts, priority },
+    state: 'ENQUEUED',
+    attempt: 0,
+    enqueuedAtMs: nowMs,
+    scheduledAtMs,
+    eligibleAtMs: null,
+    lease: null,
+    end: null,
+    history: [],
+    log: { lines: [], dropped: 0 },
+    outcomeByToken: new Map(),
+  };
+  store.tasks.set(task.id, task);
+  const isPinned = links.restartedFrom !== undefined && links.restartedFrom === thread?.hold?.deadTaskId;
+  store.move(task, { kind: 'arrives', arrival: 0, scheduledAtMs, isPinned }, isPinned ? null : undefined);
+  return task;
+};
+
+const windowMsOf = (queue: QueueRecord, task: NewTask): number =>
+  task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
+
+const isReplacing = ({ dedupMode = 'keep' }: NewTask): boolean => dedupMode !== 'keep';
+
+const dedupRequestOf = (queue: QueueRecord, task: NewTask): DedupRequest | null => {
+  const { dedupKey: key, dedupMatch, type, threadId, payload } = task;
+  if (key === undefined || windowMsOf(queue, task) === 0) return null;
+  return {
+    key,
+    digest: JSON.stringify([type, threadId, payload]),
+    isKeyEnough: dedupMatch === 'key' || isReplacing(task),
+  };
+};
+
+/** The waiting task that a task replaces, with its new time. Throws `conflict` or `dedup_conflict`. */
+const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
+  if (windowMsOf(queue, fields) === 0)
+    throw new Refusal('conflict', '"dedupMode" needs a "dedupWindowMs" above 0.');
+  const task = store.find(queue.dedupKeys.get(fields.dedupKey ?? '')?.taskId ?? '');
+  const debouncedToMs = fields.dedupMode === 'debounce' ? requestedAtMsOf(fields, store.nowMs) : null;
+  const scheduledAt = task === undefined ? null : decideReplacement(task, debouncedToMs);
+  if (task === undefined || scheduledAt === null) return null;
+  const workOf = ({ type, threadId }: NewTask) => JSON.stringify([type, threadId]);
+  if (workOf(fields) === workOf(task.fields)) return { task, scheduledAt };
+  throw new Refusal('dedup_conflict', 'A replacement cannot change the type or the thread.', {
+    taskId: task.id,
+  });
+};
+
+/** Refuses a request before any of its tasks is stored. */
+const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]): void => {
+  for (const task of tasks) requireSupported('field', task, supportedFields);
+  for (const [key, { expiresAtMs }] of queue.dedupKeys)
+    if (expiresAtMs <= store.nowMs) queue.dedupKeys.delete(key);
+  for (const task of tasks.filter(isReplacing)) {
+    if (tasks.some((other) => other !== task && other.dedupKey === task.dedupKey))
+      throw new Unsupported('"dedupMode" for a key that occurs twice in a batch');
+    replacementOf(store, queue, task);
+  }
+  for (const source of deduplicate(
+    tasks.map((task) => dedupRequestOf(queue, task)),
+    queue.dedupKeys,
+  )) {
+    if (source.kind !== 'conflict') continue;
+    const detail = `The dedupKey "${source.key}" belongs to a task with another payload, type or thread.`;
+    throw new Refusal('dedup_conflict', detail, { taskId: source.taskId ?? undefined });
+  }
+};
+
+const enqueue = (store: Store, queue: QueueRecord, fields: NewTask): EnqueuedTask => {
+  const request = dedupRequestOf(queue, fields);
+  const [source] = deduplicate([request], queue.dedupKeys);
+  if (source?.kind === 'known' && !isReplacing(fields)) {
+    const first = store.find(source.taskId);
+    return { ...(first && toTask(store, first)), id: source.taskId, deduplicated: true };
+  }
+  const replaced = isReplacing(fields) ? replacementOf(store, queue, fields) : null;
+  const task = replaced?.task ?? insert(store, queue, fields);
+  if (replaced !== null) {
+    task.fields = { ...task.fields, payload: fields.payload };
+    reschedule(store, task, replaced);
+  }
+  const expiresAtMs =
+    Math.max(store.nowMs, isReplacing(fields) ? task.scheduledAtMs : 0) + windowMsOf(queue, fields);
+  if (request !== null)
+    queue.dedupKeys.set(request.key, { taskId: task.id, digest: request.digest, expiresAtMs });
+  return { ...toTask(store, task), deduplicated: replaced === null ? undefined : true };
+};
+
+/** Enqueues all tasks or none, and once for an `Idempotency-Key`. */
+const enqueueAll = (
+  store: Store,
+  name: string,
+  tasks: readonly NewTask[],
+  idempotencyKey: string | null,
+): EnqueuedTask[] => {
+  const request = JSON.stringify([name, tasks]);
+  const first = idempotencyKey === null ? undefined : store.enqueuesByKey.get(idempotencyKey);
+  if (first?.request === request) return first.enqueued;
+  if (first !== undefined)
+    throw new Refusal('idempotency_key_reused', 'This key belongs to another request.');
+  const queue = store.queue(name);
+  checkTasks(store, queue, tasks);
+  const enqueued = tasks.map((task) => enqueue(store, queue, task));
+  if (idempotencyKey !== null) store.enqueuesByKey.set(idempotencyKey, { request, enqueued });
+  return enqueued;
+};
+
+const reschedule = (
+  store: Store,
+  task: TaskRecord,
+  { scheduledAt, priority = task.fields.priority }: RescheduleRequest,
+) => {
+  const { id, state, queue } = task;
+  if (state !== 'ENQUEUED') throw new Refusal('task_not_enqueued', `Task ${id} is ${state}.`);
+  task.fields = { ...task.fields, priority };
+  if (scheduledAt !== undefined)
+    store.move(
+      task,
+      decideReturn({ id, scheduledAtMs: scheduledAt }, 'reschedule', queue.configuration.retryOrder),
+    );
+  return toTask(store, task);
+};
+
+const deadTask = (store: Store, id: string): TaskRecord => {
+  const task = store.task(id);
+  if (task.state !== 'DEAD') throw new Refusal('task_not_found', `Task ${id} is not dead.`);
+  return task;
+};
+
+/** Restarts a dead task (R9); returns its new id. */
+export const restart = (store: Store, id: string, request: Omit<RestartRequest, 'ids'> = {}): string => {
+  const newId = store.task(id).links.restartedAs;
+  if (newId !== undefined)
+    throw new Refusal('already_restarted', `Task ${id} was restarted as ${newId}.`, { newId });
+  const dead = deadTask(store, id);
+  const { scheduledAt: requestedAtMs = null, payload = dead.fields.payload } = request;
+  const scheduledAt =
+    dead.thread?.hold?.deadTaskId === id
+      ? scheduleRetryInFront(requestedAtMs, dead)
+      : scheduleRestart(requestedAtMs, store.nowMs);
+  dead.state = 'RESTARTED';
+  dead.links.restartedAs = insert(
+    store,
+    dead.queue,
+    { ...dead.fields, payload, scheduledAt },
+    { restartedFrom: id },
+  ).id;
+  return dead.links.restartedAs;
+};
+
+/** Tasks of one thread keep their order, whatever the order of the ids is. */
+const restartAll = (store: Store, { ids, ...request }: RestartRequest) =>
+  ids
+    .map((id, index) => ({ id, index, scheduledAtMs: store.find(id)?.scheduledAtMs ?? 0 }))
+    .sort(compareMembers)
+    .map(({ id, index }) => ({
+      index,
+      result: toItemResult(id, () => ({ id, status: 'ok' as const, newId: restart(store, id, request) })),
+    }))
+    .sort((left, right) => left.index - right.index)
+    .map(({ result }) => result);
+
+const deleteAll = (store: Store, ids: readonly string[], taskOf: (id: string) => TaskRecord) => ({
+  results: ids.map((id) =>
+    toItemResult(id, () => ({ id, status: 'ok' as const, ...store.delete(taskOf(id)) })),
+  ),
+});
+
+/** A waiting read also finds a task that its queue does not retain. */
+const awaitEnd = async (store: Store, id: string, waitMs: number, signal: AbortSignal | null) => {
+  const known = store.tasks.get(id);
+  const task = known?.fields.awaited === true ? known : store.task(id);
+  await store.until(() => !isLive(task.state) || !store.tasks.has(id), waitMs, signal);
+  return store.tasks.get(id) ?? store.task(id);
+};
+
+const newestFirst = ({ id }: { readonly id: string }): number => -Number(id);
+
+const listed = (store: Store, queue: string | undefined) =>
+  store.list(queue === undefined ? undefined : store.queue(queue)).reverse();
+
+/** The routes of tasks for producers and operators. */
+export const taskHandlers = (store: Store): RouteHandlers => ({
+  enqueueTask: ({ params, body, idempotencyKey }) => {
+    const [task] = enqueueAll(store, params.queue, [body], idempotencyKey);
+    if (task === undefined) throw new Error('A batch of one has one result.');
+    return task;
+  },
+  enqueueBatch: ({ params, body, idempotencyKey }) => ({
+    tasks: enqueueAll(store, params.queue, body.tasks, idempotencyKey),
+  }),
+  getTask: async ({ params: { id }, query: { waitMs = 0 }, signal }) =>
+    toDetail(store, waitMs === 0 ? store.task(id) : await awaitEnd(store, id, waitMs, signal)),
+  getTaskLog: ({ params }) => store.task(params.id).log,
+  listTasks: ({ query }) => {
+    const tasks = listed(store, query.queue).map((task) => toSummary(store, task));
+    return pageOf(
+      tasks,
+      query,
+      ['queue', 'state', 'phase', 'threadId', 'type', 'priority', 'limitKey'],
+      newestFirst,
+    );
+  },
+  rescheduleTask: ({ params, body }) => reschedule(store, store.task(params.id), body),
+  deleteTask: ({ params }) => void store.delete(store.task(params.id)),
+  deleteTasks: ({ body }) => deleteAll(store, body.ids, (id) => store.task(id)),
+  listDeadTasks: ({ query }) => {
+    const dead = listed(store, query.queue).flatMap((task) =>
+      task.state === 'DEAD' && task.end !== null
+        ? { ...toSummary(store, task), diedAt: isoTime(task.end.atMs), error: lastErrorOf(task), group: '' }
+        : [],
+    );
+    return pageOf(dead, query, ['queue', 'threadId', 'type'], newestFirst);
+  },
+  restartDeadTasks: ({ body }) => ({ results: restartAll(store, body) }),
+  deleteDeadTasks: ({ body }) => deleteAll(store, body.ids, (id) => deadTask(store, id)),
+});

@@ -1,0 +1,12 @@
+export {
+  getQueueToken,
+  InjectQueue,
+  OnTask,
+  OnWorkerEvent,
+  Processor,
+  type ProcessorOptions,
+} from './decorators.js';
+export { SpoolHealthIndicator, type SpoolHealth } from './health-indicator.js';
+export type { SpoolModuleOptions } from './module-options.js';
+export { SpoolModule, type QueueRegistration } from './spool-module.js';
+export { SpoolWorkers } from './workers.js';

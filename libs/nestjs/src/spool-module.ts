@@ -1,0 +1,51 @@
+import { Module, type DynamicModule, type Provider } from '@nestjs/common';
+import { DiscoveryModule } from '@nestjs/core';
+import { defineJobs, SpoolClient, type Queues } from '@spool/client';
+import { getQueueToken } from './decorators.js';
+import { SpoolHealthIndicator } from './health-indicator.js';
+import { ConfigurableModule, optionsToken, type SpoolModuleOptions } from './module-options.js';
+import { SpoolWorkers } from './workers.js';
+
+/** A queue to inject. */
+export interface QueueRegistration {
+  readonly name: string;
+  /** The result of `defineJobs`. Without it, the queue takes any type and payload. */
+  readonly jobs?: { queue(client: SpoolClient, name: string): object };
+  /** Creates the queue at the start, or replaces its configuration. The key needs the scope `admin`. */
+  readonly configuration?: Parameters<Queues['put']>[1];
+}
+
+const anyJobs = defineJobs({}, { validate: 'none' });
+
+const queueProvider = ({ name, jobs = anyJobs, configuration }: QueueRegistration): Provider => ({
+  provide: getQueueToken(name),
+  inject: [SpoolClient],
+  useFactory: async (client: SpoolClient) => {
+    if (configuration !== undefined) await client.queues.put(name, configuration);
+    return jobs.queue(client, name);
+  },
+});
+
+const clientProvider: Provider = {
+  provide: SpoolClient,
+  inject: [optionsToken],
+  useFactory: (options: SpoolModuleOptions) =>
+    'client' in options ? options.client : new SpoolClient(options),
+};
+
+@Module({})
+class SpoolQueuesModule {}
+
+/** Connects an application to Spool. Import `forRoot` or `forRootAsync` once, and `registerQueue` where tasks are enqueued. */
+@Module({
+  imports: [DiscoveryModule],
+  providers: [clientProvider, SpoolWorkers, SpoolHealthIndicator],
+  exports: [SpoolClient, SpoolWorkers, SpoolHealthIndicator],
+})
+export class SpoolModule extends ConfigurableModule {
+  /** Provides queues to `@InjectQueue`. */
+  static registerQueue(...queues: readonly QueueRegistration[]): DynamicModule {
+    const providers = queues.map(queueProvider);
+    return { module: SpoolQueuesModule, providers, exports: providers };
+  }
+}

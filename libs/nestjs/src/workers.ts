@@ -1,0 +1,141 @@
+import {
+  Inject,
+  Injectable,
+  Logger as NestLogger,
+  type OnApplicationBootstrap,
+  type OnModuleDestroy,
+} from '@nestjs/common';
+import { ContextIdFactory, DiscoveryService, MetadataScanner, ModuleRef, Reflector } from '@nestjs/core';
+import {
+  SpoolClient,
+  Worker,
+  type HandlersByType,
+  type LogFields,
+  type Logger,
+  type TimedHandler,
+} from '@spool/client';
+import type { Metadata } from './decorators.js';
+import { optionsToken, type SpoolModuleOptions } from './module-options.js';
+
+type Method = (this: unknown, argument: unknown) => unknown;
+
+interface ProviderClass extends Function {
+  readonly prototype: Readonly<Record<string, Method>>;
+}
+
+/** A provider as Nest discovers it. */
+type Discovered = Omit<ReturnType<DiscoveryService['getProviders']>[number], 'instance'> & {
+  readonly instance?: object | null;
+};
+
+/** A processor, and the call of a method on its instance. */
+interface FoundProcessor {
+  readonly type: ProviderClass;
+  readonly options: Metadata['spool:processor'];
+  readonly bind: (method: string) => (argument: unknown) => unknown;
+}
+
+const metadataOf = <Key extends keyof Metadata>(key: Key, target: ProviderClass | Method | undefined) =>
+  target === undefined ? undefined : new Reflector().get<Metadata[Key] | undefined>(key, target);
+
+/** The methods of a class that have a decorator, with its metadata. */
+const methodsWith = <Key extends keyof Metadata>(key: Key, { prototype }: ProviderClass) =>
+  new MetadataScanner().getAllMethodNames(prototype).flatMap((method) => {
+    const metadata = metadataOf(key, prototype[method]);
+    return metadata === undefined ? [] : [{ method, metadata }];
+  });
+
+const handlersOf = ({ type: processor, options, bind }: FoundProcessor): HandlersByType => {
+  const handlers = new Map<string, TimedHandler>();
+  for (const { method, metadata } of methodsWith('spool:task', processor)) {
+    const { type, ...limits } = metadata;
+    if (handlers.has(type)) throw new Error(`${processor.name} has two handlers of "${type}": remove one.`);
+    handlers.set(type, { ...limits, handle: bind(method) });
+  }
+  if (handlers.size === 0) throw new Error(`${processor.name} has no handler: mark a method with @OnTask().`);
+  const { '*': others, ...typed } = Object.fromEntries(handlers);
+  return { ...(options.jobs?.handlers(typed) ?? typed), ...(others === undefined ? {} : { '*': others }) };
+};
+
+const loggerOf = (context: string): Logger => {
+  const logger = new NestLogger(context);
+  const at = (level: 'debug' | 'log' | 'warn' | 'error') => (fields: LogFields, message: string) =>
+    logger[level]({ message, ...fields });
+  return { debug: at('debug'), info: at('log'), warn: at('warn'), error: at('error') };
+};
+
+/** A wrong key or queue fails the application's start. An outage does not: the worker starts when Spool is back. */
+const start = (worker: Worker, logger: Logger): Promise<unknown> =>
+  new Promise((resolve, reject) => {
+    worker.on('error', resolve);
+    worker.start().then(resolve, (error: Error) => {
+      logger.error({ err: error }, 'Spool refuses this worker: it has stopped.');
+      reject(error);
+    });
+  });
+
+/** Runs a worker for each `@Processor`, from the start of the application to its shutdown. */
+@Injectable()
+export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
+  readonly #workers: Worker[] = [];
+
+  constructor(
+    @Inject(optionsToken) private readonly options: SpoolModuleOptions,
+    @Inject(SpoolClient) private readonly client: SpoolClient,
+    @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
+    @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
+  ) {}
+
+  /** The workers of the processors. */
+  get all(): readonly Worker[] {
+    return this.#workers;
+  }
+
+  async onApplicationBootstrap(): Promise<void> {
+    if (this.options.workers === false) return;
+    const processors = this.discovery.getProviders().flatMap((provider) => this.#processorOf(provider) ?? []);
+    try {
+      await Promise.all(processors.map((processor) => this.#start(processor)));
+    } catch (error) {
+      await this.stop();
+      throw error;
+    }
+  }
+
+  onModuleDestroy(): Promise<void> {
+    return this.stop();
+  }
+
+  /** Stops every worker gracefully. Await it in an `onModuleDestroy` that closes a resource of the handlers. */
+  async stop(): Promise<void> {
+    await Promise.all(this.#workers.map((worker) => worker.stop(this.options)));
+  }
+
+  async #start(processor: FoundProcessor): Promise<void> {
+    const { type, bind } = processor;
+    const options = { logger: loggerOf(type.name), ...this.options.workers, ...processor.options };
+    const worker = new Worker({ ...options, client: this.client, handlers: handlersOf(processor) });
+    for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
+    this.#workers.push(worker);
+    await start(worker, options.logger);
+  }
+
+  #processorOf(provider: Discovered): FoundProcessor | null {
+    const type: ProviderClass | undefined = provider.instance?.constructor ?? provider.metatype ?? undefined;
+    const options = typeof type === 'function' ? metadataOf('spool:processor', type) : undefined;
+    if (type === undefined || options === undefined || provider.isAlias) return null;
+    const bind = (method: string) => async (argument: unknown) => {
+      const instance = await this.#instanceFor(provider, argument);
+      return instance[method]?.(argument);
+    };
+    return { type, options, bind };
+  }
+
+  async #instanceFor(provider: Discovered, request: unknown): Promise<ProviderClass['prototype']> {
+    if (provider.isDependencyTreeStatic() && !provider.isTransient)
+      return provider.instance as ProviderClass['prototype'];
+    const contextId = ContextIdFactory.create();
+    this.moduleRef.registerRequestByContextId(request, contextId);
+    return this.moduleRef.resolve(provider.token, contextId, { strict: false });
+  }
+}

@@ -1,0 +1,132 @@
+import { EventEmitter, once } from 'node:events';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { Inject, Module, Scope, type INestApplicationContext, type Provider } from '@nestjs/common';
+import { NestFactory, REQUEST } from '@nestjs/core';
+import type { JobQueue, WorkerEvents, WorkerTask } from '@spool/client';
+import { MemorySpool } from '@spool/client/testing';
+import {
+  getQueueToken,
+  OnTask,
+  OnWorkerEvent,
+  Processor,
+  SpoolHealthIndicator,
+  SpoolModule,
+  SpoolWorkers,
+  type SpoolModuleOptions,
+} from '../src/index.js';
+
+jest.setTimeout(120_000);
+
+let spool: MemorySpool;
+let running: INestApplicationContext | undefined;
+
+beforeEach(() => {
+  spool = new MemorySpool({ queues: { mails: { maxAttempts: 1 } } });
+  running = undefined;
+});
+afterEach(() => running?.close());
+
+@Module({})
+class ApplicationModule {}
+
+const start = async (
+  providers: Provider[],
+  options: SpoolModuleOptions = { client: spool.client },
+  queue = SpoolModule.registerQueue({ name: 'mails' }),
+) => {
+  const imports = [SpoolModule.forRootAsync({ useFactory: () => options }), queue];
+  const app = await NestFactory.createApplicationContext(
+    { module: ApplicationModule, imports, providers },
+    { logger: false, abortOnError: false },
+  );
+  running = app;
+  return { app, mails: app.get<JobQueue>(getQueueToken('mails')) };
+};
+
+@Processor('mails')
+class Mailer {
+  readonly failures: string[] = [];
+  readonly steps = new EventEmitter();
+
+  @OnTask('slow')
+  async slow() {
+    this.steps.emit('begun');
+    await once(this.steps, 'finish');
+  }
+
+  @OnTask()
+  other({ type }: WorkerTask) {
+    throw new Error(`No template for ${type}.`);
+  }
+
+  @OnWorkerEvent('failed')
+  onFailed({ error }: WorkerEvents['failed']) {
+    this.failures.push(error.message);
+  }
+}
+
+describe('A processor', () => {
+  it('gets tasks by type and the events of its worker, and finishes its task at the shutdown', async () => {
+    const { app, mails } = await start([
+      Mailer,
+      { provide: 'alias', useExisting: Mailer },
+      { provide: 'nothing', useValue: null },
+    ]);
+    const { failures, steps } = app.get(Mailer);
+    expect(app.get(SpoolWorkers).all).toHaveLength(1);
+    await expect(mails.enqueueAndWait('fax', null)).rejects.toThrow('is DEAD');
+    expect(failures).toEqual(['No template for fax.']);
+
+    await Promise.all([once(steps, 'begun'), mails.enqueue('slow', null)]);
+    setImmediate(() => steps.emit('finish'));
+    await app.close();
+    expect(spool.tasks()).toMatchObject([{ state: 'DEAD' }, { state: 'COMPLETED' }]);
+  });
+
+  it('of request scope has an instance for each task', async () => {
+    @Processor('mails', { scope: Scope.REQUEST })
+    class Scoped {
+      constructor(@Inject(REQUEST) private readonly task: WorkerTask) {}
+
+      @OnTask()
+      echo() {
+        return this.task.payload;
+      }
+    }
+    const { mails } = await start([Scoped]);
+    expect(await Promise.all([1, 2].map((payload) => mails.enqueueAndWait('echo', payload)))).toEqual([1, 2]);
+  });
+});
+
+describe('The start of an application', () => {
+  it('fails for an unknown queue, and for a processor without a handler', async () => {
+    @Processor('mials')
+    class Misspelt extends Mailer {}
+    @Processor('mails')
+    class Empty {}
+    await expect(start([Mailer, Misspelt])).rejects.toMatchObject({ code: 'queue_not_found' });
+    await expect(start([Empty])).rejects.toThrow('Empty has no handler');
+  });
+
+  it('succeeds while Spool is away, and the worker begins when it is back', async () => {
+    let isAway = true;
+    const client = spool.client.child({
+      fetch: (...request) => (isAway ? Promise.reject(new Error('Away.')) : spool.fetch(...request)),
+    });
+    const { app, mails } = await start([Mailer], { client });
+    expect(await app.get(SpoolHealthIndicator).isHealthy()).toMatchObject({ spool: { status: 'down' } });
+    isAway = false;
+    await expect(mails.enqueueAndWait('fax', null)).rejects.toThrow('No template');
+  });
+
+  it('configures a queue on request, and starts no worker with workers: false', async () => {
+    const queue = SpoolModule.registerQueue({ name: 'mails', configuration: { maxAttempts: 9 } });
+    const { app, mails } = await start(
+      [Mailer],
+      { url: 'http://spool.example', fetch: spool.fetch, workers: false },
+      queue,
+    );
+    expect(await mails.enqueue('fax', null)).toMatchObject({ maxAttempts: 9 });
+    expect(app.get(SpoolWorkers).all).toEqual([]);
+  });
+});
