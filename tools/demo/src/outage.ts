@@ -80,6 +80,7 @@ const playOutage = async (client: SpoolClient, url: string, seconds: number): Pr
       `Two queues get ${ordersPerSecond} orders a second. One has a breaker: ${url}/queues/${guarded.queue}`,
     );
     await takeOrdersFor(1, [guarded, plain]);
+    await Promise.all([guarded.finish(), plain.finish()]);
     isAway = true;
     print(`The provider is away for ${seconds} s.`);
     await takeOrdersFor(seconds, [guarded, plain]);

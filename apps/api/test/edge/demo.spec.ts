@@ -11,5 +11,5 @@ it('The demo of an outage loses orders only in the queue without a breaker', asy
   const env = { SPOOL_URL: spool.url, SPOOL_API_KEY: spool.apiKey };
   const { stdout } = await promisify(execFile)(process.execPath, [program, '--seconds', '2'], { env });
   expect(stdout).toContain('yes  with the breaker no order died (0 of 60 dead');
-  expect(stdout).toMatch(/yes {2}without it orders died \([4-6]\d of 60 dead/);
+  expect(stdout).toContain('yes  without it orders died (40 of 60 dead');
 });
