@@ -398,8 +398,9 @@ class HistoryRun {
       task.id = Number(found.id);
       if (source !== undefined) source.replacedBy = task.id;
       const arrivedAtMs = Date.parse(found.enqueuedAt);
-      if (task.isPinned !== true)
-        task.scheduledAtMs = Math.max(arrivedAtMs, restartTimes.get(task.id) ?? arrivedAtMs);
+      task.scheduledAtMs = Math.max(arrivedAtMs, restartTimes.get(task.id) ?? arrivedAtMs);
+      const dead = model.tasks.find(({ id }) => task.isPinned && id === task.restartedFrom);
+      if (dead !== undefined && task.scheduledAtMs === arrivedAtMs) task.scheduledAtMs = dead.scheduledAtMs;
       const isFair = queueNamed(model, task.queue).ordering === 'fair';
       task.eligibleAtMs = Math.max(task.scheduledAtMs, isFair ? arrivedAtMs : 0);
       if (Math.abs(arrivedAtMs - nowMs()) > arrivalTimeoutMs)

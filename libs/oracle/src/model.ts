@@ -348,7 +348,7 @@ function restart(
       });
       if (installation.holds.some(({ deadId }) => deadId === id)) {
         restarted.isPinned = true;
-        restarted.scheduledAtMs = request.scheduledAtMs ?? dead.scheduledAtMs;
+        if (restarted.scheduledAtMs === nowMs) restarted.scheduledAtMs = dead.scheduledAtMs;
         endHold(installation, thread);
       }
       dead.state = 'RESTARTED';

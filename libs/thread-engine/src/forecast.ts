@@ -62,7 +62,7 @@ const changesOf = ({ deadTaskId }: ThreadCopy, proposal: Proposal, nowMs: number
         const { requestedAtMs } = proposal;
         const isPinned = dead.id === deadTaskId;
         const scheduledAtMs = isPinned
-          ? scheduleRetryInFront(requestedAtMs, dead)
+          ? scheduleRetryInFront(requestedAtMs, dead, nowMs)
           : scheduleRestart(requestedAtMs, nowMs);
         return { kind: 'arrives', arrival, scheduledAtMs, isPinned };
       });

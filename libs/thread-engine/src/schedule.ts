@@ -49,9 +49,9 @@ export const scheduleArrival = (arrival: Arrival): ScheduledArrival => {
 export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): number =>
   Math.max(requestedAtMs ?? nowMs, nowMs);
 
-/** Schedules the restart of the task whose death holds its thread (R23): it keeps its time, unless another is requested. */
-export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member): number =>
-  requestedAtMs ?? dead.scheduledAtMs;
+/** Schedules the restart of the task whose death holds its thread (R23): it keeps its time, unless a future one is requested. */
+export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member, nowMs: number): number =>
+  requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : dead.scheduledAtMs;
 
 /** How a queue orders its eligible tasks. */
 export type Ordering = 'scheduled' | 'fair';

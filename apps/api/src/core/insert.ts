@@ -142,7 +142,7 @@ const scheduleAll = (
   const scheduledAtMs = inserts.map((insert) => {
     const { kind, thread, delayMs } = insert;
     const requestedAtMs = delayMs === null ? insert.requestedAtMs : nowMs + delayMs;
-    if (endsHold(insert, threads)) return scheduleRetryInFront(requestedAtMs, insert.dead);
+    if (endsHold(insert, threads)) return scheduleRetryInFront(requestedAtMs, insert.dead, nowMs);
     if (kind === 'restart') return scheduleRestart(requestedAtMs, nowMs);
     const last = thread === null ? null : (lastArrivalMs.get(thread.key) ?? null);
     const scheduled = scheduleArrival({ requestedAtMs, nowMs, lastArrivalMs: last });

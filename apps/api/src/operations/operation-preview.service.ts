@@ -30,7 +30,7 @@ import {
 } from '../store/restart-previews.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { readReach } from '../store/thread-runs.js';
-import { threadKeyOf } from '../store/threads.js';
+import { readThreads, threadKeyOf } from '../store/threads.js';
 import { isoTime } from '../time-text.js';
 import { selectionOf } from './operations.service.js';
 
@@ -117,6 +117,7 @@ const previewThreads = async (
   const firsts = [...tasks.values()].flatMap(([first]) => first ?? []);
   const surroundings = await readSurroundings(sql, firsts, nowMs);
   const leases = await readLeases(sql, keys);
+  const rows = await readThreads(sql, keys);
   const firstDeathMs = Math.min(nowMs, ...firsts.map(({ diedAtMs }) => diedAtMs));
   const reachMs = await readReach(sql, {
     queueIds,
@@ -128,6 +129,8 @@ const previewThreads = async (
   const ranPast = await countRanPast(sql, firsts, { queueIds, fromMs });
   const previewed = threads.map(({ key, threadId, queueName, count }): PreviewedThread => {
     const lease = leases.get(key);
+    const { ahead = 0, behind = 0 } = surroundings.get(key) ?? {};
+    const returnsInFront = tasks.get(key)?.some(({ id }) => id === rows.get(key)?.deadTaskId) === true;
     return {
       threadId,
       queue: threadKeyOf(0, threadId) === key ? null : queueName,
@@ -139,7 +142,7 @@ const previewThreads = async (
         diedAt: isoTime(diedAtMs),
       })),
       inProgress: lease !== undefined && queueIds.includes(lease.queueId) ? lease.taskId : null,
-      ...(surroundings.get(key) ?? { ahead: 0, behind: 0 }),
+      ...(returnsInFront ? { ahead: 0, behind: ahead + behind } : { ahead, behind }),
       ranPast: ranPast.get(key) ?? 0,
     };
   });

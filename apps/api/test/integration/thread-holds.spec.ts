@@ -164,6 +164,12 @@ describe('R23: a death that holds its thread', () => {
     const running = await here.takeOne(queue);
     await here.fail([running], fatal);
     const operations = new OperationCalls(spool.call);
+    const { body } = await here.call('POST', '/v1/operations', {
+      action: 'restart',
+      filter: { queue },
+      dryRun: true,
+    });
+    expect(body).toMatchObject({ threads: { items: [{ ahead: 0, behind: 2 }] } });
     const { id } = await operations.create({ action: 'restart', filter: { queue } });
     await until('the restart', async () => (await here.task(a)).state === 'RESTARTED');
     const head = { restartedFrom: a, attempt: 0, scheduledAt: running.scheduledAt };
