@@ -80,7 +80,7 @@ export class PlainSqlSide implements Side {
   /** Completes and claims in one transaction, like the call `exchange`. */
   private async exchange(completed: readonly string[], workerId: string, max: number) {
     const { shares } = await this.transactions.run({ kind: 'exchange' }, async (transaction) => {
-      const locked = await loadLockedTasks(transaction, completed, { areHeld: true });
+      const locked = await loadLockedTasks(transaction, completed, { areLeased: true });
       const outcomes = completed.map((id) => ({ kind: 'completed', id, result: null }) as const);
       await changeTasks(transaction, locked, outcomes);
       const demands = max === 0 ? [] : [{ max, workerId, keepaliveTimeoutMs: null }];

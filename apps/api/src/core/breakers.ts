@@ -23,12 +23,12 @@ import {
 import type { QueueRecord } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time-text.js';
-import type { HeldTask, LockedTasks } from './locked-tasks.js';
+import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /** The end of the attempt of a locked task. */
 export interface AttemptEnd extends Pick<EndedAttempt, 'failure'> {
-  readonly task: HeldTask;
+  readonly task: LockedTask;
 }
 
 /**
@@ -39,10 +39,10 @@ export const countInBreakers = async (
   transaction: TaskTransaction,
   { queues }: LockedTasks,
   endsOf: () => readonly AttemptEnd[],
-): Promise<Map<string, HeldTask>> => {
+): Promise<Map<string, LockedTask>> => {
   const guarded = [...queues.values()].filter(hasBreaker).sort((left, right) => left.id - right.id);
   const ends = guarded.length === 0 ? [] : endsOf();
-  const refunded: HeldTask[] = [];
+  const refunded: LockedTask[] = [];
   for (const queue of guarded) {
     const ofQueue = ends.filter(({ task }) => task.queueId === queue.id);
     if (ofQueue.length > 0) refunded.push(...(await countInBreaker(transaction.sql, queue, ofQueue)));
@@ -56,7 +56,7 @@ const countInBreaker = async (
   sql: Sql,
   queue: QueueRecord,
   ends: readonly AttemptEnd[],
-): Promise<HeldTask[]> => {
+): Promise<LockedTask[]> => {
   const { policy, breaker: before, nowMs } = await loadLockedBreaker(sql, queue);
   const ended = ends.map(({ task, failure }) => ({
     task,

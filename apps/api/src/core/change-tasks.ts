@@ -34,7 +34,7 @@ import { deleteTasks, readPayloads, type TaskUpdate, updateTasks } from '../stor
 import { type HoldRecord, storeHolds } from '../store/thread-holds.js';
 import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../store/threads.js';
 import { insertCopies, type TaskCopy } from './insert.js';
-import type { Failure, HeldTask, LockedTasks, Outcome } from './locked-tasks.js';
+import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import { inheritPriorities } from './priorities.js';
 import type { TaskTransaction } from './task-transactions.js';
 import {
@@ -48,7 +48,7 @@ import {
 } from './thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
-type Change = Outcome & { readonly task: HeldTask; readonly queue: QueueRecord };
+type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord };
 type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kind }>;
 type Ending = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
@@ -122,7 +122,7 @@ export const electHeads = async (
 /** The member that the batch promoted in a task's thread, unless the caller may not read its queue. */
 export const promotedFor = (
   promotions: Promotions,
-  { threadKey }: Pick<HeldTask, 'threadKey'>,
+  { threadKey }: Pick<LockedTask, 'threadKey'>,
   caller: Caller,
 ): { promoted?: string } => {
   const promotion = threadKey === null ? undefined : promotions.get(threadKey);
@@ -130,7 +130,7 @@ export const promotedFor = (
   return { promoted: promotion.member.id };
 };
 
-/** A failed attempt of a held task. */
+/** A failed attempt of a leased task. */
 export interface FailedTask {
   readonly failure: Failure;
   readonly retryable: boolean;
@@ -139,7 +139,7 @@ export interface FailedTask {
 }
 
 /** The outcome of a failed attempt: another attempt (R5) or death (R6). */
-export const failedOutcome = (locked: LockedTasks, task: HeldTask, failed: FailedTask): Outcome => {
+export const failedOutcome = (locked: LockedTasks, task: LockedTask, failed: FailedTask): Outcome => {
   const { failure, retryable, retryAfterMs } = failed;
   const queue = queueOf(locked, task);
   // The contract checked a task's own backoff when the task was enqueued.
@@ -160,7 +160,7 @@ export const failedOutcome = (locked: LockedTasks, task: HeldTask, failed: Faile
 };
 
 /** The queue of a locked task. */
-export const queueOf = (locked: LockedTasks, { queueId }: HeldTask): QueueRecord => {
+export const queueOf = (locked: LockedTasks, { queueId }: LockedTask): QueueRecord => {
   const queue = locked.queues.get(queueId);
   if (queue === undefined) throw new Error(`Queue ${queueId} has live tasks but no row.`);
   return queue;
@@ -183,7 +183,7 @@ const isCancellation = (change: Change): boolean => change.kind === 'deleted' &&
 /** The hold that a death puts on the thread of a locked task, if the task's queue asks for one (R23). */
 export const holdOfDeath = (
   locked: LockedTasks,
-  task: HeldTask,
+  task: LockedTask,
   death: { readonly id: string; readonly type: string | null; readonly group: string | null },
 ): HoldRecord | null => {
   const thread = locked.threads.get(task.threadKey ?? '');
@@ -334,7 +334,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
   };
 };
 
-const endingOf = ({ nowMs }: LockedTasks, { id, lease }: HeldTask): Omit<TaskEnding, 'state'> => ({
+const endingOf = ({ nowMs }: LockedTasks, { id, lease }: LockedTask): Omit<TaskEnding, 'state'> => ({
   id,
   endedAtMs: nowMs,
   result: null,
@@ -407,7 +407,7 @@ export const keepsTask = (locked: LockedTasks, outcome: Outcome): boolean =>
   !isForgotten(locked, changeOf(locked, outcome));
 
 /** Counts a task out of the place that it leaves: in progress, or waiting in its thread. */
-const countOut = ({ counters }: TaskTransaction, { queueId, lease, eligibleAtMs }: HeldTask): void => {
+const countOut = ({ counters }: TaskTransaction, { queueId, lease, eligibleAtMs }: LockedTask): void => {
   if (lease !== null) counters.add(queueId, 'inProgress', -1);
   else if (eligibleAtMs === null) counters.add(queueId, 'waiting', -1);
 };
@@ -612,7 +612,7 @@ const recordStats = ({ transaction: { stats }, locked, changes }: Work): void =>
 
 const ranBeforeEarlierArrival = (
   { earliestOthers }: LockedTasks,
-  { id, threadKey, restartedFrom }: HeldTask,
+  { id, threadKey, restartedFrom }: LockedTask,
 ): boolean => {
   const next = earliestOthers.get(threadKey ?? '') ?? null;
   return next !== null && restartedFrom === null && compareTaskIds(next.id, id) < 0;

@@ -26,7 +26,7 @@ export const lockDeletable = async (
   const dead = await lockDead(sql, [...seenDead.keys()]);
   const seenLive = await locateTasks(sql, ids);
   const liveIds = idsOf(seenLive);
-  const locked = await loadLockedTasks(transaction, liveIds, { areHeld: false });
+  const locked = await loadLockedTasks(transaction, liveIds, { areLeased: false });
   const seenFinished = await readFinished(sql, ids);
   const finished = await lockFinished(sql, [...seenFinished.keys()]);
   // A task that died or was restored between the reads was found nowhere.

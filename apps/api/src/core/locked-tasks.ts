@@ -76,7 +76,7 @@ export type Outcome =
     };
 
 /** A live task with the lease that holds it, if one does. */
-export interface HeldTask extends LiveTask {
+export interface LockedTask extends LiveTask {
   readonly lease: Lease | null;
 }
 
@@ -87,7 +87,7 @@ export interface LockedTasks {
   /** The queues that dead tasks are forwarded to, by name, locked against deletion. */
   readonly forwardTargets: ReadonlyMap<string, QueueRecord>;
   readonly threads: ReadonlyMap<string, ThreadRecord>;
-  readonly tasks: ReadonlyMap<string, HeldTask>;
+  readonly tasks: ReadonlyMap<string, LockedTask>;
   /** The leases of these threads and tasks, by key; one may hold a member that is not among the tasks. */
   readonly leases: ReadonlyMap<string, Lease>;
   /** The earliest member of each thread that is not among the tasks, where it was read; null for none. */
@@ -96,17 +96,17 @@ export interface LockedTasks {
 
 /**
  * Locks the threads, tasks and leases of the live tasks among these ids, and reads them. For tasks that are most
- * likely IN_PROGRESS (`areHeld`) it also reads what their end needs: forward targets and the members behind them.
+ * likely IN_PROGRESS (`areLeased`) it also reads what their end needs: forward targets and the members behind them.
  */
 export const loadLockedTasks = async (
   transaction: TaskTransaction,
   ids: readonly string[],
-  { areHeld }: { readonly areHeld: boolean },
+  { areLeased }: { readonly areLeased: boolean },
 ): Promise<LockedTasks> => {
   const { sql, remembered } = transaction;
   const locations = await locateOrRemember(transaction, ids);
   const queueIds = locations.map(({ queueId }) => queueId);
-  const forwardTargets = areHeld ? await lockForwardTargets(transaction, queueIds) : new Map();
+  const forwardTargets = areLeased ? await lockForwardTargets(transaction, queueIds) : new Map();
   const exclusions = [...groupBy(locations, ({ threadKey }) => threadKey)].flatMap(([threadKey, members]) =>
     threadKey === null ? [] : [{ threadKey, excludedIds: idsOf(members) }],
   );
@@ -116,12 +116,12 @@ export const loadLockedTasks = async (
     readQueues(sql, queueIds),
     lockThreads(sql, threadKeys),
     lockTasks(sql, idsOf(locations)),
-    lockEarliestOthers(sql, areHeld ? exclusions : []),
+    lockEarliestOthers(sql, areLeased ? exclusions : []),
     lockLeases(sql, leaseKeys),
     readClock(sql),
   ]);
   remembered.noteQueues(queues.values());
-  if (areHeld) checkForwardTargets(queues.values(), forwardTargets);
+  if (areLeased) checkForwardTargets(queues.values(), forwardTargets);
   checkLocations(transaction, locations, tasks);
   return {
     nowMs,
@@ -138,7 +138,7 @@ export const loadLockedTasks = async (
 export const withLeases = (
   tasks: ReadonlyMap<string, LiveTask>,
   leases: ReadonlyMap<string, Lease>,
-): Map<string, HeldTask> =>
+): Map<string, LockedTask> =>
   new Map(
     [...tasks].map(([id, task]) => {
       const lease = leases.get(leaseKeyOf(id, task.threadKey)) ?? null;

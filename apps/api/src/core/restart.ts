@@ -15,7 +15,7 @@ import type { HoldRecord } from '../store/thread-holds.js';
 import { threadKeyOf } from '../store/threads.js';
 import { changeTasks, holdOfDeath } from './change-tasks.js';
 import { insertCopies, insertTasks, type Placement, type TaskCopy, type ThreadInsert } from './insert.js';
-import { type HeldTask, loadLockedTasks, type LockedTasks } from './locked-tasks.js';
+import { type LockedTask, loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /** Dead tasks that are about to be restarted, locked with their queues. */
@@ -121,7 +121,7 @@ const copyOf = (dead: DeadTaskRecord, { payload }: RestartOptions) => ({
   tags: dead.tags,
 });
 
-const hasNotStarted = (task: HeldTask | undefined): boolean =>
+const hasNotStarted = (task: LockedTask | undefined): boolean =>
   task !== undefined && task.attempt === 0 && task.lease === null;
 
 /** A death holds its thread again when its retry in front is undone (R23). */
@@ -150,7 +150,7 @@ export const undoRestarts = async (
   const locked = await loadLockedTasks(
     transaction,
     restarted.map(({ newId }) => newId),
-    { areHeld: false },
+    { areLeased: false },
   );
   const notStarted = restarted.filter(({ newId }) => hasNotStarted(locked.tasks.get(newId)));
   const finished = await lockFinished(

@@ -21,7 +21,7 @@ export const restoreCancelled = async (
   const pinnedIds = new Set(idsOf(cancelled.filter(({ wasPinned }) => wasPinned)));
   const ids = await insertAsWaiting(transaction, cancelled);
   if (ids.length === 0) return new Set();
-  const locked = await loadLockedTasks(transaction, ids, { areHeld: false });
+  const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
   const tasks = [...locked.tasks.values()];
   for (const { queueId } of tasks) {
     counters.add(queueId, 'live', 1);

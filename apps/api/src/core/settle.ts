@@ -27,7 +27,7 @@ import { type AttemptEnd, countInBreakers } from './breakers.js';
 import { changeTasks, failedOutcome, keepsTask, promotedFor } from './change-tasks.js';
 import {
   type Failure,
-  type HeldTask,
+  type LockedTask,
   loadLockedTasks,
   type LockedTasks,
   type Outcome,
@@ -56,7 +56,7 @@ export const settle = async (
   items: readonly SettleItem[],
 ): Promise<SettleResult[]> => {
   const { sql } = transaction;
-  const locked = await loadLockedTasks(transaction, idsOf(items), { areHeld: true });
+  const locked = await loadLockedTasks(transaction, idsOf(items), { areLeased: true });
   const { tasks, queues } = locked;
   const presented = await withTokenStates(sql, tasks, queues, items);
   const refunded = await countInBreakers(transaction, locked, () => attemptEndsOf(locked, presented));
@@ -86,7 +86,7 @@ const attemptEndsOf = ({ tasks }: LockedTasks, items: readonly PresentedItem[]):
 
 interface Accepted {
   readonly item: SettleItem;
-  readonly task: HeldTask;
+  readonly task: LockedTask;
   readonly outcome: Outcome;
   readonly refusal: null;
 }
@@ -94,7 +94,7 @@ interface Accepted {
 const decideItems = (
   locked: LockedTasks,
   items: readonly PresentedItem[],
-  refunded: ReadonlyMap<string, HeldTask>,
+  refunded: ReadonlyMap<string, LockedTask>,
 ): (Accepted | { readonly refusal: ItemRefusal })[] => {
   const accepted = new Map<string, Accepted>();
   return items.map((item) => {
@@ -112,7 +112,7 @@ const decideItems = (
   });
 };
 
-const decideItem = (locked: LockedTasks, task: HeldTask, item: SettleItem): Outcome => {
+const decideItem = (locked: LockedTasks, task: LockedTask, item: SettleItem): Outcome => {
   switch (item.kind) {
     case 'complete':
       return { kind: 'completed', id: task.id, result: item.result ?? null };

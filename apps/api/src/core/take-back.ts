@@ -7,7 +7,7 @@ import { isoTime } from '../time-text.js';
 import { changeTasks, failedOutcome, promotedFor } from './change-tasks.js';
 import {
   type Failure,
-  type HeldTask,
+  type LockedTask,
   loadLockedTasks,
   type LockedTasks,
   type Outcome,
@@ -23,7 +23,7 @@ const takenBack: Failure = {
 };
 
 interface TakenTask {
-  readonly task: HeldTask;
+  readonly task: LockedTask;
   readonly outcome: Outcome;
 }
 
@@ -40,7 +40,7 @@ const refuse = (id: string, code: keyof typeof refusalDetails): ItemRefusal => (
   detail: refusalDetails[code],
 });
 
-const outcomeOf = (locked: LockedTasks, task: HeldTask, decision: 'fails' | 'returns'): Outcome => {
+const outcomeOf = (locked: LockedTasks, task: LockedTask, decision: 'fails' | 'returns'): Outcome => {
   if (decision === 'fails')
     return failedOutcome(locked, task, { failure: takenBack, retryable: true, retryAfterMs: null });
   const { attempt, scheduledAtMs } = task;
@@ -86,7 +86,7 @@ export const takeBack = async (
   { items, countsAttempt, reason }: Pick<TakeBackBatch, 'items' | 'countsAttempt' | 'reason'>,
   audit: AuditContext,
 ): Promise<(TakeBackResult | ItemRefusal)[]> => {
-  const locked = await loadLockedTasks(transaction, idsOf(items), { areHeld: true });
+  const locked = await loadLockedTasks(transaction, idsOf(items), { areLeased: true });
   const taken = new Map<string, TakenTask>();
   const decided = items.map(({ id, leaseStartedAt = null }): TakenTask | ItemRefusal => {
     const task = locked.tasks.get(id);

@@ -73,7 +73,7 @@ export class ExpireLeases implements Job {
 
   private async expireTogether(taskIds: readonly string[]): Promise<number> {
     const expired = await this.transactions.run({ kind: 'expire' }, async (transaction) => {
-      const locked = await loadLockedTasks(transaction, taskIds, { areHeld: true });
+      const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,
       );

@@ -109,7 +109,7 @@ const claimRequestOf = (
 const undoClaim = (transactions: TaskTransactions, claimed: readonly ClaimedTask[]): Promise<void> =>
   transactions.run({ kind: 'undo_dequeue' }, async (transaction) => {
     const tokens = new Map(claimed.map(({ id, leaseToken }) => [id, leaseToken]));
-    const locked = await loadLockedTasks(transaction, [...tokens.keys()], { areHeld: true });
+    const locked = await loadLockedTasks(transaction, [...tokens.keys()], { areLeased: true });
     const { nowMs } = locked;
     const held = [...locked.tasks.values()].filter(({ id, lease }) => lease?.token === tokens.get(id));
     const outcomes = held.map(({ id, attempt, scheduledAtMs }): Outcome => {

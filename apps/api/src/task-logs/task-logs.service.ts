@@ -48,7 +48,7 @@ export class TaskLogsService {
   append(id: string, { leaseToken, lines }: NewLogLines, audit: AuditContext): Promise<void> {
     return this.transactions.run({ kind: 'other' }, async (transaction) => {
       const { sql } = transaction;
-      const locked = await loadLockedTasks(transaction, [id], { areHeld: false });
+      const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
       for (const { state } of await withTokenStates(sql, locked.tasks, locked.queues, [
         { id, leaseToken, audit },
       ])) {

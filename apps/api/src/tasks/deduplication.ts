@@ -121,7 +121,7 @@ const replaceWaiting = async (
   transaction: TaskTransaction,
   candidates: ReadonlyMap<string, NewTask>,
 ): Promise<StoredTask[]> => {
-  const locked = await loadLockedTasks(transaction, [...candidates.keys()], { areHeld: false });
+  const locked = await loadLockedTasks(transaction, [...candidates.keys()], { areLeased: false });
   const replaced = [...candidates].flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
   const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
   await updatePayloads(transaction.sql, payloads);

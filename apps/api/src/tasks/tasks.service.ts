@@ -217,7 +217,7 @@ const rescheduleIn = async (
   const seen = await findTask(sql, id, audit.caller);
   if (seen.threadId !== null && seen.threadKey === threadKeyOf(0, seen.threadId))
     requireSharedThreads(audit.caller);
-  const locked = await loadLockedTasks(transaction, [id], { areHeld: false });
+  const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
   const task = locked.tasks.get(id);
   if (task === undefined || task.lease !== null) {
     const state = task === undefined ? seen.state : 'IN_PROGRESS';

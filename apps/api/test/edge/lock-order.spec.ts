@@ -378,7 +378,7 @@ const transitions: Record<
       await enqueue([{ threadId: 'a' }, { threadId: 'a' }, {}]);
       const ids = (await dequeue(10)).map(({ id }) => id);
       await service.transactions.run({ kind: 'expire' }, async (transaction) => {
-        const locked = await loadLockedTasks(transaction, ids, { areHeld: true });
+        const locked = await loadLockedTasks(transaction, ids, { areLeased: true });
         const failure = { type: null, message: 'lapsed', stack: null, lapsed: true };
         const failed = { failure, retryable: true, retryAfterMs: null };
         const outcomes = [...locked.tasks.values()].map((task) => failedOutcome(locked, task, failed));

@@ -117,7 +117,7 @@ export class BareStore {
   async settle(outcomes: readonly Outcome[]): Promise<(string | undefined)[]> {
     return await this.transactions.run({ kind: 'other' }, async (transaction) => {
       const ids = outcomes.map(({ id }) => id);
-      const locked = await loadLockedTasks(transaction, ids, { areHeld: true });
+      const locked = await loadLockedTasks(transaction, ids, { areLeased: true });
       const promotions = await changeTasks(transaction, locked, outcomes);
       return outcomes.map(({ id }) => {
         const task = locked.tasks.get(id);

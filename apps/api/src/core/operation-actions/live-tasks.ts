@@ -9,7 +9,7 @@ import {
 } from '../../store/queues.js';
 import { updateQueuesOfTasks } from '../../store/tasks.js';
 import { changeTasks, queueOf } from '../change-tasks.js';
-import { type HeldTask, loadLockedTasks, type LockedTasks } from '../locked-tasks.js';
+import { type LockedTask, loadLockedTasks, type LockedTasks } from '../locked-tasks.js';
 import { changePriorities, inheritPriorities } from '../priorities.js';
 import { restoreCancelled } from '../restore.js';
 import type { TaskTransaction } from '../task-transactions.js';
@@ -18,13 +18,13 @@ import { type Action, failureOf, outcomeOf, type Step, taskIdsOf } from './actio
 /** A covered task that is locked and ENQUEUED. */
 interface Enqueued {
   readonly covered: CoveredTask;
-  readonly task: HeldTask;
+  readonly task: LockedTask;
   readonly queue: QueueRecord;
 }
 
 /** Locks covered tasks, and finds those that are ENQUEUED in the queue in which they were selected, or in `queueId`. */
 const lockEnqueued = async (transaction: TaskTransaction, all: readonly CoveredTask[], queueId?: number) => {
-  const locked = await loadLockedTasks(transaction, taskIdsOf(all), { areHeld: false });
+  const locked = await loadLockedTasks(transaction, taskIdsOf(all), { areLeased: false });
   const enqueued: Enqueued[] = [];
   const failures: TaskOutcome[] = [];
   for (const covered of all) {
