@@ -9,7 +9,8 @@ import { findPackageFile } from '../../../tools/find-program.mjs';
 export { findPackageFile, findProgram } from '../../../tools/find-program.mjs';
 
 const architectures: Readonly<Record<string, string>> = { x64: 'x86_64', arm64: 'aarch64' };
-const clockLibrary = `usr/lib/${architectures[process.arch] ?? process.arch}-linux-gnu/faketime/libfaketime.so.1`;
+/** The thread-safe build: with the other, one of a thousand concurrent reads of the clock lacks the offset. */
+const clockLibrary = `usr/lib/${architectures[process.arch] ?? process.arch}-linux-gnu/faketime/libfaketimeMT.so.1`;
 
 /**
  * The environment of a process whose clock is wrong, without the offset. Throws an error that says how to install
