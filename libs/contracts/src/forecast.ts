@@ -75,6 +75,8 @@ export const forecastRequest = z
     for (const name of neededMembers[action])
       if (request[name] === undefined) refuse(name, `"${action}" needs "${name}".`);
     refuseOtherFilters(request, action === 'restart' ? 'dead task' : 'enqueued task', context);
+    if (action !== 'restart' && filter?.ids !== undefined && Object.keys(filter).length > 1)
+      refuse('filter', 'Select live tasks by "ids" or by other filters, not by both.');
     const selections = [ids, request.threadId, filter].filter((selection) => selection !== undefined);
     if (action !== 'limits' && selections.length !== 1)
       refuse('ids', 'Send one of "ids", "threadId" and "filter".');

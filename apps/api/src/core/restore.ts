@@ -1,4 +1,5 @@
 import { TransactionConflict } from '../database/database-error.js';
+import { deleteAwaitedEndings } from '../store/awaited-endings.js';
 import { type CancelledTask, insertRestored, readCancelled } from '../store/cancelled-tasks.js';
 import { deleteFinished, lockFinished } from '../store/finished-tasks.js';
 import { lockQueuesShared, threadScopeOf } from '../store/queues.js';
@@ -9,15 +10,17 @@ import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /**
- * Makes the cancelled tasks among these ids ENQUEUED again, each with its id, time and attempts (R26). Returns their ids.
+ * Makes tasks that are cancelled in these queues ENQUEUED again, each with its id, time and attempts (R26). Returns their ids.
  * Throws {@link TransactionConflict} when one was restored or deleted between its read and its lock.
  */
 export const restoreCancelled = async (
   transaction: TaskTransaction,
-  wanted: readonly string[],
+  queueIdOfTask: ReadonlyMap<string, number>,
 ): Promise<Set<string>> => {
   const { sql, counters } = transaction;
-  const cancelled = await readCancelled(sql, wanted);
+  const cancelled = (await readCancelled(sql, [...queueIdOfTask.keys()])).filter(
+    ({ id, queueId }) => queueIdOfTask.get(id) === queueId,
+  );
   const pinnedIds = new Set(idsOf(cancelled.filter(({ wasPinned }) => wasPinned)));
   const ids = await insertAsWaiting(transaction, cancelled);
   if (ids.length === 0) return new Set();
@@ -42,6 +45,7 @@ export const restoreCancelled = async (
   const finished = await lockFinished(sql, ids);
   if (ids.some((id) => !locked.tasks.has(id) || finished.get(id)?.state !== 'CANCELLED'))
     throw new TransactionConflict('A task to be restored moved meanwhile.');
+  deleteAwaitedEndings(sql, ids);
   await deleteFinished(sql, ids);
   return new Set(ids);
 };

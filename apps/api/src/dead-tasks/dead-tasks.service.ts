@@ -10,7 +10,7 @@ import {
   type RestartResult,
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
-import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
+import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { deleteDeadTasks } from '../core/delete.js';
 import { lockForRestart, restartDead } from '../core/restart.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
@@ -21,9 +21,11 @@ import { Redaction } from '../http/redaction.js';
 import { toDeadTaskResponse } from '../http/task-presenter.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { selectDeadTasks } from '../store/dead-task-search.js';
-import { lockDead, readDeadPayloads } from '../store/dead-tasks.js';
+import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../store/dead-tasks.js';
 import { readFinished } from '../store/finished-tasks.js';
 import { readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
+import { readHolds } from '../store/thread-holds.js';
+import { threadKeyOf } from '../store/threads.js';
 import { isoTime } from '../time-text.js';
 
 /** Lists, restarts and deletes dead tasks. */
@@ -80,6 +82,7 @@ export class DeadTasksService {
     const visible = [...dead.values()]
       .filter((task) => queues.has(task.queueId) && coversQueue(audit.caller, queueNameOf(task)))
       .toSorted(compareMembers);
+    if (request.scheduledAt !== undefined) await checkPostponement(sql, visible, audit.caller);
     const inserted =
       visible.length === 0
         ? null
@@ -119,6 +122,21 @@ export class DeadTasksService {
     );
   }
 }
+
+/** A retry in front that is postponed holds up the members of every queue (R23). Throws `forbidden`. */
+const checkPostponement = async (
+  sql: Sql,
+  dead: readonly DeadTaskRecord[],
+  caller: Caller,
+): Promise<void> => {
+  if (caller.sharesThreads) return;
+  const holds = await readHolds(
+    sql,
+    dead.flatMap(({ threadId }) => (threadId === null ? [] : threadKeyOf(0, threadId))),
+  );
+  const holdingIds = new Set([...holds.values()].map(({ deadTaskId }) => deadTaskId));
+  if (dead.some(({ id }) => holdingIds.has(id))) requireSharedThreads(caller);
+};
 
 /** The new ids of tasks that were restarted before and that the caller may read. */
 const readSuccessors = async (

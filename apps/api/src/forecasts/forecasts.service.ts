@@ -159,6 +159,8 @@ const selectThread = async (
       throw new SpoolError('conflict', `No death holds thread "${threadId}".`);
     const dead = await readTask(sql, hold.deadTaskId);
     if (dead?.state === 'DEAD') tasks.push(dead);
+    else if (action === 'retry')
+      throw new SpoolError('conflict', `Task ${hold.deadTaskId} is not in the DLQ, so it cannot be retried.`);
   }
   return {
     tasks,

@@ -342,7 +342,8 @@ const commandIn = async (
   if (before === null) throw operationNotFound(id);
   await toVisibleResponse(sql, before, audit.caller);
   // The threads of an operation were checked for its creator only.
-  if (canHoldUpOthers(before.action) && before.createdBy !== audit.caller.name)
+  const restores = command === 'undo' && before.action === 'cancel';
+  if ((restores || canHoldUpOthers(before.action)) && before.createdBy !== audit.caller.name)
     requireSharedThreads(audit.caller);
   const counts = (await readOperationCounts(sql, [id])).get(id);
   if (counts === undefined) throw operationNotFound(id);

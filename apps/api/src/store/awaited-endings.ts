@@ -52,9 +52,14 @@ export const readAwaitedEnding = async (
   return row === undefined ? null : { task: JSON.parse(row.record) as TaskRecord, texts: row };
 };
 
+/** Deletes the copies of tasks that are live again. */
+export const deleteAwaitedEndings = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(...deleteEndings(ids));
+};
+
 /** Deletes up to `limit` expired copies; returns how many. */
 export const pruneAwaitedEndings = async (sql: Sql, limit: number): Promise<number> => {
   const ids = idsOf(await sql.rows<{ id: string }>(selectExpired, [limit]));
-  if (ids.length > 0) sql.defer(...deleteEndings(ids));
+  deleteAwaitedEndings(sql, ids);
   return ids.length;
 };

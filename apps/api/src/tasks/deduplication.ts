@@ -63,7 +63,7 @@ export const applyDedupKeys = async (
   // The threads of new and of replaced tasks are locked in one order, before any task.
   const threads = unreplaced.fresh.flatMap((task) => threadOf(task, queue) ?? []);
   if (threads.length > 0) lockOrCreateThreads(transaction.sql, threads);
-  const replaced = await replaceWaiting(transaction, candidates);
+  const replaced = await replaceWaiting(transaction, queue, candidates);
   for (const { id, task } of replaced) known.set(keyOf(task), { taskId: id, digest: null });
   return { ...sortByKeys(tasks, known), replaced };
 };
@@ -116,13 +116,16 @@ export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   });
 };
 
-/** Replaces those of the tasks with these ids that have not started. */
+/** Replaces those of the tasks with these ids that have not started, and were not moved to another queue. */
 const replaceWaiting = async (
   transaction: TaskTransaction,
+  queue: QueueRecord,
   candidates: ReadonlyMap<string, NewTask>,
 ): Promise<StoredTask[]> => {
   const locked = await loadLockedTasks(transaction, [...candidates.keys()], { areLeased: false });
-  const replaced = [...candidates].flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
+  const replaced = [...candidates]
+    .filter(([id]) => locked.tasks.get(id)?.queueId === queue.id)
+    .flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
   const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
   await updatePayloads(transaction.sql, payloads);
   const moves = replaced

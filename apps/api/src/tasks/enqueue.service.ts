@@ -94,6 +94,7 @@ const enqueueOnce = async (
   });
   const repeated = await readRepeated(
     transaction.sql,
+    queueName,
     idsOf(stored.filter((task) => task.deduplicated === true)),
   );
   const tasks = withLastReplacements(call.tasks);
@@ -192,7 +193,11 @@ const enqueueStepwise = async (
 
   const idOf = (source: AcceptedTask): string =>
     source.kind === 'known' ? source.taskId : at(ids, source.index);
-  const repeated = await readRepeated(sql, sources.filter(({ kind }) => kind !== 'new').map(idOf));
+  const repeated = await readRepeated(
+    sql,
+    queue.name,
+    sources.filter(({ kind }) => kind !== 'new').map(idOf),
+  );
   const responses = sources.map((source): EnqueuedTask => {
     const id = idOf(source);
     if (source.kind !== 'new') return repeated.get(id) ?? { id, deduplicated: true };
@@ -281,12 +286,16 @@ const toEnqueuedResponse = (
   payload: new RawJson(task.payload),
 });
 
-/** The first tasks of repeated keys in their present state; deleted ones are missing. */
-const readRepeated = async (sql: Sql, ids: readonly string[]): Promise<Map<string, EnqueuedTask>> => {
+/** The first tasks of repeated keys in their present state; those that were deleted or moved away are missing. */
+const readRepeated = async (
+  sql: Sql,
+  queueName: string,
+  ids: readonly string[],
+): Promise<Map<string, EnqueuedTask>> => {
   const responses = new Map<string, EnqueuedTask>();
   for (const id of new Set(ids)) {
     const whole = await readWholeTask(sql, id);
-    if (whole === null) continue;
+    if (whole?.task.queue !== queueName) continue;
     responses.set(id, { ...toTaskResponse(whole.task, whole.texts), deduplicated: true });
   }
   return responses;

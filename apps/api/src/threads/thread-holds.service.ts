@@ -20,7 +20,13 @@ import { toHoldResponse } from '../http/task-presenter.js';
 import { SpoolError, threadNotFound, validationFailed } from '../spool-error.js';
 import { type AuditedAction, recordAudit } from '../store/audit-log.js';
 import { markChanged } from '../store/changes.js';
-import { readQueues, threadKeysOf, threadScopeNamed, visibleQueueIds } from '../store/queues.js';
+import {
+  readQueues,
+  threadKeysOf,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
 import { findExpiredHolds, type HoldRecord, readHolds, selectHolds } from '../store/thread-holds.js';
 import { findQueueOfMember } from '../store/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../store/threads.js';
@@ -81,7 +87,8 @@ export class ThreadHoldsService {
         throw validationFailed([{ path: '/until', message }]);
       }
       if (present !== null && present.deadTaskId !== null) return present;
-      const heldAtMs = present?.heldAtMs ?? nowMs;
+      // An operation knows a hold by its time: it must not end one that has replaced it (R28).
+      const heldAtMs = Math.max(nowMs, (present?.heldAtMs ?? 0) + 1);
       return {
         ...thread,
         reason,
@@ -197,8 +204,10 @@ const resolveDeath = async (
       `The death of task ${id} holds the thread now: look at that task first.`,
     );
   const { dead, queues } = await lockForRestart(transaction.sql, [id]);
-  // A restart ends the hold itself.
-  await changeHold(transaction, thread, (present) => (action === 'retry' ? present : null));
+  // A restart ends the hold itself, unless its queue has other threads by now.
+  const returns =
+    action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
+  await changeHold(transaction, thread, (present) => (returns ? present : null));
   if (action === 'drop') await deleteDeadTasks(transaction, [...dead.values()]);
   if (action !== 'retry') return {};
   if (dead.size === 0)

@@ -363,3 +363,39 @@ describe('An operation on threads (R28)', () => {
     expect((await spool.callWith(key)('POST', `/v1/operations/${held.id}/undo`)).status).toBe(403);
   });
 });
+
+describe('A task that operations have changed', () => {
+  const carryOut = async (order: OperationInput) =>
+    operations.untilState((await operations.create(order)).id, 'completed');
+
+  it('is out of the reach of its old queue after a move', async () => {
+    const [queue, toQueue] = [await stage.makeQueue(), await stage.makeQueue()];
+    const sent = { payload: 1, dedupKey: 'once' };
+    const { id } = await tasks.enqueue(queue, sent);
+    const filter = { ids: [id] };
+    const first = await carryOut({ action: 'cancel', filter });
+    await carryOut({ action: 'restore', filter });
+    await carryOut({ action: 'move', filter, toQueue });
+    expect((await spool.call('POST', `/v1/queues/${queue}/tasks`, sent)).body).toEqual({
+      id,
+      deduplicated: true,
+    });
+    await tasks.enqueue(queue, { ...sent, payload: 2, dedupMode: 'replace' });
+    await carryOut({ action: 'cancel', filter });
+    await operations.command(first.id, 'undo');
+    await operations.until(first.id, 'undone', ({ undo }) => undo === 'completed');
+    expect(await tasks.task(id)).toMatchObject({ state: 'CANCELLED', payload: 1 });
+  });
+
+  it('can be awaited again after a restore', async () => {
+    const queue = await tasks.makeQueue({ retention: { completedMs: 0 } });
+    const { id } = await tasks.enqueue(queue, { awaited: true });
+    for (const action of ['cancel', 'restore'] as const) await carryOut({ action, filter: { queue } });
+    const wait = async () => (await spool.call('GET', `/v1/tasks/${id}?waitMs=1`)).body['state'];
+    expect([await wait(), await workOff(tasks, queue), await wait()]).toEqual([
+      'ENQUEUED',
+      [id],
+      'COMPLETED',
+    ]);
+  });
+});

@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { forecast, heldThreadPage, nextTasks, type Page, type ThreadRun } from '@spool/contracts';
+import {
+  createdApiKey,
+  forecast,
+  heldThreadPage,
+  nextTasks,
+  type Page,
+  type ThreadRun,
+} from '@spool/contracts';
 import { repair } from '../../src/core/repair.js';
 import { TaskTransactions } from '../../src/core/task-transactions.js';
 import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads.js';
@@ -154,7 +161,16 @@ describe('R23: a death that holds its thread', () => {
     await here.takeOne(queue);
     await lapseAtOnce(spool, [a]);
     await until('the death', async () => (await here.task(a)).state === 'DEAD');
+    const key = await here.call('POST', '/v1/api-keys', {
+      name: 'own',
+      scopes: ['operate'],
+      sharesThreads: false,
+    });
+    const postponed = { ids: [a], scheduledAt: '2100-01-01T00:00:00Z' };
+    const restricted = spool.callWith(readAnswer(createdApiKey, 201, key).key);
+    expect((await restricted('POST', '/v1/dead-tasks/restart', postponed)).status).toBe(403);
     await here.deleteDead([a]);
+    expect((await here.call('POST', '/v1/forecast', { action: 'retry', threadId })).status).toBe(409);
     expect(await refusalOf(`${threadId}/resolve`, { action: 'retry' })).toBe('conflict');
     expect(await drain(queue)).toBe('');
   });

@@ -67,7 +67,10 @@ const toCancelled: Transition = async (transaction, all) => {
 };
 
 const toEnqueued: Transition = async (transaction, all) => {
-  const restored = await restoreCancelled(transaction, taskIdsOf(all));
+  const restored = await restoreCancelled(
+    transaction,
+    new Map(all.map(({ taskId, queueId }) => [taskId, queueId])),
+  );
   const gone = all.filter(({ taskId }) => !restored.has(taskId));
   return {
     changed: all.filter(({ taskId }) => restored.has(taskId)),
