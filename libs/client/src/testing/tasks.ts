@@ -205,7 +205,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   const { scheduledAt: requestedAtMs = null, payload = dead.fields.payload } = request;
   const scheduledAt =
     dead.thread?.hold?.deadTaskId === id
-      ? scheduleRetryInFront(requestedAtMs, dead)
+      ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
       : scheduleRestart(requestedAtMs, store.nowMs);
   dead.state = 'RESTARTED';
   dead.links.restartedAs = insert(
