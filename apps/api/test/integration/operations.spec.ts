@@ -34,7 +34,7 @@ describe('A bulk restart', () => {
     expect(ended).toMatchObject({ total: 2_500, done: 2_500, failed: 0 });
     expect(ended.verified).toEqual({ passed: 0, failedAgain: 0, deleted: 0, waiting: 2_500 });
     const covered = await operations.allTasks(begun.id);
-    expect(covered.map(({ id }) => id).toSorted()).toEqual(before.toSorted());
+    expect(covered.map(({ id }) => String(id)).toSorted()).toEqual(before.toSorted());
     const ran = await workOff(tasks, queue);
     expect(ran.toSorted()).toEqual(covered.map(({ newId }) => newId ?? '').toSorted());
     expect((await tasks.deadTasks({ queue, limit: '200' })).map(({ id }) => id).toSorted()).toEqual(
@@ -72,7 +72,7 @@ describe('A bulk restart', () => {
     expect(
       covered
         .flat()
-        .map(({ id }) => id)
+        .map(({ id }) => String(id))
         .toSorted(),
     ).toEqual(ids.toSorted());
   });
@@ -414,7 +414,7 @@ describe('An undo', () => {
     expect(await stateOf(startedFrom)).toBe('RESTARTED');
     expect(await tasks.takeOne(queue)).toMatchObject({ id: waiting.id });
     const listedUndone = (await operations.tasks(id, '?outcome=undone')).items;
-    expect(listedUndone.map((one) => one.id).toSorted()).toEqual(back.toSorted());
+    expect(listedUndone.map((one) => String(one.id)).toSorted()).toEqual(back.toSorted());
     for (const { newId } of listedUndone)
       expect((await stage.spool.call('GET', `/v1/tasks/${newId}`)).status).toBe(404);
     // They can be restarted again.
