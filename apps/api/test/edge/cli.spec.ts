@@ -176,8 +176,8 @@ const readExamples = async (): Promise<string[]> => {
 describe('docs/cli.md', () => {
   it('has examples that work in their order', async () => {
     const examples = await readExamples();
-    expect(examples).toHaveLength(4);
-    const [queues = '', many = '', dead = '', administration = ''] = examples;
+    expect(examples).toHaveLength(6);
+    const [queues = '', many = '', dead = '', holds = '', bulk = '', administration = ''] = examples;
     expect(await runShell(queues)).toContain('customer-42');
     const enqueued = await runShell(many);
     expect(enqueued).toMatch(
@@ -192,8 +192,14 @@ describe('docs/cli.md', () => {
     await workUntil(tasks, restarting);
     expect(await restarting).toMatch(/This would restart 4 dead tasks/);
     expect(await restarting).toMatch(/Operation \d+: 4 tasks restarted/);
+
+    await tasks.putQueue('ledger', { onDeath: 'hold' });
+    await tasks.enqueue('ledger', { threadId: 'ledger-7' });
+    await tasks.fail(await tasks.dequeue('ledger'), died);
+    expect(await runShell(holds)).toContain('ledger-7 goes on with task');
+    expect(await runShell(bulk)).toMatch(/1 thread held[^]*1 thread released[^]*1 task deleted/);
     expect(await runShell(administration)).toMatch(/spool_[0-9a-f]+_/);
-  });
+  }, 300_000);
 
   it('has completions for bash', async () => {
     const complete = (...words: string[]): string => `
@@ -209,7 +215,7 @@ describe('docs/cli.md', () => {
     expect((await runShell(script)).trim().split('\n')).toEqual([
       'queues queue',
       'resolve reopen restart',
-      '--keepalive-timeout --keep-completed --keep-dead',
+      '--keepalive-timeout --keep-completed --keep-dead --keep-cancelled',
       'tabbed',
       'tabbed',
     ]);
