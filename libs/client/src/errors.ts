@@ -84,8 +84,16 @@ export class SpoolTimeoutError extends Error {
 
   override readonly name = 'SpoolTimeoutError';
 
-  constructor(readonly timeoutMs: number) {
-    super(`No response within ${timeoutMs} ms.`);
+  /** `taskId` is set when the time ran out in a wait for that task. */
+  constructor(
+    readonly timeoutMs: number,
+    readonly taskId: string | null = null,
+  ) {
+    super(
+      taskId === null
+        ? `No response within ${timeoutMs} ms.`
+        : `No end of task ${taskId} was seen within ${timeoutMs} ms. Wait for it again; do not enqueue it again.`,
+    );
   }
 }
 

@@ -58,14 +58,18 @@ export class Tasks {
     const longestCallMs = this.transport.timeoutWithWait(limits.waitMs, {});
     for (let leftMs = timeoutMs; leftMs > 0; leftMs = Math.ceil(endsAtMs - performance.now())) {
       const call = { ...options, timeoutMs: Math.min(leftMs, longestCallMs) };
-      const task = await this.transport.call(routes.getTask, request, call);
+      const task = await this.transport.call(routes.getTask, request, call).catch((error: unknown) => {
+        throw error instanceof SpoolTimeoutError
+          ? new SpoolTimeoutError(leftMs > longestCallMs ? longestCallMs : timeoutMs, id)
+          : error;
+      });
       if (!isLive(task.state)) return task;
       await wait(betweenWaitsMs, options.signal);
     }
-    throw new SpoolTimeoutError(timeoutMs);
+    throw new SpoolTimeoutError(timeoutMs, id);
   }
 
-  /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. A timeout leaves the task. */
+  /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. A timeout has its `taskId`. */
   async enqueueAndWait<Payload>(queue: string, task: NewTask<Payload>, options?: CallOptions) {
     const { id } = await this.enqueue<unknown>(queue, { ...task, awaited: true }, options);
     return await this.waitFor(id, options);

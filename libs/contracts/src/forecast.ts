@@ -74,7 +74,8 @@ export const forecastRequest = z
       context.addIssue({ code: 'custom', path: [name], message });
     for (const name of neededMembers[action])
       if (request[name] === undefined) refuse(name, `"${action}" needs "${name}".`);
-    refuseOtherFilters(request, action === 'restart' ? 'dead task' : 'enqueued task', context);
+    if (!resolution.safeParse(action).success)
+      refuseOtherFilters(request, action === 'restart' ? 'dead task' : 'enqueued task', context);
     if (action !== 'restart' && filter?.ids !== undefined && Object.keys(filter).length > 1)
       refuse('filter', 'Select live tasks by "ids" or by other filters, not by both.');
     const selections = [ids, request.threadId, filter].filter((selection) => selection !== undefined);

@@ -104,7 +104,9 @@ describe('A read with waitMs', () => {
     const queue = await here.makeQueue(unretained);
     const ended = client().tasks.enqueueAndWait(queue, { payload: 1 });
     const task = await elsewhere.takeOne(queue, { waitMs: limits.waitMs });
-    await expect(client().tasks.waitFor(task.id, { timeoutMs: 100 })).rejects.toThrow(SpoolTimeoutError);
+    await expect(client().tasks.waitFor(task.id, { timeoutMs: 100 })).rejects.toThrow(
+      new SpoolTimeoutError(100, task.id),
+    );
     await elsewhere.complete([task], { result: 2 });
     expect(await ended).toMatchObject({ state: 'COMPLETED', result: 2 });
   });

@@ -270,7 +270,7 @@ const describeSlots = (used: number, most: number | undefined): string =>
 
 /** The use of a queue's limits (L7); nothing for a queue without limits. */
 const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
-  if (queue.limitUsage === undefined) return null;
+  if (queue.limitUsage === undefined || Object.keys(queue.limits).length === 0) return null;
   const { inProgress, rateFreeAt, busiestKeys } = queue.limitUsage;
   const { maxInProgress, rate, perKey } = queue.limits;
   return (
