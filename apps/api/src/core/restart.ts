@@ -1,3 +1,4 @@
+import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 import {
   type DeadTaskRecord,
@@ -6,7 +7,14 @@ import {
   readDead,
   readDeadPayloads,
 } from '../store/dead-tasks.js';
-import { deleteFinished, insertRestarted, lockFinished, returnToDead } from '../store/finished-tasks.js';
+import {
+  deleteFinished,
+  insertRestarted,
+  type FinishedRecord,
+  lockFinished,
+  readFinished,
+  returnToDead,
+} from '../store/finished-tasks.js';
 import { type CoveredTask, storeUndone } from '../store/operation-tasks.js';
 import { lockQueueShared, type QueueRecord, readQueues, threadScopeOf } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
@@ -37,6 +45,20 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
     if (queue !== null) queues.set(queue.id, queue);
   }
   return { dead: await lockDead(sql, [...seen.keys()]), queues };
+};
+
+/** Reads what became of tasks that were not in the DLQ. Throws {@link TransactionConflict} when an undo has returned one. */
+export const readDeparted = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, FinishedRecord>> => {
+  const finished = await readFinished(sql, ids);
+  const returned = await readDead(
+    sql,
+    ids.filter((id) => !finished.has(id)),
+  );
+  if (returned.size > 0) throw new TransactionConflict('A task entered the DLQ meanwhile.');
+  return finished;
 };
 
 /** The changes that a restart makes to a task (R9). */

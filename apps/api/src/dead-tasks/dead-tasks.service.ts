@@ -12,7 +12,7 @@ import {
 import { compareMembers } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { deleteDeadTasks } from '../core/delete.js';
-import { lockForRestart, restartDead } from '../core/restart.js';
+import { lockForRestart, readDeparted, restartDead } from '../core/restart.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -22,7 +22,6 @@ import { toDeadTaskResponse } from '../http/task-presenter.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { selectDeadTasks } from '../store/dead-task-search.js';
 import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../store/dead-tasks.js';
-import { readFinished } from '../store/finished-tasks.js';
 import { readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { readHolds } from '../store/thread-holds.js';
 import { threadKeyOf } from '../store/threads.js';
@@ -100,7 +99,11 @@ export class DeadTasksService {
         ...(request.payload === undefined ? {} : { payloadReplaced: true }),
       },
     });
-    const earlier = await readSuccessors(sql, request.ids, audit.caller);
+    const earlier = await readSuccessors(
+      sql,
+      request.ids.filter((id) => !dead.has(id)),
+      audit.caller,
+    );
     const unreported = new Map(newIds);
     return request.ids.map((id): RestartResult | ItemRefusal => {
       const newId = newIds.get(id) ?? earlier.get(id);
@@ -144,7 +147,7 @@ const readSuccessors = async (
   ids: readonly string[],
   caller: Caller,
 ): Promise<Map<string, string>> => {
-  const finished = [...(await readFinished(sql, ids))];
+  const finished = [...(await readDeparted(sql, ids))];
   const queues = await readVisibleQueues(
     sql,
     finished.map(([, { queueId }]) => queueId),

@@ -1,13 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
-import { TaskTransactions } from '../../src/core/task-transactions.js';
+import { Notifier } from '../../src/core/notifier.js';
+import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
 import type { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
+import { DeadTasksService } from '../../src/dead-tasks/dead-tasks.service.js';
 import { Cursors } from '../../src/http/cursor.js';
+import { Redaction } from '../../src/http/redaction.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 import { TasksService } from '../../src/tasks/tasks.service.js';
 import { ThreadsService } from '../../src/threads/threads.service.js';
-import { testCaller } from '../support/callers.js';
+import { testAuditContext, testCaller } from '../support/callers.js';
 import { happeningAfter } from '../support/interruptions.js';
+import { OperationCalls } from '../support/operation-calls.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
@@ -15,11 +19,11 @@ const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);
 const everyone = testCaller(['read']);
 
-/** The database, in which something happens after the first statement of a read that matches. */
+/** The database, in which something happens after the first statement that matches. */
 const overtaken = (moment: RegExp, happen: () => Promise<unknown>): Database =>
   new Proxy(spool.database, {
     get: (target, name) => {
-      if (name !== 'read' && name !== 'readSnapshot') return Reflect.get(target, name);
+      if (name !== 'read' && name !== 'readSnapshot' && name !== 'write') return Reflect.get(target, name);
       return (work: (sql: Sql) => Promise<unknown>) =>
         target[name]((sql) => work(happeningAfter(sql, (statement) => moment.test(statement), happen)));
     },
@@ -82,5 +86,41 @@ describe('A read of several tables', () => {
     expect(items).toEqual([
       expect.objectContaining({ inProgress: expect.objectContaining({ id: held.id }) }),
     ]);
+  });
+});
+
+describe('A task that an undo brings back between the reads of two tables', () => {
+  const operations = new OperationCalls(spool.call);
+
+  /** Carries an action out. Returns the parts of a service in whose transaction it is undone. */
+  const undoneAfter = async (moment: RegExp, action: 'restart' | 'cancel', queue: string) => {
+    const { id } = await operations.create({ action, filter: { queue } });
+    await operations.untilState(id, 'completed');
+    const undo = async () => {
+      await operations.command(id, 'undo');
+      await operations.until(id, 'undone', ({ undone }) => undone === 1);
+    };
+    let undoing: Promise<void> | undefined;
+    const database = overtaken(moment, () => (undoing ??= undo()));
+    const { app } = spool.application;
+    return {
+      app,
+      transactions: new TaskTransactions(database, app.get(Notifier), app.get(QueueStatsRecorder)),
+    };
+  };
+
+  it('R9: is found by a restart', async () => {
+    const { queue, held } = await setUpHeld();
+    await calls.fail([held], { retryable: false });
+    const { app, transactions } = await undoneAfter(/dead_tasks d/, 'restart', queue);
+    const service = new DeadTasksService(spool.database, transactions, app.get(Redaction), app.get(Cursors));
+    expect(await service.restart({ ids: [held.id] }, testAuditContext())).toMatchObject([{ status: 'ok' }]);
+  });
+
+  it('R8: is found by a deletion', async () => {
+    const { id, queue } = await calls.enqueue(await calls.makeQueue());
+    const { app, transactions } = await undoneAfter(lookAtLive, 'cancel', queue);
+    const service = new TasksService(spool.database, transactions, app.get(WorkersSeen), app.get(Cursors));
+    expect(await service.deleteMany([id], testAuditContext())).toEqual([{ id, status: 'ok' }]);
   });
 });

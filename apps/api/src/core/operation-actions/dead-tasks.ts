@@ -1,10 +1,9 @@
 import { countWithin } from '../../batches.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks.js';
-import { readFinished } from '../../store/finished-tasks.js';
 import type { CoveredTask, TaskOutcome } from '../../store/operation-tasks.js';
 import { deleteDeadTasks } from '../delete.js';
-import { lockForRestart, restartDead, undoRestarts } from '../restart.js';
+import { lockForRestart, readDeparted, restartDead, undoRestarts } from '../restart.js';
 import { type Action, failureOf, outcomeOf, taskIdsOf } from './action.js';
 
 /** The payloads of one transaction. */
@@ -60,7 +59,7 @@ const goneOutcomes = async (
   dead: ReadonlyMap<string, DeadTaskRecord>,
 ): Promise<TaskOutcome[]> => {
   const gone = pending.filter(({ taskId }) => !dead.has(taskId));
-  const finished = await readFinished(sql, taskIdsOf(gone));
+  const finished = await readDeparted(sql, taskIdsOf(gone));
   return gone.map((covered) => {
     const record = finished.get(covered.taskId);
     return record?.state === 'RESTARTED'
