@@ -182,7 +182,11 @@ export class StatementProxy {
     });
     toServer.on('data', (chunk: Buffer) => {
       if (!connection.dropsResponse) fromClient.write(chunk);
-      else this.cut(connection);
+      // The server may still run the rest of the packet. It closes its side after that.
+      else toServer.end();
+    });
+    toServer.prependOnceListener('close', () => {
+      if (connection.dropsResponse && this.connections.has(connection)) this.cut(connection);
     });
   }
 
