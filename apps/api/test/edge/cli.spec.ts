@@ -177,7 +177,7 @@ describe('docs/cli.md', () => {
   it('has examples that work in their order', async () => {
     const examples = await readExamples();
     expect(examples).toHaveLength(6);
-    const [queues = '', many = '', dead = '', holds = '', bulk = '', administration = ''] = examples;
+    const [queues = '', many = '', dead = '', , , administration = ''] = examples;
     expect(await runShell(queues)).toContain('customer-42');
     const enqueued = await runShell(many);
     expect(enqueued).toMatch(
@@ -192,14 +192,19 @@ describe('docs/cli.md', () => {
     await workUntil(tasks, restarting);
     expect(await restarting).toMatch(/This would restart 4 dead tasks/);
     expect(await restarting).toMatch(/Operation \d+: 4 tasks restarted/);
+    expect(await runShell(administration)).toMatch(/spool_[0-9a-f]+_/);
+  });
 
+  it('has examples of holds and bulk actions that work', async () => {
+    const [holds = '', bulk = ''] = (await readExamples()).slice(3);
+    const tasks = new TaskCalls(spool.call);
+    await tasks.putQueue('orders');
     await tasks.putQueue('ledger', { onDeath: 'hold' });
     await tasks.enqueue('ledger', { threadId: 'ledger-7' });
-    await tasks.fail(await tasks.dequeue('ledger'), died);
+    await tasks.fail(await tasks.dequeue('ledger'), { retryable: false });
     expect(await runShell(holds)).toContain('ledger-7 goes on with task');
     expect(await runShell(bulk)).toMatch(/1 thread held[^]*1 thread released[^]*1 task deleted/);
-    expect(await runShell(administration)).toMatch(/spool_[0-9a-f]+_/);
-  }, 300_000);
+  });
 
   it('has completions for bash', async () => {
     const complete = (...words: string[]): string => `
