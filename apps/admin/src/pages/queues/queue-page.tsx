@@ -270,14 +270,14 @@ const describeSlots = (used: number, most: number | undefined): string =>
 
 /** The use of a queue's limits (L7); nothing for a queue without limits. */
 const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
-  if (queue.limitUsage === undefined || Object.keys(queue.limits).length === 0) return null;
+  if (queue.limitUsage === undefined) return null;
   const { inProgress, rateFreeAt, busiestKeys } = queue.limitUsage;
   const { maxInProgress, rate, perKey } = queue.limits;
   return (
     <Section title="Limits">
       <Facts
         facts={{
-          'In progress': describeSlots(inProgress, maxInProgress),
+          'In progress': Object.keys(queue.limits).length > 0 && describeSlots(inProgress, maxInProgress),
           Breaker: queue.breaker && describeBreaker(queue.breaker),
           'Ramp ends': queue.breakerStatus?.rampUntil && <RelativeTime at={queue.breakerStatus.rampUntil} />,
           Rate: describeRate(rate),
