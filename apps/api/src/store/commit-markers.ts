@@ -11,6 +11,8 @@ const selectGenerated = `
 const selectMarker = 'SELECT first_id, id_step FROM transaction_marks WHERE mark = ?';
 const insertMarkerAndCheck = 'INSERT INTO transaction_marks (mark, made_at) VALUES (?, NOW(3)), (?, NOW(3))';
 const countMarkers = 'SELECT COUNT(*) AS count FROM transaction_marks WHERE mark = ?';
+const selectFutureMarker = `
+  SELECT 1 FROM transaction_marks FORCE INDEX (transaction_marks_by_age) WHERE made_at > NOW(3) LIMIT 1`;
 const deleteOldMarkers = `
   DELETE FROM transaction_marks WHERE made_at < NOW(3) - INTERVAL 10 MINUTE ORDER BY made_at LIMIT ?`;
 
@@ -104,6 +106,10 @@ export class CommitMarkerCheck {
     }
   }
 }
+
+/** Whether the database's clock is behind a time at which a transaction was committed. */
+export const hasClockSteppedBack = async (sql: Sql): Promise<boolean> =>
+  (await sql.rows(selectFutureMarker)).length > 0;
 
 /** Deletes markers that no check needs any more; returns how many. */
 export const pruneCommitMarkers = async (sql: Sql, limit: number): Promise<number> =>

@@ -1,8 +1,9 @@
 import type { QueueCounts } from '@spool/contracts';
 import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { readLanesWithFuture } from './lanes.js';
 import { leaseKeyOfTask } from './leases.js';
-import { fromMainLane, readOldestReady } from './ready-index.js';
+import { readOldestReady } from './ready-index.js';
 import { readClock, selectEach } from './sql.js';
 
 /** How many tasks of a queue are in each place. Live tasks that neither wait nor are in progress are eligible. */
@@ -223,10 +224,10 @@ export interface CountedQueue {
 }
 
 /** Counts the tasks that are not due yet, by phase: an index-only walk along the ends of the ready index. */
-const countFuture = `
+const countFuture = (inLanes: string): string => `
   SELECT /* scan: every task that is not due is counted (ADR 5) */ ? AS queue_id,
     COALESCE(SUM(attempt = 0), 0) AS scheduled, COALESCE(SUM(attempt > 0), 0) AS backoff
-  ${fromMainLane} AND ready_at > ?`;
+  FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND ${inLanes} AND ready_at > ?`;
 
 interface FutureRow {
   queue_id: number | string;
@@ -245,13 +246,16 @@ export const countQueues = async (
   queueIds: readonly number[],
 ): Promise<Map<number, CountedQueue>> => {
   if (queueIds.length === 0) return new Map();
-  const countedAtMs = await readClock(sql);
-  const totals = await readCounters(sql, queueIds);
+  const [inLanes, countedAtMs, totals] = await Promise.all([
+    readLanesWithFuture(sql),
+    readClock(sql),
+    readCounters(sql, queueIds),
+  ]);
   const now = new Date(countedAtMs);
   const [rows, oldestMs] = await Promise.all([
     selectEach<FutureRow>(
       sql,
-      countFuture,
+      countFuture(inLanes),
       queueIds.map((id) => [id, id, now]),
     ),
     readOldestReady(

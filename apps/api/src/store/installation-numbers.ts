@@ -3,9 +3,9 @@ import type { OpenBreaker } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { readBreakers } from './breakers.js';
 import { type CounterTotals, readCounters } from './counters.js';
-import { fromParked } from './lanes.js';
+import { fromParked, readLanesWithFuture } from './lanes.js';
 import { readQueues } from './queues.js';
-import { fromFirstReady, fromMainLane, readOldestReady } from './ready-index.js';
+import { fromFirstReady, readOldestReady } from './ready-index.js';
 import { countLateSchedules } from './schedules.js';
 import { readClock, selectEach } from './sql.js';
 import { countHolds, type HoldCounts, noHolds } from './thread-holds.js';
@@ -61,12 +61,13 @@ const mostLate = 1_000;
 const selectQueues = 'SELECT id, name, paused, had_limits FROM queues ORDER BY id';
 const selectSchemaVersion = 'SELECT /* scan: every migration */ MAX(timestamp) AS version FROM migrations';
 /** Walks the main lane of a queue from now in both directions, and its workers. */
-const walkQueue = `
+const walkQueue = (inLanes: string): string => `
   SELECT ? AS queue_id,
     (SELECT COUNT(*) FROM (SELECT 1 ${fromFirstReady}) r) AS ready,
     (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(attempt > 0), 0)) FROM (
-      SELECT attempt ${fromMainLane} AND ready_at > NOW(3) LIMIT ?) f) AS future,
-    (SELECT COUNT(*) FROM (SELECT 1 ${fromParked} LIMIT ?) p) AS parked,
+      SELECT attempt FROM tasks FORCE INDEX (tasks_ready)
+      WHERE queue_id = ? AND ${inLanes} AND ready_at > NOW(3) LIMIT ?) f) AS future,
+    (SELECT COUNT(*) FROM (SELECT ready_at ${fromParked} LIMIT ?) p WHERE ready_at <= NOW(3)) AS parked,
     (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(takes_all), 0)) FROM (
       SELECT types IS NULL AS takes_all FROM workers FORCE INDEX (workers_by_queue)
       WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`;
@@ -110,9 +111,10 @@ export const walkEligible = async (
   queueIds: readonly number[],
   limit: number,
 ): Promise<Map<number, EligibleWalk>> => {
+  if (queueIds.length === 0) return new Map();
   const rows = await selectEach<WalkRow>(
     sql,
-    walkQueue,
+    walkQueue(await readLanesWithFuture(sql)),
     queueIds.map((id) => [id, id, limit, id, limit, id, limit, id, limit]),
   );
   const readyOf = ({ ready, parked }: WalkRow): number => Number(ready) + Number(parked);

@@ -1,7 +1,9 @@
 import type { ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { hasClockSteppedBack } from './commit-markers.js';
 import {
   fromReadyAfter,
+  inMainLane,
   isAfterPosition,
   isDue,
   positionColumns,
@@ -62,6 +64,12 @@ export const fromParked = "FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id =
 export const isOutsideItsLane = `t.lane <> '' AND t.ready_at IS NOT NULL AND NOT EXISTS (
   SELECT 1 FROM lanes n FORCE INDEX (PRIMARY) WHERE n.queue_id = t.queue_id AND n.lane = t.lane
   AND (n.ready_priority, n.ready_at, n.id) <= (t.ready_priority, t.ready_at, t.id))`;
+
+/** The condition for the lanes that can have tasks which are not due. A task was due when it was parked (R15). */
+export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
+  (await hasClockSteppedBack(sql))
+    ? `/* scan: parked tasks, until the clock has caught up */ (${inMainLane} OR lane > '')`
+    : inMainLane;
 
 const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), ...positionOf(row) });
 

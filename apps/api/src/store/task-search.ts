@@ -3,6 +3,7 @@ import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { searchBudgetMs } from './dead-task-search.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
+import { readLanesWithFuture } from './lanes.js';
 import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
@@ -210,13 +211,20 @@ const read = (
 };
 
 /** The ranges of the ready index that hold a phase; the other conditions of the phase are checked row by row. */
-const indexedPhases: Readonly<Record<NonNullable<TaskQuery['phase']>, string>> = {
-  paused: 'TRUE',
-  waiting: `${inMainLane} AND ready_at IS NULL`,
-  backoff: `${inMainLane} AND ready_at > NOW(3)`,
-  scheduled: `${inMainLane} AND ready_at > NOW(3)`,
-  ready: `(${inMainLane} AND ${isDue} OR lane > '')`,
+const rangesOfPhase = async (sql: Sql, phase: NonNullable<TaskQuery['phase']>): Promise<string> => {
+  switch (phase) {
+    case 'paused':
+      return 'TRUE';
+    case 'waiting':
+      return `${inMainLane} AND ready_at IS NULL`;
+    case 'backoff':
+    case 'scheduled':
+      return `${await readLanesWithFuture(sql)} AND ready_at > NOW(3)`;
+    case 'ready':
+      return `(${inMainLane} AND ${isDue} OR lane > '')`;
+  }
 };
+
 const threadIndexes = { tasks: 'tasks_line', dead_tasks: 'dead_tasks_by_thread', finished_tasks: null };
 const queueIndexes = {
   tasks: 'tasks_ready',
@@ -225,10 +233,11 @@ const queueIndexes = {
 };
 
 /** The narrowest index that finds the selected tasks of a table, with the ranges to read; null for none. */
-const indexOf = (
+const indexOf = async (
+  sql: Sql,
   table: TaskTable,
   { queueIds, threadKeys, state, phase, workerId }: TaskSelection,
-): { readonly from: string; readonly ranges: readonly Condition[]; readonly id?: string } | null => {
+): Promise<{ readonly from: string; readonly ranges: readonly Condition[]; readonly id?: string } | null> => {
   if (table === 'tasks' && (state === 'IN_PROGRESS' || workerId !== undefined)) {
     const unexpired: Condition = ['expires_at > ?', new Date(0)];
     return { from: 'leases FORCE INDEX (leases_by_expiry)', ranges: [unexpired], id: 'task_id' };
@@ -240,7 +249,7 @@ const indexOf = (
   }
   if (queueIds === null) return null;
   const ranges: Condition[] = [['queue_id IN (?)', queueIds]];
-  if (table === 'tasks' && phase !== undefined) ranges.push([indexedPhases[phase]]);
+  if (table === 'tasks' && phase !== undefined) ranges.push([await rangesOfPhase(sql, phase)]);
   if (table === 'finished_tasks' && isFinishedState(state)) ranges.push(['state = ?', finishedState[state]]);
   return { from: `${table} FORCE INDEX (${queueIndexes[table]})`, ranges };
 };
@@ -254,7 +263,7 @@ const findCandidates = async (
   table: TaskTable,
   selection: TaskSelection,
 ): Promise<readonly string[] | null> => {
-  const index = indexOf(table, selection);
+  const index = await indexOf(sql, table, selection);
   if (index === null) return null;
   const { from, ranges, id = 'id' } = index;
   const rows = await sql.rows<{ id: string }>(

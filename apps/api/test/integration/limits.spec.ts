@@ -4,6 +4,10 @@ import * as fc from 'fast-check';
 import { findInconsistencies, repair } from '../../src/core/repair.js';
 import { TaskTransactions } from '../../src/core/task-transactions.js';
 import { checkConsistency } from '../../src/store/consistency-check.js';
+import { countQueues } from '../../src/store/counters.js';
+import { walkEligible } from '../../src/store/installation-numbers.js';
+import { findQueue } from '../../src/store/queues.js';
+import { searchTasks } from '../../src/store/task-search.js';
 import { countStatements } from '../support/database-faults.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { untilWaiting } from '../support/long-poll.js';
@@ -400,4 +404,25 @@ it('a queue without limits finds fewer tasks than are wanted with one packet, an
   await here.enqueue(queue, { limitKey: 'a' });
   await here.complete(await here.dequeue(queue, { max: 10 }));
   expect(packets()).toBe(1);
+});
+
+it('R15: a parked task is counted and listed as scheduled after the clock steps back', async () => {
+  const queue = await makeQueue({ limits: oneEach });
+  const { id } = await here.enqueue(queue, { limitKey: 'a' });
+  const queueId = (await spool.database.read((sql) => findQueue(sql, queue)))?.id ?? 0;
+  await spool.database.read(async (sql) => {
+    await sql.change('SET timestamp = UNIX_TIMESTAMP() - 3600');
+    try {
+      expect((await countQueues(sql, [queueId])).get(queueId)?.counts).toMatchObject({
+        ready: 0,
+        scheduled: 1,
+      });
+      expect((await walkEligible(sql, [queueId], 10)).get(queueId)).toMatchObject({ ready: 0, future: 1 });
+      const selection = { queueIds: [queueId], threadKeys: null, belowId: null, rows: 10 };
+      const { rows } = await searchTasks(sql, { ...selection, phase: 'scheduled' });
+      expect(idsOf(rows)).toEqual([id]);
+    } finally {
+      await sql.change('SET timestamp = DEFAULT');
+    }
+  });
 });
