@@ -199,8 +199,8 @@ export const controls: readonly Control[] = [
         edits: [
           api(
             'core/claim.js',
-            'if (seen === null || seen.isPaused || wanted === 0)',
-            'if (seen === null || wanted === 0)',
+            'if (seen === null || seen.isPaused || requests.length === 0)',
+            'if (seen === null || requests.length === 0)',
           ),
         ],
       },

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { claimTasks } from '@spool/api/core/claim.js';
+import { systemAuditContext } from '@spool/api/auth/caller.js';
+import type { ClaimedTask } from '@spool/api/core/claim.js';
+import { exchangeTasks } from '@spool/api/core/exchange.js';
 import { type Placement, insertTasks, type ThreadInsert } from '@spool/api/core/insert.js';
-import { loadLockedTasks } from '@spool/api/core/locked-tasks.js';
 import { Notifier } from '@spool/api/core/notifier.js';
-import { changeTasks } from '@spool/api/core/change-tasks.js';
 import { TaskTransactions, QueueStatsRecorder } from '@spool/api/core/task-transactions.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
@@ -18,6 +18,7 @@ import { sendBatches, type Consumer, type Load, type Side } from './side.js';
 const queueName = 'bench';
 const poolSize = 10;
 const pollMs = 2;
+const audit = { ...systemAuditContext('task.complete'), isAudited: false };
 
 /** The lower bound for Spool: the statements of its store in the same order, in one process and without HTTP. */
 export class PlainSqlSide implements Side {
@@ -65,28 +66,28 @@ export class PlainSqlSide implements Side {
   }
 
   private async work(workerId: string, { load, finished, begin, end }: Consumer): Promise<void> {
-    let completed: string[] = [];
+    let completed: ClaimedTask[] = [];
     while (!finished.aborted || completed.length > 0) {
       const claimed = await this.exchange(completed, workerId, finished.aborted ? 0 : load.batchSize);
-      const begun = claimed.map(({ id, payload }) => ({ id, task: readTask(JSON.parse(payload)) }));
-      for (const { task } of begun) begin(task);
+      const begun = claimed.map(({ payload }) => readTask(JSON.parse(payload)));
+      for (const task of begun) begin(task);
       await nextTurn();
-      for (const { task } of begun) end(task, 'completed');
-      completed = begun.map(({ id }) => id);
+      for (const task of begun) end(task, 'completed');
+      completed = claimed;
       if (begun.length === 0) await new Promise((resolve) => setTimeout(resolve, pollMs));
     }
   }
 
   /** Completes and claims in one transaction, like the call `exchange`. */
-  private async exchange(completed: readonly string[], workerId: string, max: number) {
-    const { shares } = await this.transactions.run({ kind: 'exchange' }, async (transaction) => {
-      const locked = await loadLockedTasks(transaction, completed, { areLeased: true });
-      const outcomes = completed.map((id) => ({ kind: 'completed', id, result: null }) as const);
-      await changeTasks(transaction, locked, outcomes);
-      const demands = max === 0 ? [] : [{ max, workerId, keepaliveTimeoutMs: null }];
-      return await claimTasks(transaction, queueName, demands);
-    });
-    return (await shares()).flat();
+  private async exchange(completed: readonly ClaimedTask[], workerId: string, max: number) {
+    const items = completed.map(
+      ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
+    );
+    const requests = max === 0 ? [] : [{ max, workerId, keepaliveTimeoutMs: null }];
+    const { claim } = await this.transactions.run({ kind: 'exchange' }, (transaction) =>
+      exchangeTasks(transaction, queueName, items, requests),
+    );
+    return (await claim.shares()).flat();
   }
 }
 

@@ -52,7 +52,15 @@ type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord
 type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kind }>;
 type Ending = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
-interface Work {
+/** What a caller of {@link changeTasks} adds to the outcomes. */
+export interface ChangeOptions {
+  /** These threads are held instead of moving on. */
+  readonly newHolds?: readonly HoldRecord[];
+  /** Chooses the ids of promoted members that the caller leases in this transaction. They never become eligible. */
+  readonly claimPromoted?: ((promotions: Promotions) => ReadonlySet<string>) | undefined;
+}
+
+interface Work extends Pick<ChangeOptions, 'claimPromoted'> {
   readonly transaction: TaskTransaction;
   readonly locked: LockedTasks;
   readonly changes: readonly Change[];
@@ -72,20 +80,20 @@ export type Promotions = ReadonlyMap<string, Promotion>;
 /**
  * Applies outcomes to locked live tasks and has their threads elect: the one path by which a task leaves its thread,
  * returns to it or moves in it (R1 to R8, R10). Each task has at most one outcome. The number of statements does not
- * depend on the number of outcomes. The threads of `newHolds` are held instead of moving on.
+ * depend on the number of outcomes.
  */
 export const changeTasks = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   outcomes: readonly Outcome[],
-  newHolds: readonly HoldRecord[] = [],
+  { newHolds = [], claimPromoted }: ChangeOptions = {},
 ): Promise<Promotions> => {
   if (outcomes.length === 0) return new Map();
   const changes = outcomes.map((outcome) => changeOf(locked, outcome));
   const holds = [...newHolds, ...holdsOfDeaths(locked, changes)];
   storeHolds(transaction.sql, holds);
   const threadPlans = await planThreads(transaction.sql, batchesOf(locked, changes, holds), locked);
-  const work: Work = { transaction, locked, changes, threadPlans };
+  const work: Work = { transaction, locked, changes, threadPlans, claimPromoted };
   await insertDeaths(work);
   await insertCompletions(work);
   await keepAwaited(work);
@@ -420,11 +428,12 @@ const deleteEnded = ({ transaction, locked, changes }: Work): void => {
     countOut(transaction, task);
   }
   deleteTasks(transaction.sql, idsOf(ended));
+  transaction.remembered.forgetLocations(idsOf(ended));
   const forgotten = ended.filter((change) => isForgotten(locked, change));
   deleteFailedAttempts(transaction.sql, idsOf(forgotten));
   deleteTags(
     transaction.sql,
-    ended.filter((change) => isForgotten(locked, change)).map(({ task }) => task),
+    forgotten.map(({ task }) => task),
   );
 };
 
@@ -506,21 +515,11 @@ const writeThreads = async (work: Work): Promise<Promotions> => {
   const demoted = demotedMembers(threadPlans).filter(({ id }) => !returned.has(id));
   const promotions = await promotionsOf(work, returned);
   for (const { queueId } of demoted) transaction.counters.add(queueId, 'waiting', 1);
-  for (const { member, eligibleAtMs } of promotions.values()) {
-    transaction.counters.add(member.queueId, 'waiting', -1);
-    transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
-  }
   updateTasks(transaction.sql, [
     ...returned.values(),
     ...demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   ]);
-  promoteMembers(
-    transaction.sql,
-    [...promotions].map(([key, { member, eligibleAtMs }]) => {
-      const size = threadPlans.plans.get(key)?.size ?? 0;
-      return { memberId: member.id, eligibleAtMs, size };
-    }),
-  );
+  writePromotions(work, promotions);
   writeOtherThreads(work, promotions);
   writePins(transaction.sql, threadPlans, work.locked.threads);
   await inheritPriorities(transaction, [
@@ -572,6 +571,18 @@ const promotionsOf = async (
       return [key, { member, queue, eligibleAtMs }];
     }),
   );
+};
+
+const writePromotions = ({ transaction, threadPlans, claimPromoted }: Work, promotions: Promotions): void => {
+  const claimedIds = claimPromoted?.(promotions);
+  const rows = [...promotions].map(([key, { member, eligibleAtMs }]) => {
+    const size = threadPlans.plans.get(key)?.size ?? 0;
+    transaction.counters.add(member.queueId, 'waiting', -1);
+    if (claimedIds?.has(member.id) === true) return { memberId: member.id, eligibleAtMs: null, size };
+    transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
+    return { memberId: member.id, eligibleAtMs, size };
+  });
+  promoteMembers(transaction.sql, rows);
 };
 
 /** Updates the rows of threads without a promotion; threads whose last member has left are deleted (R10). */

@@ -8,7 +8,7 @@ import { findQueue, type QueueNow, type QueueRecord } from '../store/queues.js';
 import { markClaimed, type ReadyTask } from '../store/ready-index.js';
 import { idsOf } from '../store/sql.js';
 import { lockWithinLimits } from './limited-claim.js';
-import { type LockedReady, lockInMainLane } from './ready-tasks.js';
+import { type Demand, type LockedReady, lockInMainLane } from './ready-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 import type { TypeFilter } from './type-walks.js';
 
@@ -64,23 +64,34 @@ export const claimTasks = async (
   queueName: string,
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
-  const { remembered } = transaction;
-  const wanted = requests.reduce((sum, { max }) => sum + max, 0);
   const seen = await seeQueue(transaction, queueName);
-  if (seen === null || seen.isPaused || wanted === 0) return noTasks(seen, requests);
+  if (seen === null || seen.isPaused || requests.length === 0) return noTasks(seen, requests);
   const lock = seen.hasHadLimits ? lockWithinLimits : lockInMainLane;
-  const { tasks, queueNow, ...next } = await lock(transaction, {
-    queue: seen,
-    wanted,
-    types: requests[0]?.types,
-  });
+  return await claimLocked(transaction, seen, await lock(transaction, demandOf(seen, requests)), requests);
+};
+
+/** What requests ask of a queue together. */
+export const demandOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): Demand => ({
+  queue,
+  wanted: requests.reduce((sum, { max }) => sum + max, 0),
+  types: requests[0]?.types,
+});
+
+/** Claims locked tasks. Throws if their queue was deleted, limited or paused since it was `seen`. */
+export const claimLocked = async (
+  transaction: TaskTransaction,
+  seen: QueueRecord,
+  { tasks, queueNow, ...next }: LockedReady,
+  requests: readonly ClaimRequest[],
+): Promise<Claim> => {
+  const { remembered } = transaction;
   if (queueNow?.queue.id !== seen.id) {
-    remembered.forgetQueue(queueName);
-    throw new TransactionConflict(`Queue ${queueName} was deleted.`);
+    remembered.forgetQueue(seen.name);
+    throw new TransactionConflict(`Queue ${seen.name} was deleted.`);
   }
   remembered.noteQueue(queueNow.queue);
   if (queueNow.queue.hasHadLimits && queueNow.queue.version !== seen.version)
-    throw new TransactionConflict(`The limits of queue ${queueName} may have changed.`);
+    throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
   if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
   if (queueNow.queue.isPaused) throw new QueuePausedMeanwhile(queueNow.queue);
   return await leaseTasks(transaction, queueNow, tasks, requests);
@@ -96,7 +107,8 @@ const leaseTasks = async (
   const { queue, nowMs } = queueNow;
   const shares = shareOut(tasks, requests);
   const leases = requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow));
-  markClaimed(sql, idsOf(tasks));
+  // The successors of an exchange were never eligible: their promotion has counted the attempt.
+  markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
   const tokensOf = await insertLeases(sql, leases);
   remembered.noteLocations(tasks);
   for (const [index, { audit, workerId }] of requests.entries()) {

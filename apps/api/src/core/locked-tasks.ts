@@ -1,9 +1,15 @@
 import { TransactionConflict } from '../database/database-error.js';
 import { type Lease, leaseKeyOf, lockLeases } from '../store/leases.js';
-import { lockQueueShared, type QueueRecord, readQueues } from '../store/queues.js';
-import { groupBy, idsOf, readClock, sortedIds } from '../store/sql.js';
+import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../store/queues.js';
+import { groupBy, idsOf, sortedIds } from '../store/sql.js';
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../store/tasks.js';
-import { lockEarliestOthers, lockThreads, type ThreadMember, type ThreadRecord } from '../store/threads.js';
+import {
+  type EarliestSearch,
+  lockEarliestOthers,
+  lockThreads,
+  type ThreadMember,
+  type ThreadRecord,
+} from '../store/threads.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /**
@@ -81,7 +87,7 @@ export interface LockedTask extends LiveTask {
 }
 
 /** Everything that a decision about some live tasks depends on, locked and then read. */
-export interface LockedTasks {
+export interface LockedTasks<Other extends ThreadMember = ThreadMember> {
   readonly nowMs: number;
   readonly queues: ReadonlyMap<number, QueueRecord>;
   /** The queues that dead tasks are forwarded to, by name, locked against deletion. */
@@ -91,7 +97,7 @@ export interface LockedTasks {
   /** The leases of these threads and tasks, by key; one may hold a member that is not among the tasks. */
   readonly leases: ReadonlyMap<string, Lease>;
   /** The earliest member of each thread that is not among the tasks, where it was read; null for none. */
-  readonly earliestOthers: ReadonlyMap<string, ThreadMember | null>;
+  readonly earliestOthers: ReadonlyMap<string, Other | null>;
 }
 
 /**
@@ -103,25 +109,51 @@ export const loadLockedTasks = async (
   ids: readonly string[],
   { areLeased }: { readonly areLeased: boolean },
 ): Promise<LockedTasks> => {
-  const { sql, remembered } = transaction;
+  if (areLeased)
+    return await lockLocated(transaction, await locateLeased(transaction, ids), lockEarliestOthers);
   const locations = await locateOrRemember(transaction, ids);
+  return await lockLocated(transaction, { locations, forwardTargets: null });
+};
+
+/** Live tasks that one packet can lock. */
+export interface LocatedTasks {
+  readonly locations: readonly TaskLocation[];
+  /** Null where no task can die. */
+  readonly forwardTargets: ForwardTargets | null;
+}
+
+/** The first step of {@link loadLockedTasks} for leased tasks. It usually sends no statement. */
+export const locateLeased = async (
+  transaction: TaskTransaction,
+  ids: readonly string[],
+): Promise<LocatedTasks> => {
+  const locations = await locateOrRemember(transaction, ids);
+  const queueIds = [...new Set(locations.map(({ queueId }) => queueId))];
+  return { locations, forwardTargets: await lockForwardTargets(transaction, queueIds) };
+};
+
+/** The second step. Statements that the caller adds in the same turn travel in its packet, behind the locks. */
+export const lockLocated = async <Other extends ThreadMember>(
+  transaction: TaskTransaction,
+  { locations, forwardTargets }: LocatedTasks,
+  lockOthers?: EarliestSearch<Other>,
+): Promise<LockedTasks<Other>> => {
+  const { sql, remembered } = transaction;
   const queueIds = locations.map(({ queueId }) => queueId);
-  const forwardTargets = areLeased ? await lockForwardTargets(transaction, queueIds) : new Map();
   const exclusions = [...groupBy(locations, ({ threadKey }) => threadKey)].flatMap(([threadKey, members]) =>
     threadKey === null ? [] : [{ threadKey, excludedIds: idsOf(members) }],
   );
   const threadKeys = exclusions.map(({ threadKey }) => threadKey);
   const leaseKeys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
-  const [queues, threads, tasks, earliestOthers, leases, nowMs] = await Promise.all([
-    readQueues(sql, queueIds),
+  const [threads, tasks, earliestOthers, leases, { queues, nowMs }] = await Promise.all([
     lockThreads(sql, threadKeys),
     lockTasks(sql, idsOf(locations)),
-    lockEarliestOthers(sql, areLeased ? exclusions : []),
+    lockOthers?.(sql, exclusions) ?? new Map<string, Other>(),
     lockLeases(sql, leaseKeys),
-    readClock(sql),
+    readQueuesNow(sql, queueIds),
   ]);
   remembered.noteQueues(queues.values());
-  if (areLeased) checkForwardTargets(queues.values(), forwardTargets);
+  if (forwardTargets !== null) checkForwardTargets(queues.values(), forwardTargets);
   checkLocations(transaction, locations, tasks);
   return {
     nowMs,
@@ -200,5 +232,5 @@ const checkForwardTargets = (queues: Iterable<QueueRecord>, targets: ForwardTarg
   if (missing !== undefined) throw new TransactionConflict(`A queue now forwards to ${missing}.`);
 };
 
-const existing = (targets: ForwardTargets): Map<string, QueueRecord> =>
-  new Map([...targets].flatMap(([name, target]) => (target === null ? [] : [[name, target]])));
+const existing = (targets: ForwardTargets | null): Map<string, QueueRecord> =>
+  new Map([...(targets ?? [])].flatMap(([name, target]) => (target === null ? [] : [[name, target]])));

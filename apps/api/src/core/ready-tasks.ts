@@ -1,14 +1,13 @@
 import { limits } from '@spool/contracts';
-import { comparePositions } from '@spool/thread-engine';
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { findQueueNow, type QueueNow, type QueueRecord } from '../store/queues.js';
 import {
-  findReady,
   findReadyOfTypes,
   firstPosition,
-  lockFirstReady,
   lockReady,
+  lockStep,
   type ReadyEntry,
   type ReadyTask,
 } from '../store/ready-index.js';
@@ -20,15 +19,14 @@ const smallestPage = 20;
 /** The most that a task adds to a response beside its payload. */
 const envelopeBytes = 3_200;
 
-/** So many tasks fit into a response whatever their payloads are. */
-const alwaysFitting = Math.floor(limits.responseBytes / (limits.payloadBytes + envelopeBytes));
-
 /** The tasks that a claim asks for. */
 export interface Demand {
   /** As it was seen last. */
   readonly queue: QueueRecord;
   readonly wanted: number;
   readonly types: TypeFilter | undefined;
+  /** Those of the wanted tasks that an exchange has claimed already. */
+  readonly successors?: readonly ReadyTask[];
 }
 
 /** Locked tasks in order, and their queue as it was after that; null if it was gone. */
@@ -42,29 +40,14 @@ export interface LockedReady {
 }
 
 /** Locks the first ready tasks of a queue's main lane, as many as are wanted and fit into a response. */
-export const lockInMainLane = (
-  transaction: TaskTransaction,
-  { queue, wanted, types }: Demand,
-): Promise<LockedReady> =>
-  types === undefined
-    ? lockReadyTasks(transaction.sql, queue, wanted)
-    : lockReadyOfTypes(transaction, queue, types, wanted);
+export const lockInMainLane = (transaction: TaskTransaction, demand: Demand): Promise<LockedReady> => {
+  const locks = new ReadyLocks(transaction.sql, demand);
+  return demand.types === undefined ? lockByPages(locks) : lockReadyOfTypes(transaction, locks, demand.types);
+};
 
 /** The first of these tasks, as far as they fit into a response. */
 export const fittingResponse = <Entry extends ReadyEntry>(entries: readonly Entry[]): Entry[] =>
   entries.slice(0, countWithin(entries, limits.responseBytes, sizeOf));
-
-/** Locks up to `wanted` ready tasks that fit into a response: a few with one packet, more page by page. */
-const lockReadyTasks = async (sql: Sql, queue: QueueRecord, wanted: number): Promise<LockedReady> => {
-  if (wanted > alwaysFitting) return await lockByPages(new ReadyLocks(sql, queue, wanted));
-  const [{ tasks, hasSkipped }, queueNow] = await Promise.all([
-    lockFirstReady(sql, queue.id, wanted),
-    findQueueNow(sql, queue.name),
-  ]);
-  // Rows that a stalled replica has locked must not hide the rest.
-  if (hasSkipped) return await lockByPages(new ReadyLocks(sql, queue, wanted, queueNow));
-  return { tasks: tasks.sort(comparePositions), queueNow, isUnfinished: false };
-};
 
 const sizeOf = ({ payloadBytes }: { readonly payloadBytes: number }): number => payloadBytes + envelopeBytes;
 
@@ -72,13 +55,18 @@ const sizeOf = ({ payloadBytes }: { readonly payloadBytes: number }): number => 
 class ReadyLocks {
   private readonly tasks: ReadyTask[] = [];
   private bytesLeft: number = limits.responseBytes;
+  private queueNow: QueueNow | null = null;
+  private readonly wanted: number;
+  readonly queue: QueueRecord;
 
   constructor(
     readonly sql: Sql,
-    readonly queue: QueueRecord,
-    private readonly wanted: number,
-    private queueNow: QueueNow | null = null,
-  ) {}
+    { queue, wanted, successors = [] }: Demand,
+  ) {
+    this.queue = queue;
+    this.wanted = wanted;
+    this.add(successors);
+  }
 
   /** How many more tasks are wanted. */
   get missing(): number {
@@ -101,9 +89,30 @@ class ReadyLocks {
       findQueueNow(sql, queue.name),
     ]);
     this.queueNow = now;
-    this.tasks.push(...tasks);
-    for (const { payload } of tasks) this.bytesLeft -= sizeOf({ payloadBytes: Buffer.byteLength(payload) });
+    this.add(tasks);
     return chosen.at(-1) ?? next;
+  }
+
+  /**
+   * Locks the missing tasks behind a position: with one packet, where each payload fits into an equal share of the
+   * response. Returns the last that it tried, null at the end of the index or of the response.
+   */
+  async lockAfter(after: ReadyPosition): Promise<ReadyEntry | null> {
+    const { sql, queue, missing } = this;
+    const shareBytes = Math.floor(this.bytesLeft / missing) - envelopeBytes;
+    const [{ entries, tasks }, now] = await Promise.all([
+      lockStep(sql, { queueId: queue.id, after, entries: missing }, shareBytes),
+      findQueueNow(sql, queue.name),
+    ]);
+    this.queueNow = now;
+    if (entries.some(({ payloadBytes }) => payloadBytes > shareBytes)) return await this.lock(entries);
+    this.add(tasks);
+    return entries[missing - 1] ?? null;
+  }
+
+  private add(tasks: readonly ReadyTask[]): void {
+    this.tasks.push(...tasks);
+    for (const task of tasks) this.bytesLeft -= sizeOf(task);
   }
 
   /** The locked tasks, and the queue as it was after that. */
@@ -115,16 +124,8 @@ class ReadyLocks {
 
 /** Reads the ready index page by page, to its end if need be, and locks what fits into a response. */
 const lockByPages = async (locks: ReadyLocks): Promise<LockedReady> => {
-  const { sql, queue } = locks;
-  const pageSize = Math.max(locks.missing, smallestPage);
-  let position = firstPosition;
-  for (;;) {
-    const page = await findReady(sql, { queueId: queue.id, after: position, entries: pageSize });
-    const last = await locks.lock(page);
-    if (last === null || locks.missing === 0) break;
-    if (last === page.at(-1) && page.length < pageSize) break;
-    position = last;
-  }
+  let position: ReadyPosition | null = firstPosition;
+  while (position !== null && locks.missing > 0) position = await locks.lockAfter(position);
   return await locks.result();
 };
 
@@ -139,16 +140,14 @@ const mostPassed = 20_000;
  * unfinished, and the next one goes on.
  */
 const lockReadyOfTypes = async (
-  { sql, remembered: { typeWalks } }: TaskTransaction,
-  queue: QueueRecord,
+  { remembered: { typeWalks } }: TaskTransaction,
+  locks: ReadyLocks,
   types: TypeFilter,
-  wanted: number,
 ): Promise<LockedReady> => {
-  const locks = new ReadyLocks(sql, queue, wanted);
-  const walk = typeWalks.begin(queue.id, types, performance.now());
+  const walk = typeWalks.begin(locks.queue.id, types, performance.now());
   let isFinished = false;
   try {
-    isFinished = await walkReady(locks, walk, Math.max(wanted, smallestPage));
+    isFinished = await walkReady(locks, walk, Math.max(locks.missing, smallestPage));
   } finally {
     typeWalks.end(walk, isFinished, performance.now());
   }

@@ -63,11 +63,7 @@ export class RememberedRows {
   }
 }
 
-/** Drops the entry that was added first when a map is full. */
+/** Empties a full map. To drop only its first entry, V8 would walk over all that were deleted before it. */
 const makeRoom = <Key>(map: Map<Key, unknown>, size: number): void => {
-  if (map.size < size) return;
-  for (const key of map.keys()) {
-    map.delete(key);
-    return;
-  }
+  if (map.size > size) map.clear();
 };

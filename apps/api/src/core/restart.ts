@@ -193,11 +193,14 @@ export const undoRestarts = async (
   );
   storeUndone(sql, returning);
   for (const { newId } of returning) counters.add(locked.tasks.get(newId)?.queueId ?? 0, 'dead', 1);
+  const newHolds = returning.flatMap(
+    (one) => holdAfterUndo(locked, one, finished.get(one.taskId)?.errorType ?? null) ?? [],
+  );
   await changeTasks(
     transaction,
     locked,
     returning.map(({ newId }) => ({ kind: 'deleted', id: newId })),
-    returning.flatMap((one) => holdAfterUndo(locked, one, finished.get(one.taskId)?.errorType ?? null) ?? []),
+    { newHolds },
   );
   return returning.length;
 };

@@ -24,7 +24,7 @@ import type { Lease } from '../store/leases.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { type AttemptEnd, countInBreakers } from './breakers.js';
-import { changeTasks, failedOutcome, keepsTask, promotedFor } from './change-tasks.js';
+import { type ChangeOptions, changeTasks, failedOutcome, keepsTask, promotedFor } from './change-tasks.js';
 import {
   type Failure,
   type LockedTask,
@@ -54,16 +54,28 @@ export type SettleResult =
 export const settle = async (
   transaction: TaskTransaction,
   items: readonly SettleItem[],
+): Promise<SettleResult[]> =>
+  await settleLocked(
+    transaction,
+    await loadLockedTasks(transaction, idsOf(items), { areLeased: true }),
+    items,
+  );
+
+/** The same for tasks that are locked. */
+export const settleLocked = async (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  items: readonly SettleItem[],
+  options?: ChangeOptions,
 ): Promise<SettleResult[]> => {
   const { sql } = transaction;
-  const locked = await loadLockedTasks(transaction, idsOf(items), { areLeased: true });
   const { tasks, queues } = locked;
   const presented = await withTokenStates(sql, tasks, queues, items);
   const refunded = await countInBreakers(transaction, locked, () => attemptEndsOf(locked, presented));
   const decided = decideItems(locked, presented, refunded);
   const accepted = decided.filter((one) => one.refusal === null);
   const outcomes = accepted.map(({ outcome }) => outcome);
-  const promotions = await changeTasks(transaction, locked, outcomes);
+  const promotions = await changeTasks(transaction, locked, outcomes, options);
   recordAudit(sql, queues, accepted);
   return decided.map((one): SettleResult => {
     if (one.refusal !== null) return one;

@@ -17,11 +17,12 @@ import {
   claimTasks,
   QueuePausedMeanwhile,
 } from '../core/claim.js';
+import { exchangeTasks } from '../core/exchange.js';
 import { loadLockedTasks, type Outcome } from '../core/locked-tasks.js';
 import { LongPollQueues, Waiter } from '../core/long-poll-queue.js';
 import { RefusedLeases } from '../core/repair.js';
-import { settle, type SettleItem, type SettleResult } from '../core/settle.js';
-import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
+import type { SettleItem, SettleResult } from '../core/settle.js';
+import { TaskTransactions } from '../core/task-transactions.js';
 import { TypeFilter } from '../core/type-walks.js';
 import { queueNotFound, SpoolError } from '../spool-error.js';
 import { WorkersSeen } from '../store/workers.js';
@@ -202,9 +203,11 @@ export class ExchangeService {
     const items = calls.flatMap((call) => call.items);
     const requests = calls.flatMap(({ claim }) => claim ?? []);
     const purpose = { kind: 'exchange', callers: calls.length, isTriedApart: true } as const;
-    const { results, claim: claimed } = await this.transactions.run(purpose, (transaction) =>
-      settleAndClaim(transaction, queueName, items, requests),
-    );
+    const { results, claim: claimed } = await this.transactions.run(purpose, async (transaction) => {
+      const exchanged = await exchangeTasks(transaction, queueName, items, requests);
+      if (exchanged.claim.queue === null) throw queueNotFound(queueName);
+      return exchanged;
+    });
     if (claimed.queue !== null) this.workers.note(claimed.queue.id, requests);
     const settled = divideByCall(
       calls.map((call) => call.items),
@@ -217,15 +220,3 @@ export class ExchangeService {
     }));
   }
 }
-
-const settleAndClaim = async (
-  transaction: TaskTransaction,
-  queueName: string,
-  items: readonly SettleItem[],
-  requests: readonly ClaimRequest[],
-) => {
-  const results = await settle(transaction, items);
-  const claim = await claimTasks(transaction, queueName, requests);
-  if (claim.queue === null) throw queueNotFound(queueName);
-  return { results, claim };
-};

@@ -5,6 +5,7 @@ import { type Caller, coversEveryQueue, coversQueue } from '../auth/caller.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { queueNotFound } from '../spool-error.js';
 import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from './columns.js';
+import { readClock } from './sql.js';
 import { threadKeyOf, type ThreadScope } from './threads.js';
 
 /** A configuration of an earlier version lacks the settings that came later. */
@@ -42,6 +43,7 @@ const selectByName = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.name
 const selectByNameWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.name = ?`;
 const lockByNameShared = `${selectByName} LOCK IN SHARE MODE`;
 const selectByIds = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.id IN (?)`;
+const selectByIdsWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.id IN (?)`;
 const lockByIdsShared = `
   SELECT ${queueRows.select('q')} FROM queues q FORCE INDEX (PRIMARY) WHERE q.id IN (?) LOCK IN SHARE MODE`;
 const selectAnyLiveTask = 'SELECT 1 FROM tasks WHERE queue_id = ? LIMIT 1';
@@ -65,7 +67,7 @@ export interface QueueNow {
 /** A queue as it is now, and the database's time: one statement for a transaction that has its locks. */
 export const findQueueNow = async (sql: Sql, name: string): Promise<QueueNow | null> => {
   const [row] = await sql.rows<{ readonly now: Date }>(selectByNameWithClock, [name]);
-  return row === undefined ? null : { queue: queueRows.entityOf({ ...row }), nowMs: row.now.getTime() };
+  return row === undefined ? null : { queue: queueRows.entityOf(row), nowMs: row.now.getTime() };
 };
 
 /** A queue, locked against deletion until the transaction ends; taken before any insert of its tasks. */
@@ -93,6 +95,19 @@ export const readQueues = async (sql: Sql, ids: Iterable<number>): Promise<Map<n
   if (wanted.length === 0) return new Map();
   const rows = await sql.rows<Record<string, unknown>>(selectByIds, [wanted]);
   return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
+};
+
+/** Queues by id, and the database's time: one statement for a transaction that has its locks. */
+export const readQueuesNow = async (
+  sql: Sql,
+  ids: Iterable<number>,
+): Promise<{ readonly queues: Map<number, QueueRecord>; readonly nowMs: number }> => {
+  const wanted = [...new Set(ids)];
+  const rows = wanted.length === 0 ? [] : await sql.rows<{ now: Date }>(selectByIdsWithClock, [wanted]);
+  return {
+    queues: new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue])),
+    nowMs: rows[0]?.now.getTime() ?? (await readClock(sql)),
+  };
 };
 
 /** Those of these queues that the caller may read, by id. */

@@ -1,8 +1,8 @@
 import { limits } from '@spool/contracts';
-import { rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
+import { comparePositions, rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { leaseKeyOfTask } from './leases.js';
-import { type Condition, groupBy, idsOf, idValues, selectEach, textOrNull } from './sql.js';
+import { type Condition, groupBy, idsOf, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /*
@@ -70,7 +70,10 @@ interface ReadyRow extends LiveTaskRow {
   payload: string;
 }
 
-const selectReady = `SELECT ${positionColumns}, payload_bytes ${fromReadyAfter} LIMIT ?`;
+interface EntryRow extends PositionRow {
+  payload_bytes: number;
+}
+
 /**
  * A step of a walk: so many entries of the ready index, whatever their types are. Only the condition outside reads the
  * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
@@ -89,9 +92,10 @@ const lockReadyById = `
   SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 /** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
-const lockFirstReadyRows = `
-  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM (SELECT id, queue_id ${fromFirstReady}) r
-  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = r.id AND t.queue_id = r.queue_id
+const lockEntries = (selectEntries: string): string => `
+  SELECT r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at, r.payload_bytes AS entry_bytes,
+    ${liveColumns}, t.enqueued_at, t.payload FROM (${selectEntries}) r
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = IF(r.payload_bytes <= ?, r.id, NULL) AND t.queue_id = ?
     AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 const markClaimedById = `
   UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
@@ -127,9 +131,14 @@ export const stepValues = ({ queueId, after, entries }: ReadyStep, limitOrOffset
   limitOrOffset,
 ];
 
+const entriesOf = (step: ReadyStep): Prepared =>
+  step.after === firstPosition
+    ? [`SELECT ${positionColumns}, payload_bytes ${fromFirstReady}`, [step.queueId, step.entries]]
+    : [`SELECT ${positionColumns}, payload_bytes ${fromReadyAfter} LIMIT ?`, stepValues(step)];
+
 /** The entries of a step, in order; without a lock. */
 export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]> =>
-  (await sql.rows<ReadyRow>(selectReady, stepValues(step))).map((row) => ({
+  (await sql.rows<EntryRow>(...entriesOf(step))).map((row) => ({
     rank: rankOf(row.ready_priority, row.ready_at.getTime()),
     id: row.id,
     payloadBytes: row.payload_bytes,
@@ -204,20 +213,35 @@ export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[
     ? []
     : (await sql.rows<ReadyRow>(lockReadyById, [idValues(ids), queueId])).map(readyTaskOf);
 
-/** Locks the first ready tasks of the main lane, except those that another transaction has locked or taken. */
-export const lockFirstReady = async (
+/**
+ * Reads the entries of a step, in order, and locks their tasks: except those that another transaction has locked or
+ * taken, and those with a payload of more than `maxPayloadBytes`.
+ */
+export const lockStep = async (
   sql: Sql,
-  queueId: number,
-  limit: number,
-): Promise<{ readonly tasks: ReadyTask[]; readonly hasSkipped: boolean }> => {
-  const rows = await sql.rows<ReadyRow | { id: null }>(lockFirstReadyRows, [queueId, limit]);
-  const tasks = rows.filter((row) => row.id !== null).map(readyTaskOf);
-  return { tasks, hasSkipped: tasks.length < rows.length };
+  step: ReadyStep,
+  maxPayloadBytes: number,
+): Promise<{ readonly entries: ReadyEntry[]; readonly tasks: ReadyTask[] }> => {
+  const [selectEntries, values] = entriesOf(step);
+  const rows = await sql.rows<
+    { entry_id: string; entry_priority: number; entry_at: Date; entry_bytes: number } & (
+      ReadyRow | { id: null }
+    )
+  >(lockEntries(selectEntries), [...values, maxPayloadBytes, step.queueId]);
+  const entries = rows.map((row) => ({
+    rank: rankOf(row.entry_priority, row.entry_at.getTime()),
+    id: row.entry_id,
+    payloadBytes: row.entry_bytes,
+  }));
+  return {
+    entries: entries.sort(comparePositions),
+    tasks: rows.filter((row) => row.id !== null).map(readyTaskOf),
+  };
 };
 
 /** Counts an attempt of these tasks, and removes them from the ready index. */
 export const markClaimed = (sql: Sql, ids: readonly string[]): void => {
-  sql.defer(markClaimedById, [idValues(ids)]);
+  if (ids.length > 0) sql.defer(markClaimedById, [idValues(ids)]);
 };
 
 /** When the callers that wait in a queue may find a task. */

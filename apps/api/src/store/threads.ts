@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime, sqlTimeOrNull } from '../time-text.js';
+import { sqlTimeOrNull } from '../time-text.js';
 import {
   deletionByKey,
   hexOrNull,
@@ -9,9 +9,11 @@ import {
   insertedAt,
   keyValues,
   msOrNull,
+  type Prepared,
   rowTable,
   selectEach,
 } from './sql.js';
+import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /** The owner of a thread id: a queue whose thread ids are its own, or 0 for the whole installation. */
 export type ThreadScope = number;
@@ -222,16 +224,18 @@ const selectMembers = `SELECT ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY
  * servers from merging the derived table, which would run the inner read three times a thread. An inner read that
  * locks takes index entries as they are, and does not look up the old version of each entry just deleted.
  */
-const earliestOthers = (innerLock: '' | 'FOR UPDATE'): string => `
-  SELECT ${memberColumns} FROM (
+const earliestOfMany = (selected: string, lock: string): string => `
+  SELECT ${selected} FROM (
     SELECT (
       SELECT m.id FROM tasks m FORCE INDEX (tasks_line)
       WHERE m.thread_key = UNHEX(j.hex) AND NOT FIND_IN_SET(m.id, j.excluded)
-      ORDER BY m.thread_key, m.scheduled_at, m.id LIMIT 1 ${innerLock}) AS id
+      ORDER BY m.thread_key, m.scheduled_at, m.id LIMIT 1 ${lock}) AS id
     FROM ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', excluded: 'TEXT CHARACTER SET ascii' })} j LIMIT 1000000) e
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id`;
-const selectEarliestOthers = earliestOthers('');
-const lockEarliest = earliestOthers('FOR UPDATE');
+/** One thread needs no temporary table. */
+const earliestOfOne = (selected: string, lock: string): string => `
+  SELECT ${selected} FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? AND NOT FIND_IN_SET(t.id, ?)
+  ORDER BY t.thread_key, t.scheduled_at, t.id LIMIT 1 ${lock}`;
 
 const memberOf = (row: MemberRow): ThreadMember => ({
   id: row.id,
@@ -249,33 +253,85 @@ export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map
   return new Map(rows.map((row) => [row.id, memberOf(row)]));
 };
 
-const findEarliest = async (
+const findEarliest = async <Row>(
   sql: Sql,
-  statement: string,
   exclusions: readonly MemberExclusion[],
-): Promise<Map<string, ThreadMember | null>> => {
-  if (exclusions.length === 0) return new Map();
+  [selected, values]: Prepared,
+  lock: '' | 'FOR UPDATE',
+): Promise<Row[]> => {
   const given = exclusions.map(({ threadKey, excludedIds }) => ({
     hex: threadKey,
     excluded: excludedIds.join(','),
   }));
-  const rows = await sql.rows<MemberRow>(statement, [JSON.stringify(given)]);
-  const found = new Map<string, ThreadMember | null>(given.map(({ hex }) => [hex, null]));
-  for (const member of rows.map(memberOf)) found.set(member.threadKey, member);
+  const [first] = given;
+  if (first === undefined) return [];
+  return given.length === 1
+    ? await sql.rows(earliestOfOne(selected, lock), [
+        ...values,
+        Buffer.from(first.hex, 'hex'),
+        first.excluded,
+      ])
+    : await sql.rows(earliestOfMany(selected, lock), [...values, JSON.stringify(given)]);
+};
+
+const byThread = <Other extends ThreadMember>(
+  exclusions: readonly MemberExclusion[],
+  members: readonly Other[],
+): Map<string, Other | null> => {
+  const found = new Map<string, Other | null>(exclusions.map(({ threadKey }) => [threadKey, null]));
+  for (const member of members) found.set(member.threadKey, member);
   return found;
 };
 
-/** Reads the earliest member of each thread except the excluded ones, by thread key; null for none. */
-export const readEarliestOthers = (
+/** Finds the earliest member of each thread except the excluded ones, by thread key; null for none. */
+export type EarliestSearch<Other extends ThreadMember = ThreadMember> = (
   sql: Sql,
   exclusions: readonly MemberExclusion[],
-): Promise<Map<string, ThreadMember | null>> => findEarliest(sql, selectEarliestOthers, exclusions);
+) => Promise<Map<string, Other | null>>;
 
-/** Reads and locks the same; the caller holds the threads' locks. */
-export const lockEarliestOthers = (
-  sql: Sql,
-  exclusions: readonly MemberExclusion[],
-): Promise<Map<string, ThreadMember | null>> => findEarliest(sql, lockEarliest, exclusions);
+/** Reads them without a lock. */
+export const readEarliestOthers: EarliestSearch = async (sql, exclusions) => {
+  const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], '');
+  return byThread(exclusions, rows.map(memberOf));
+};
+
+/** Reads and locks them; the caller holds the threads' locks. */
+export const lockEarliestOthers: EarliestSearch = async (sql, exclusions) => {
+  const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], 'FOR UPDATE');
+  return byThread(exclusions, rows.map(memberOf));
+};
+
+/** The member behind a task in progress, with all that a claim needs. */
+export interface Successor extends LiveTask {
+  readonly threadKey: string;
+  readonly enqueuedAtMs: number;
+  /** Null where it was too large to be read ahead. */
+  readonly payload: string | null;
+}
+
+/** The payloads of successors may be read in vain, so together they have no more bytes than this. */
+const readAheadBytes = 1024 * 1024;
+const successorColumns = `${liveColumns}, t.enqueued_at, IF(t.payload_bytes <= ?, t.payload, NULL) AS payload`;
+
+/** Locks the same members as {@link lockEarliestOthers}, and reads them whole. */
+export const lockSuccessors: EarliestSearch<Successor> = async (sql, exclusions) => {
+  const rows = await findEarliest<LiveTaskRow & { enqueued_at: Date; payload: string | null }>(
+    sql,
+    exclusions,
+    [successorColumns, [Math.floor(readAheadBytes / exclusions.length)]],
+    'FOR UPDATE',
+  );
+  const successors = rows.map((row): Successor => {
+    const task = liveTaskOf(row);
+    const { enqueued_at: enqueuedAt, payload } = row;
+    return Object.assign(task, {
+      threadKey: task.threadKey ?? '',
+      enqueuedAtMs: enqueuedAt.getTime(),
+      payload,
+    });
+  });
+  return byThread(exclusions, successors);
+};
 
 /** A head inherits from so many members, so that a decision costs little in a thread of any size (R21). */
 const inheritedMembers = 1_000;
@@ -305,7 +361,8 @@ export const readMemberPriorities = async (
 /** A waiting member that becomes its thread's current member. */
 export interface MemberPromotion {
   readonly memberId: string;
-  readonly eligibleAtMs: number;
+  /** Null for a member that is claimed at once: its attempt is counted instead. */
+  readonly eligibleAtMs: number | null;
   /** The thread's size. */
   readonly size: number;
 }
@@ -313,23 +370,24 @@ export interface MemberPromotion {
 const promoteOne = `
   UPDATE tasks t FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = ?, h.front_task_id = t.id, h.size = ? WHERE t.id IN (?)`;
+  SET t.ready_at = ?, t.attempt = t.attempt + ?, h.front_task_id = t.id, h.size = ? WHERE t.id IN (?)`;
 const promoteMany = `
   UPDATE ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = j.ready, h.front_task_id = t.id, h.size = j.size`;
+  SET t.ready_at = j.ready, t.attempt = t.attempt + (j.ready IS NULL), h.front_task_id = t.id, h.size = j.size`;
 
-/** Writes promotions: each member becomes eligible, and its thread's row names it and the new size. */
+/** Writes promotions: each member becomes eligible or is claimed, and its thread's row names it and the new size. */
 export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[]): void => {
   const [first, ...others] = promotions;
   if (first === undefined) return;
   if (others.length === 0) {
-    sql.defer(promoteOne, [new Date(first.eligibleAtMs), first.size, idValues([first.memberId])]);
+    const ready = sqlTimeOrNull(first.eligibleAtMs);
+    sql.defer(promoteOne, [ready, ready === null ? 1 : 0, first.size, idValues([first.memberId])]);
     return;
   }
   const rows = promotions
     .toSorted((left, right) => compareTaskIds(left.memberId, right.memberId))
-    .map(({ memberId, eligibleAtMs, size }) => ({ id: memberId, ready: sqlTime(eligibleAtMs), size }));
+    .map(({ memberId, eligibleAtMs, size }) => ({ id: memberId, ready: sqlTimeOrNull(eligibleAtMs), size }));
   sql.defer(promoteMany, [JSON.stringify(rows)]);
 };

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { exchangeResponse } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';
 import type { SpoolApplication } from '../../src/create-application.js';
@@ -15,7 +14,7 @@ import {
 } from '../support/interruptions.js';
 import { type FaultyReplica, startFaultyReplica, stopJobs } from '../support/replicas.js';
 import { freshName, startSpool, type TestSpool } from '../support/spool.js';
-import { readAnswer, TaskCalls } from '../support/task-calls.js';
+import { idsOf, TaskCalls } from '../support/task-calls.js';
 
 let spool: TestSpool;
 let faulty: FaultyReplica;
@@ -175,27 +174,27 @@ describe('A call on a warm replica', () => {
     return [statements.length, result];
   };
 
-  it('takes two packets to enqueue, dequeue and complete, and three to exchange', async () => {
+  it.each([
+    { kind: 'a hot thread', threads: ['a'] },
+    { kind: 'a hot thread, by type', threads: ['a'], types: [null] },
+    { kind: 'many threads', threads: Array.from({ length: 50 }, (_, index) => `${index}`) },
+    { kind: 'free tasks', threads: Array.from({ length: 50 }, () => null) },
+  ])('takes two packets to enqueue, dequeue, exchange and complete $kind', async ({ threads, types }) => {
     const calls = new TaskCalls(cuttable.call);
-    const queue = await calls.makeQueue();
-    const member = { threadId: freshName('thread') };
-    await calls.enqueueBatch(queue, [member, member]);
-    await calls.complete(await calls.dequeue(queue, { max: 1 }));
+    const queue = await calls.makeQueue({ threadScope: 'queue' });
+    const batch = threads.map((threadId) => ({ threadId }));
+    const wanted = { workerId: 'worker-1', max: batch.length };
+    await calls.enqueueBatch(queue, [...batch, ...batch]);
+    await calls.complete(await calls.dequeue(queue, wanted));
 
-    const [enqueue] = await packetsOf(() => calls.enqueueBatch(queue, [member, {}]));
-    const [dequeue, taken] = await packetsOf(() => calls.dequeue(queue, { max: 1 }));
+    const [enqueue, enqueued] = await packetsOf(() => calls.enqueueBatch(queue, [...batch, {}]));
+    const [dequeue, taken] = await packetsOf(() => calls.dequeue(queue, wanted));
     const complete = taken.map(({ id, leaseToken }) => ({ id, leaseToken }));
-    const request = { complete, dequeue: { workerId: 'worker-1', max: 1 } };
-    const [exchange, response] = await packetsOf(() =>
-      cuttable.call('POST', `/v1/queues/${queue}/exchange`, request),
+    const [exchange, { tasks }] = await packetsOf(() =>
+      calls.exchange(queue, { complete, dequeue: { ...wanted, types } }),
     );
-    const { tasks } = readAnswer(exchangeResponse, 200, response);
     const [settling] = await packetsOf(() => calls.complete(tasks));
-    expect({ enqueue, dequeue, exchange, settling }).toEqual({
-      enqueue: 2,
-      dequeue: 2,
-      exchange: 3,
-      settling: 2,
-    });
+    expect(idsOf(tasks)).toEqual(idsOf(enqueued.slice(0, -1)));
+    expect([enqueue, dequeue, exchange, settling]).toEqual([2, 2, 2, 2]);
   });
 });

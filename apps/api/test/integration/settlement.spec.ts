@@ -1,9 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { type exchangeRequest, exchangeResponse, limits, type Problem } from '@spool/contracts';
+import * as fc from 'fast-check';
 import type { z } from 'zod';
 import { eventually } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { readAnswer, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import { idsOf, readAnswer, setUpReplica, TaskCalls, type TaskLease } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
@@ -208,7 +209,90 @@ describe('Settling in batches', () => {
 const exchange = async (queue: string, request: z.input<typeof exchangeRequest>) =>
   readAnswer(exchangeResponse, 200, await spool.call('POST', `/v1/queues/${queue}/exchange`, request));
 
+const completeAndTake = async (
+  queue: string,
+  held: readonly TaskLease[],
+  wanted: { max: number; types?: string[] },
+) => {
+  const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
+  return (await exchange(queue, { complete, dequeue: { workerId: 'w', ...wanted } })).tasks;
+};
+
 describe('An exchange', () => {
+  it.each(['scheduled', 'fair'] as const)(
+    'claims what a completion and then a dequeue do: %s',
+    async (ordering) => {
+      const task = fc.record({
+        threadId: fc.constantFrom(null, null, ...'abcdefgh'),
+        priority: fc.constantFrom(4, 5, 5),
+        type: fc.constantFrom('mail', 'bill'),
+        delayMs: fc.constantFrom(0, 0, 0, 0, 3_600_000),
+      });
+      const given = fc.sample(task, { numRuns: 70, seed: 1 }).map((one, payload) => ({ ...one, payload }));
+      const drain = async (step: typeof completeAndTake) => {
+        const queue = await here.makeQueue({ ordering, threadScope: 'queue' });
+        await here.enqueueBatch(queue, given);
+        const held = await here.dequeue(queue, { max: 4 });
+        const steps: unknown[] = [];
+        for (let turn = 0; held.length > 0; turn += 1) {
+          const wanted = { max: 1 + (turn % 4), ...(turn % 5 === 0 ? { types: ['mail'] } : {}) };
+          const taken = await step(queue, held.splice(0, 1 + (turn % 3)), wanted);
+          held.push(...taken);
+          steps.push([
+            taken.map(({ payload, attempt }) => [payload, attempt]),
+            (await here.queue(queue)).counts,
+          ]);
+        }
+        return steps;
+      };
+      const apart = await drain(async (queue, held, wanted) => {
+        await here.complete(held);
+        return await here.dequeue(queue, wanted);
+      });
+      expect(apart.length).toBeGreaterThan(20);
+      expect(await drain(completeAndTake)).toEqual(apart);
+    },
+  );
+
+  it('claims successors of any size in order, as far as they fit into the response', async () => {
+    const queue = await here.makeQueue({ threadScope: 'queue' });
+    const heads = Array.from({ length: 60 }, (_, index) => ({ threadId: `${index}` }));
+    await here.enqueueBatch(queue, heads);
+    const large = 'x'.repeat(limits.payloadBytes - 2);
+    const successors: { id: string }[] = [];
+    for (const [index, head] of heads.entries())
+      successors.push(
+        await here.enqueue(queue, { ...head, payload: index % 3 === 0 ? large.slice(0, 17_000) : large }),
+      );
+    const taken = await completeAndTake(queue, await here.dequeue(queue, { max: 60 }), { max: 60 });
+    expect(JSON.stringify(taken).length).toBeLessThan(limits.responseBytes);
+    expect(idsOf(taken)).toEqual(idsOf(successors.slice(0, 46)));
+  });
+
+  it.each([
+    ['its queue is paused', (queue: string) => spool.call('POST', `/v1/queues/${queue}/pause`, {})],
+    [
+      'its thread is held',
+      (queue: string) => spool.call('POST', `/v1/threads/${queue}/hold`, { reason: 'audit' }),
+    ],
+    ['a new limit is reached', (queue: string) => here.putQueue(queue, { limits: { maxInProgress: 1 } })],
+  ])('does not claim a successor after %s', async (_, change) => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, [{ threadId: queue }, { threadId: queue }, {}]);
+    const held = await here.dequeue(queue, { max: 2 });
+    await change(queue);
+    expect(await completeAndTake(queue, held.slice(0, 1), { max: 1 })).toEqual([]);
+    expect((await here.queue(queue)).counts).toMatchObject({ completed: 1, inProgress: 1 });
+  });
+
+  it('leaves a successor in another queue to the workers of that queue', async () => {
+    const [queue, other] = [await here.makeQueue(), await here.makeQueue()];
+    await here.enqueue(queue, { threadId: queue });
+    const { id } = await here.enqueue(other, { threadId: queue });
+    expect(await completeAndTake(queue, await here.dequeue(queue), { max: 1 })).toEqual([]);
+    expect(await here.takeOne(other)).toMatchObject({ id, attempt: 1 });
+  });
+
   it('completes a thread’s task and claims the next one in one call', async () => {
     const queue = await here.makeQueue();
     const [first, second] = await here.enqueueBatch(queue, [{ threadId: queue }, { threadId: queue }]);

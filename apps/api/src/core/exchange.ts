@@ -1,0 +1,107 @@
+import { comparePositions, rankOf } from '@spool/thread-engine';
+import type { QueueRecord } from '../store/queues.js';
+import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../store/ready-index.js';
+import { idsOf } from '../store/sql.js';
+import { lockSuccessors, type Successor } from '../store/threads.js';
+import type { Promotions } from './change-tasks.js';
+import { type Claim, claimLocked, type ClaimRequest, claimTasks, demandOf } from './claim.js';
+import { type LocatedTasks, locateLeased, type LockedTasks, lockLocated } from './locked-tasks.js';
+import { type Demand, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
+import { settle, type SettleItem, settleLocked, type SettleResult } from './settle.js';
+import type { TaskTransaction } from './task-transactions.js';
+
+/**
+ * Settles items, then claims tasks of a queue. Where the items only complete, the claim reads what it needs with the
+ * locks of the settling, and gets the same tasks with one packet less (ADR 43). Throws what {@link claimTasks} throws.
+ */
+export const exchangeTasks = async (
+  transaction: TaskTransaction,
+  queueName: string,
+  items: readonly SettleItem[],
+  requests: readonly ClaimRequest[],
+): Promise<{ readonly results: SettleResult[]; readonly claim: Claim }> => {
+  const seen = transaction.remembered.queueNamed(queueName);
+  const onlyCompletes = items.every(({ kind }) => kind === 'complete');
+  if (seen === undefined || !claimsByPosition(seen) || !onlyCompletes || requests.length === 0) {
+    const results = await settle(transaction, items);
+    return { results, claim: await claimTasks(transaction, queueName, requests) };
+  }
+  const located = await locateLeased(transaction, idsOf(items));
+  const complete = located.locations.some(({ threadKey }) => threadKey !== null)
+    ? completeMembers
+    : completeFree;
+  const { results, ready } = await complete(transaction, located, items, demandOf(seen, requests));
+  return { results, claim: await claimLocked(transaction, seen, ready, requests) };
+};
+
+/** Whether a claim takes the first ready tasks, and each has the position that its promotion gives it. */
+const claimsByPosition = ({ isPaused, hasHadLimits, configuration }: QueueRecord): boolean =>
+  !isPaused && !hasHadLimits && !configuration.inheritPriority;
+
+/** Completes tasks, and locks those that are to be claimed after that. */
+type Completion = (
+  transaction: TaskTransaction,
+  located: LocatedTasks,
+  items: readonly SettleItem[],
+  demand: Demand,
+) => Promise<{ readonly results: SettleResult[]; readonly ready: LockedReady }>;
+
+/** The end of a free task makes no other ready, so the claim need not wait for it. */
+const completeFree: Completion = async (transaction, located, items, demand) => {
+  const [locked, ready] = await Promise.all([
+    lockLocated(transaction, located),
+    lockInMainLane(transaction, demand),
+  ]);
+  return { results: await settleLocked(transaction, locked, items), ready };
+};
+
+/** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
+const completeMembers: Completion = async (transaction, located, items, demand) => {
+  const step = { queueId: demand.queue.id, after: firstPosition, entries: demand.wanted };
+  const [locked, firstReady] = await Promise.all([
+    lockLocated(transaction, located, lockSuccessors),
+    findReady(transaction.sql, step),
+  ]);
+  const queue = locked.queues.get(demand.queue.id);
+  if (queue?.name !== demand.queue.name || !claimsByPosition(queue)) {
+    const results = await settleLocked(transaction, locked, items);
+    return { results, ready: await lockInMainLane(transaction, demand) };
+  }
+  let candidates: readonly Candidate[] = firstReady;
+  let successors: readonly ReadyTask[] = [];
+  const results = await settleLocked(transaction, locked, items, {
+    claimPromoted: (promotions) => {
+      candidates = [...firstReady, ...candidatesOf(promotions, locked, demand)].sort(comparePositions);
+      successors = fittingResponse(candidates.slice(0, demand.wanted)).filter(isWhole);
+      return new Set(idsOf(successors));
+    },
+  });
+  if (successors.length < Math.min(demand.wanted, candidates.length))
+    return { results, ready: await lockInMainLane(transaction, { successors, ...demand }) };
+  return {
+    results,
+    ready: { tasks: successors, queueNow: { queue, nowMs: locked.nowMs }, isUnfinished: false },
+  };
+};
+
+/** A task that competes for the claim. One that was not read whole is claimed from the ready index. */
+type Candidate = ReadyEntry | ReadyTask;
+
+const isWhole = (candidate: Candidate): candidate is ReadyTask => 'payload' in candidate;
+
+/** The promoted members that the demand may take now, with the positions that they would get in the ready index. */
+const candidatesOf = (
+  promotions: Promotions,
+  { earliestOthers, nowMs }: LockedTasks<Successor>,
+  { queue, types }: Demand,
+): Candidate[] =>
+  [...promotions].flatMap(([threadKey, { member, eligibleAtMs }]): Candidate | [] => {
+    if (member.queueId !== queue.id || eligibleAtMs > nowMs) return [];
+    const { id, priority } = member;
+    const rank = rankOf(priority, eligibleAtMs);
+    const successor = earliestOthers.get(threadKey);
+    if (successor?.id !== id) return { id, rank, payloadBytes: 0 };
+    const { type, payload, payloadBytes } = successor;
+    if (types?.has(type) === false) return [];
+    return payload === null ? { id, rank, payloadBytes } : Object.assign(successor, { rank, payload });
+  });
