@@ -63,13 +63,15 @@ type Options = ReturnType<typeof readOptions>;
 const isComplete = ({ size, rounds, workloads: chosen, sides: chosenSides }: Options): boolean =>
   size === 1 && rounds === null && chosen.length === 0 && chosenSides.length === 0;
 
-const choose = (options: Options): PlannedWorkload[] =>
+/** The plan of the form. A workload or a side that is asked for by name runs in either form. */
+const choose = ({ form, workloads: named, sides: namedSides }: Options): PlannedWorkload[] =>
   plan
-    .filter(({ workload }) => options.workloads.length === 0 || options.workloads.includes(workload))
-    .map((one) => ({
-      ...one,
-      sides: one.sides.filter((side) => options.sides.length === 0 || options.sides.includes(side)),
-    }));
+    .filter(({ workload, rounds }) => (named.length === 0 ? rounds[form] > 0 : named.includes(workload)))
+    .map((one) => {
+      const all = [...one.sides, ...(one.moreSides ?? [])];
+      if (namedSides.length > 0) return { ...one, sides: all.filter((side) => namedSides.includes(side)) };
+      return form === 'full' ? { ...one, sides: all } : one;
+    });
 
 const sidesOf = (planned: readonly PlannedWorkload[]): SideName[] => [
   ...new Set(planned.flatMap((one) => one.sides)),
@@ -125,7 +127,7 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
     }));
     const runs = runsOf(
       available,
-      ({ rounds }) => options.rounds ?? rounds[options.form],
+      ({ rounds }) => options.rounds ?? Math.max(1, rounds[options.form]),
       ({ size }) => size[options.form] * options.size,
     );
     const results = await measureRuns(runs, servers, signal);

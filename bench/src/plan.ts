@@ -13,33 +13,56 @@ export type Form = 'short' | 'full';
 export interface PlannedWorkload {
   readonly workload: WorkloadName;
   readonly sides: readonly SideName[];
+  /** Further sides of the full form. */
+  readonly moreSides?: readonly SideName[];
+  /** A form without a round leaves the workload out. */
   readonly rounds: Readonly<Record<Form, number>>;
   /** A factor on the numbers of tasks and on durations. */
   readonly size: Readonly<Record<Form, number>>;
 }
 
 const spool: readonly SideName[] = ['spool-mariadb', 'spool-mysql'];
-const spoolAndFloor: readonly SideName[] = [...spool, 'plain-sql-mariadb', 'plain-sql-mysql'];
-const keyedPeers: readonly SideName[] = ['groupmq-fsync', 'groupmq', 'pg-boss', 'graphile-worker'];
-const freePeers: readonly SideName[] = ['bullmq-fsync', 'bullmq', 'pg-boss', 'graphile-worker'];
-
-const keyedSides = [...spoolAndFloor, ...keyedPeers];
-const freeSides = [...spoolAndFloor, ...freePeers];
+const floor: readonly SideName[] = ['plain-sql-mariadb', 'plain-sql-mysql'];
 
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
-  { workload: 'W1', sides: keyedSides, rounds: { short: 3, full: 5 }, size: { short: 0.2, full: 1 } },
-  { workload: 'W2', sides: freeSides, rounds: { short: 3, full: 5 }, size: { short: 0.2, full: 1 } },
-  { workload: 'W3', sides: keyedSides, rounds: { short: 2, full: 5 }, size: { short: 0.1, full: 1 } },
+  {
+    workload: 'W1',
+    sides: [...spool, 'groupmq-fsync'],
+    moreSides: [...floor, 'groupmq', 'pg-boss', 'graphile-worker'],
+    rounds: { short: 2, full: 5 },
+    size: { short: 0.4, full: 1 },
+  },
+  {
+    workload: 'W2',
+    sides: [...spool, 'bullmq-fsync', 'pg-boss'],
+    moreSides: [...floor, 'bullmq', 'graphile-worker'],
+    rounds: { short: 2, full: 5 },
+    size: { short: 0.4, full: 1 },
+  },
+  {
+    workload: 'W3',
+    sides: [...spool, 'groupmq-fsync', 'pg-boss'],
+    moreSides: [...floor, 'groupmq', 'graphile-worker'],
+    rounds: { short: 2, full: 5 },
+    size: { short: 0.1, full: 1 },
+  },
   { workload: 'W4', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.25, full: 1 } },
   { workload: 'W4-idle', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.3, full: 1 } },
+  { workload: 'W4-hour', sides: spool, rounds: { short: 0, full: 1 }, size: { short: 0.01, full: 1 } },
   { workload: 'W5', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
-  { workload: 'W5-threads', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
+  { workload: 'W5-threads', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.1, full: 1 } },
   { workload: 'W6', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.5, full: 1 } },
   { workload: 'W7', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.25, full: 1 } },
-  { workload: 'W8', sides: spoolAndFloor, rounds: { short: 1, full: 5 }, size: { short: 0.5, full: 1 } },
-  { workload: 'W9', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.2, full: 1 } },
-  { workload: 'W10', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.2, full: 1 } },
+  {
+    workload: 'W8',
+    sides: spool,
+    moreSides: floor,
+    rounds: { short: 1, full: 5 },
+    size: { short: 0.3, full: 1 },
+  },
+  { workload: 'W9', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W10', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
   { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 1, full: 1 } },
 ];
 
@@ -64,7 +87,7 @@ export const runsOf = (
 
 const jobProgram = fileURLToPath(new URL('run-job.js', import.meta.url));
 /** Much longer than any run takes; ends a run that hangs. */
-const jobTimeoutMs = 30 * 60_000;
+const jobTimeoutMs = 90 * 60_000;
 
 const runJob = (job: Job, signal: AbortSignal): Promise<JobResult> =>
   new Promise((resolve) => {

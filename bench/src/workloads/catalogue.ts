@@ -2,7 +2,7 @@ import { openSide, openSpool, type Endpoint, type SideName } from '../sides/cata
 import type { Side } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
-import { idle, mixed } from './latency.js';
+import { hour, idle, mixed } from './latency.js';
 import {
   failures,
   freeTasks,
@@ -43,6 +43,7 @@ export const workloads = {
   W3: onAnySide(hotThread),
   W4: onSpool(mixed),
   'W4-idle': onSpool(idle),
+  'W4-hour': onSpool(hour),
   W5: onAnySide(backlog),
   'W5-threads': onAnySide(backlogOfThreads),
   W6: onAnySide(longThread),

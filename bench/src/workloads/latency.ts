@@ -3,9 +3,10 @@ import type { SpoolClient } from '@spool/client';
 import { createConnection } from 'mysql2/promise';
 import { median, quantile, type Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
+import { startProcessorTime } from '../processor-time.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { TaskGenerator, type BenchTask } from '../task.js';
-import { Drain, rateOf, scaled, warmUp, type Workload } from './workload.js';
+import { Drain, rateOf, scaled, sideBySide, warmUp, type Workload, type WorkloadRun } from './workload.js';
 
 const durationMs = 60_000;
 const leastDurationMs = 2_000;
@@ -153,6 +154,29 @@ export const mixed: Workload<SpoolSide> = {
       ],
       violations: [...peak.violations, ...delays.violations],
     };
+  },
+};
+
+const hourParts = 6;
+const hourTasksPerSecond = 100;
+
+/** W4-hour. */
+export const hour: Workload<SpoolSide> = {
+  title: `W4, an hour at ${hourTasksPerSecond} tasks a second`,
+  purpose: 'Whether the cost of a task or the memory grows with time: neither must.',
+  async run(side, size, endpoint) {
+    const phase = { generator: new TaskGenerator(), side, seconds: (3_600 * size) / hourParts };
+    const parts: Record<string, WorkloadRun> = {};
+    for (let part = 1; part <= hourParts; part += 1) {
+      const processorTime = startProcessorTime({ database: endpoint.serverId, service: side.serviceIds });
+      const { delaysMs, violations } = await measureDelays(phase, hourTasksPerSecond);
+      const readings = [
+        ...processorTime(delaysMs.length),
+        ...memoryReading('API memory', side.api.memoryMb()),
+      ];
+      parts[`part ${part}`] = { readings, violations };
+    }
+    return sideBySide(parts);
   },
 };
 

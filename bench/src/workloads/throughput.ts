@@ -12,10 +12,10 @@ import {
   fillAndDrain,
   rateOf,
   scaled,
+  sideBySide,
   warmUp,
   type Loads,
   type Workload,
-  type WorkloadRun,
 } from './workload.js';
 
 const threadCount = 1_000;
@@ -45,14 +45,6 @@ const measure = async ({ side, tasks, loads, endpoint }: Run) => {
     violations,
   };
 };
-
-/** Several runs as one, with the name of each in its metrics. */
-const sideBySide = (runs: Readonly<Record<string, WorkloadRun>>): WorkloadRun => ({
-  readings: Object.entries(runs).flatMap(([name, { readings }]) =>
-    readings.map((reading) => ({ ...reading, metric: `${reading.metric}, ${name}` })),
-  ),
-  violations: Object.values(runs).flatMap(({ violations }) => violations),
-});
 
 /** W1 and W2 differ in their threads only. */
 const bulkWorkload = (title: string, purpose: string, threads: number): Workload => ({

@@ -22,6 +22,14 @@ export interface Workload<Needed extends Side = Side> {
   run(side: Needed, size: number, endpoint: Endpoint): Promise<WorkloadRun>;
 }
 
+/** Several runs as one, with the name of each in its metrics. */
+export const sideBySide = (runs: Readonly<Record<string, WorkloadRun>>): WorkloadRun => ({
+  readings: Object.entries(runs).flatMap(([name, { readings }]) =>
+    readings.map((reading) => ({ ...reading, metric: `${reading.metric}, ${name}` })),
+  ),
+  violations: Object.values(runs).flatMap(({ violations }) => violations),
+});
+
 /** The loads of the producers and of the workers. */
 export interface Loads {
   readonly enqueue: Load;
