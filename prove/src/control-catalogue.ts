@@ -373,6 +373,13 @@ export const controls: readonly Control[] = [
     trouble: 'pauses',
   },
   {
+    name: 'an exchange does not count the attempt of a successor',
+    layers: wrongApi('store/threads.js', 'ready === null ? 1 : 0', '0'),
+    reason: /^(order|audit|R5): /,
+    trouble: 'none',
+    needsMinutes: true,
+  },
+  {
     name: 'a result is lost',
     layers: wrongApi(
       'core/change-tasks.js',

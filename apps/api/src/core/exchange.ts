@@ -1,3 +1,4 @@
+import { limits } from '@spool/contracts';
 import { comparePositions, rankOf } from '@spool/thread-engine';
 import type { QueueRecord } from '../store/queues.js';
 import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../store/ready-index.js';
@@ -52,7 +53,9 @@ const completeFree: Completion = async (transaction, located, items, demand) => 
     lockLocated(transaction, located),
     lockInMainLane(transaction, demand),
   ]);
-  return { results: await settleLocked(transaction, locked, items), ready };
+  // A corrupt task can be both leased and ready, and a claim does not skip the locks of its own transaction.
+  const tasks = ready.tasks.filter(({ id }) => (locked.tasks.get(id)?.lease ?? null) === null);
+  return { results: await settleLocked(transaction, locked, items), ready: { ...ready, tasks } };
 };
 
 /** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
@@ -76,8 +79,8 @@ const completeMembers: Completion = async (transaction, located, items, demand) 
       return new Set(idsOf(successors));
     },
   });
-  if (successors.length < Math.min(demand.wanted, candidates.length))
-    return { results, ready: await lockInMainLane(transaction, { successors, ...demand }) };
+  const needsOthers = successors.length < Math.min(demand.wanted, candidates.length);
+  if (needsOthers) return { results, ready: await lockInMainLane(transaction, { successors, ...demand }) };
   return {
     results,
     ready: { tasks: successors, queueNow: { queue, nowMs: locked.nowMs }, isUnfinished: false },
@@ -100,8 +103,10 @@ const candidatesOf = (
     const { id, priority } = member;
     const rank = rankOf(priority, eligibleAtMs);
     const successor = earliestOthers.get(threadKey);
-    if (successor?.id !== id) return { id, rank, payloadBytes: 0 };
+    if (successor?.id !== id) return { id, rank, payloadBytes: limits.payloadBytes };
     const { type, payload, payloadBytes } = successor;
     if (types?.has(type) === false) return [];
-    return payload === null ? { id, rank, payloadBytes } : Object.assign(successor, { rank, payload });
+    return payload === null
+      ? { id, rank, payloadBytes }
+      : Object.assign(successor, { rank, payload, eligibleAtMs: null });
   });

@@ -18,8 +18,8 @@ import type { TaskTransaction } from './task-transactions.js';
  * belong to a task or a thread that the transaction has locked. So are the rows that a task gets in `dead_tasks` and
  * `finished_tasks` when it moves there.
  *
- * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. In a limited
- * queue it may therefore lock its tasks, and insert their leases, after the queue's rows of `breakers` and `rate_buckets`.
+ * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. It may therefore
+ * lock its tasks after the leases that an exchange ends, and after a limited queue's rows of `breakers` and `rate_buckets`.
  */
 export const lockOrder = [
   'idempotency_keys',

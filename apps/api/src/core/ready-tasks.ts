@@ -4,6 +4,7 @@ import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { findQueueNow, type QueueNow, type QueueRecord } from '../store/queues.js';
 import {
+  envelopeBytes,
   findReadyOfTypes,
   firstPosition,
   lockReady,
@@ -16,8 +17,6 @@ import type { TaskTransaction } from './task-transactions.js';
 import { exactTasks, type TypeFilter, type TypeWalk } from './type-walks.js';
 
 const smallestPage = 20;
-/** The most that a task adds to a response beside its payload. */
-const envelopeBytes = 3_200;
 
 /** The tasks that a claim asks for. */
 export interface Demand {
@@ -94,20 +93,21 @@ class ReadyLocks {
   }
 
   /**
-   * Locks the missing tasks behind a position: with one packet, where each payload fits into an equal share of the
-   * response. Returns the last that it tried, null at the end of the index or of the response.
+   * Locks the missing tasks behind a position with one packet, as far as they fit. Returns the last that it tried, null at
+   * the end of the index or of the response.
    */
   async lockAfter(after: ReadyPosition): Promise<ReadyEntry | null> {
-    const { sql, queue, missing } = this;
-    const shareBytes = Math.floor(this.bytesLeft / missing) - envelopeBytes;
+    const { sql, queue, missing, bytesLeft } = this;
     const [{ entries, tasks }, now] = await Promise.all([
-      lockStep(sql, { queueId: queue.id, after, entries: missing }, shareBytes),
+      lockStep(sql, { queueId: queue.id, after, entries: missing }, bytesLeft),
       findQueueNow(sql, queue.name),
     ]);
     this.queueNow = now;
-    if (entries.some(({ payloadBytes }) => payloadBytes > shareBytes)) return await this.lock(entries);
     this.add(tasks);
-    return entries[missing - 1] ?? null;
+    const [first] = entries;
+    if (first === undefined || sizeOf(first) > bytesLeft) return null;
+    const tried = countWithin(entries, bytesLeft, sizeOf);
+    return tried === entries.length && tried < missing ? null : (entries[tried - 1] ?? null);
   }
 
   private add(tasks: readonly ReadyTask[]): void {
@@ -140,10 +140,12 @@ const mostPassed = 20_000;
  * unfinished, and the next one goes on.
  */
 const lockReadyOfTypes = async (
-  { remembered: { typeWalks } }: TaskTransaction,
+  { ready, remembered: { typeWalks } }: TaskTransaction,
   locks: ReadyLocks,
   types: TypeFilter,
 ): Promise<LockedReady> => {
+  // What an exchange has just made ready may be among the tasks that an earlier walk passed.
+  for (const [queueId, readyTypes] of ready.entries()) typeWalks.notice(queueId, readyTypes);
   const walk = typeWalks.begin(locks.queue.id, types, performance.now());
   let isFinished = false;
   try {

@@ -30,6 +30,9 @@ export const fromFirstReady = `${fromMainLane} AND ${isDue} ORDER BY ${positionC
 /** The ready tasks of the main lane after a position, in order; its parameters are the queue's id and the position. */
 export const fromReadyAfter = `${fromMainLane} AND ${isDue} AND ${isAfterPosition} ORDER BY ${positionColumns}`;
 
+/** The most that a task adds to a response beside its payload. */
+export const envelopeBytes = 3_200;
+
 /** The start of the ready index. */
 export const firstPosition: ReadyPosition = { rank: 0, id: '0' };
 
@@ -92,11 +95,14 @@ const lockReadyById = `
   SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 /** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
-const lockEntries = (selectEntries: string): string => `
+const lockEntries = (selectEntries: string, id: string): string => `
   SELECT r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at, r.payload_bytes AS entry_bytes,
     ${liveColumns}, t.enqueued_at, t.payload FROM (${selectEntries}) r
-  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = IF(r.payload_bytes <= ?, r.id, NULL) AND t.queue_id = ?
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = ${id} AND t.queue_id = ?
     AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+const withTotals = (selectEntries: string): string => `
+  SELECT e.*, SUM(e.payload_bytes + ${envelopeBytes}) OVER (ORDER BY ${positionColumns} ROWS UNBOUNDED PRECEDING) AS total
+  FROM (${selectEntries}) e`;
 const markClaimedById = `
   UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
 const selectWait = `
@@ -215,19 +221,26 @@ export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[
 
 /**
  * Reads the entries of a step, in order, and locks their tasks: except those that another transaction has locked or
- * taken, and those with a payload of more than `maxPayloadBytes`.
+ * taken, and those behind the first `maxBytes` of a response.
  */
 export const lockStep = async (
   sql: Sql,
   step: ReadyStep,
-  maxPayloadBytes: number,
+  maxBytes: number,
 ): Promise<{ readonly entries: ReadyEntry[]; readonly tasks: ReadyTask[] }> => {
   const [selectEntries, values] = entriesOf(step);
+  const alwaysFits = step.entries * (limits.payloadBytes + envelopeBytes) <= maxBytes;
+  const statement: Prepared = alwaysFits
+    ? [lockEntries(selectEntries, 'r.id'), [...values, step.queueId]]
+    : [
+        lockEntries(withTotals(selectEntries), 'IF(r.total <= ?, r.id, NULL)'),
+        [...values, maxBytes, step.queueId],
+      ];
   const rows = await sql.rows<
     { entry_id: string; entry_priority: number; entry_at: Date; entry_bytes: number } & (
       ReadyRow | { id: null }
     )
-  >(lockEntries(selectEntries), [...values, maxPayloadBytes, step.queueId]);
+  >(...statement);
   const entries = rows.map((row) => ({
     rank: rankOf(row.entry_priority, row.entry_at.getTime()),
     id: row.entry_id,

@@ -3,9 +3,11 @@ import { selectDeadById } from '../../src/store/dead-tasks.js';
 import { readWholeTask } from '../../src/store/task-views.js';
 import { deleteLocked, lockDeletable } from '../../src/core/delete.js';
 import { QueuePausedMeanwhile, claimTasks } from '../../src/core/claim.js';
+import { exchangeTasks } from '../../src/core/exchange.js';
 import { TaskTransaction } from '../../src/core/task-transactions.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpStore } from '../support/bare-store.js';
+import { testAuditContext } from '../support/callers.js';
 import { happeningAfter } from '../support/interruptions.js';
 
 const store = setUpStore();
@@ -74,4 +76,28 @@ describe('A dequeue', () => {
     expect(taken).toMatchObject([{ id, attempt: 1 }]);
     await store.complete([id]);
   });
+});
+
+describe('An exchange', () => {
+  it.each([{}, { thread: 'corrupt' }])(
+    'claims only the next task, once, after a corruption made both ready: %j',
+    async (task) => {
+      const [, nextId = ''] = await store.enqueue([task, task]);
+      const audit = testAuditContext();
+      const items = (await store.take(1)).map(
+        ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
+      );
+      await store.byHand('UPDATE tasks SET ready_at = scheduled_at');
+      const { claim } = await store.transactions.run({ kind: 'exchange' }, (transaction) =>
+        exchangeTasks(transaction, 'orders', items, [
+          { max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null },
+        ]),
+      );
+      expect(await claim.shares()).toMatchObject([[{ id: nextId, attempt: 1 }]]);
+      expect(await store.database.read((sql) => readWholeTask(sql, nextId))).toMatchObject({
+        task: { attempt: 1 },
+      });
+      await store.complete([nextId]);
+    },
+  );
 });

@@ -223,7 +223,7 @@ describe('An exchange', () => {
     'claims what a completion and then a dequeue do: %s',
     async (ordering) => {
       const task = fc.record({
-        threadId: fc.constantFrom(null, null, ...'abcdefgh'),
+        threadId: fc.constantFrom(null, null, ...'abcdefgh'.split('')),
         priority: fc.constantFrom(4, 5, 5),
         type: fc.constantFrom('mail', 'bill'),
         delayMs: fc.constantFrom(0, 0, 0, 0, 3_600_000),
