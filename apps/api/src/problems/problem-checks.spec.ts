@@ -12,6 +12,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   tasks: { ready: 20, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0, dead: 0, completed: 0 },
   oldestReadyAgeMs: 2 * minuteMs,
   workers: 1,
+  ageMs: 24 * hourMs,
   pausedSinceMs: null,
   pauseReason: null,
   openBreaker: null,
@@ -128,4 +129,19 @@ describe('A late schedule', () => {
     ]);
     expect(kindsOf({ lateSchedules })).toEqual([]);
   });
+});
+
+it.each([
+  [2, 2],
+  [60, 10],
+])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
+  const flow = { enqueued: 100, finished: 20, waitP95Ms: null };
+  const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
+  const facts = { nowMs, queues, leases: [], errors: [], lateSchedules: [], isComplete: true };
+  expect(findProblems(facts)).toMatchObject([
+    {
+      since: new Date(nowMs - minutes * minuteMs).toISOString(),
+      numbers: { enqueuedPerMinute: 100 / minutes, drainMs: minutes * minuteMs },
+    },
+  ]);
 });

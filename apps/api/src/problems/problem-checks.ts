@@ -93,7 +93,7 @@ const findNoWorkers: Check = ({ queues, nowMs }) =>
     ofQueue(queue, {
       kind: 'no-workers',
       severity: 'critical',
-      since: isoTime(nowMs - queue.oldestReadyAgeMs),
+      since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
       message:
         `${queue.name} has ${counted(queue.tasks.ready, 'ready task')} and no worker: the oldest has been ` +
         `ready for ${inWords(queue.oldestReadyAgeMs)}.`,
@@ -120,15 +120,22 @@ const fallsBehind = (queue: QueueFacts): boolean =>
   backlogOf(queue) >= leastSurplus &&
   waitOf(queue) >= leastBacklogWaitMs;
 
+/** No problem of a queue is older than the queue, although its tasks may be scheduled earlier. */
+const sinceOf = ({ ageMs }: QueueFacts, nowMs: number, lastedMs: number): string =>
+  isoTime(nowMs - Math.min(ageMs, lastedMs));
+
+/** The minutes that the flow of a queue covers. */
+const minutesOf = ({ ageMs }: QueueFacts): number => Math.min(flowMinutes, Math.max(1, ageMs / minuteMs));
+
 const waitNumbers = (queue: QueueFacts): Record<string, number> => ({
   backlog: backlogOf(queue),
   oldestReadyAgeMs: queue.oldestReadyAgeMs,
   ...(queue.flow.waitP95Ms === null ? {} : { waitP95Ms: queue.flow.waitP95Ms }),
-  enqueuedPerMinute: queue.flow.enqueued / flowMinutes,
-  finishedPerMinute: queue.flow.finished / flowMinutes,
+  enqueuedPerMinute: queue.flow.enqueued / minutesOf(queue),
+  finishedPerMinute: queue.flow.finished / minutesOf(queue),
   ...(queue.flow.finished === 0
     ? {}
-    : { drainMs: Math.round((backlogOf(queue) * flowMinutes * minuteMs) / queue.flow.finished) }),
+    : { drainMs: Math.round((backlogOf(queue) * minutesOf(queue) * minuteMs) / queue.flow.finished) }),
 });
 
 const drainText = (queue: QueueFacts): string => {
@@ -144,10 +151,10 @@ const findFallingBehind: Check = ({ queues, nowMs }) =>
     ofQueue(queue, {
       kind: 'falling-behind',
       severity: waitSeverity(queue),
-      since: isoTime(nowMs - Math.max(queue.oldestReadyAgeMs, flowMinutes * minuteMs)),
+      since: sinceOf(queue, nowMs, Math.max(queue.oldestReadyAgeMs, flowMinutes * minuteMs)),
       message:
         `${queue.name} falls behind: ${queue.flow.enqueued} tasks came and ${queue.flow.finished} were finished ` +
-        `in ${flowMinutes} minutes. ${drainText(queue)}`,
+        `in ${counted(Math.round(minutesOf(queue)), 'minute', 'minutes')}. ${drainText(queue)}`,
       numbers: waitNumbers(queue),
     }),
   );
@@ -169,7 +176,7 @@ const findLongWaits: Check = ({ queues, nowMs }) =>
     ofQueue(queue, {
       kind: 'long-wait',
       severity: waitSeverity(queue),
-      since: isoTime(nowMs - waitOf(queue)),
+      since: sinceOf(queue, nowMs, waitOf(queue)),
       message: `Tasks of ${queue.name} wait long: ${waitText(queue)}. ${drainText(queue)}`,
       numbers: waitNumbers(queue),
     }),

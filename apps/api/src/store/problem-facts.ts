@@ -26,6 +26,7 @@ export interface QueueFacts extends Pick<
   QueueNumbers,
   'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers' | 'openBreaker'
 > {
+  readonly ageMs: number;
   /** Null while it is not paused. */
   readonly pausedSinceMs: number | null;
   readonly pauseReason: string | null;
@@ -284,6 +285,7 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
         workers,
         holds: queue.holds,
         runP95Ms,
+        ageMs: Math.max(0, nowMs - record.createdAtMs),
         pausedSinceMs: pausedSinceMs(record),
         pauseReason: record.pauseReason,
         openBreaker: queue.openBreaker,

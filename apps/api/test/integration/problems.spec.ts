@@ -126,11 +126,11 @@ describe('The problems', () => {
     // The replica writes its own counts at the latest after five seconds.
     const behind = await eventually('the counts of the replica', async () => {
       const [found] = await untilKinds(queue, 'falling-behind');
-      return found?.numbers['enqueuedPerMinute'] === 19 ? found : null;
+      return found?.numbers['enqueuedPerMinute'] === 190 ? found : null;
     });
     expect(behind).toMatchObject({
       severity: 'critical',
-      numbers: { backlog: 15, finishedPerMinute: 7.5, drainMs: 2 * minuteMs },
+      numbers: { backlog: 15, finishedPerMinute: 75, drainMs: minuteMs / 5 },
     });
   });
 
