@@ -135,6 +135,6 @@ export const printList = async <Item>(
     count += page.items.length;
     ({ nextCursor } = page);
   }
-  if (count === 0) output.note('There are none.');
+  if (count === 0) output.note(nextCursor === null ? 'There are none.' : 'None were found so far.');
   if (nextCursor !== null) output.note(`There are more: --all, or --cursor ${nextCursor}`);
 };

@@ -124,7 +124,7 @@ export const monitoringRoutes = {
   listWorkers: route('GET', '/v1/workers', {
     permission: ['read'],
     summary: 'List workers that called in the last minutes or hold tasks',
-    query: listQuery,
+    query: listQuery.extend({ queue: queueName.optional() }),
     responses: { 200: pageOf(worker) },
   }),
   getStatistics: route('GET', '/v1/statistics', {

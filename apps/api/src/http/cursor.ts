@@ -106,17 +106,19 @@ export class ListPage<const Position extends readonly (string | number)[]> {
     return this.source.cursors.seal(this.source.scope, position.map(String));
   }
 
-  /** The page of the rows that were read. */
+  /** The page of the rows that were read. A search that ended early continues after `searchedTo`. */
   of<Row, Item>(
     rows: readonly Row[],
     toItem: (row: Row) => Item,
     positionOf: (row: Row) => Position,
+    searchedTo: Position | null = null,
   ): { items: Item[]; nextCursor: string | null } {
     const shown = rows.slice(0, this.query.limit);
     const last = shown.at(-1);
+    const end = rows.length < this.rows || last === undefined ? searchedTo : positionOf(last);
     return {
       items: shown.map((row) => toItem(row)),
-      nextCursor: rows.length < this.rows || last === undefined ? null : this.cursorAt(positionOf(last)),
+      nextCursor: end === null ? null : this.cursorAt(end),
     };
   }
 

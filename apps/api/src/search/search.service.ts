@@ -21,7 +21,7 @@ import { listQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import { searchTasks } from '../store/task-search.js';
 import { readTask } from '../store/task-views.js';
-import { readThreadIdsAround, selectThreads, type ThreadView } from '../store/thread-views.js';
+import { readThreadIdsAround, searchThreads, type ThreadView } from '../store/thread-views.js';
 
 /** Finds tasks, threads and queues by the texts that operators type. */
 @Injectable()
@@ -59,8 +59,8 @@ export class SearchService {
         belowId: page.after?.[0] ?? null,
         rows: page.rows,
       });
-      const found = page.of(rows, toTaskSummaryResponse, ({ id }) => [id]);
-      return searchedDownTo === null ? found : { ...found, nextCursor: page.cursorAt([searchedDownTo]) };
+      const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
+      return page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo);
     });
   }
 
@@ -130,10 +130,10 @@ const findThreads = async (
 ): Promise<ThreadView[]> => {
   const rows = limits.suggestions;
   const all = { sort: 'oldest', threadId: null, prefix: null, queueIds, after: null, rows } as const;
-  const exact = await selectThreads(sql, { ...all, threadId: text });
-  const longer = (await selectThreads(sql, { ...all, prefix: text })).filter(
-    ({ threadId }) => threadId !== text,
-  );
+  const find = async (filter: { threadId: string } | { prefix: string }) =>
+    (await searchThreads(sql, { ...all, ...filter })).threads;
+  const exact = await find({ threadId: text });
+  const longer = (await find({ prefix: text })).filter(({ threadId }) => threadId !== text);
   const found = [...exact, ...longer];
   if (exact.length > 0 || found.length >= rows) return found.slice(0, rows);
   const ids = (await readThreadIdsAround(sql, text, comparedIdsEachSide)).filter(
@@ -142,7 +142,7 @@ const findThreads = async (
   const similar = ids.filter((id) => isOneEditApart(id.toLowerCase(), text.toLowerCase()));
   for (const threadId of [...new Set([...containing(ids, text), ...similar])].slice(0, maxLookups)) {
     if (found.length >= rows) break;
-    found.push(...(await selectThreads(sql, { ...all, threadId })));
+    found.push(...(await find({ threadId })));
   }
   return found.slice(0, rows);
 };

@@ -1,5 +1,7 @@
 import type { Sql } from '../database/pipelined-session.js';
-import { type Condition, valuesOf, whereOf } from './sql.js';
+import { readCounters } from './counters.js';
+import { searchBudgetMs } from './dead-task-search.js';
+import { type Condition, keyList, keyTable, valuesOf, whereOf } from './sql.js';
 import { selectLiveTasks, type TaskRecord } from './task-views.js';
 import { type HoldRecord, readHolds } from './thread-holds.js';
 import { readEarliestOthers } from './threads.js';
@@ -18,6 +20,9 @@ export interface ThreadView {
   readonly hold: HoldRecord | null;
 }
 
+/** The place of a thread in a list: its size or the time of its creation, and its key. */
+export type ThreadPosition = readonly [sortValue: number, key: string];
+
 /** A page of threads: the filters, the position that the page starts after, the number of rows. */
 export interface ThreadSelection {
   readonly sort: 'oldest' | 'size';
@@ -25,7 +30,7 @@ export interface ThreadSelection {
   readonly prefix: string | null;
   /** Only threads with a member in one of these queues; null for any. */
   readonly queueIds: readonly number[] | null;
-  readonly after: { readonly sortValue: number; readonly key: string } | null;
+  readonly after: ThreadPosition | null;
   readonly rows: number;
 }
 
@@ -42,6 +47,8 @@ interface ThreadRow {
 const columns =
   't.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, t.size, t.created_at, t.pinned';
 
+const keyOf = (row: ThreadRow): string => row.thread_key.toString('hex');
+
 const byId = (tasks: readonly TaskRecord[]): Map<string, TaskRecord> =>
   new Map(tasks.map((task) => [task.id, task]));
 
@@ -52,18 +59,13 @@ const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView
   const isInProgress = (row: ThreadRow): boolean => (current.get(row.front_task_id)?.lease ?? null) !== null;
   const waiting = await readEarliestOthers(
     sql,
-    rows
-      .filter(isInProgress)
-      .map((row) => ({ threadKey: row.thread_key.toString('hex'), excludedIds: [row.front_task_id] })),
+    rows.filter(isInProgress).map((row) => ({ threadKey: keyOf(row), excludedIds: [row.front_task_id] })),
   );
   const headIds = [...waiting.values()].flatMap((member) => member?.id ?? []);
   const heads = byId(await selectLiveTasks(sql, headIds));
-  const holds = await readHolds(
-    sql,
-    rows.map((row) => row.thread_key.toString('hex')),
-  );
+  const holds = await readHolds(sql, rows.map(keyOf));
   return rows.map((row) => {
-    const key = row.thread_key.toString('hex');
+    const key = keyOf(row);
     const member = current.get(row.front_task_id) ?? null;
     const isRunning = isInProgress(row);
     return {
@@ -161,8 +163,7 @@ const indexFor = async (sql: Sql, { sort, threadId, prefix }: ThreadSelection): 
   return Number(row?.count ?? 0) <= maxThreadsOfPrefix ? prefixIndex : orders[sort].index;
 };
 
-/** Lists threads in the order of the selection. */
-export const selectThreads = async (sql: Sql, selection: ThreadSelection): Promise<ThreadView[]> => {
+const selectRows = async (sql: Sql, selection: ThreadSelection): Promise<ThreadRow[]> => {
   const { sort, threadId, prefix, queueIds, after, rows } = selection;
   if (queueIds?.length === 0) return [];
   const conditions: Condition[] = [];
@@ -174,15 +175,62 @@ export const selectThreads = async (sql: Sql, selection: ThreadSelection): Promi
     conditions.push([`EXISTS (${members})`, queueIds]);
   }
   if (after !== null) {
-    const value = sort === 'oldest' ? new Date(after.sortValue) : after.sortValue;
-    conditions.push([orders[sort].after, value, value, Buffer.from(after.key, 'hex')]);
+    const [sortValue, key] = after;
+    const value = sort === 'oldest' ? new Date(sortValue) : sortValue;
+    conditions.push([orders[sort].after, value, value, Buffer.from(key, 'hex')]);
   }
-  const found = await sql.rows<ThreadRow>(
+  return await sql.rows<ThreadRow>(
     `SELECT ${columns} FROM threads t ${await indexFor(sql, selection)}
      WHERE ${whereOf(conditions)} ORDER BY ${orders[sort].by} LIMIT ?`,
     [...valuesOf(conditions), rows],
   );
-  return await toViews(sql, found);
+};
+
+/** Threads that were found, in order. */
+export interface FoundThreads {
+  readonly threads: readonly ThreadView[];
+  /** The last thread searched, when the search ended before its rows or the list did; else null. */
+  readonly searchedTo: ThreadPosition | null;
+}
+
+/** The servers find the threads of a queue by reading all of its tasks. With more than these, the threads are walked. */
+const maxJoinedTasks = 5_000;
+const maxWalkedThreads = 3_000;
+const threadsPerChunk = 100;
+const selectWithMember = `
+  SELECT /* scan: members in other queues are passed over */ j.hex FROM ${keyTable} j WHERE (
+    SELECT 1 FROM tasks m FORCE INDEX (tasks_line) WHERE m.thread_key = UNHEX(j.hex) AND m.queue_id IN (?) LIMIT 1)`;
+
+/** Walks the threads of all queues for a bounded time, and keeps those with a member in the selected queues. */
+const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundThreads> => {
+  const { sort, queueIds, rows } = selection;
+  const unread = await selectRows(sql, { ...selection, queueIds: null, rows: maxWalkedThreads });
+  const deadlineMs = performance.now() + searchBudgetMs;
+  const reachesEnd = unread.length < maxWalkedThreads;
+  const found: ThreadRow[] = [];
+  let last: ThreadRow | undefined;
+  do {
+    const chunk = unread.splice(0, threadsPerChunk);
+    const withMember = await sql.rows<{ hex: string }>(selectWithMember, [
+      keyList(chunk.map(keyOf)),
+      queueIds,
+    ]);
+    const keys = new Set(withMember.map(({ hex }) => hex));
+    found.push(...chunk.filter((row) => keys.has(keyOf(row))));
+    last = chunk.at(-1);
+  } while (unread.length > 0 && found.length < rows && performance.now() < deadlineMs);
+  const threads = await toViews(sql, found.slice(0, rows));
+  if (last === undefined || found.length >= rows || (reachesEnd && unread.length === 0))
+    return { threads, searchedTo: null };
+  return { threads, searchedTo: [sort === 'size' ? last.size : last.created_at.getTime(), keyOf(last)] };
+};
+
+/** Finds threads in the order of the selection. */
+export const searchThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundThreads> => {
+  const counters = await readCounters(sql, selection.queueIds ?? []);
+  const taskCount = [...counters.values()].reduce((sum, { live }) => sum + live, 0);
+  if (taskCount > maxJoinedTasks) return await walkThreads(sql, selection);
+  return { threads: await toViews(sql, await selectRows(sql, selection)), searchedTo: null };
 };
 
 const selectIdsAround = `

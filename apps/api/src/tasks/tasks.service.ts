@@ -81,8 +81,8 @@ export class TasksService {
         rows: page.rows,
       };
       const { rows, searchedDownTo } = await searchTasks(sql, selection, states);
-      const found = page.of(rows, toTaskSummaryResponse, ({ id }) => [id]);
-      return searchedDownTo === null ? found : { ...found, nextCursor: page.cursorAt([searchedDownTo]) };
+      const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
+      return page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo);
     });
   }
 

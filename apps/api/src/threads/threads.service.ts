@@ -42,7 +42,7 @@ import {
   countDeadOfThread,
   hasMemberIn,
   readThread,
-  selectThreads,
+  searchThreads,
   type ThreadView,
 } from '../store/thread-views.js';
 import { threadKeyOf } from '../store/threads.js';
@@ -60,12 +60,12 @@ export class ThreadsService {
   list(query: ThreadQuery, caller: Caller): Promise<Page<ThreadSummary>> {
     const page = this.cursors.page('threads', query, [timeValue, hexValue]);
     return this.database.readSnapshot(async (sql) => {
-      const threads = await selectThreads(sql, {
+      const { threads, searchedTo } = await searchThreads(sql, {
         sort: query.sort,
         threadId: query.threadId ?? null,
         prefix: query.prefix ?? null,
         queueIds: await visibleQueueIds(sql, caller, query.queue),
-        after: page.after && { sortValue: page.after[0], key: page.after[1] },
+        after: page.after,
         rows: page.rows,
       });
       const scopes = await readScopes(sql, threads);
@@ -74,6 +74,7 @@ export class ThreadsService {
         threads,
         (thread) => toThreadSummaryResponse(thread, scopes, caller, queueIds),
         ({ size, createdAtMs, key }) => [query.sort === 'size' ? size : createdAtMs, key],
+        searchedTo,
       );
     });
   }

@@ -3,7 +3,7 @@ import type { Page, Worker } from '@spool/contracts';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import { Cursors, textValue } from '../http/cursor.js';
-import { listQueues } from '../store/queues.js';
+import { findVisibleQueue, listQueues } from '../store/queues.js';
 import { readWorkersSeen, WorkersSeen } from '../store/workers.js';
 import { isoTime } from '../time-text.js';
 
@@ -18,13 +18,19 @@ export class WorkersService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** A page of workers, by name, on the queues that the caller covers. */
-  async list(query: { limit: number; cursor?: string | undefined }, caller: Caller): Promise<Page<Worker>> {
+  /** A page of workers, by name, on one queue or on all that the caller covers. Throws `queue_not_found`. */
+  async list(
+    query: { queue?: string | undefined; limit: number; cursor?: string | undefined },
+    caller: Caller,
+  ): Promise<Page<Worker>> {
     const page = this.cursors.page('workers', query, [workerIdValue]);
     const after = page.after?.[0] ?? '';
     await this.seen.flush();
     return await this.database.read(async (sql) => {
-      const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
+      const queues =
+        query.queue !== undefined
+          ? [await findVisibleQueue(sql, caller, query.queue)]
+          : (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const rows = await readWorkersSeen(sql, { queueIds: [...names.keys()], after, limit: page.rows });
       return page.of(

@@ -1,9 +1,18 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { pageOf, type Problem, thread, threadMember, threadSummary, worker } from '@spool/contracts';
+import {
+  type Page,
+  pageOf,
+  type Problem,
+  thread,
+  threadMember,
+  threadSummary,
+  type ThreadSummary,
+  worker,
+} from '@spool/contracts';
 import { callerForQueues } from '../support/callers.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import { enqueueMany, idsOf, readAnswer, setUpReplica, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
@@ -267,11 +276,13 @@ describe('A caller for some queues', () => {
       await here.enqueue(queue);
       await here.takeOne(queue, { workerId });
     }
-    const leasesSeenBy = async ({ call }: TaskCalls) => {
-      const { items } = readAnswer(pageOf(worker), 200, await call('GET', '/v1/workers?limit=200'));
+    const leasesSeenBy = async ({ call }: TaskCalls, query = 'limit=200') => {
+      const { items } = readAnswer(pageOf(worker), 200, await call('GET', `/v1/workers?${query}`));
       return items.find((one) => one.workerId === workerId)?.leases;
     };
     expect([await leasesSeenBy(mine), await leasesSeenBy(here)]).toEqual([1, 3]);
+    expect(await leasesSeenBy(here, `queue=${foreign}`)).toBe(2);
+    expect((await mine.call('GET', `/v1/workers?queue=${foreign}`)).status).toBe(404);
   });
 
   it('cannot forward to other queues, nor find out whether they exist', async () => {
@@ -290,4 +301,27 @@ describe('A caller for some queues', () => {
     const patched = await mine.call('PATCH', `/v1/queues/${own}`, { maxAttempts: 2 });
     expect(patched.status).toBe(200);
   });
+});
+
+it('finds the threads of a large queue behind more threads than one call searches', async () => {
+  const [other, large] = [await here.makeQueue(), await here.makeQueue()];
+  await enqueueMany(here, other, { count: 3_000, threadOf: (index) => `other-${index}` });
+  await enqueueMany(here, large, {
+    count: 5_001,
+    threadOf: (index) => (index < 3 ? `large-${index}` : null),
+  });
+  const pagesBy = async (sort: string): Promise<string[][]> => {
+    const pages: string[][] = [];
+    for (let cursor: string | null = ''; cursor !== null;) {
+      const path = `/v1/threads?queue=${large}&sort=${sort}&limit=2${cursor && `&cursor=${cursor}`}`;
+      const page: Page<ThreadSummary> = readAnswer(pageOf(threadSummary), 200, await spool.call('GET', path));
+      pages.push(page.items.map(({ threadId }) => threadId));
+      cursor = page.nextCursor;
+    }
+    return pages;
+  };
+  const byAge = await pagesBy('oldest');
+  expect(byAge[0]).toEqual([]);
+  for (const pages of [byAge, await pagesBy('size')])
+    expect(pages.flat().sort()).toEqual(['large-0', 'large-1', 'large-2']);
 });

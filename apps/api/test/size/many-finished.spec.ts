@@ -9,6 +9,7 @@ jest.setTimeout(1_800_000);
 
 const finished = 3_000_000;
 const dead = 100_000;
+const live = 1_000_000;
 const livingThreads = 20_000;
 const budgetMs = 300;
 const dayMs = 86_400_000;
@@ -31,6 +32,11 @@ beforeAll(async () => {
     count: howMany(livingThreads),
     threadOf: (index) => `thread-${index}`,
   });
+  await calls.putQueue('deep');
+  await enqueueMany(calls, 'deep', {
+    count: howMany(live),
+    threadOf: (index) => (index % 2 === 0 ? null : `customer-${Math.floor(index / 10)}`),
+  });
 });
 
 /** The requests of the console's overview and lists. */
@@ -40,6 +46,15 @@ const looks = [
   '/v1/statistics',
   '/v1/dead-tasks/groups',
   '/v1/workers',
+  '/v1/problems',
+  '/v1/queues/deep',
+  '/v1/queues/deep/next',
+  '/v1/tasks?queue=deep',
+  '/v1/tasks?state=IN_PROGRESS',
+  '/v1/tasks?phase=waiting',
+  '/v1/tasks?phase=backoff',
+  '/v1/tasks?queue=deep&phase=scheduled',
+  '/v1/tasks?tag=nothing',
   '/v1/tasks',
   `/v1/tasks?queue=${queue}`,
   '/v1/tasks?queue=quiet',
@@ -59,6 +74,11 @@ const looks = [
   '/v1/dead-tasks?errorType=Refused',
   '/v1/threads',
   '/v1/threads?sort=size',
+  '/v1/threads?queue=deep',
+  '/v1/threads?queue=deep&sort=size',
+  `/v1/threads?queue=${busyQueue}&sort=size`,
+  '/v1/threads?queue=quiet&sort=size',
+  '/v1/threads?prefix=customer',
   '/v1/threads?prefix=thread-1',
   '/v1/threads?prefix=thread&sort=size',
 ];
@@ -76,7 +96,7 @@ const completedIn = async (): Promise<number> => {
   return body.counts.completed;
 };
 
-it('T54: with 3 million finished rows every list and the overview respond fast', async () => {
+it('T54: with 3 million finished and 1 million live tasks every list and the overview respond fast', async () => {
   const slow: (readonly [string, number])[] = [];
   for (const look of looks) {
     await spool.call('GET', look);

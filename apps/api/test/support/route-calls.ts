@@ -265,7 +265,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
     query: { actor: 'operator:admin', action: 'queue.put', target: 'queue:orders', ...span, ...paged },
   },
   listProblems: { query: { queue: 'orders' } },
-  listWorkers: { query: paged },
+  listWorkers: { query: { queue: 'orders', ...paged } },
   getStatistics: {
     // A recent span: hours since January exceed the limit of points.
     query: { queue: 'orders', from: aDayAgo, to: anHourAgo, step: '1h' },
