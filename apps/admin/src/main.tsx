@@ -23,7 +23,6 @@ const queryClient = createQueryClient(() => {
 });
 const router = createAppRouter(queryClient);
 const scheduler = new RefreshScheduler(new Screen(queryClient));
-scheduler.start();
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no root element.');

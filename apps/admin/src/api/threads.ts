@@ -1,4 +1,4 @@
-import type { BodyOf } from '@spool/client';
+import type { CallOptions, BodyOf } from '@spool/client';
 import {
   limits,
   type Resolution,
@@ -31,25 +31,38 @@ const keyOfThread = ({ queue, threadId }: Pick<ThreadSummary, 'queue' | 'threadI
 
 const membersAndPauses: LiveScope = { changes: ['tasks', 'queues'] };
 
+const maxCallsPerPage = 10;
+
+/** Fills a page: in a large queue the service searches only a part of the threads in each call. */
+const findThreads = async (
+  query: Parameters<typeof client.threads.list>[0] & { limit: number },
+  options: CallOptions,
+) => {
+  let page = await client.threads.list(query, options);
+  for (let calls = 1; calls < maxCallsPerPage; calls += 1) {
+    const limit = query.limit - page.items.length;
+    if (limit === 0 || page.nextCursor === null) break;
+    const next = await client.threads.list({ ...query, limit, cursor: page.nextCursor }, options);
+    page = { ...next, items: [...page.items, ...next.items] };
+  }
+  return page;
+};
+
 /** Threads, by age or size. */
 export const useThreads = (filter: ThreadFilter) =>
   useLiveList(
     ['threads', 'list', filter],
-    (page, options) => client.threads.list({ ...filter, ...page }, options),
+    (page, options) => findThreads({ ...filter, ...page }, options),
     keyOfThread,
     membersAndPauses,
   );
 
 /** The oldest threads. */
 export const useOldestThreads = (limit: number) =>
-  useRead(
-    ['threads', 'oldest', limit],
-    (options) => client.threads.list({ sort: 'oldest', limit }, options),
-    {
-      ...membersAndPauses,
-      minIntervalMs: 2_000,
-    },
-  );
+  useRead(['threads', 'oldest', limit], (options) => findThreads({ sort: 'oldest', limit }, options), {
+    ...membersAndPauses,
+    minIntervalMs: 2_000,
+  });
 
 /** A thread: its running member, its head and what runs next. */
 export const useThread = ({ threadId, queue }: ThreadKey) =>

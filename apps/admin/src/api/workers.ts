@@ -14,9 +14,13 @@ export const useWorkerList = () =>
 
 const maxWorkers = 200;
 
-/** The first 200 workers that called in the last minutes. */
-export const useAllWorkers = () =>
-  useRead(['workers', 'all'], (options) => client.workers.list({ limit: maxWorkers }, options), leases);
+/** The first 200 workers that called in the last minutes, on one queue or on any. */
+export const useAllWorkers = (queue?: string) =>
+  useRead(
+    ['workers', 'all', queue],
+    (options) => client.workers.list({ queue, limit: maxWorkers }, options),
+    leases,
+  );
 
 /** The ids of the first 200 workers. */
 export const useWorkerIds = (): readonly string[] => useAllWorkers().data?.items.map(workerIdOf) ?? [];

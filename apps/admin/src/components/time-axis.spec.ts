@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { formatTimeTick, timeTicks, valueTicks } from './time-axis.js';
+import { formatDurationTick, formatTimeTick, timeTicks, valueTicks } from './time-axis.js';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -24,6 +24,13 @@ describe('The ticks of values', () => {
     [20 * hourMs, [0, 6, 12, 18, 24].map((hours) => hours * hourMs)],
   ])('are round durations that hold %d ms', (max, ticks) => {
     expect(valueTicks('duration', max)).toEqual(ticks);
+  });
+
+  it.each([
+    [2_000, '0, 500 ms, 1 s, 1.5 s, 2 s'],
+    [2 * hourMs, '0, 30 min, 1 h, 1.5 h, 2 h'],
+  ])('do not return to a smaller unit up to %d ms', (max, texts) => {
+    expect(valueTicks('duration', max).map(formatDurationTick).join(', ')).toBe(texts);
   });
 });
 

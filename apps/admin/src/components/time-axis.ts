@@ -1,5 +1,5 @@
 /** Ticks, spans and labels of charts over time. */
-import { formatTimeOfDay, formatTime } from '../format.js';
+import { formatExactDuration, formatTimeOfDay, formatTime } from '../format.js';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -45,6 +45,18 @@ export const valueTicks = (kind: ValueKind, max: number): number[] => {
   const intervals = Math.max(1, Math.ceil(max / step));
   return Array.from({ length: intervals + 1 }, (_, index) => index * step);
 };
+
+/** These ticks are between two whole units, and keep their unit. */
+const fractionalTicks = new Map([
+  [1_500, '1.5 s'],
+  [1.5 * minuteMs, '1.5 min'],
+  [1.5 * hourMs, '1.5 h'],
+  [1.5 * dayMs, '1.5 d'],
+]);
+
+/** A tick of an axis of durations. */
+export const formatDurationTick = (ms: number): string =>
+  ms === 0 ? '0' : (fractionalTicks.get(ms) ?? formatExactDuration(ms));
 
 /** A span of time in milliseconds since 1970; the end is not included. */
 export interface TimeSpan {

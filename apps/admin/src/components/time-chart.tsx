@@ -1,6 +1,7 @@
 import { useRef, useState, type PointerEvent } from 'react';
-import { formatCount, formatExactDuration, formatPreciseDuration } from '../format.js';
+import { formatCount, formatPreciseDuration } from '../format.js';
 import {
+  formatDurationTick,
   formatMinute,
   formatTimeTick,
   timeTicks,
@@ -56,7 +57,7 @@ const formats: Readonly<Record<ValueKind, (value: number) => string>> = {
 };
 const tickFormats: Readonly<Record<ValueKind, (value: number) => string>> = {
   count: formatCount,
-  duration: (ms) => (ms === 0 ? '0' : formatExactDuration(ms)),
+  duration: formatDurationTick,
 };
 
 const unitsWide = 1_000;

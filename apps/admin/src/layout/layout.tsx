@@ -26,7 +26,7 @@ import { setZone, useNow, useZone, zoneName } from '../components/time.js';
 import { showFailure } from '../components/toasts.js';
 import { formatDuration } from '../format.js';
 import { KeyHelp, openKeyHelp, useKeyListener } from '../keys.js';
-import { type LiveState, useLive } from '../live/live-updates.js';
+import { type LiveState, useLive, useLiveUpdates } from '../live/live-updates.js';
 import { observable, useObservable } from '../observable.js';
 import { keepEarlyKeys, takeEarlyKeys } from './early-keys.js';
 import { Navigation, useNavigationKeys } from './navigation.js';
@@ -210,6 +210,7 @@ const TopBar = ({ isMenuOpen, onToggleMenu }: TopBarProps) => (
 /** The layout of every page for operators: top bar, navigation, page, palette and keyboard shortcuts. */
 export const AppLayout = () => {
   const [isMenuOpen, menu] = useDisclosure(false);
+  useLiveUpdates();
   useKeyListener();
   useNavigationKeys();
   return (

@@ -1,5 +1,5 @@
 import { changeEvent } from '@spool/contracts';
-import { createContext, use, useSyncExternalStore } from 'react';
+import { createContext, use, useEffect, useSyncExternalStore } from 'react';
 import type { Screen, ScreenChanges } from './screen.js';
 
 export type LiveState = 'live' | 'paused' | 'reconnecting';
@@ -64,11 +64,15 @@ export class RefreshScheduler {
 
   readonly status = (): LiveStatus => this.#status;
 
-  /** Starts the refreshes, for as long as the console is open. */
-  start(): void {
+  /** Starts the refreshes, and returns the function that ends them. */
+  readonly start = (): (() => void) => {
     document.addEventListener('visibilitychange', this.#adjust);
     this.#adjust();
-  }
+    return () => {
+      document.removeEventListener('visibilitychange', this.#adjust);
+      this.#stop();
+    };
+  };
 
   /** Stops the refreshes until {@link resume}. */
   readonly pause = (): void => {
@@ -169,6 +173,12 @@ export class RefreshScheduler {
 
 /** Provides the scheduler of the screen. */
 export const LiveUpdatesContext = createContext<RefreshScheduler | null>(null);
+
+/** Keeps the screen live while the calling component is shown. */
+export const useLiveUpdates = (): void => {
+  const scheduler = use(LiveUpdatesContext);
+  useEffect(() => scheduler?.start(), [scheduler]);
+};
 
 /** The status of the live updates, and the functions that pause and resume them. */
 export const useLive = (): LiveStatus & Pick<RefreshScheduler, 'pause' | 'resume'> => {

@@ -69,6 +69,10 @@ export const openConsole = async (
   page.on('console', (message) => {
     if (message.type() === 'error' && !isExpected(message.text())) faults.push(message.text());
   });
+  // The browser does not log a violation that the page catches.
+  await page.addInitScript(
+    `addEventListener('securitypolicyviolation', ({ blockedURI }) => console.error('The policy blocked ' + blockedURI))`,
+  );
   await page.goto(url);
   return { page, faults };
 };

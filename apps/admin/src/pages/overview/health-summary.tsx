@@ -11,13 +11,17 @@ import { useState } from 'react';
 import { PartResult } from '../../components/error-notice.js';
 import { TaskLink } from '../../components/links.js';
 import { StatusIcon, type TaskStatus } from '../../components/task-status.js';
-import { UntrustedText } from '../../components/text.js';
+import { VisibleText } from '../../components/text.js';
 import { formatCounted } from '../../format.js';
 import './overview.css';
 
 /** The sentence of a problem, as a link to what has it. */
 const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly problem: HealthProblem }) => {
-  const sentence = <UntrustedText text={message} />;
+  const sentence = (
+    <bdi>
+      <VisibleText text={message} />
+    </bdi>
+  );
   if (kind === 'held-threads')
     return (
       <Link to="/threads" search={{ queue, show: 'held' }}>

@@ -156,9 +156,11 @@ const TopErrors = ({ query }: PartProps<DeadTaskGroup>) => (
 const OldestThreads = ({ query }: PartProps<ThreadSummary>) => (
   <Section title="Oldest threads" aside={<Link to="/threads">All threads</Link>}>
     <PartResult query={query} name="Oldest threads">
-      {({ items }) =>
+      {({ items, nextCursor }) =>
         items.length === 0 ? (
-          <p className="faint section-text">No thread has members.</p>
+          <p className="faint section-text">
+            {nextCursor === null ? 'No thread has members.' : 'None of the oldest threads is in your queues.'}
+          </p>
         ) : (
           <DataTable
             label="Oldest threads"

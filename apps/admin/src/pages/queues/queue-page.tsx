@@ -184,24 +184,15 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
 const shownCounts = ['ready', 'inProgress', 'waiting', 'scheduled', 'backoff', 'dead', 'completed'] as const;
 const shownGroups = 6;
 
-interface WorkersProps {
-  readonly queue: string;
-  readonly query: UseQueryResult<ListPage<Worker>>;
-}
-
-const Workers = ({ queue, query }: WorkersProps) => (
+const Workers = ({ query }: { readonly query: UseQueryResult<ListPage<Worker>> }) => (
   <PartResult query={query} name="Workers">
-    {({ items, nextCursor }) => {
-      const workers = items.filter(({ queues }) => queues.includes(queue));
-      if (workers.length > 0) return <WorkerTable workers={workers} />;
-      return (
-        <p className="faint section-text">
-          {nextCursor === null
-            ? 'No worker called for its tasks in the last five minutes.'
-            : `None of the first ${formatCount(items.length)} workers called for its tasks.`}
-        </p>
-      );
-    }}
+    {({ items }) =>
+      items.length > 0 ? (
+        <WorkerTable workers={items} />
+      ) : (
+        <p className="faint section-text">No worker called for its tasks in the last five minutes.</p>
+      )
+    }
   </PartResult>
 );
 
@@ -308,7 +299,7 @@ interface QueueDetailsProps {
 
 const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
   const { name } = queue;
-  const workers = useAllWorkers();
+  const workers = useAllWorkers(name);
   const groups = useTopErrorGroups({ queue: name, limit: shownGroups });
   return (
     <>
@@ -328,7 +319,7 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
       <QueueStatistics queue={name} shown={search} onChange={onSearch} />
       <div className="section-columns">
         <Section title="Workers">
-          <Workers queue={name} query={workers} />
+          <Workers query={workers} />
         </Section>
         <Section
           title="Errors"
