@@ -57,9 +57,12 @@ const packetBytes = 1024 * 1024;
 const bytesOfNumberOrDate = 30;
 
 const bytesOf = (parameter: unknown): number => {
-  if (typeof parameter === 'string' || Buffer.isBuffer(parameter)) return Buffer.byteLength(parameter);
-  if (Array.isArray(parameter)) return parameter.reduce<number>((sum, one) => sum + bytesOf(one), 0);
-  return bytesOfNumberOrDate;
+  if (typeof parameter === 'string') return Buffer.byteLength(parameter);
+  if (typeof parameter !== 'object' || parameter === null) return bytesOfNumberOrDate;
+  if (!Array.isArray(parameter)) return Buffer.isBuffer(parameter) ? parameter.length : bytesOfNumberOrDate;
+  let bytes = 0;
+  for (const one of parameter) bytes += bytesOf(one);
+  return bytes;
 };
 
 /** How many of the statements, one at least, fit into a packet. */

@@ -65,7 +65,7 @@ describe('A member that is there twice', () => {
 });
 
 describe('A large batch', () => {
-  const filler = { filler: 'x'.repeat(70_000) };
+  const filler = { filler: 'x'.repeat(270_000) };
   const batch = (items: readonly unknown[]) => JSON.stringify({ items, more: { list: [1] } });
 
   it('is what JSON.parse makes of it, but for the JSON of its tasks', async () => {

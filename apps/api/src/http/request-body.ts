@@ -73,8 +73,8 @@ const prepare = (task: unknown): unknown => {
   return task;
 };
 
-/** A smaller body is parsed in one go. */
-const onePartBytes = limits.smallBodyBytes;
+/** A smaller body is parsed in one go, as one payload of that size would be. */
+const onePartBytes = limits.payloadBytes;
 /** How long a body may keep the event loop at a time. */
 const turnMs = 10;
 

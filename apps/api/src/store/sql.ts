@@ -94,7 +94,7 @@ export const idList = (ids: Iterable<string>): string => `[${sortedIds(ids).join
 
 /** The ids of records, in order. */
 export const idsOf = (records: Iterable<{ readonly id: string }>): string[] =>
-  Array.from(records, ({ id }) => id);
+  [...records].map(({ id }) => id);
 
 /** Ids sorted as numbers, each once. */
 export const sortedIds = (ids: Iterable<string>): string[] => [...new Set(ids)].sort(compareTaskIds);
