@@ -1,6 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
 import { testCaller } from '../../test/support/callers.js';
-import type { Database } from '../database/database.js';
 import type { ChangeSnapshot, PartVersion } from '../store/changes.js';
 import {
   ChangeFeed,
@@ -23,9 +22,7 @@ const queueNames = new Map([
 /** A feed over snapshots that the test sets. */
 const aFeed = (versions: readonly PartVersion[] = []) => {
   let snapshot: ChangeSnapshot = { versions, queueNames };
-  // The feed reads nothing else.
-  const read = (async () => snapshot) as unknown as Database['read'];
-  const feed = new ChangeFeed({ read }, { catchUp: async () => 0 });
+  const feed = new ChangeFeed({ read: async () => snapshot }, { catchUp: async () => 0 });
   const poll = (next: readonly PartVersion[], names = queueNames): Promise<Changes> => {
     snapshot = { versions: next, queueNames: names };
     return feed.poll();

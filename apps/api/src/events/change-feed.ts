@@ -61,7 +61,10 @@ export class ChangeFeed {
   private last: Snapshot | null = null;
 
   constructor(
-    @Inject(Database) private readonly database: Pick<Database, 'read'>,
+    @Inject(Database)
+    private readonly database: {
+      read(work: typeof readChangeSnapshot): ReturnType<typeof readChangeSnapshot>;
+    },
     @Inject(ErrorGroupFolding) private readonly folding: Pick<ErrorGroupFolding, 'catchUp'>,
   ) {}
 

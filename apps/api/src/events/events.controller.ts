@@ -1,3 +1,4 @@
+import type { Readable } from 'node:stream';
 import { Controller } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../http/serves.js';
@@ -24,10 +25,9 @@ export class EventsController {
   }
 
   @Serves(routes.streamEvents)
-  async stream({ request, reply, caller }: Call<typeof routes.streamEvents>): Promise<string> {
+  async stream({ request, reply, caller }: Call<typeof routes.streamEvents>): Promise<string | Readable> {
     reply.headers(streamHeaders);
     if (request.method === 'HEAD') return '';
-    // The contract describes the body as text; Fastify sends a stream as it comes.
-    return (await this.events.open(request, caller)) as unknown as string;
+    return await this.events.open(request, caller);
   }
 }

@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import type { Readable } from 'node:stream';
 import { createParamDecorator, HttpCode, RequestMapping, RequestMethod } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { changesSomething, type ChangingRoute, issueMessage, isTooLarge, type Route } from '@spool/contracts';
@@ -73,7 +74,12 @@ type Sent<Value> = Value extends readonly (infer Item)[]
     ? { readonly [Name in keyof Value]: Sent<Value[Name]> }
     : Value;
 
-type BodyOf<Schema> = Schema extends z.ZodType ? Sent<z.output<Schema>> : void;
+/** A text may be sent as a stream. */
+type BodyOf<Schema> = Schema extends z.ZodString
+  ? string | Readable
+  : Schema extends z.ZodType
+    ? Sent<z.output<Schema>>
+    : void;
 
 /** The response body that a handler of a route returns; undefined for a response without one. */
 export type ResponseOf<Called extends Route> = BodyOf<Called['responses'][keyof Called['responses']]>;
