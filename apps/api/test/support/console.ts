@@ -218,8 +218,11 @@ const violations = z.array(
 
 /** The violations of WCAG 2.2 AA that axe finds on a page, each with its markup. */
 export const findBarriers = async (page: Page): Promise<string[]> => {
-  await page.evaluate(await readFile(axeFile, 'utf8'));
-  const run = `axe.run(document, { runOnly: ${JSON.stringify(standards)} }).then(({ violations }) => violations)`;
+  if (!(await page.evaluate<boolean>(`'axe' in window`)))
+    await page.evaluate(await readFile(axeFile, 'utf8'));
+  // Without `resultTypes` axe also describes every element that passes.
+  const options = JSON.stringify({ runOnly: standards, resultTypes: ['violations'] });
+  const run = `axe.run(document, ${options}).then(({ violations }) => violations)`;
   return violations
     .parse(await page.evaluate(run))
     .flatMap(({ id, help, nodes }) =>
