@@ -70,12 +70,14 @@ const AccountMenu = () => {
   const { data: session } = useSession();
   const signOut = useSignOut();
   const navigate = useNavigate();
+  // The sign-in page comes first: elsewhere a read without a session navigates, which cancels the redirect.
+  const showSignedOut = async (providerAddress: string | null) => {
+    await navigate({ to: '/sign-in' });
+    if (providerAddress !== null) globalThis.location.assign(providerAddress);
+  };
   const leaveConsole = () =>
     signOut.run(session?.source, {
-      onSuccess: (address) => {
-        if (address === null) void navigate({ to: '/sign-in' });
-        else globalThis.location.assign(address);
-      },
+      notify: (address) => void showSignedOut(address),
       notifyFailure: (error) => showFailure('You are still signed in', error),
     });
   return (

@@ -138,7 +138,15 @@ export class TestIdentityProvider {
       },
       cookies: { keys: ['a key of the tests'] },
       conformIdTokenClaims: claimsIn === 'userinfo',
-      features: { devInteractions: { enabled: false } },
+      features: {
+        devInteractions: { enabled: false },
+        // The provider's own page loads a font from the internet.
+        rpInitiatedLogout: {
+          logoutSource: (context, form) => {
+            context.body = `<!doctype html>${form}<button form="op.logoutForm" name="logout" value="yes">Yes, sign me out</button>`;
+          },
+        },
+      },
       interactions: { url: (_, { uid }) => `/interaction/${uid}` },
       claims: { openid: ['sub'], profile: ['preferred_username', 'groups'] },
       clients: [

@@ -147,8 +147,10 @@ const DeleteAction = ({ queue }: QueueProps) => {
       isBusy={deletion.isPending}
       onConfirm={(close) =>
         deletion.run(undefined, {
-          onSuccess: () => void navigate({ to: '/queues' }),
-          notify: () => showSuccess(`Deleted ${name}`),
+          notify: () => {
+            showSuccess(`Deleted ${name}`);
+            void navigate({ to: '/queues' });
+          },
           notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
           onSettled: close,
         })

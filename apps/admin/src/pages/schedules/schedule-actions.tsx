@@ -216,8 +216,10 @@ export const ScheduleActions = ({ schedule }: ScheduleProps) => {
         isBusy={deletion.isPending}
         onConfirm={(close) =>
           deletion.run(undefined, {
-            onSuccess: () => void navigate({ to: '/schedules' }),
-            notify: () => showSuccess(`Deleted ${name}`),
+            notify: () => {
+              showSuccess(`Deleted ${name}`);
+              void navigate({ to: '/schedules' });
+            },
             notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
             onSettled: close,
           })
