@@ -58,7 +58,7 @@ interface MigrateOptions extends ConfirmOptions {
 
 /** The file of a program of the service, which the repository and the image have beside this one. */
 const programOf = (name: string): string => {
-  const file = fileURLToPath(new URL(`../../../api/dist/${name}.js`, import.meta.url));
+  const file = fileURLToPath(new URL(`../../api/dist/${name}.js`, import.meta.url));
   if (existsSync(file)) return file;
   throw usageError(
     'This command needs the service’s programs: run it in the repository (after npm start or npm run build) or in the image.',
