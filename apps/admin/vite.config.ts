@@ -15,8 +15,19 @@ export default defineConfig({
     emptyOutDir: true,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // Else shared chunks define schemas before `before-start.ts` has run.
-    rolldownOptions: { output: { strictExecutionOrder: true } },
+    rolldownOptions: {
+      output: {
+        // Else shared chunks define schemas before `before-start.ts` has run.
+        strictExecutionOrder: true,
+        // Else a page takes 70 requests, one for each set of pages that shares a module.
+        codeSplitting: {
+          groups: [
+            { name: 'layout', tags: ['$initial'] },
+            { name: 'shared', minShareCount: 3 },
+          ],
+        },
+      },
+    },
     chunkSizeWarningLimit: 1_200,
   },
 });
