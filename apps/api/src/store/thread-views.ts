@@ -47,7 +47,10 @@ interface ThreadRow {
 const columns =
   't.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, t.size, t.created_at, t.pinned';
 
-const keyOf = (row: ThreadRow): string => row.thread_key.toString('hex');
+/** The columns that a list sorts. MySQL sorts whole rows at half the speed. */
+type ListedRow = Pick<ThreadRow, 'thread_key' | 'size' | 'created_at'>;
+
+const keyOf = (row: ListedRow): string => row.thread_key.toString('hex');
 
 const byId = (tasks: readonly TaskRecord[]): Map<string, TaskRecord> =>
   new Map(tasks.map((task) => [task.id, task]));
@@ -82,12 +85,23 @@ const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView
   });
 };
 
-/** A thread with its member in progress and its head, or null when it has no member (R10). */
-export const readThread = async (sql: Sql, threadKey: string): Promise<ThreadView | null> => {
-  const statement = `SELECT ${columns} FROM threads t WHERE t.thread_key = ?`;
-  const rows = await sql.rows<ThreadRow>(statement, [Buffer.from(threadKey, 'hex')]);
-  return (await toViews(sql, rows))[0] ?? null;
+/** Reads the threads that exist, in the order of their keys here. */
+const readThreads = async (sql: Sql, keys: readonly string[]): Promise<ThreadView[]> => {
+  if (keys.length === 0) return [];
+  const rows = await sql.rows<ThreadRow>(
+    `SELECT ${columns} FROM threads t FORCE INDEX (PRIMARY) WHERE t.thread_key IN (?)`,
+    [keys.map((key) => Buffer.from(key, 'hex'))],
+  );
+  const byKey = new Map(rows.map((row) => [keyOf(row), row]));
+  return await toViews(
+    sql,
+    keys.flatMap((key) => byKey.get(key) ?? []),
+  );
 };
+
+/** A thread with its member in progress and its head, or null when it has no member (R10). */
+export const readThread = async (sql: Sql, threadKey: string): Promise<ThreadView | null> =>
+  (await readThreads(sql, [threadKey]))[0] ?? null;
 
 /** The queue of a thread's first member in one of these queues (null for any); null without such a member. */
 export const findQueueOfMember = async (
@@ -163,7 +177,7 @@ const indexFor = async (sql: Sql, { sort, threadId, prefix }: ThreadSelection): 
   return Number(row?.count ?? 0) <= maxThreadsOfPrefix ? prefixIndex : orders[sort].index;
 };
 
-const selectRows = async (sql: Sql, selection: ThreadSelection): Promise<ThreadRow[]> => {
+const selectRows = async (sql: Sql, selection: ThreadSelection): Promise<ListedRow[]> => {
   const { sort, threadId, prefix, queueIds, after, rows } = selection;
   if (queueIds?.length === 0) return [];
   const conditions: Condition[] = [];
@@ -179,8 +193,8 @@ const selectRows = async (sql: Sql, selection: ThreadSelection): Promise<ThreadR
     const value = sort === 'oldest' ? new Date(sortValue) : sortValue;
     conditions.push([orders[sort].after, value, value, Buffer.from(key, 'hex')]);
   }
-  return await sql.rows<ThreadRow>(
-    `SELECT ${columns} FROM threads t ${await indexFor(sql, selection)}
+  return await sql.rows<ListedRow>(
+    `SELECT t.thread_key, t.size, t.created_at FROM threads t ${await indexFor(sql, selection)}
      WHERE ${whereOf(conditions)} ORDER BY ${orders[sort].by} LIMIT ?`,
     [...valuesOf(conditions), rows],
   );
@@ -195,7 +209,7 @@ export interface FoundThreads {
 
 /** The servers find the threads of a queue by reading all of its tasks. With more than these, the threads are walked. */
 const maxJoinedTasks = 5_000;
-const maxWalkedThreads = 3_000;
+const maxWalkedThreads = 2_000;
 const threadsPerChunk = 100;
 const selectWithMember = `
   SELECT /* scan: members in other queues are passed over */ j.hex FROM ${keyTable} j WHERE (
@@ -205,10 +219,11 @@ const selectWithMember = `
 const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundThreads> => {
   const { sort, queueIds, rows } = selection;
   const unread = await selectRows(sql, { ...selection, queueIds: null, rows: maxWalkedThreads });
-  const deadlineMs = performance.now() + searchBudgetMs;
+  // The sort by size has taken most of the time.
+  const deadlineMs = performance.now() + searchBudgetMs / (sort === 'size' ? 3 : 1);
   const reachesEnd = unread.length < maxWalkedThreads;
-  const found: ThreadRow[] = [];
-  let last: ThreadRow | undefined;
+  const found: ListedRow[] = [];
+  let last: ListedRow | undefined;
   do {
     const chunk = unread.splice(0, threadsPerChunk);
     const withMember = await sql.rows<{ hex: string }>(selectWithMember, [
@@ -219,7 +234,7 @@ const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundT
     found.push(...chunk.filter((row) => keys.has(keyOf(row))));
     last = chunk.at(-1);
   } while (unread.length > 0 && found.length < rows && performance.now() < deadlineMs);
-  const threads = await toViews(sql, found.slice(0, rows));
+  const threads = await readThreads(sql, found.slice(0, rows).map(keyOf));
   if (last === undefined || found.length >= rows || (reachesEnd && unread.length === 0))
     return { threads, searchedTo: null };
   return { threads, searchedTo: [sort === 'size' ? last.size : last.created_at.getTime(), keyOf(last)] };
@@ -230,7 +245,7 @@ export const searchThreads = async (sql: Sql, selection: ThreadSelection): Promi
   const counters = await readCounters(sql, selection.queueIds ?? []);
   const taskCount = [...counters.values()].reduce((sum, { live }) => sum + live, 0);
   if (taskCount > maxJoinedTasks) return await walkThreads(sql, selection);
-  return { threads: await toViews(sql, await selectRows(sql, selection)), searchedTo: null };
+  return { threads: await readThreads(sql, (await selectRows(sql, selection)).map(keyOf)), searchedTo: null };
 };
 
 const selectIdsAround = `
