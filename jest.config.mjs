@@ -1,25 +1,16 @@
+import { swcOptions } from './tools/jest/source-hooks.mjs';
 import { readTestServers } from './tools/test-run.mjs';
 
 /**
  * One configuration for every project: ES modules, compiled by SWC, libraries read from their sources. `tools/test.mjs`
  * names the database servers in SPOOL_TEST_SERVERS; the projects that need one exist once for each of them.
  */
-const decorators = { legacyDecorator: true, decoratorMetadata: true, useDefineForClassFields: false };
-
 const common = {
-  testEnvironment: '<rootDir>/tools/jest-environment.mjs',
+  testEnvironment: '<rootDir>/tools/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@spool/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
   moduleNameMapper: { '^(\\.{1,2}/.*)\\.js$': '$1' },
-  transform: {
-    '^.+\\.ts$': [
-      '@swc/jest',
-      {
-        jsc: { parser: { syntax: 'typescript', decorators: true }, transform: decorators, target: 'es2022' },
-        module: { type: 'es6' },
-      },
-    ],
-  },
+  transform: { '^.+\\.ts$': ['@swc/jest', swcOptions] },
   modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/.data/'],
 };
 
@@ -35,7 +26,7 @@ const onEachServer = (name, testMatch) =>
     displayName: `${name} ${kind}`,
     testMatch,
     globals: { testServer: environment },
-    setupFiles: ['<rootDir>/tools/use-test-server.mjs'],
+    runtime: '<rootDir>/tools/jest/shared-runtime.mjs',
   }));
 
 export default {

@@ -13,6 +13,7 @@
  * @property {number} failed
  * @property {number} skipped
  * @property {number} seconds
+ * @property {string} [failure] the messages of its failed tests
  *
  * @typedef {object} PartResult the counts of a part
  * @property {string} part
@@ -40,6 +41,7 @@ const workers = availableParallelism() > 2 ? 3 : 2;
 /** Jest's workers leak memory from file to file. */
 const workerMemory = '1200MB';
 const slowestCount = 10;
+const failureLineCount = 8;
 
 /** Settings of an installation that the shell of the run may have. */
 const installationSettings = [
@@ -111,12 +113,13 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   rmSync(report, { force: true });
   const command = [
     '--experimental-vm-modules',
+    '--min-semi-space-size=32',
     '--disable-warning=ExperimentalWarning',
     path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
     '--selectProjects',
     ...projects,
     '--reporters=default',
-    `--reporters=${path.join(root, 'tools', 'jest-reporter.mjs')}`,
+    `--reporters=${path.join(root, 'tools', 'jest', 'reporter.mjs')}`,
     `--maxWorkers=${isSequential === true ? 1 : workers}`,
     `--workerIdleMemoryLimit=${workerMemory}`,
     `--cacheDirectory=${path.join(root, 'node_modules', '.cache', 'jest')}`,
@@ -211,4 +214,29 @@ export function formatSlowest(files) {
     .slice(0, slowestCount)
     .map(({ file, project, seconds }) => [file, project, seconds.toFixed(1)]);
   return formatColumns([['slowest files', 'project', 'seconds'], ...rows], 2);
+}
+
+/**
+ * @param {FileResult[]} files
+ * @returns {string} the first lines of each failure, for a reader who has only the end of the output
+ */
+export function formatFailures(files) {
+  const shorten = (/** @type {string} */ failure) =>
+    failure
+      .split('●')
+      .slice(1)
+      .map(
+        (test) =>
+          `●${test
+            .split('\n')
+            .filter((line) => line.trim() !== '')
+            .slice(0, failureLineCount)
+            .join('\n')}\n`,
+      )
+      .join('');
+  return files
+    .map(({ file, project, failure }) =>
+      failure === undefined ? '' : `\nFAIL ${project} ${file}\n${shorten(failure)}`,
+    )
+    .join('');
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { countFiles, formatParts, formatSlowest, sumParts } from './test-run.mjs';
+import { countFiles, formatFailures, formatParts, formatSlowest, sumParts } from './test-run.mjs';
 
 const file = { project: 'unit', file: 'a.spec.ts', passed: 12, failed: 0, skipped: 0, seconds: 1.5 };
 const run = { projects: ['unit'], exitCode: 0, isWhole: true };
@@ -46,6 +46,13 @@ describe('the summary of a test run', () => {
       'unit                 1200       0        0      9.0',
       'integration mysql      80       3        1     61.0',
     ]);
+  });
+
+  it('repeats the first lines of each failure', () => {
+    const failure = `  ● first\n\n${'line\n'.repeat(20)}  ● second\n\nreason\n`;
+    expect(formatFailures([file, { ...file, failure }])).toBe(
+      `\nFAIL unit a.spec.ts\n● first\n${'line\n'.repeat(7)}● second\nreason\n`,
+    );
   });
 
   it('lists the slowest ten files', () => {

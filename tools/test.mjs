@@ -18,7 +18,15 @@ import {
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './processes.mjs';
 import { makeTestDirectory, removeTestDirectory } from './test-directory.mjs';
-import { formatParts, formatSlowest, runCheck, runJest, runProver, sumParts } from './test-run.mjs';
+import {
+  formatFailures,
+  formatParts,
+  formatSlowest,
+  runCheck,
+  runJest,
+  runProver,
+  sumParts,
+} from './test-run.mjs';
 
 /** @typedef {import('./private-database/find-server.mjs').DatabaseServer} DatabaseServer */
 /** @typedef {import('./test-run.mjs').Context} Context */
@@ -186,7 +194,7 @@ async function test(options) {
     const proved = parts.has('prove') ? [await runProver(context)] : [];
     if (signal.aborted) return stop.exitCode();
     const results = [...checked, ...tests.parts, ...proved];
-    if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}`);
+    if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}\n${formatFailures(tests.files)}`);
     if (needsServers) report(`\n${describeCoverage(servers)}`);
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 export default class JestReporter {
-  /** @type {import('./test-run.mjs').FileResult[]} */
+  /** @type {import('../test-run.mjs').FileResult[]} */
   files = [];
 
   /** @param {import('@jest/reporters').Config.GlobalConfig} config */
@@ -24,6 +24,7 @@ export default class JestReporter {
       failed: result.numFailingTests + (result.testExecError === undefined ? 0 : 1),
       skipped: result.numPendingTests + result.numTodoTests,
       seconds: (result.perfStats.end - result.perfStats.start) / 1000,
+      ...(typeof result.failureMessage === 'string' && { failure: result.failureMessage }),
     });
   }
 

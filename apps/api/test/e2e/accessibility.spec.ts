@@ -17,8 +17,6 @@ const stage = setUpConsole(async ({ client, spool }) => {
 
 const phone = { width: 390, height: 844 };
 const colorSchemes = ['light', 'dark'] as const;
-/** Without animations, so that axe sees final colours and overlays. */
-const display = { colorScheme: 'light' } as const;
 
 /** Each page: its name, its address, and a text that it shows, on a phone too, when it is complete. */
 const pages = [
@@ -87,7 +85,7 @@ const expectNoBarrier = async (page: Page): Promise<void> => {
 
 describe('a page without barriers in light and in dark, on a desk and on a phone', () => {
   it.each(pages)('%s', async (name, path, text) => {
-    const { page, faults } = await stage.open(path, display);
+    const { page, faults } = await stage.open(path);
     await untilShown(page, text);
     expect(await page.evaluate(layoutShift)).toBeLessThan(maxLayoutShift);
     if (pictured.includes(name)) await takePicture(page, `console-${name}-light`);
@@ -105,7 +103,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
   });
 
   it('a task beside its list', async () => {
-    const { page, faults } = await stage.open('/tasks?q=state:dead', display);
+    const { page, faults } = await stage.open('/tasks?q=state:dead');
     await page.getByRole('table', { name: 'Tasks' }).locator('.table-row').nth(2).click();
     await page.getByText('It is dead').waitFor();
     await page.getByText('at deliver').waitFor();
@@ -120,7 +118,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
   });
 
   it('the popovers of buttons', async () => {
-    const { page, faults } = await stage.open('/tasks?q=state:ready', display);
+    const { page, faults } = await stage.open('/tasks?q=state:ready');
     await untilShown(page, 'resize');
     await page.getByRole('button', { name: 'Views' }).click();
     await page.getByLabel('Name of the view').waitFor();
@@ -137,7 +135,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
   });
 
   it('the keys and the palette', async () => {
-    const { page, faults } = await stage.open('/tasks', display);
+    const { page, faults } = await stage.open('/tasks');
     await untilShown(page, 'ready');
     await page.keyboard.press('?');
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).getByText('Next row').waitFor();

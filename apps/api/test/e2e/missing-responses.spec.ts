@@ -35,6 +35,12 @@ const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   await makeDeadTask(client, 'mail', { payload: 1 }, error);
   await client.operations.create({ action: 'restart', filter: { queue: 'mail' } });
   await makeDeadTask(client, 'orders', { payload: 1 }, error);
+  await client.schedules.put('nightly', {
+    queue: 'mail',
+    task: { payload: 1 },
+    specs: [{ cron: '30 2 * * *', timeZone: 'UTC' }],
+  });
+  await client.schedules.trigger('nightly');
 });
 
 /** These end the session, or are no response. */
@@ -89,17 +95,22 @@ describe('A page without one of its responses', () => {
     '/operations',
     '/workers',
     '/audit',
+    '/schedules',
+    '/schedules/nightly',
+    '/settings',
+    '/settings?part=operators',
+    '/settings?part=keys',
   ])('shows no word that only the response makes true: %s', async (path) => {
     const whole = await open(path, null);
     expect([path, await readWords(whole.page)]).toEqual([path, []]);
     const paths = [...whole.called].filter((one) => !uncut.has(one));
-    await whole.page.context().close();
+    await whole.page.close();
     expect(paths).not.toEqual([]);
     for (const failing of paths) {
       const { page, faults } = await open(path, failing);
       expect([path, failing, await readWords(page)]).toEqual([path, failing, []]);
       expect(faults).toEqual([]);
-      await page.context().close();
+      await page.close();
     }
   });
 
@@ -117,16 +128,16 @@ describe('A page that is opened', () => {
     await page.getByRole('heading', { name: 'Overview' }).waitFor();
     let respond: () => void = () => undefined;
     const mayRespond = new Promise<void>((resolve) => (respond = resolve));
-    await page.route(/workers-page.*\.js$/, async (route) => {
+    await page.route(/threads-page.*\.js$/, async (route) => {
       await mayRespond;
       await route.continue();
     });
-    await page.getByRole('navigation').getByRole('link', { name: 'Workers' }).click();
+    await page.getByRole('navigation').getByRole('link', { name: 'Threads', exact: true }).click();
 
     await expectHidden(page.getByRole('heading', { name: 'Overview' }));
     await expectShown(page.getByLabel('Loading'));
     respond();
-    await expectShown(page.getByRole('heading', { name: 'Workers' }));
+    await expectShown(page.getByRole('heading', { name: 'Threads', exact: true }));
     expect(faults).toEqual([]);
   });
 });

@@ -1,54 +1,41 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { AuditEntry, Operator, Page, Problem } from '@spool/contracts';
-import type { Browser, Page as BrowserPage } from 'playwright-core';
-import {
-  enterCredentials,
-  expectShown,
-  openConsole,
-  signOut,
-  startBrowser,
-  toast,
-} from '../support/console.js';
+import type { Page as BrowserPage } from 'playwright-core';
+import { enterCredentials, expectShown, setUpBrowser, signOut, toast } from '../support/console.js';
 import { TestProxy } from '../support/replicas.js';
 import { TestIdentityProvider } from '../support/identity-provider.js';
 import { signInAdmin } from '../support/callers.js';
 import { adminPassword, startSpool, type TestSpool } from '../support/spool.js';
 
-jest.setTimeout(120_000);
-
-let browser: Browser;
-let door: TestProxy;
+const openPage = setUpBrowser();
+let proxy: TestProxy;
 let provider: TestIdentityProvider;
 let spool: TestSpool;
 
 beforeAll(async () => {
-  browser = await startBrowser();
-  door = await TestProxy.open();
+  proxy = await TestProxy.open();
   provider = await TestIdentityProvider.start({
-    redirectUri: `${door.url}/sign-in/answer`,
+    redirectUri: `${proxy.url}/sign-in/answer`,
     claimsIn: 'id-token',
   });
-  spool = await startSpool({ environment: { SPOOL_PUBLIC_URL: door.url, ...provider.environment } });
+  spool = await startSpool({ environment: { SPOOL_PUBLIC_URL: proxy.url, ...provider.environment } });
 });
 
 beforeEach(() => {
-  door.routeTo(() => spool.url);
+  proxy.routeTo(() => spool.url);
   provider.publishOwnKeys();
   provider.accounts.set('7', { name: 'ann', groups: ['on-call'] });
 });
 
-afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
-
 afterAll(async () => {
-  await browser.close();
   await spool.close();
   await provider.stop();
-  await door.close();
+  await proxy.close();
 });
 
 /** Opens the provider's own page. */
 const goToProvider = async (path = '/'): Promise<BrowserPage> => {
-  const { page } = await openConsole(browser, `${door.url}${path}`);
+  const { page } = await openPage(`${proxy.url}${path}`);
   await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
   await page.getByRole('heading', { name: 'Who are you?' }).waitFor();
   return page;
@@ -124,7 +111,7 @@ describe('Signing in at the identity provider', () => {
 
     await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: false });
 
-    await page.goto(`${door.url}/tasks`);
+    await page.goto(`${proxy.url}/tasks`);
     await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
     await toast(page, 'You are known at Example Login as ann, but are barred here.').waitFor();
     await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: true });
@@ -144,7 +131,7 @@ describe('Signing in at the identity provider', () => {
     const page = await signInAs('9');
     await page.getByRole('heading', { name: 'Overview' }).waitFor();
     provider.accounts.set('9', { name: 'cid', groups: [] });
-    await page.goto(`${door.url}/sign-in`);
+    await page.goto(`${proxy.url}/sign-in`);
     await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
     await toast(page, 'none of your groups has a role here').waitFor();
 
@@ -155,7 +142,7 @@ describe('Signing in at the identity provider', () => {
       ['session.begin', null],
       ['operator.create', { username: 'cid', role: 'viewer' }],
     ]);
-    await page.goto(`${door.url}/tasks`);
+    await page.goto(`${proxy.url}/tasks`);
     await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
   });
 
@@ -166,7 +153,7 @@ describe('Signing in at the identity provider', () => {
     await page.getByRole('heading', { name: 'Overview' }).waitFor();
     const first = await tokenOf(page);
 
-    await page.goto(`${door.url}/sign-in`);
+    await page.goto(`${proxy.url}/sign-in`);
     await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
     await page.getByRole('heading', { name: 'Overview' }).waitFor();
 
@@ -197,7 +184,7 @@ describe('Signing in at the identity provider', () => {
   it('accepts a response only from the browser that began', async () => {
     const answer = await holdAnswer(await goToProvider());
 
-    const { page } = await openConsole(browser, answer.href);
+    const { page } = await openPage(answer.href);
 
     await expectShown(toast(page, 'This sign-in took too long or was used already: begin again.'));
   });
@@ -234,7 +221,7 @@ describe('Signing in at the identity provider', () => {
 
   it('may begin on one replica and end on another', async () => {
     const sibling = await spool.startSibling();
-    door.routeTo((path) => (path === '/v1/session/provider/answer' ? sibling.url : spool.url));
+    proxy.routeTo((path) => (path === '/v1/session/provider/answer' ? sibling.url : spool.url));
 
     const page = await signInAs('7');
 
@@ -249,8 +236,8 @@ describe('A provider that does not respond', () => {
 
   it('prevents neither the start of a replica nor a sign-in with a password', async () => {
     const sibling = await spool.startSibling();
-    door.routeTo(() => sibling.url);
-    const { page } = await openConsole(browser, `${door.url}/sign-in`);
+    proxy.routeTo(() => sibling.url);
+    const { page } = await openPage(`${proxy.url}/sign-in`);
 
     await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
     await toast(page, 'Example Login does not answer: try again later.').waitFor();
@@ -279,9 +266,24 @@ describe('Signing out', () => {
 
     await signOutEverywhere(page);
 
-    expect(page.url()).toBe(`${door.url}/sign-in`);
+    expect(page.url()).toBe(`${proxy.url}/sign-in`);
     await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
     await expectShown(page.getByRole('heading', { name: 'Who are you?' }));
+  });
+
+  it('reaches the provider although a read finds the session ended first', async () => {
+    const page = await signInAs('7');
+    await page.route('**/v1/session/provider/end', async (route) => {
+      const headers = await route.request().allHeaders();
+      const response = await route.fetch({ headers });
+      await spool.call('PUT', '/v1/queues/changed', {});
+      await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+      await route.fulfill({ response });
+    });
+
+    await signOut(page);
+
+    await expectShown(page.getByRole('button', { name: 'Yes, sign me out' }));
   });
 
   it('ends the session before the redirect', async () => {
@@ -292,7 +294,7 @@ describe('Signing out', () => {
     await signOut(page);
 
     await page.getByRole('button', { name: 'Yes, sign me out' }).waitFor();
-    await page.goto(`${door.url}/tasks`);
+    await page.goto(`${proxy.url}/tasks`);
     await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
   });
 
@@ -320,18 +322,18 @@ describe('Signing out', () => {
 describe('Where passwords and the sign-out at the provider are switched off', () => {
   it('only the provider’s operators sign in, also with groups from the userinfo endpoint', async () => {
     const userinfo = await TestIdentityProvider.start({
-      redirectUri: `${door.url}/sign-in/answer`,
+      redirectUri: `${proxy.url}/sign-in/answer`,
       claimsIn: 'userinfo',
     });
     userinfo.accounts.set('8', { name: 'bob', groups: ['watchers'] });
     const environment = {
-      SPOOL_PUBLIC_URL: door.url,
+      SPOOL_PUBLIC_URL: proxy.url,
       SPOOL_LOCAL_SIGN_IN: 'off',
       SPOOL_OIDC_SIGN_OUT: 'off',
       ...userinfo.environment,
     };
     const closed = await startSpool({ environment });
-    door.routeTo(() => closed.url);
+    proxy.routeTo(() => closed.url);
 
     const page = await signInAs('8');
     await expectSignedInAs(page, 'bob', 'viewer');
@@ -350,7 +352,7 @@ describe('Where passwords and the sign-out at the provider are switched off', ()
 
 describe('Beginning', () => {
   it('is rejected for other sites, and returns only to the console', async () => {
-    const begin = (body: unknown, origin = door.url) =>
+    const begin = (body: unknown, origin = proxy.url) =>
       spool.callAnonymously('POST', '/v1/session/provider', body, { origin });
 
     expect((await begin({}, 'https://evil.example')).status).toBe(403);

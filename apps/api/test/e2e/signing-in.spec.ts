@@ -16,6 +16,16 @@ describe('signing in', () => {
     expect(faults).toEqual([]);
   });
 
+  it('opens no event stream before it', async () => {
+    const { page } = await stage.openSignedOut('/health/live');
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(new URL(request.url()).pathname));
+    await page.goto(`${stage.spool.url}/sign-in`);
+    await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+
+    expect(requested).not.toContain('/v1/events');
+  });
+
   it('rejects a wrong password with a message', async () => {
     const { page } = await stage.openSignedOut('/');
 

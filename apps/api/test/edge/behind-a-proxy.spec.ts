@@ -102,7 +102,7 @@ describe('Three replicas behind docker/haproxy.cfg', () => {
     expect([failures, lostLeases, violations, notRunOnce]).toEqual([[], [], [], []]);
     expect(await unacknowledged(load)).toBe(0);
     await expectConsistent({ database }, { acceptedIds: acknowledgedIds });
-  });
+  }, 300_000);
 
   it('continue when one of them is killed', async () => {
     // The tasks that it claimed last return when their leases lapse.

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { findFreePort } from '@spool/test-bed/replica.js';
+import { findFreePort, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication } from '../../src/create-application.js';
@@ -114,7 +114,7 @@ interface RunningService {
 }
 
 const runService = (environment: Record<string, string>): RunningService => {
-  const child = spawn(process.execPath, [builtService], {
+  const child = spawn(process.execPath, [...shortLivedNodeOptions, builtService], {
     env: { PATH: process.env['PATH'], ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],
   });

@@ -22,6 +22,8 @@ const browserArguments = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  '--process-per-site',
+  '--in-process-gpu',
 ];
 
 const timeoutMs = 30_000;
@@ -30,7 +32,7 @@ const timeoutMs = 30_000;
 const takesPictures = process.env['SPOOL_SCREENSHOTS'] === '1';
 
 /** Starts the browser that `CHROME_PATH` names. */
-export const startBrowser = (): Promise<Browser> => {
+const startBrowser = (): Promise<Browser> => {
   const executablePath = process.env['CHROME_PATH'];
   if (executablePath === undefined) throw new Error('CHROME_PATH does not name a browser.');
   return chromium.launch({ executablePath, args: browserArguments });
@@ -45,21 +47,23 @@ interface ConsolePage {
 
 const isExpected = (message: string): boolean => message.startsWith('Failed to load resource');
 
-/** Opens a page of the console in a new browser profile. */
-export const openConsole = async (
+const createProfile = async (
   browser: Browser,
-  url: string,
   options: BrowserContextOptions = {},
-): Promise<ConsolePage> => {
-  const context = await browser.newContext({
+): Promise<BrowserContext> => {
+  const profile = await browser.newContext({
     viewport: { width: 1280, height: 800 },
     // An animation is drawn by the processor, in every frame.
     reducedMotion: 'reduce',
     ...options,
     deviceScaleFactor: takesPictures ? 2 : 1,
   });
-  context.setDefaultTimeout(timeoutMs);
-  const page = await context.newPage();
+  profile.setDefaultTimeout(timeoutMs);
+  return profile;
+};
+
+const openIn = async (profile: BrowserContext, url: string): Promise<ConsolePage> => {
+  const page = await profile.newPage();
   const faults: string[] = [];
   page.on('pageerror', (error) => faults.push(error.message));
   page.on('dialog', (dialog) => {
@@ -82,32 +86,6 @@ export const enterCredentials = async (page: Page, username: string, password: s
   await page.getByLabel('Username').fill(username);
   await page.getByLabel('Password', { exact: true }).fill(password);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-};
-
-type SignedIn = Awaited<ReturnType<BrowserContext['storageState']>>;
-
-/** One session for all tests of an installation, because sign-ins are throttled. */
-const signedIn = new WeakMap<TestSpool, SignedIn>();
-
-const signInThroughForm = async (browser: Browser, spool: TestSpool): Promise<SignedIn> => {
-  const { page } = await openConsole(browser, `${spool.url}/sign-in`);
-  await enterCredentials(page, 'admin', adminPassword);
-  await page.getByRole('button', { name: 'Account and display' }).waitFor();
-  const state = await page.context().storageState();
-  await page.context().close();
-  return state;
-};
-
-/** Opens a page of the console as the operator `admin`. */
-const openAsAdmin = async (
-  browser: Browser,
-  spool: TestSpool,
-  path: string,
-  options: BrowserContextOptions = {},
-): Promise<ConsolePage> => {
-  const storageState = signedIn.get(spool) ?? (await signInThroughForm(browser, spool));
-  signedIn.set(spool, storageState);
-  return openConsole(browser, `${spool.url}${path}`, { ...options, storageState });
 };
 
 /** The row of a table that has this text in a cell. */
@@ -166,41 +144,70 @@ export const untilRowCount = async (page: Page, table: string, count: number): P
 export interface ConsoleStage {
   readonly spool: TestSpool;
   readonly client: SpoolClient;
-  readonly browser: Browser;
   /** Opens a page as the operator `admin`. */
   open(path: string, options?: BrowserContextOptions): Promise<ConsolePage>;
   /** Opens a page without a session. */
   openSignedOut(path: string): Promise<ConsolePage>;
 }
 
+type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>;
+
+/** Opens a page in a profile that has only these cookies, and no other page. */
+type OpenPage = (url: string, options?: BrowserContextOptions, cookies?: Cookies) => Promise<ConsolePage>;
+
 /** One browser for all tests of a file; the pages of a test are closed after it. */
-const setUpBrowser = (): (() => Browser) => {
+export const setUpBrowser = (): OpenPage => {
   const browser = forAllTests(startBrowser, (started) => started.close());
-  afterEach(() =>
-    Promise.all(
-      browser()
-        .contexts()
-        .map((context) => context.close()),
-    ),
-  );
-  return browser;
+  /** Keeps one profile's process alive with the compiled console, which halves the time to open a page. */
+  let idlePage: Page | undefined;
+  const findProfile = async (url: string, options?: BrowserContextOptions): Promise<BrowserContext> => {
+    if (options !== undefined) return createProfile(browser(), options);
+    idlePage ??= await (await createProfile(browser())).newPage();
+    const profile = idlePage.context();
+    if (profile.pages().length > 1) return createProfile(browser());
+    const idleUrl = new URL('/health/live', url).href;
+    await profile.setOffline(false);
+    if (idlePage.url() !== idleUrl) await idlePage.goto(idleUrl);
+    await Promise.all([profile.clearCookies(), idlePage.evaluate('localStorage.clear()')]);
+    return profile;
+  };
+  afterEach(async () => {
+    const kept = idlePage?.context();
+    const opened = [...browser().contexts(), ...(kept?.pages() ?? [])];
+    await Promise.all(opened.filter((one) => one !== kept && one !== idlePage).map((one) => one.close()));
+  });
+  return async (url, options, cookies = []) => {
+    const profile = await findProfile(url, options);
+    await profile.addCookies(cookies);
+    return openIn(profile, url);
+  };
+};
+
+const signInThroughForm = async ({ page }: ConsolePage): Promise<Cookies> => {
+  await enterCredentials(page, 'admin', adminPassword);
+  await page.getByRole('button', { name: 'Account and display' }).waitFor();
+  const cookies = await page.context().cookies();
+  await page.close();
+  return cookies;
 };
 
 /** Sets up an installation and a browser for all tests of a file. */
 export const setUpConsole = (prepare?: (stage: ConsoleStage) => Promise<void>): ConsoleStage => {
   // The browser ends first, so that no page is open when the installation ends.
-  const browser = setUpBrowser();
+  const openPage = setUpBrowser();
   const spool = setUpSpool({ environment: { SPOOL_TRACE_URL: 'https://traces.example/trace/{traceId}' } });
+  /** One session for all tests, because sign-ins are throttled. */
+  let session: Cookies | undefined;
   const stage: ConsoleStage = {
     spool,
     get client() {
       return new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
     },
-    get browser() {
-      return browser();
+    open: async (path, options) => {
+      session ??= await signInThroughForm(await stage.openSignedOut('/sign-in'));
+      return openPage(`${spool.url}${path}`, options, session);
     },
-    open: (path, options) => openAsAdmin(browser(), spool, path, options),
-    openSignedOut: (path) => openConsole(browser(), `${spool.url}${path}`),
+    openSignedOut: (path) => openPage(`${spool.url}${path}`),
   };
   beforeAll(() => prepare?.(stage));
   return stage;

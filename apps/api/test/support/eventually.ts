@@ -7,7 +7,8 @@ import { PruneFinished, PruneHousekeeping } from '../../src/jobs/prune.js';
 import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
 
 const timeoutMs = 60_000;
-const lookEveryMs = 20;
+const minPauseMs = 10;
+const maxPauseMs = 150;
 
 /** Calls `look` until it returns a value; throws after the timeout, with the name of the awaited thing. */
 export const eventually = async <Found>(
@@ -15,11 +16,12 @@ export const eventually = async <Found>(
   look: () => Promise<Found | null> | Found | null,
 ): Promise<Found> => {
   const deadline = performance.now() + timeoutMs;
-  for (;;) {
+  // The pauses grow: a look takes processor time from what it waits for.
+  for (let pauseMs = minPauseMs; ; pauseMs = Math.min(pauseMs * 1.2, maxPauseMs)) {
     const found = await look();
     if (found !== null) return found;
     if (performance.now() > deadline) throw new Error(`Not reached within ${timeoutMs} ms: ${awaited}.`);
-    await pause(lookEveryMs);
+    await pause(pauseMs);
   }
 };
 

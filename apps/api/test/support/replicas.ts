@@ -16,7 +16,7 @@ import { SchedulerRegistry } from '@nestjs/schedule';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
 import { haproxyConfiguration, startHaproxy } from '@spool/test-bed/haproxy.js';
-import { findFreePort, type Replica, startReplica } from '@spool/test-bed/replica.js';
+import { findFreePort, type Replica, startReplica, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import type { DataSource } from 'typeorm';
 import { StoredApiKeys } from '../../src/auth/access-control.js';
 import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
@@ -234,7 +234,7 @@ export const runProgram = async (
   environment: Readonly<Record<string, string>> = {},
 ): Promise<{ code: unknown; lines: string[] }> => {
   const program = fileURLToPath(new URL(`../../dist/${name}.js`, import.meta.url));
-  const child = spawn(process.execPath, [program, ...options], {
+  const child = spawn(process.execPath, [...shortLivedNodeOptions, program, ...options], {
     env: { DATABASE_URL: databaseUrl, ...environment },
   });
   let text = '';

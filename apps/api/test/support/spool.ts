@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, jest } from '@jest/globals';
+import { afterAll, beforeAll } from '@jest/globals';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { createConnection } from 'mysql2/promise';
 import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
@@ -10,9 +10,6 @@ import { type Config, readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import { Database, UrgentDatabase } from '../../src/database/database.js';
 import { recordStatements, withoutRecording } from './statement-recorder.js';
-
-/** Bounds a hang, not the speed: a replica starts in seconds on a busy machine. */
-jest.setTimeout(120_000);
 
 let used = 0;
 

@@ -387,7 +387,8 @@ const producers = 4;
 const workers = 2;
 const concurrency = 8;
 const mostUnfinished = 60;
-const restMs = 10;
+/** Producers rest, so that a replica that starts or migrates beside them gets processor time. */
+const restMs = 100;
 const step = 10;
 
 /** Producers that never repeat a request, and workers, until {@link SteadyLoad.finish}. */
@@ -450,15 +451,12 @@ export class SteadyLoad {
 
   private async produce(client: SpoolClient, queue: string, number: number): Promise<void> {
     for (let count = 0; !this.isFinishing; count += 1) {
-      if (this.ledger.unfinished >= mostUnfinished) {
-        await pause(restMs);
-        continue;
-      }
+      await pause(restMs);
+      if (this.ledger.unfinished >= mostUnfinished) continue;
       const threadId = count % 4 === 0 ? null : `thread-${number}-${count % 4}`;
       // A rejected request is counted as a failure and not repeated.
       const task = await client.tasks.enqueue(queue, { threadId, payload: count }).catch(() => null);
-      if (task === null) await pause(restMs);
-      else this.ledger.noteAcknowledged(task.id);
+      if (task !== null) this.ledger.noteAcknowledged(task.id);
     }
   }
 

@@ -1,0 +1,41 @@
+/** Module hooks with which Node loads the TypeScript sources of the repository. */
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { transformSync } from '@swc/core';
+
+/** @type {import('@swc/core').Options} */
+export const swcOptions = {
+  jsc: {
+    parser: { syntax: 'typescript', decorators: true },
+    transform: { legacyDecorator: true, decoratorMetadata: true, useDefineForClassFields: false },
+    target: 'es2022',
+  },
+  module: { type: 'es6' },
+};
+
+/** @type {import('node:module').ResolveHook} */
+export function resolve(specifier, context, nextResolve) {
+  if (specifier === '@jest/globals')
+    return { url: new URL('shared-runtime.mjs', import.meta.url).href, shortCircuit: true };
+  if (
+    specifier.startsWith('.') &&
+    specifier.endsWith('.js') &&
+    !context.parentURL?.includes('/node_modules/')
+  ) {
+    const source = new URL(specifier.replace(/js$/, 'ts'), context.parentURL);
+    if (existsSync(source)) return { url: source.href, shortCircuit: true };
+  }
+  return nextResolve(specifier, { conditions: ['@spool/source', ...context.conditions] });
+}
+
+/** @type {import('node:module').LoadHook} */
+export function load(url, context, nextLoad) {
+  if (!new URL(url).pathname.endsWith('.ts')) return nextLoad(url, context);
+  const filename = fileURLToPath(url);
+  const { code } = transformSync(readFileSync(filename, 'utf8'), {
+    ...swcOptions,
+    filename,
+    sourceMaps: 'inline',
+  });
+  return { format: 'module', source: code, shortCircuit: true };
+}
