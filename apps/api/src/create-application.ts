@@ -59,7 +59,7 @@ const buildApplication = async (
   const server: FastifyInstance = adapter.getInstance();
   connections.watch(server.server);
   admitExpectations(server.server);
-  await useSecurityHeaders(server);
+  useSecurityHeaders(server);
   await useCors(server, parts.config.corsOrigins);
   await server.register(fastifyStatic, { serve: false, preCompressed: true });
   const app = await NestFactory.create<NestFastifyApplication>(AppModule.with(parts), adapter, {

@@ -2,7 +2,6 @@ import { randomUUID } from 'node:crypto';
 import { type IncomingMessage, type Server, STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import cors from '@fastify/cors';
-import helmet from '@fastify/helmet';
 import { limits } from '@spool/contracts';
 import {
   type FastifyError,
@@ -11,6 +10,7 @@ import {
   type FastifyRequest,
   LogController,
 } from 'fastify';
+import helmet from 'helmet';
 import type { Logger } from 'pino';
 import type { Config } from '../config/config.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
@@ -137,13 +137,15 @@ const contentSecurityPolicy = {
 };
 
 /** Adds headers that restrict browsers to the features that the console uses. */
-export const useSecurityHeaders = async (server: FastifyInstance): Promise<void> => {
-  await server.register(helmet, {
+export const useSecurityHeaders = (server: FastifyInstance): void => {
+  // Fastify's plugin would parse these options again for each request.
+  const setHeaders = helmet({
     contentSecurityPolicy,
     frameguard: { action: 'deny' },
     referrerPolicy: { policy: 'no-referrer' },
     crossOriginEmbedderPolicy: false,
   });
+  server.addHook('onRequest', (request, reply, done) => setHeaders(request.raw, reply.raw, () => done()));
 };
 
 /** Lets pages of these origins call with an API key. Never with the console's session: credentials are not allowed. */

@@ -104,43 +104,49 @@ export interface Call<Called extends Route> {
 
 const empty = z.strictObject({}).optional();
 
-/** Parses a request as a call of its route. Throws `validation_failed`. */
-const readCall = (route: Route, request: FastifyRequest, reply: FastifyReply): Call<Route> => {
-  const params: unknown = route.params === undefined ? undefined : validate(route.params, request.params);
-  const query: unknown = validate(route.query ?? empty, request.query);
-  const body: unknown = route.method === 'GET' ? undefined : validate(route.body ?? empty, request.body);
-  const callerOf = (): Caller => {
-    if (request.caller === null) throw new SpoolError('unauthenticated', 'This call needs credentials.');
-    return request.caller;
-  };
-  return {
-    // Only the controller's type knows the schemas of its route.
-    params: params as undefined,
-    query: query as undefined,
-    body: body as undefined,
-    headers: request.headers,
-    request,
-    reply,
-    get caller() {
-      return callerOf();
-    },
-    get audit() {
-      if (!changesSomething(route)) throw new Error(`${route.path} changes nothing.`);
-      const audit = auditContextOf(route, callerOf(), request);
-      return route.takesIdempotencyKey === true ? withIdempotency(audit, request, body) : audit;
-    },
-    get disconnected() {
-      return openResponseOf(request).disconnected;
-    },
-    setStatus(status) {
-      reply.status(status);
-    },
-  };
-};
+/** A request, parsed as a call of its route. A class, because V8 is slow to make an object literal with getters. */
+class ParsedCall implements Record<keyof Call<Route>, unknown> {
+  readonly params: unknown;
+  readonly query: unknown;
+  readonly body: unknown;
+  readonly headers: IncomingHttpHeaders;
+
+  /** Throws `validation_failed`. */
+  constructor(
+    private readonly route: Route,
+    readonly request: FastifyRequest,
+    readonly reply: FastifyReply,
+  ) {
+    this.params = route.params === undefined ? undefined : validate(route.params, request.params);
+    this.query = validate(route.query ?? empty, request.query);
+    this.body = route.method === 'GET' ? undefined : validate(route.body ?? empty, request.body);
+    this.headers = request.headers;
+  }
+
+  get caller(): Caller {
+    if (this.request.caller === null) throw new SpoolError('unauthenticated', 'This call needs credentials.');
+    return this.request.caller;
+  }
+
+  get audit(): AuditContext {
+    const { route, request } = this;
+    if (!changesSomething(route)) throw new Error(`${route.path} changes nothing.`);
+    const audit = auditContextOf(route, this.caller, request);
+    return route.takesIdempotencyKey === true ? withIdempotency(audit, request, this.body) : audit;
+  }
+
+  get disconnected(): AbortSignal {
+    return openResponseOf(this.request).disconnected;
+  }
+
+  setStatus(status: number): void {
+    this.reply.status(status);
+  }
+}
 
 const CallOf = createParamDecorator<Route>((route, context) => {
   const http = context.switchToHttp();
-  return readCall(route, http.getRequest<FastifyRequest>(), http.getResponse<FastifyReply>());
+  return new ParsedCall(route, http.getRequest<FastifyRequest>(), http.getResponse<FastifyReply>());
 });
 
 /** The default success status of a route: 201 for a POST that has it, else the first one. */
