@@ -61,6 +61,7 @@ describe('The bounds of a lease', () => {
     expect(leaseBoundsOf(2_000, 30_000)).toEqual({ heldMs: minuteMs, silentMs: minuteMs });
     expect(leaseBoundsOf(40 * minuteMs, hourMs)).toEqual({ heldMs: 2 * hourMs, silentMs: 30 * minuteMs });
     expect(leaseBoundsOf(null, hourMs).heldMs).toBe(10 * minuteMs);
+    expect(leaseBoundsOf(21_000, 130_000)).toEqual({ heldMs: 65_000, silentMs: 65_000 });
   });
 });
 
@@ -99,6 +100,15 @@ describe('A queue', () => {
     ],
     ['is paused', { pausedSinceMs: nowMs - minuteMs, workers: 0 }, ['paused-queue info']],
     ['is paused for long', { pausedSinceMs: nowMs - 2 * hourMs }, ['paused-queue warning']],
+    [
+      'is stopped for long before threads that are not due',
+      {
+        pausedSinceMs: nowMs - 2 * hourMs,
+        openBreaker: { state: 'open' as const, sinceMs: 0, probedAtMs: 0, reason: null },
+        tasks: { ...queueWith({}).tasks, ready: 0, scheduled: 500, waiting: 15_500 },
+      },
+      ['open-breaker warning', 'paused-queue info'],
+    ],
   ])('that %s has the problems %j', (_what, given, kinds) => {
     expect(kindsOf({ queues: [queueWith(given)] })).toEqual(kinds);
   });

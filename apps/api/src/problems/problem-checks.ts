@@ -32,6 +32,7 @@ const unknownLongLeaseMs = 10 * minuteMs;
 /** Workers extend a lease at a third of its timeout: after a half, one keepalive is missing. */
 const silentPartOfTimeout = 0.5;
 const shortestSilenceMs = minuteMs;
+const boundStepMs = 5 * secondMs;
 /** A queue falls behind when the surplus of ten minutes is this much, and waits. */
 const flowMinutes = 10;
 const leastSurplus = 10;
@@ -50,15 +51,15 @@ const criticalLatenessMs = 5 * minuteMs;
 type Check = (facts: ProblemFacts) => readonly HealthProblem[];
 
 /** Rounded up, so that many queues have the same bounds. */
-const inWholeMinutes = (ms: number): number => Math.ceil(ms / minuteMs) * minuteMs;
+const roundBound = (ms: number): number => Math.ceil(ms / boundStepMs) * boundStepMs;
 
 /** When leases of a queue are too long, and their workers silent. */
 export const leaseBoundsOf = (runP95Ms: number | null, keepaliveTimeoutMs: number): LeaseBounds => ({
   heldMs:
     runP95Ms === null
       ? unknownLongLeaseMs
-      : inWholeMinutes(Math.max(shortestLongLeaseMs, runP95Ms * longLeaseFactor)),
-  silentMs: inWholeMinutes(Math.max(shortestSilenceMs, keepaliveTimeoutMs * silentPartOfTimeout)),
+      : roundBound(Math.max(shortestLongLeaseMs, runP95Ms * longLeaseFactor)),
+  silentMs: roundBound(Math.max(shortestSilenceMs, keepaliveTimeoutMs * silentPartOfTimeout)),
 });
 
 /** A duration in its largest whole unit. */
@@ -68,8 +69,10 @@ const inWords = (ms: number): string => {
   return ms >= 2 * minuteMs ? `${Math.floor(ms / minuteMs)} min` : `${Math.floor(ms / secondMs)} s`;
 };
 
+const formatCount = (count: number): string => count.toLocaleString('en');
+
 const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count} ${count === 1 ? one : many}`;
+  `${formatCount(count)} ${count === 1 ? one : many}`;
 
 const isWaited = ({ pausedSinceMs, tasks }: QueueFacts): boolean => pausedSinceMs === null && tasks.ready > 0;
 
@@ -153,7 +156,7 @@ const findFallingBehind: Check = ({ queues, nowMs }) =>
       severity: waitSeverity(queue),
       since: sinceOf(queue, nowMs, Math.max(queue.oldestReadyAgeMs, flowMinutes * minuteMs)),
       message:
-        `${queue.name} falls behind: ${queue.flow.enqueued} tasks came and ${queue.flow.finished} were finished ` +
+        `${queue.name} falls behind: ${formatCount(queue.flow.enqueued)} tasks came and ${formatCount(queue.flow.finished)} were finished ` +
         `in ${counted(Math.round(minutesOf(queue)), 'minute', 'minutes')}. ${drainText(queue)}`,
       numbers: waitNumbers(queue),
     }),
@@ -182,6 +185,12 @@ const findLongWaits: Check = ({ queues, nowMs }) =>
     }),
   );
 
+/** A member that waits in its thread may be scheduled for much later, so it is named apart. */
+const stoppedText = (count: number, { tasks }: QueueFacts): string =>
+  count === 0
+    ? 'no task is ready'
+    : `it stops ${counted(count, 'task')}${tasks.waiting === 0 ? '' : `, and its threads have ${formatCount(tasks.waiting)} more`}`;
+
 const findPauses: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     if (queue.pausedSinceMs === null) return [];
@@ -190,11 +199,11 @@ const findPauses: Check = ({ queues, nowMs }) =>
     const reason = queue.pauseReason === null ? '' : ` (${queue.pauseReason})`;
     return ofQueue(queue, {
       kind: 'paused-queue',
-      severity: pausedMs > longPauseMs && backlog > 0 ? 'warning' : 'info',
+      severity: pausedMs > longPauseMs && queue.tasks.ready > 0 ? 'warning' : 'info',
       since: isoTime(queue.pausedSinceMs),
       message:
         `${queue.name} has been paused for ${inWords(pausedMs)}${reason}: ` +
-        `${counted(backlog, 'task waits', 'tasks wait')}.`,
+        `${stoppedText(queue.tasks.ready, queue)}.`,
       numbers: { pausedMs, backlog },
     });
   });
@@ -220,13 +229,14 @@ const findOpenBreakers: Check = ({ queues, nowMs }) =>
     const { sinceMs, reason } = queue.openBreaker;
     const openMs = Math.max(0, nowMs - sinceMs);
     const backlog = backlogOf(queue) + queue.tasks.backoff;
+    const stopped = queue.tasks.ready + queue.tasks.backoff;
     return ofQueue(queue, {
       kind: 'open-breaker',
-      severity: backlog > 0 ? 'critical' : 'warning',
+      severity: stopped > 0 ? 'critical' : 'warning',
       since: isoTime(sinceMs),
       message:
         `The breaker of ${queue.name} has been open for ${inWords(openMs)}${reason === null ? '' : ` (${reason})`}: ` +
-        `${counted(backlog, 'task waits', 'tasks wait')} for a probe to complete.`,
+        `${stoppedText(stopped, queue)}.`,
       numbers: { openMs, backlog },
     });
   });
@@ -287,14 +297,16 @@ const findSilentWorkers: Check = (facts) =>
         taskId: lease.taskId,
         message:
           `Worker ${lease.workerId} holds ${counted(ofWorker.length, 'task')} of ${name} and was last heard ` +
-          `${inWords(silentMs)} ago: ${counted(waiting, 'task waits', 'tasks wait')} behind them.`,
+          `${inWords(silentMs)} ago${waiting === 0 ? '' : `: ${counted(waiting, 'task waits', 'tasks wait')} for it`}.`,
         numbers: { leases: ofWorker.length, waiting, lastHeardAgeMs: silentMs },
       },
     ];
   });
 
 const usualText = ({ runP95Ms }: QueueFacts): string =>
-  runP95Ms === null ? '' : `, where 19 of 20 runs take ${inWords(runP95Ms)} or less`;
+  runP95Ms === null
+    ? ''
+    : `, where 19 of 20 runs take ${inWords(Math.ceil(runP95Ms / secondMs) * secondMs)} or less`;
 
 const findBlockedThreads: Check = (facts) =>
   leasesWithQueues(facts).flatMap(({ lease, queue, isSilent }): HealthProblem[] => {

@@ -55,10 +55,13 @@ export class ProblemFactsCache {
 
   private async refreshUsualRuns(): Promise<void> {
     const nowMs = performance.now();
-    const ids = (await this.database.read(listQueues)).map(({ id }) => id);
-    const stale = ids.filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
+    const ids = new Set((await this.database.read(listQueues)).map(({ id }) => id));
+    for (const id of this.usualRuns.keys()) if (!ids.has(id)) this.usualRuns.delete(id);
+    // A queue that begins to work can have enough runs at any moment.
+    for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])
+      if (runP95Ms === null && tasks.in_progress > 0) this.usualRuns.delete(id);
+    const stale = [...ids].filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
     const found = await this.database.read((sql) => readRunP95(sql, stale));
-    for (const id of this.usualRuns.keys()) if (!ids.includes(id)) this.usualRuns.delete(id);
     for (const [id, p95Ms] of found)
       this.usualRuns.set(id, { p95Ms, freshUntilMs: nowMs + usualRunsFreshMs });
   }

@@ -296,7 +296,11 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
       },
     ];
   });
-  const leases = await readLongLeases(sql, queues, nowMs);
+  const leases = await readLongLeases(
+    sql,
+    queues.filter(({ tasks }) => tasks.in_progress > 0),
+    nowMs,
+  );
   const errors = await readErrors(sql, nowMs);
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const inProgress = numbers.reduce((sum, { tasks }) => sum + tasks.in_progress, 0);

@@ -69,6 +69,10 @@ describe('The problems', () => {
 
   it('have a thread that is blocked for longer than its queue usually runs, however many are older', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
+    // The replica first sees the queue without any run.
+    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
+    await untilKinds(queue, 'paused-queue');
+    await spool.call('POST', `/v1/queues/${queue}/resume`, {});
     await addStats(queue, { run: histogramOf(1_000, 40) }, 10 * minuteMs);
     await here.enqueueBatch(
       queue,
