@@ -153,7 +153,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
       return {
         issue:
           `There is no filter "${key}". Use state, queue, type, thread, tag, priority, key, worker, error, payload or age, ` +
-          'or put a text with a colon in quotes.',
+          `or put a text with a colon in quotes. For a tag, write tag:${key}:${value}.`,
       };
   }
 };
@@ -214,7 +214,7 @@ export const suggestions = z.object({
   tagged: z
     .array(taskSummary)
     .max(limits.suggestions)
-    .meta({ description: 'The newest tasks with the text as a tag.' }),
+    .meta({ description: 'Tasks with the text as a tag, or as the value of a tag name:value.' }),
   queues: z.array(queueName).max(limits.suggestions),
   threads: z.array(suggestedThread).max(limits.suggestions),
 });

@@ -20,6 +20,7 @@ import { validationFailed } from '../spool-error.js';
 import { listQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import { searchTasks } from '../store/task-search.js';
+import { findTagsWithValue } from '../store/task-tags.js';
 import { readTask } from '../store/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../store/thread-views.js';
 
@@ -87,14 +88,21 @@ export class SearchService {
   }
 }
 
+/** Tasks with the tags that a text may mean: `order:4711` is also written `order 4711` and `4711`. */
 const findNewestTagged = async (
   sql: Sql,
   text: string,
   queueIds: readonly number[] | null,
 ): Promise<TaskSummary[]> => {
-  if (!tag.safeParse(text).success) return [];
-  const selection = { tag: text, queueIds, threadKeys: null, belowId: null, rows: limits.suggestions };
-  return (await searchTasks(sql, selection)).rows.map(toTaskSummaryResponse);
+  const meant = new Set([text, text.replace(' ', ':'), ...(await findTagsWithValue(sql, text))]);
+  const selection = { queueIds, threadKeys: null, belowId: null, rows: limits.suggestions };
+  const found = new Map<string, TaskSummary>();
+  for (const one of meant) {
+    if (found.size >= limits.suggestions || !tag.safeParse(one).success) continue;
+    const { rows } = await searchTasks(sql, { ...selection, tag: one });
+    for (const row of rows) found.set(row.id, toTaskSummaryResponse(row));
+  }
+  return [...found.values()].slice(0, limits.suggestions);
 };
 
 const contains = (name: string, text: string): boolean => name.toLowerCase().includes(text.toLowerCase());

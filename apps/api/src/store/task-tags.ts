@@ -64,3 +64,24 @@ export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promi
   const ids = await findTagged(sql, tag, { belowId: null, limit: maxTasksOfRareTag + 1 });
   return ids.length > maxTasksOfRareTag ? null : ids;
 };
+
+const maxNames = 20;
+const selectNextTag = 'SELECT tag FROM task_tags FORCE INDEX (PRIMARY) WHERE tag > ? ORDER BY tag LIMIT 1';
+/** No text in UTF-8 has this byte. */
+const highestByte = Buffer.from([0xff]);
+
+/** The existing tags `name:value` with a value. It skips through the first names; a tag without a colon counts as one. */
+export const findTagsWithValue = async (sql: Sql, value: string): Promise<string[]> => {
+  const found: string[] = [];
+  let after: Buffer = Buffer.alloc(0);
+  for (let count = 0; count < maxNames; count += 1) {
+    const [row]: { tag: Buffer }[] = await sql.rows(selectNextTag, [after]);
+    if (row === undefined) break;
+    const name: Buffer = row.tag.subarray(0, row.tag.indexOf(':') + 1);
+    after = name.length === 0 ? row.tag : Buffer.concat([name, highestByte]);
+    const tag = `${name.toString('utf8')}${value}`;
+    if (name.length > 0 && (await findTagged(sql, tag, { belowId: null, limit: 1 })).length > 0)
+      found.push(tag);
+  }
+  return found;
+};

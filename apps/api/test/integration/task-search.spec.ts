@@ -327,9 +327,9 @@ describe('A tag', () => {
     for (const one of tags) expect(await allIds(`tag=${encodeURIComponent(one)}`, 1)).toEqual(all);
     expect(await allIds(`q=tag:${tag}+state:done`, 2, '/v1/search')).toEqual([restarted.id]);
     expect(await allIds('q=47110', 2, '/v1/search')).toEqual([similar]);
-    const suggest = async (call: Call) =>
-      idsOf(suggestions.parse((await call('GET', `/v1/search/suggestions?text=${tag}`)).body).tagged);
-    expect(await suggest(spool.call)).toEqual(all);
+    const suggest = async (call: Call, text = tag) =>
+      idsOf(suggestions.parse((await call('GET', `/v1/search/suggestions?text=${text}`)).body).tagged);
+    for (const text of [tag, 'order+4711', '4711']) expect(await suggest(spool.call, text)).toEqual(all);
     expect(await suggest(await callerForQueues(spool, [await calls.makeQueue()]))).toEqual([]);
   });
 
