@@ -10,6 +10,8 @@ interface DeadTaskFilter {
   readonly tag: string | undefined;
   readonly errorType: string | undefined;
   readonly group: string | undefined;
+  readonly from: string | undefined;
+  readonly to: string | undefined;
 }
 
 /** Dead tasks, newest first. */

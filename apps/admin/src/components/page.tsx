@@ -12,6 +12,13 @@ interface PageProps {
   readonly children: ReactNode;
 }
 
+/** Puts the focus on the page after the focused element has gone. The keyboard would begin at the top bar again. */
+export const restoreFocus = (): void =>
+  void requestAnimationFrame(() => {
+    if (document.activeElement === document.body)
+      document.getElementById('main')?.focus({ preventScroll: true });
+  });
+
 export const Page = ({ title, aside, parent, panel, isFullHeight = false, children }: PageProps) => {
   useEffect(() => {
     document.title = `${title} · Spool`;

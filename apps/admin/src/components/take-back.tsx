@@ -1,11 +1,12 @@
 import { Button, Radio, TextInput } from '@mantine/core';
 import { limits, type TakeBackResult, type TaskSummary } from '@spool/contracts';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useMissingPermission } from '../api/session.js';
 import { useTakeBack, useTakeBackPreview } from '../api/tasks.js';
 import { DialogAction, DialogButtons, type ActionButtonProps } from './buttons.js';
 import { PartResult } from './error-notice.js';
 import { TaskLink } from './links.js';
+import { restoreFocus } from './page.js';
 import { UntrustedText } from './text.js';
 import { RelativeTime } from './time.js';
 import { showFailure, showSuccess } from './toasts.js';
@@ -38,6 +39,9 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
       {promoted !== undefined && (
         <li>
           <TaskLink id={promoted} /> runs next in the thread.
+          {outcome === 'retrying' && (
+            <strong> Every member that is due before the next attempt overtakes this task.</strong>
+          )}
         </li>
       )}
     </ul>
@@ -74,7 +78,7 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
         onChange={(value) => setCountsAttempt(value === 'counts')}
       >
         <Radio value="counts" label="counts, as after a lapse" my={6} />
-        <Radio value="not" label="does not count" my={6} />
+        <Radio value="not" label="does not count, and the task keeps its place" my={6} />
       </Radio.Group>
       <PartResult query={preview} name="Effect">
         {(result) => <Effect task={task} result={result} />}
@@ -103,6 +107,8 @@ interface TakeBackActionProps extends Pick<ActionButtonProps, 'size'> {
 export const TakeBackAction = ({ task, size = 'xs' }: TakeBackActionProps) => {
   const missing = useMissingPermission('operate');
   const { lease } = task;
+  // The button goes with the lease.
+  useEffect(() => restoreFocus, []);
   return (
     <DialogAction
       label="Take back"

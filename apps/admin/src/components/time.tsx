@@ -68,3 +68,9 @@ export const AbsoluteTime = ({ at }: TimeProps) => {
     </time>
   );
 };
+
+/** A time to the minute in the selected zone, for a column. */
+export const MinuteTime = ({ at }: { readonly at: string }) => {
+  const text = formatTime(at, zoneName(useZone()));
+  return <span title={text}>{text.slice(0, 'YYYY-MM-DD hh:mm'.length)}</span>;
+};

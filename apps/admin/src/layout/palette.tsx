@@ -11,6 +11,7 @@ import { IconSearch } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { filterOf, useFirstMatches, useSuggestions } from '../api/search.js';
+import { restoreFocus } from '../components/page.js';
 import { usePageCommands } from '../components/page-actions.js';
 import { setZone, useZone, zoneName } from '../components/time.js';
 import { statusOf } from '../components/task-status.js';
@@ -47,9 +48,12 @@ const useOpening = () => {
 };
 
 const describeTask = (task: TaskSummary): string =>
-  [`${statusOf(task)} in ${task.queue}`, task.type, task.threadId, task.error?.type]
+  [`${statusOf(task)} in ${task.queue}`, task.type, task.threadId, task.error?.type, ...(task.tags ?? [])]
     .filter(Boolean)
     .join(' · ');
+
+const isMeantTag = (tag: string, text: string): boolean =>
+  [text, text.replace(' ', ':')].includes(tag) || tag.endsWith(`:${text}`);
 
 /** The results of the service for a text: those that it names, threads that it may mean, and tasks that match it. */
 const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', Action[]> => {
@@ -68,14 +72,13 @@ const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', A
     );
   const { task, tagged, queues, threads } = suggested;
   const named = [...(task === null ? [] : [task]), ...tagged.filter(({ id }) => id !== task?.id)];
-  const allTagged = action(
-    `Tasks with tag ${text}`,
-    opening.tasks(formatFilterPart({ key: 'tag', value: text })),
-  );
+  const tags = new Set(tagged.flatMap((one) => one.tags ?? []).filter((tag) => isMeantTag(tag, text)));
+  const ofTag = (value: string) =>
+    action(`Tasks with tag ${value}`, opening.tasks(formatFilterPart({ key: 'tag', value })));
   return {
     found: [
       ...named.map(ofTask),
-      ...(tagged.length === 0 ? [] : [allTagged]),
+      ...[...tags].map(ofTag),
       ...queues.map((name) => action(`Queue ${name}`, opening.queue(name))),
       ...threads.filter(({ match }) => match === 'prefix').map(ofThread),
     ],
@@ -186,6 +189,7 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
       query={query}
       onQueryChange={setQuery}
       shortcut={null}
+      onExitTransitionEnd={restoreFocus}
       limit={maxActions}
       scrollable
       maxHeight={420}

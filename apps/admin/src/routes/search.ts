@@ -70,11 +70,20 @@ const deadTaskSearch = z.object({
   tag: text,
   error: text,
   group: text,
+  from: text,
+  to: text,
 });
 
 /** The DLQ, by error or by task; `open` is the id in the panel. */
 export const dlqSearch = deadTaskSearch.extend({ view: choice(['tasks']), open: text });
 export type DlqSearch = z.output<typeof dlqSearch>;
+
+/** The filter of dead tasks in an address, without the state of its page. */
+export const deadTaskFilterOf = (search: z.output<typeof deadTaskSearch>) => deadTaskSearch.parse(search);
+
+/** Whether an address selects by more than a queue and an error group. */
+export const isNarrowed = ({ thread, type, tag, error, from, to }: DlqSearch): boolean =>
+  [thread, type, tag, error, from, to].some((filter) => filter !== undefined);
 
 /** A bulk action; `to` is the time of the preview, which excludes what comes later. */
 export const bulkActionSearch = deadTaskSearch.extend({
@@ -84,8 +93,6 @@ export const bulkActionSearch = deadTaskSearch.extend({
   limitKey: text,
   /** Ids of selected tasks, separated by commas. */
   ids: text,
-  from: text,
-  to: text,
 });
 export type BulkActionSearch = z.output<typeof bulkActionSearch>;
 

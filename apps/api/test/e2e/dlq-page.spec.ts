@@ -277,3 +277,28 @@ describe('the DLQ in both schemes, on a desk and on a phone', () => {
     ).toBeLessThanOrEqual(0);
   });
 });
+
+describe('the hours of an outage', () => {
+  it('are chosen in the list, and only their tasks are planned', async () => {
+    const queue = await calls.makeQueue();
+    const ids = await makeDead(calls, queue, members(4, queue));
+    for (const [index, id] of ids.entries())
+      await stage.spool.database.write((sql) =>
+        sql.change('UPDATE dead_tasks SET died_at = died_at - INTERVAL ? HOUR WHERE id = ?', [index, id]),
+      );
+    const hoursAgo = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString().slice(0, 16);
+    const { page, faults } = await stage.open(`/dlq?queue=${queue}`, { timezoneId: 'UTC' });
+    await page.getByRole('link', { name: 'Restart all 4' }).click();
+    await page.getByRole('button', { name: 'Restart 4 tasks' }).waitFor();
+    await page.getByRole('link', { name: 'Change the times or the filter' }).click();
+
+    await page.getByLabel('Died from').fill(hoursAgo(2.5));
+    await untilRowCount(page, 'Dead tasks', 3);
+    await page.getByLabel('Until').fill(hoursAgo(0.5));
+    await untilRowCount(page, 'Dead tasks', 2);
+    await page.getByRole('button', { name: 'Restart matching…' }).click();
+
+    await expectShown(page.getByRole('button', { name: 'Restart 2 tasks' }));
+    expect(faults).toEqual([]);
+  });
+});

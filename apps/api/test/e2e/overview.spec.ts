@@ -45,8 +45,8 @@ describe('the overview', () => {
     await health.getByText('4 problems').waitFor();
 
     const text = await health.innerText();
-    expect(text).toContain('unserved has 1 ready task and no worker');
-    expect(text).toContain('failing has 3 dead tasks');
+    expect(text).toContain('Critical\nunserved has 1 ready task and no worker');
+    expect(text).toContain('Warning\nfailing has 3 dead tasks');
     expect(text).toContain('HTTP_503 is rising in failing');
     await health.getByText(`Thread customer-42 is blocked by task ${holder} on worker-hung`).click();
     await expectShown(page.getByRole('heading', { name: 'customer-42' }));
@@ -93,6 +93,7 @@ describe('the layout', () => {
     await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill(id);
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: `Task ${id}` }).waitFor();
+    await expectShown(page.locator('main:focus'));
 
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill('dark');

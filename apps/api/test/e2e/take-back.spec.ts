@@ -18,6 +18,7 @@ describe('a task that is held', () => {
     await page.getByRole('button', { name: 'Take back' }).click();
     const dialog = page.getByRole('dialog', { name: `Take task ${first} back?` });
     await dialog.getByText(`${second} runs next in the thread.`).waitFor();
+    await expectShown(dialog.getByText('overtakes this task'));
     await dialog.getByText('does not count').click();
     await dialog.getByText('The task may be dequeued again at once, as attempt 1.').waitFor();
     await dialog.getByText('counts, as after a lapse').click();
@@ -27,6 +28,7 @@ describe('a task that is held', () => {
 
     await expectShown(toast(page, `Took ${first} back`));
     await expectHidden(page.getByRole('region', { name: 'Now' }).getByText('worker-stuck'));
+    await expectShown(page.locator('main:focus-within'));
     expect((await client.tasks.get(first)).history).toMatchObject([{ error: { type: 'TAKEN_BACK' } }]);
     await expect(client.tasks.complete(first, { leaseToken })).rejects.toMatchObject({ code: 'lease_lost' });
     expect((await takeOne(client, 'stuck')).id).toBe(second);

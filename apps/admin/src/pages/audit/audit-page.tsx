@@ -9,7 +9,7 @@ import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { SidePanel } from '../../components/side-panel.js';
 import { Dash, UntrustedText } from '../../components/text.js';
-import { AbsoluteTime } from '../../components/time.js';
+import { AbsoluteTime, MinuteTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCounted } from '../../format.js';
 import { auditFilterOf, type AuditSearch } from '../../routes/search.js';
@@ -130,6 +130,11 @@ const ExportActions = ({ filter }: { readonly filter: AuditFilter }) => {
   );
 };
 
+const columns: readonly Column<AuditEntry>[] = [
+  { name: 'Date', width: 132, showsOnPhone: false, cell: ({ at }) => <MinuteTime at={at} /> },
+  ...auditColumns,
+];
+
 const route = getRouteApi('/console/audit');
 
 /** The audit log, newest first. */
@@ -178,7 +183,7 @@ export const AuditPage = () => {
       <LiveTable
         isFullHeight
         label="Audit entries"
-        columns={auditColumns}
+        columns={columns}
         list={list}
         isFiltered={[actor, action, target, from, to].some((value) => value !== undefined)}
         emptyText="Every action of an operator and every administrative call is listed here."

@@ -18,7 +18,7 @@ import { Page, Section } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { Dash } from '../../components/text.js';
 import { formatCount } from '../../format.js';
-import { bulkActionSearch, type BulkActionSearch } from '../../routes/search.js';
+import { bulkActionSearch, type BulkActionSearch, deadTaskFilterOf } from '../../routes/search.js';
 import type { Column } from '../../table/column.js';
 import { DataTable } from '../../table/data-table.js';
 import { OperationFilter } from '../operations/operation-progress.js';
@@ -188,7 +188,7 @@ const useFixedTime = ({ to }: BulkActionSearch, preview: OperationPreview | unde
   const navigate = useNavigate();
   const takenAt = preview?.takenAt;
   useEffect(() => {
-    if (to !== undefined || takenAt === undefined) return;
+    if (takenAt === undefined || (to !== undefined && Date.parse(to) <= Date.parse(takenAt))) return;
     void navigate({ to: '.', search: (before) => ({ ...before, to: takenAt }), replace: true });
   }, [to, takenAt, navigate]);
 };
@@ -240,8 +240,24 @@ const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
   );
 };
 
-const Subjects = ({ operation: { action, filter } }: { readonly operation: NewOperation }) => (
-  <Section title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}>
+const Subjects = ({
+  operation: { action, filter },
+  search,
+}: {
+  readonly operation: NewOperation;
+  readonly search: BulkActionSearch;
+}) => (
+  <Section
+    title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}
+    aside={
+      isOnDeadTasks(action) &&
+      search.ids === undefined && (
+        <Link to="/dlq" search={{ ...deadTaskFilterOf(search), view: 'tasks' }}>
+          Change the times or the filter
+        </Link>
+      )
+    }
+  >
     {actionTraits[action].subject === 'failed thread' && <GroupChoice {...filter} />}
     <OperationFilter action={action} filter={filter} />
     <p className="section-text faint">
@@ -277,17 +293,17 @@ export const BulkActionPage = () => {
         )
       }
     >
-      <Subjects operation={operation} />
+      <Subjects operation={operation} search={search} />
       {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
       {query.error === null && preview === undefined && <FactSkeletons />}
       {preview !== undefined && (
         <>
           <Section title="2. Preview">
             <PreviewSummary preview={{ ...preview, action }} />
+            {action === 'restart' && threads.length > 0 && (
+              <Overtaken threads={threads} hasMore={query.hasNextPage} />
+            )}
           </Section>
-          {action === 'restart' && threads.length > 0 && (
-            <Overtaken threads={threads} hasMore={query.hasNextPage} />
-          )}
           <BulkActionForm key={action} operation={operation} preview={preview} />
           <Examples sample={preview.sample} />
           {action === 'restart' && threads.length > 0 && (

@@ -5,7 +5,7 @@ import { useDeadTasks, useDeleteDeadTasks, useErrorGroup } from '../../api/dead-
 import { useRestartTasks } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { QueueFilter, TextFilter } from '../../components/filters.js';
+import { QueueFilter, TextFilter, TimeFilter } from '../../components/filters.js';
 import { QueueLink, threadColumn } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { RestartRowButton, showRestart } from '../../components/task-actions.js';
@@ -14,7 +14,7 @@ import { Dash, ErrorSummary, UntrustedText } from '../../components/text.js';
 import { showFailure, showRefusals, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
-import type { DlqSearch, TaskTab } from '../../routes/search.js';
+import { deadTaskFilterOf, type DlqSearch, isNarrowed, type TaskTab } from '../../routes/search.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/column.js';
 import { useSelection, type Selection } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
@@ -93,15 +93,13 @@ const DeleteSelected = ({ selection }: { readonly selection: Selection }) => {
 
 /** Opens the bulk action on all tasks that match the filter, rather than on their ids. */
 const SelectAllMatching = ({ search }: { readonly search: DlqSearch }) => {
-  const { queue, thread, type, tag, error, group } = search;
-  const isWholeGroup = [thread, type, tag, error].every((filter) => filter === undefined);
-  const count = useErrorGroup(isWholeGroup ? group : undefined, queue).data?.count;
+  const count = useErrorGroup(isNarrowed(search) ? undefined : search.group, search.queue).data?.count;
   return (
     <>
-      <Link to="/dlq/plan" search={{ action: 'restart', queue, thread, type, tag, error, group }}>
+      <Link to="/dlq/plan" search={{ action: 'restart', ...deadTaskFilterOf(search) }}>
         Select all {count === undefined ? '' : `${formatCount(count)} `}matching
       </Link>
-      <Link to="/dlq/plan" search={{ action: 'delete', queue, thread, type, tag, error, group }}>
+      <Link to="/dlq/plan" search={{ action: 'delete', ...deadTaskFilterOf(search) }}>
         Delete all matching
       </Link>
     </>
@@ -152,14 +150,44 @@ interface DeadTaskListProps {
   readonly children: ReactNode;
 }
 
+const Filters = ({ search, onChange }: Pick<DeadTaskListProps, 'search' | 'onChange'>) => {
+  const navigate = useNavigate();
+  const disabledReason = useMissingPermission('operate');
+  const filter = deadTaskFilterOf(search);
+  const field = (name: keyof typeof filter) => ({
+    value: filter[name],
+    onChange: (value: string | undefined) => onChange({ [name]: value }),
+  });
+  return (
+    <search className="filters dead-task-filters" aria-label="Filter dead tasks">
+      <QueueFilter {...field('queue')} />
+      <TextFilter label="Thread" {...field('thread')} />
+      <TextFilter label="Type" {...field('type')} />
+      <TextFilter label="Tag" {...field('tag')} />
+      {(search.group === undefined || search.error !== undefined) && (
+        <TextFilter label="Error type" {...field('error')} />
+      )}
+      <TimeFilter label="Died from" {...field('from')} />
+      <TimeFilter label="Until" {...field('to')} />
+      {search.group === undefined && isNarrowed(search) && (
+        <ActionButton
+          label="Restart matching…"
+          disabledReason={disabledReason}
+          onClick={() => void navigate({ to: '/dlq/plan', search: { action: 'restart', ...filter } })}
+        />
+      )}
+    </search>
+  );
+};
+
 /** Dead tasks, newest first, with a panel and a selection. */
 export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskListProps) => {
-  const { queue, thread, type, tag, error, group, open } = search;
+  const { queue, thread, type, tag, error, group, from, to, open } = search;
   const selection = useSelection();
   const { setAll } = selection;
   const columns = useMemo(() => deadTaskColumns((id) => setAll([id], false)), [setAll]);
   const [tab, setTab] = useState<TaskTab>();
-  const list = useDeadTasks({ queue, threadId: thread, type, tag, errorType: error, group });
+  const list = useDeadTasks({ queue, threadId: thread, type, tag, errorType: error, group, from, to });
   const filterBy = (change: Partial<DlqSearch>) => {
     selection.clear();
     onChange({ view: 'tasks', ...change });
@@ -178,19 +206,13 @@ export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskList
       }
     >
       {children}
-      <search className="filters" aria-label="Filter dead tasks">
-        <QueueFilter value={queue} onChange={(value) => filterBy({ queue: value })} />
-        <TextFilter label="Thread" value={thread} onChange={(value) => filterBy({ thread: value })} />
-        <TextFilter label="Type" value={type} onChange={(value) => filterBy({ type: value })} />
-        <TextFilter label="Tag" value={tag} onChange={(value) => filterBy({ tag: value })} />
-        <TextFilter label="Error type" value={error} onChange={(value) => filterBy({ error: value })} />
-      </search>
+      <Filters search={search} onChange={filterBy} />
       <LiveTable
         isFullHeight
         label="Dead tasks"
         columns={columns}
         list={list}
-        isFiltered={[queue, thread, type, tag, error, group].some((filter) => filter !== undefined)}
+        isFiltered={queue !== undefined || group !== undefined || isNarrowed(search)}
         emptyText="No task is dead."
         selection={selection}
         openKey={open}

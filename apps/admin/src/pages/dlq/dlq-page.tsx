@@ -1,14 +1,14 @@
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { Page } from '../../components/page.js';
-import type { DlqSearch } from '../../routes/search.js';
+import { type DlqSearch, isNarrowed } from '../../routes/search.js';
 import { DeadTaskList } from './dead-tasks-view.js';
 import { ErrorGroupHeader, ErrorGroupList } from './error-groups-view.js';
 import './dlq.css';
 
 const route = getRouteApi('/console/dlq');
 
-const showsTaskList = ({ view, thread, type, tag, error, group }: DlqSearch): boolean =>
-  view === 'tasks' || [thread, type, tag, error, group].some((filter) => filter !== undefined);
+const showsTaskList = (search: DlqSearch): boolean =>
+  search.view === 'tasks' || search.group !== undefined || isNarrowed(search);
 
 const exactMatch = { exact: true, explicitUndefined: true } as const;
 
@@ -56,7 +56,7 @@ export const DlqPage = () => {
     );
   return (
     <DeadTaskList search={search} onChange={show} aside={<ViewSwitch search={search} />}>
-      {search.group !== undefined && <ErrorGroupHeader group={search.group} queue={search.queue} />}
+      {search.group !== undefined && <ErrorGroupHeader search={search} />}
     </DeadTaskList>
   );
 };

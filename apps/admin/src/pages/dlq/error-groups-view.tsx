@@ -12,7 +12,7 @@ import { ErrorSummary, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
-import type { DlqSearch } from '../../routes/search.js';
+import { deadTaskFilterOf, type DlqSearch, isNarrowed } from '../../routes/search.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/column.js';
 import { LiveTable } from '../../table/live-table.js';
 
@@ -126,22 +126,22 @@ const StatusAction = ({ group }: GroupProps) => {
   );
 };
 
-const GroupActions = ({ group }: GroupProps) => {
+const GroupActions = ({ group, search }: GroupProps & { readonly search: DlqSearch }) => {
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const disabledReason = missing ?? (group.count === 0 ? 'No task is dead of this error.' : null);
   const open = (action: 'restart' | 'delete') =>
-    void navigate({ to: '/dlq/plan', search: { action, group: group.group, queue: group.queue } });
+    void navigate({ to: '/dlq/plan', search: { action, ...deadTaskFilterOf(search), queue: group.queue } });
   return (
     <div className="group-actions">
       <ActionButton
-        label={`Restart all ${formatCount(group.count)}…`}
+        label={isNarrowed(search) ? 'Restart matching…' : `Restart all ${formatCount(group.count)}…`}
         variant="filled"
         disabledReason={disabledReason}
         onClick={() => open('restart')}
       />
       <ActionButton
-        label="Delete all…"
+        label={isNarrowed(search) ? 'Delete matching…' : 'Delete all…'}
         isDestructive
         disabledReason={disabledReason}
         onClick={() => open('delete')}
@@ -151,14 +151,9 @@ const GroupActions = ({ group }: GroupProps) => {
   );
 };
 
-interface ErrorGroupHeaderProps {
-  readonly group: string;
-  readonly queue: string | undefined;
-}
-
-/** One error: its counts, its times, and the actions on all of its tasks. */
-export const ErrorGroupHeader = ({ group: id, queue }: ErrorGroupHeaderProps) => {
-  const group = useErrorGroup(id, queue).data;
+/** One error: its counts, its times, and the actions on those of its tasks that the filter selects. */
+export const ErrorGroupHeader = ({ search }: { readonly search: DlqSearch }) => {
+  const group = useErrorGroup(search.group, search.queue).data;
   if (group === undefined || group === null) return null;
   const { errorType, message, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
   return (
@@ -177,7 +172,7 @@ export const ErrorGroupHeader = ({ group: id, queue }: ErrorGroupHeaderProps) =>
         <DeathsSparkline group={group} />
         {note !== null && <bdi className="faint">“{note}”</bdi>}
       </p>
-      <GroupActions group={group} />
+      <GroupActions group={group} search={search} />
     </section>
   );
 };

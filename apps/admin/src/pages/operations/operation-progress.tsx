@@ -67,7 +67,11 @@ const otherOutcomes = (operation: Operation): OutcomeCount[] => [
     count: operation.undone,
   },
   { name: 'not processed', tone: 'failed', count: operation.failed },
-  { name: 'pending', tone: 'pending', count: pendingCount(operation) },
+  {
+    name: operation.state === 'cancelled' ? 'left as they were' : 'pending',
+    tone: 'pending',
+    count: pendingCount(operation),
+  },
 ];
 
 const isPresent = ({ count }: OutcomeCount): boolean => count > 0;

@@ -1,16 +1,11 @@
 import { Button } from '@mantine/core';
-import {
-  formatFilterPart,
-  type HealthProblem,
-  type HealthProblemKind,
-  type HealthProblems,
-} from '@spool/contracts';
+import { formatFilterPart, type HealthProblem, type HealthProblems } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { PartResult } from '../../components/error-notice.js';
 import { TaskLink } from '../../components/links.js';
-import { StatusIcon, type TaskStatus } from '../../components/task-status.js';
+import { StatusIcon } from '../../components/task-status.js';
 import { VisibleText } from '../../components/text.js';
 import { formatCounted } from '../../format.js';
 import './overview.css';
@@ -64,28 +59,14 @@ const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly 
   }
 };
 
-const problemIcons: Record<HealthProblemKind, TaskStatus> = {
-  'no-workers': 'ready',
-  'open-breaker': 'paused',
-  'silent-worker': 'running',
-  'blocked-thread': 'waiting',
-  'held-threads': 'paused',
-  'rising-error': 'dead',
-  'late-schedule': 'scheduled',
-  'falling-behind': 'ready',
-  'long-wait': 'ready',
-  'long-lease': 'running',
-  'regressed-error': 'dead',
-  'dead-tasks': 'dead',
-  'paused-queue': 'paused',
-};
+const severityWords = { critical: 'Critical', warning: 'Warning', info: 'Note' } as const;
 
 const keyOf = ({ kind, queue, subject, taskId }: HealthProblem): string =>
   `${kind} ${queue} ${subject.id} ${taskId ?? ''}`;
 
 const HealthItem = ({ problem }: { readonly problem: HealthProblem }) => (
   <li className="health-item" data-severity={problem.severity}>
-    <StatusIcon status={problemIcons[problem.kind]} />
+    <span className="health-severity">{severityWords[problem.severity]}</span>
     <span>
       <ProblemLink problem={problem} />
       {problem.taskId !== null && (
@@ -98,7 +79,7 @@ const HealthItem = ({ problem }: { readonly problem: HealthProblem }) => (
   </li>
 );
 
-const initialCount = 5;
+const initialCount = 12;
 
 /** What needs an operator, and what is so on purpose. */
 const Verdict = ({ problems: { items, more, complete } }: { readonly problems: HealthProblems }) => {
@@ -113,6 +94,7 @@ const Verdict = ({ problems: { items, more, complete } }: { readonly problems: H
         {isHealthy && <StatusIcon status="done" />}
         {urgent.length === 0 ? 'No problems' : formatCounted(urgent.length + more, 'problem')}
         {!complete && ' among the oldest leases and the latest errors'}
+        {intended.length > 0 && <span className="faint">and {formatCounted(intended.length, 'note')}</span>}
       </h2>
       <ul>
         {shown.map((problem) => (

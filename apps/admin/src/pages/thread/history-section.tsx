@@ -371,7 +371,7 @@ const RunFacts = ({ run }: { readonly run: ThreadRun }) => {
         {describeOvertake(run)}
       </span>
       <span className="run-times">
-        {describeRunTime(run, zone)} {zone}
+        {zone}: {describeRunTime(run, zone)}
       </span>
       {error !== undefined && (
         <span className="run-error">
