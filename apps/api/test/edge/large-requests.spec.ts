@@ -17,7 +17,7 @@ let url: string;
 beforeAll(async () => {
   testDatabase = await createTestDatabase();
   const environment = { NODE_OPTIONS: `--max-old-space-size=${heapMebibytes}` };
-  group = await ReplicaGroup.make({ databaseUrl: testDatabase.url, environment });
+  group = await ReplicaGroup.make({ nodeOptions: [], databaseUrl: testDatabase.url, environment });
   const [replica] = await group.start(1);
   if (replica === undefined) throw new Error('There is no replica.');
   url = replica.url;

@@ -189,6 +189,17 @@ describe('A dequeue by type behind 21,000 tasks of another type', () => {
     expect(idsOf(await here.dequeue(queue, { types: ['mail'] }))).toEqual([first.id]);
   });
 
+  it('gets the task that its own exchange has made ready among them', async () => {
+    await here.enqueueBatch(queue, repeat(2, { type: 'mail', threadId: queue, scheduledAt: past }));
+    const { id, leaseToken } = await takeMail();
+    expect(await here.dequeue(queue, { types: ['mail'] })).toEqual([]);
+    const { body } = await here.call('POST', `/v1/queues/${queue}/exchange`, {
+      fail: [{ id, leaseToken, retryable: false, error: { message: 'broken' } }],
+      dequeue: { workerId: 'w', types: ['mail'] },
+    });
+    expect(body).toMatchObject({ tasks: [{ threadId: queue }] });
+  });
+
   it.each([{}, { scheduledAt: past }])('gets a task of another replica: %j', async (time) => {
     const waiting = takeMail();
     await untilWaiting(spool, queue, 1, ['mail']);

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
+import { limits } from '@spool/contracts';
 import { selectDeadById } from '../../src/store/dead-tasks.js';
 import { readWholeTask } from '../../src/store/task-views.js';
 import { deleteLocked, lockDeletable } from '../../src/core/delete.js';
@@ -56,6 +57,21 @@ describe('A read of a task', () => {
 });
 
 describe('A dequeue', () => {
+  it('locks no task behind a full response', async () => {
+    const ids = await store.enqueue(Array.from({ length: 40 }, () => ({})));
+    await store.byHand(`UPDATE tasks SET payload = REPEAT('1', ?), payload_bytes = ?`, [
+      limits.payloadBytes,
+      limits.payloadBytes,
+    ]);
+    const request = { max: ids.length, workerId: 'worker-1', keepaliveTimeoutMs: null };
+    const meanwhile = await store.transactions.run({ kind: 'other' }, async (transaction) => {
+      await claimTasks(transaction, 'orders', [request]);
+      return await store.take(ids.length);
+    });
+    expect(meanwhile.map(({ id }) => id)).toEqual(ids.slice(31));
+    await store.complete(ids);
+  });
+
   it('R14: claims nothing when its queue is paused after its search', async () => {
     const [id = ''] = await store.enqueue([{ thread: 'overtaken' }]);
     const setPaused = (paused: 0 | 1) =>

@@ -16,7 +16,13 @@ import { SchedulerRegistry } from '@nestjs/schedule';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
 import { haproxyConfiguration, startHaproxy } from '@spool/test-bed/haproxy.js';
-import { findFreePort, type Replica, startReplica, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
+import {
+  findFreePort,
+  type Replica,
+  type ReplicaOptions,
+  startReplica,
+  shortLivedNodeOptions,
+} from '@spool/test-bed/replica.js';
 import type { DataSource } from 'typeorm';
 import { StoredApiKeys } from '../../src/auth/access-control.js';
 import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
@@ -28,10 +34,7 @@ import type { TestSpool } from './spool.js';
 import { TaskCalls } from './task-calls.js';
 
 /** The database and settings of a group of replicas. */
-export interface ReplicaGroupOptions {
-  readonly databaseUrl: string;
-  readonly environment?: Readonly<Record<string, string>>;
-}
+export type ReplicaGroupOptions = Pick<ReplicaOptions, 'databaseUrl' | 'environment' | 'nodeOptions'>;
 
 /** Replicas of one installation, each in its own process. */
 export class ReplicaGroup {
@@ -76,9 +79,9 @@ export class ReplicaGroup {
   }
 
   private startOne(port?: number): Promise<Replica> {
-    const { databaseUrl, environment } = this.options;
+    const { environment } = this.options;
     return startReplica({
-      databaseUrl,
+      ...this.options,
       dataDirectory: this.dataDirectory,
       apiKey: this.apiKey,
       environment: { SPOOL_API_KEY: this.apiKey, ...environment },
