@@ -147,10 +147,8 @@ const DeleteAction = ({ queue }: QueueProps) => {
       isBusy={deletion.isPending}
       onConfirm={(close) =>
         deletion.run(undefined, {
-          notify: () => {
-            showSuccess(`Deleted ${name}`);
-            void navigate({ to: '/queues' });
-          },
+          onSuccess: () => void navigate({ to: '/queues' }),
+          notify: () => showSuccess(`Deleted ${name}`),
           notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
           onSettled: close,
         })

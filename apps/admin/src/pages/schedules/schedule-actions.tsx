@@ -216,10 +216,8 @@ export const ScheduleActions = ({ schedule }: ScheduleProps) => {
         isBusy={deletion.isPending}
         onConfirm={(close) =>
           deletion.run(undefined, {
-            notify: () => {
-              showSuccess(`Deleted ${name}`);
-              void navigate({ to: '/schedules' });
-            },
+            onSuccess: () => void navigate({ to: '/schedules' }),
+            notify: () => showSuccess(`Deleted ${name}`),
             notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
             onSettled: close,
           })
