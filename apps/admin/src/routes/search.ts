@@ -85,7 +85,7 @@ export const deadTaskFilterOf = (search: z.output<typeof deadTaskSearch>) => dea
 export const isNarrowed = ({ thread, type, tag, error, from, to }: DlqSearch): boolean =>
   [thread, type, tag, error, from, to].some((filter) => filter !== undefined);
 
-/** A bulk action; `to` is the time of the preview, which excludes what comes later. */
+/** A bulk action; `asOf` is the time of the preview, which excludes what comes later. */
 export const bulkActionSearch = deadTaskSearch.extend({
   action: operationAction.optional().catch(undefined),
   phase: taskPhase.optional(),
@@ -93,6 +93,7 @@ export const bulkActionSearch = deadTaskSearch.extend({
   limitKey: text,
   /** Ids of selected tasks, separated by commas. */
   ids: text,
+  asOf: text,
 });
 export type BulkActionSearch = z.output<typeof bulkActionSearch>;
 

@@ -93,7 +93,7 @@ describe('the DLQ', () => {
 
     await page.getByRole('heading', { name: 'Restart dead tasks' }).waitFor();
     await page.getByRole('button', { name: 'Restart 130 tasks' }).waitFor();
-    await page.waitForURL(/to=/);
+    await page.waitForURL(/asOf=/);
     const affected = page.getByRole('table', { name: 'Affected threads' });
     await expectShown(affected.getByRole('link', { name: 'customer-0', exact: true }));
   });
@@ -292,6 +292,7 @@ describe('the hours of an outage', () => {
     await page.getByRole('button', { name: 'Restart 4 tasks' }).waitFor();
     await page.getByRole('link', { name: 'Change the times or the filter' }).click();
 
+    expect(await page.getByLabel('Until').inputValue()).toBe('');
     await page.getByLabel('Died from').fill(hoursAgo(2.5));
     await untilRowCount(page, 'Dead tasks', 3);
     await page.getByLabel('Until').fill(hoursAgo(0.5));

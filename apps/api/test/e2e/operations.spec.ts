@@ -66,7 +66,7 @@ describe('an operation', () => {
     await page.getByRole('link', { name: 'Restart all 2,500 of this error' }).click();
     const start = page.getByRole('button', { name: 'Restart 2,500 tasks' });
     await start.waitFor();
-    await page.waitForURL(/to=/);
+    await page.waitForURL(/asOf=/);
     await makeDead(calls, 'all', repeat(100, { type: 'late' }), failure);
 
     await page.getByLabel('Canary').fill('');

@@ -21,7 +21,8 @@ describe('signing in', () => {
     const requested: string[] = [];
     page.on('request', (request) => requested.push(new URL(request.url()).pathname));
     await page.goto(`${stage.spool.url}/sign-in`);
-    await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+    await enterCredentials(page, 'nobody', 'not the password');
+    await toast(page, 'is wrong').waitFor();
 
     expect(requested).not.toContain('/v1/events');
   });

@@ -173,9 +173,11 @@ const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: Affect
 };
 
 const newOperationOf = (search: BulkActionSearch): NewOperation => {
-  const { action = 'restart', ids, thread, error, priority, ...others } = search;
+  const { action = 'restart', ids, thread, error, priority, to, asOf, ...others } = search;
+  const isLater = to === undefined || Date.parse(to) > Date.parse(asOf ?? to);
   const filter = {
     ...others,
+    to: isLater ? asOf : to,
     threadId: thread,
     errorType: error,
     priority: priority === undefined ? undefined : Number(priority),
@@ -184,13 +186,13 @@ const newOperationOf = (search: BulkActionSearch): NewOperation => {
 };
 
 /** Puts the time of the first preview into the address, so that later subjects stay excluded. */
-const useFixedTime = ({ to }: BulkActionSearch, preview: OperationPreview | undefined): void => {
+const useFixedTime = ({ asOf }: BulkActionSearch, preview: OperationPreview | undefined): void => {
   const navigate = useNavigate();
   const takenAt = preview?.takenAt;
   useEffect(() => {
-    if (takenAt === undefined || (to !== undefined && Date.parse(to) <= Date.parse(takenAt))) return;
-    void navigate({ to: '.', search: (before) => ({ ...before, to: takenAt }), replace: true });
-  }, [to, takenAt, navigate]);
+    if (asOf !== undefined || takenAt === undefined) return;
+    void navigate({ to: '.', search: (before) => ({ ...before, asOf: takenAt }), replace: true });
+  }, [asOf, takenAt, navigate]);
 };
 
 type Sample = NonNullable<OperationPreview['sample']>;
