@@ -94,7 +94,10 @@ const findNewestTagged = async (
   text: string,
   queueIds: readonly number[] | null,
 ): Promise<TaskSummary[]> => {
-  const meant = new Set([text, text.replace(' ', ':'), ...(await findTagsWithValue(sql, text))]);
+  const meant = new Set([
+    text,
+    ...(/[ :]/.test(text) ? [text.replace(' ', ':')] : await findTagsWithValue(sql, text)),
+  ]);
   const selection = { queueIds, threadKeys: null, belowId: null, rows: limits.suggestions };
   const found = new Map<string, TaskSummary>();
   for (const one of meant) {

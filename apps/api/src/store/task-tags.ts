@@ -65,23 +65,28 @@ export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promi
   return ids.length > maxTasksOfRareTag ? null : ids;
 };
 
-const maxNames = 20;
-const selectNextTag = 'SELECT tag FROM task_tags FORCE INDEX (PRIMARY) WHERE tag > ? ORDER BY tag LIMIT 1';
+const maxSteps = 20;
+const selectNextTags = 'SELECT tag FROM task_tags FORCE INDEX (PRIMARY) WHERE tag > ? ORDER BY tag LIMIT 100';
 /** No text in UTF-8 has this byte. */
 const highestByte = Buffer.from([0xff]);
 
-/** The existing tags `name:value` with a value. It skips through the first names; a tag without a colon counts as one. */
-export const findTagsWithValue = async (sql: Sql, value: string): Promise<string[]> => {
-  const found: string[] = [];
-  let after: Buffer = Buffer.alloc(0);
-  for (let count = 0; count < maxNames; count += 1) {
-    const [row]: { tag: Buffer }[] = await sql.rows(selectNextTag, [after]);
-    if (row === undefined) break;
-    const name: Buffer = row.tag.subarray(0, row.tag.indexOf(':') + 1);
-    after = name.length === 0 ? row.tag : Buffer.concat([name, highestByte]);
-    const tag = `${name.toString('utf8')}${value}`;
-    if (name.length > 0 && (await findTagged(sql, tag, { belowId: null, limit: 1 })).length > 0)
-      found.push(tag);
+/** The first names of tags `name:value`, each with its colon. A step passes one name, or 100 tags without a colon. */
+const readTagNames = async (sql: Sql): Promise<string[]> => {
+  const names: string[] = [];
+  let after: Buffer | undefined = Buffer.alloc(0);
+  for (let step = 0; step < maxSteps && after !== undefined; step += 1) {
+    const rows: { tag: Buffer }[] = await sql.rows(selectNextTags, [after]);
+    const named = rows.find(({ tag }) => tag.includes(':'))?.tag;
+    const name = named?.subarray(0, named.indexOf(':') + 1);
+    if (name !== undefined) names.push(name.toString('utf8'));
+    after = name === undefined ? rows.at(-1)?.tag : Buffer.concat([name, highestByte]);
   }
-  return found;
+  return names;
+};
+
+/** The existing tags `name:value` with a value, among the first names. */
+export const findTagsWithValue = async (sql: Sql, value: string): Promise<string[]> => {
+  const tags = (await readTagNames(sql)).map((name) => `${name}${value}`);
+  const newest = await Promise.all(tags.map((tag) => findTagged(sql, tag, { belowId: null, limit: 1 })));
+  return tags.filter((_, index) => newest[index]?.length === 1);
 };

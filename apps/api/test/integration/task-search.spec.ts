@@ -329,6 +329,10 @@ describe('A tag', () => {
     expect(await allIds('q=47110', 2, '/v1/search')).toEqual([similar]);
     const suggest = async (call: Call, text = tag) =>
       idsOf(suggestions.parse((await call('GET', `/v1/search/suggestions?text=${text}`)).body).tagged);
+    await calls.enqueueBatch(
+      queue,
+      Array.from({ length: 150 }, (_, index) => ({ tags: [`a${index}`] })),
+    );
     for (const text of [tag, 'order+4711', '4711']) expect(await suggest(spool.call, text)).toEqual(all);
     expect(await suggest(await callerForQueues(spool, [await calls.makeQueue()]))).toEqual([]);
   });
