@@ -163,7 +163,7 @@ export class Installation {
     const place = this.placeAt(index);
     const { program, environment, environmentOf } = this.options;
     place.replica = await startReplica({
-      nodeOptions: [],
+      nodeOptions: ['--enable-source-maps'],
       databaseUrl: place.proxy?.url ?? this.databaseUrl,
       dataDirectory: this.dataDirectory,
       apiKey: this.apiKey,

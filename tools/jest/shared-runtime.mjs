@@ -4,17 +4,28 @@
  *
  * Test files import this module as `@jest/globals`. They cannot mock modules or timers.
  */
-import { register } from 'node:module';
+import { createRequire, register } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import Runtime from 'jest-runtime';
+import { expect } from 'expect';
 
 /** @typedef {typeof import('@jest/globals')} Globals */
 
 // The `expect` of a sandbox knows only the classes of that sandbox.
-export { expect } from 'expect';
+export { expect };
+// Jest would not check these counts.
+for (const name of ['assertions', 'hasAssertions']) Reflect.deleteProperty(expect, name);
 
-/** @type {unknown} */
-export let afterAll, afterEach, beforeAll, beforeEach, describe, it, jest;
+export let { afterAll, afterEach, beforeAll, beforeEach, describe, it } =
+  /** @type {Partial<Globals>} */ ({});
+
+/** @type {object} */
+export let jest;
+const sharedHelpers = new Set(['fn', 'restoreAllMocks', 'setTimeout', 'spyOn']);
+
+// Its types describe only its CommonJS form.
+const { default: Runtime } = /** @type {{ default: typeof import('jest-runtime').default }} */ (
+  createRequire(import.meta.url)('jest-runtime')
+);
 
 /** Bounds a hang, not the speed: a replica starts in seconds on a busy machine. */
 const timeoutMs = 120_000;
@@ -37,7 +48,9 @@ export default class SharedRuntime extends Runtime {
    */
   async unstable_importModule(file) {
     const globals = /** @type {Globals} */ (this.requireModuleOrMock(file, '@jest/globals'));
-    ({ afterAll, afterEach, beforeAll, beforeEach, describe, it, jest } = globals);
+    ({ afterAll, afterEach, beforeAll, beforeEach, describe, it } = globals);
+    // The rest would act on the sandbox alone.
+    jest = Object.fromEntries(Object.entries(globals.jest).filter(([name]) => sharedHelpers.has(name)));
     globals.jest.setTimeout(timeoutMs);
     // Node has the source maps, and Jest has not.
     Reflect.deleteProperty(Error, 'prepareStackTrace');

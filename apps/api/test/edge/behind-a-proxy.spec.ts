@@ -91,7 +91,7 @@ describe('Three replicas behind docker/haproxy.cfg', () => {
       expect((await replicaAt(index).call('GET', '/health/live')).status).toBe(200);
       expect(await replicaAt(index).ended()).toBe(0);
       await load.untilMore(50);
-      await group.restart(index);
+      await load.slowDownFor(group.restart(index));
       await proxy.untilReplica(index, 'UP');
     }
     await load.untilMore(50);

@@ -152,7 +152,7 @@ export interface ConsoleStage {
 
 type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>;
 
-/** Opens a page in a profile that has only these cookies, and no other page. */
+/** Opens a page in a profile that has only these cookies, and no other page. Open one page at a time. */
 type OpenPage = (url: string, options?: BrowserContextOptions, cookies?: Cookies) => Promise<ConsolePage>;
 
 /** One browser for all tests of a file; the pages of a test are closed after it. */

@@ -387,8 +387,8 @@ const producers = 4;
 const workers = 2;
 const concurrency = 8;
 const mostUnfinished = 60;
-/** Producers rest, so that a replica that starts or migrates beside them gets processor time. */
-const restMs = 100;
+const restMs = 10;
+const slowRestMs = 250;
 const step = 10;
 
 /** Producers that never repeat a request, and workers, until {@link SteadyLoad.finish}. */
@@ -401,6 +401,7 @@ export class SteadyLoad {
   private readonly workers: readonly Worker[];
   private readonly producing: readonly Promise<void>[];
   private isFinishing = false;
+  private isSlow = false;
 
   private constructor({ url, apiKey, queue }: LoadTarget) {
     this.queue = queue;
@@ -429,6 +430,13 @@ export class SteadyLoad {
     await until('most of them to run', () => this.ledger.unfinished < mostUnfinished);
   }
 
+  /** Leaves the processor to a replica that starts, and has no requests yet. */
+  async slowDownFor(start: Promise<unknown>): Promise<void> {
+    this.isSlow = true;
+    await start;
+    this.isSlow = false;
+  }
+
   /** Ends the producers, then the workers after the last task. */
   async finish(): Promise<void> {
     this.isFinishing = true;
@@ -451,12 +459,16 @@ export class SteadyLoad {
 
   private async produce(client: SpoolClient, queue: string, number: number): Promise<void> {
     for (let count = 0; !this.isFinishing; count += 1) {
-      await pause(restMs);
-      if (this.ledger.unfinished >= mostUnfinished) continue;
+      if (this.isSlow) await pause(slowRestMs);
+      if (this.ledger.unfinished >= mostUnfinished) {
+        await pause(restMs);
+        continue;
+      }
       const threadId = count % 4 === 0 ? null : `thread-${number}-${count % 4}`;
       // A rejected request is counted as a failure and not repeated.
       const task = await client.tasks.enqueue(queue, { threadId, payload: count }).catch(() => null);
-      if (task !== null) this.ledger.noteAcknowledged(task.id);
+      if (task === null) await pause(restMs);
+      else this.ledger.noteAcknowledged(task.id);
     }
   }
 
