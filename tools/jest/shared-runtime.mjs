@@ -47,7 +47,8 @@ export default class SharedRuntime extends Runtime {
    * @param {string} file
    */
   async unstable_importModule(file) {
-    const globals = /** @type {Globals} */ (this.requireModuleOrMock(file, '@jest/globals'));
+    /** @type {Globals} */
+    const globals = this.requireModuleOrMock(file, '@jest/globals');
     ({ afterAll, afterEach, beforeAll, beforeEach, describe, it } = globals);
     // The rest would act on the sandbox alone.
     jest = Object.fromEntries(Object.entries(globals.jest).filter(([name]) => sharedHelpers.has(name)));

@@ -333,7 +333,8 @@ describe('A tag', () => {
       queue,
       Array.from({ length: 150 }, (_, index) => ({ tags: [`a${index}`] })),
     );
-    for (const text of [tag, 'order+4711', '4711']) expect(await suggest(spool.call, text)).toEqual(all);
+    for (const text of [tag, 'order+4711']) expect(await suggest(spool.call, text)).toEqual(all);
+    expect(await suggest(spool.call, '4711')).toEqual([similar, ...all]);
     expect(await suggest(await callerForQueues(spool, [await calls.makeQueue()]))).toEqual([]);
   });
 
