@@ -1,8 +1,15 @@
-import { client, useRead } from './client.js';
+import { useQuery } from '@tanstack/react-query';
+import { useLive } from '../live/live-updates.js';
+import { client } from './client.js';
+
+/** Many problems begin by the passing of time, without an event. */
+const maxIntervalMs = 4_000;
 
 /** What needs an operator in all queues, as the service finds it. Reading it costs the service more than a list. */
 export const useProblems = () =>
-  useRead(['problems'], (options) => client.problems.list({}, options), {
-    changes: ['queues', 'tasks', 'dead-tasks'],
-    minIntervalMs: 3_000,
+  useQuery({
+    queryKey: ['problems'],
+    queryFn: ({ signal }) => client.problems.list({}, { signal }),
+    refetchInterval: useLive().state === 'live' && maxIntervalMs,
+    meta: { changes: ['queues', 'tasks', 'dead-tasks'], minIntervalMs: 3_000 },
   });

@@ -44,16 +44,22 @@ export const TextFilter = ({ label, value = '', onChange }: FilterProps) => {
 /** A filter by time in the selected zone. Its value is in UTC, so that a link means the same in every zone. */
 export const TimeFilter = ({ label, value, onChange }: FilterProps) => {
   const zone = useZone();
+  // A time that is being typed is incomplete, or in the year 2.
+  const [draft, setDraft] = useState<string | null>(null);
+  const applied = value === undefined || Number.isNaN(Date.parse(value)) ? '' : toDateField(value, zone);
   return (
     <TextInput
       label={`${label} (${zoneName(zone)})`}
       type="datetime-local"
       step={1}
-      value={value === undefined || Number.isNaN(Date.parse(value)) ? '' : toDateField(value, zone)}
-      onChange={(event) => {
-        const selected = event.currentTarget.value;
-        onChange(selected === '' ? undefined : fromDateField(selected, zone));
+      min="1971-01-01T00:00"
+      max="9999-01-01T00:00"
+      value={draft ?? applied}
+      onChange={({ currentTarget: { value: typed, validity } }) => {
+        setDraft(typed);
+        if (validity.valid) onChange(typed === '' ? undefined : fromDateField(typed, zone));
       }}
+      onBlur={() => setDraft(null)}
     />
   );
 };

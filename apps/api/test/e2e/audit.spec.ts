@@ -53,6 +53,11 @@ describe('the audit log', () => {
     const local = page.getByLabel('From (America/New_York)');
     await expectShown(local);
     expect(await local.inputValue()).toBe('2099-12-31T20:02:03');
+
+    await page.reload();
+    await local.click({ position: { x: 16, y: 12 } });
+    await page.keyboard.type('02022098');
+    await page.waitForURL((url) => url.searchParams.get('from') === '2098-02-03T01:02:03.000Z');
   });
 
   it('is selected by days and exported', async () => {
