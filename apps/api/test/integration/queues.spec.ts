@@ -281,7 +281,7 @@ describe('A change of a queue', () => {
     expect(await here.call('PATCH', `/v1/queues/${made}`, patch)).toMatchObject({ status: 200, body: patch });
 
     const forwarding = here.putQueue(made, { deadLetter: { mode: 'forward', queue: target } });
-    await outside.untilBlocked('SELECT');
+    await outside.untilBlocked('/* scan: every queue */%FOR UPDATE');
     await outside.end();
     await forwarding;
     const described = await here.call('PATCH', `/v1/queues/${made}`, patch);

@@ -7,8 +7,7 @@ import { PruneFinished, PruneHousekeeping } from '../../src/jobs/prune.js';
 import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
 
 const timeoutMs = 60_000;
-const minPauseMs = 10;
-const maxPauseMs = 150;
+const lookEveryMs = 20;
 
 /** Calls `look` until it returns a value; throws after the timeout, with the name of the awaited thing. */
 export const eventually = async <Found>(
@@ -16,12 +15,11 @@ export const eventually = async <Found>(
   look: () => Promise<Found | null> | Found | null,
 ): Promise<Found> => {
   const deadline = performance.now() + timeoutMs;
-  // The pauses grow: a look takes processor time from what it waits for.
-  for (let pauseMs = minPauseMs; ; pauseMs = Math.min(pauseMs * 1.2, maxPauseMs)) {
+  for (;;) {
     const found = await look();
     if (found !== null) return found;
     if (performance.now() > deadline) throw new Error(`Not reached within ${timeoutMs} ms: ${awaited}.`);
-    await pause(pauseMs);
+    await pause(lookEveryMs);
   }
 };
 
