@@ -2,7 +2,7 @@
  * Compiles one project for Node: `node tools/compile.mjs <project folder>`.
  *
  * `src/**` goes to `dist/`: TypeScript through SWC (which keeps the decorator metadata that Nest's injection
- * reads), every other file copied, specs left out. What no longer has a source is removed.
+ * reads), every other file copied, specs left out. Files without a source are removed.
  */
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,6 +1,6 @@
 import jestConfig from '../../jest.config.mjs';
 
-/** Mutation tests of the engine: `npm run mutate`. What survives and why is in MUTATIONS.md. */
+/** Mutation tests of the engine: `npm run mutate`. MUTATIONS.md explains the surviving mutants. */
 const [unit] = jestConfig.projects;
 // Jest's own configuration stays behind: its many projects would be run too.
 const needed = ['libs', 'package.json'];

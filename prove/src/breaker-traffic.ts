@@ -17,7 +17,7 @@ const cycle = { dequeues: 12, away: 7 };
 
 /** Workers whose provider comes and goes, on a queue with a breaker. */
 export class BreakerTraffic {
-  /** What the check has measured, for the report. */
+  /** The measurements of the check, for the report. */
   summary = '';
   private readonly reader: ApiReader;
   private enqueued = 0;

@@ -29,7 +29,7 @@ export interface Control {
   /** Matches the findings (`rule: text`) that the bug causes. */
   readonly reason: RegExp;
   readonly trouble: Trouble;
-  /** What must detect it, unless the usual traffic does. */
+  /** The workload that must detect it, unless the usual traffic does. */
   readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;

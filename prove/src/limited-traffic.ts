@@ -56,7 +56,7 @@ export class LimitedTraffic {
     this.reader = new ApiReader(installation);
   }
 
-  /** What was measured, for the report. */
+  /** The measurements, for the report. */
   get summary(): string {
     const { ofQueue, ofKey } = this.mostLeases;
     return (

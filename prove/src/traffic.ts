@@ -109,7 +109,7 @@ class TrafficState {
   /** Holds of tasks that were claimed again later, the latest last. */
   readonly supersededHolds: ClaimedTask[] = [];
   readonly operationIds: string[] = [];
-  /** What clients that read their own tasks found. */
+  /** The findings of clients that read their own tasks. */
   readonly findings: Finding[] = [];
   /** The approximate number of live tasks. */
   live = 0;
@@ -229,7 +229,7 @@ class Producer {
 }
 
 const taskTypes = ['type-1', 'type-2', 'type-3'] as const;
-/** What workers ask for by type: tasks without a type, the most frequent, mostly among them. */
+/** The types that workers request. Most lists include tasks without a type, which are the most frequent. */
 const typeLists: readonly (readonly (string | null)[])[] = [
   [null],
   [null, 'type-1'],

@@ -160,7 +160,7 @@ const startParts = async (config: Config, logger: Logger): Promise<StartedParts>
 
 /**
  * Prepares the database and builds a replica that is ready to serve. Waits while the database does not work yet. Throws
- * when it cannot start: a ConfigError, if that can be mended outside.
+ * when it cannot start: a ConfigError if an operator can fix the cause.
  */
 export const createApplication = async (config: Config): Promise<SpoolApplication> => {
   const logger = createLogger(config.logLevel);

@@ -22,7 +22,7 @@ const isProfile = (value: unknown): value is Profile =>
   ['name', 'url'].every((member) => typeof Reflect.get(value, member) === 'string') &&
   (!('apiKeyFile' in value) || typeof value.apiKeyFile === 'string');
 
-/** The user's profiles. Throws a usage error for a damaged file. */
+/** The user's profiles. Throws a usage error for a corrupt file. */
 export const readProfiles = async (): Promise<Profile[]> => {
   const file = profilesFile();
   if (!existsSync(file)) return [];

@@ -193,7 +193,7 @@ export const saturatedKey: Workload<SpoolSide> = {
 /** W10. */
 export const replicas: Workload<SpoolSide> = {
   title: 'W10: the tasks of W1 on one replica and on three',
-  purpose: 'What further replicas on one database gain and cost.',
+  purpose: 'The gain and the cost of further replicas on one database.',
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     const measureOnce = async () => {

@@ -17,7 +17,7 @@ export interface WorkloadRun {
  */
 export interface Workload<Needed extends Side = Side> {
   readonly title: string;
-  /** What the figures show, in a sentence. */
+  /** The meaning of the figures, in a sentence. */
   readonly purpose: string;
   run(side: Needed, size: number, endpoint: Endpoint): Promise<WorkloadRun>;
 }
@@ -43,7 +43,7 @@ export const scaled = (count: number, size: number, least = 100): number =>
 /** Tasks per second. */
 export const rateOf = (count: number, elapsedMs: number): number => (count * 1_000) / elapsedMs;
 
-/** What a drain works on. */
+/** The options of a drain. */
 export interface DrainOptions {
   readonly side: Side;
   readonly ledger: Ledger;

@@ -19,7 +19,7 @@ export type JobDefinitions = Readonly<Record<string, JobDefinition>>;
 
 /** The options of {@link defineJobs}. */
 export interface JobsOptions {
-  /** Who applies the schemas; default `both`. A reader that does not gets no defaults and no transformations. */
+  /** The side that applies the schemas; default `both`. A reader that skips them gets no defaults or transformations. */
   readonly validate?: 'both' | 'producer' | 'worker' | 'none';
 }
 

@@ -123,7 +123,7 @@ export class Statistics {
   }
 }
 
-/** What needs an operator. */
+/** The problems that need an operator. */
 export class Problems {
   constructor(private readonly transport: Transport) {}
 

@@ -71,7 +71,7 @@ export class Threads {
     return this.transport.call(routes.listThreadHolds, { query }, options);
   }
 
-  /** Holds a thread: what runs, runs on, and no other member is dequeued (R22). */
+  /** Holds a thread: the member in progress continues, and no other is dequeued (R22). */
   hold(threadId: string, request: Scoped<BodyOf<typeof routes.holdThread>>, options?: CallOptions) {
     const { queue, ...body } = request;
     const query = { queue };

@@ -20,11 +20,11 @@ export const healthProblemKind = z.enum([
 ]);
 export type HealthProblemKind = z.infer<typeof healthProblemKind>;
 
-/** `critical` stops work, `warning` may stop it soon or waits for an operator, `info` is so on purpose. */
+/** `critical` stops work, `warning` may stop it soon or waits for an operator, `info` is a deliberate state. */
 export const healthProblemSeverity = z.enum(['critical', 'warning', 'info']);
 export type HealthProblemSeverity = z.infer<typeof healthProblemSeverity>;
 
-/** What has a problem. */
+/** The object that has a problem. */
 export const healthProblemSubject = z.object({
   type: z.enum(['queue', 'thread', 'worker', 'dead-task-group', 'schedule']),
   id: z.string(),
@@ -48,7 +48,7 @@ export const healthProblem = z.object({
 });
 export type HealthProblem = z.infer<typeof healthProblem>;
 
-/** What needs an operator now. */
+/** The problems that need an operator now. */
 export const healthProblems = z.object({
   items: z.array(healthProblem).max(limits.problems),
   more: z.int().meta({ description: 'How many further problems were found and are not listed.' }),

@@ -317,9 +317,9 @@ export const previewedTask = z.object({
 export type PreviewedTask = z.infer<typeof previewedTask>;
 
 /**
- * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`: the
- * members that would run before and after them, at most 1,000; `ranPast`: the members that arrived after the first dead
- * task and completed after its death.
+ * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`:
+ * the members that would run before and after them, at most 1,000; `ranPast`: the members that were behind the first
+ * dead task and completed after its death.
  */
 export const previewedThread = z.object({
   threadId: z.string(),
@@ -338,8 +338,8 @@ export type PreviewedThread = z.infer<typeof previewedThread>;
 export const ineligibility = z.object({ code: z.enum(['in_another_operation', 'held_by_death']), count });
 
 /**
- * What an operation would do. `takenAt` is the database's time: as `filter.to` it keeps later subjects out of the real
- * run. `queues`: the eligible tasks by queue; those of a paused one would wait.
+ * The effect that an operation would have. `takenAt` is the database's time: as `filter.to` it keeps later subjects out
+ * of the real run. `queues`: the eligible tasks by queue; those of a paused one would wait.
  */
 export const operationPreview = z.object({
   action: operationAction,

@@ -92,7 +92,7 @@ export interface ReadingRoute extends AnyRoute {
   readonly method: 'GET';
 }
 
-/** A route that changes nothing, and whose question has a body. */
+/** A route that changes nothing, and whose request has a body. */
 export interface AskingRoute extends AnyRoute {
   readonly method: 'POST';
   readonly action: null;

@@ -12,7 +12,7 @@ export const limits = {
   smallBodyBytes: 64 * 1024,
   payloadBytes: 256 * 1024,
   payloadLevels: 100,
-  /** What the column holds. */
+  /** The capacity of the column. */
   resultBytes: 64 * 1024 - 1,
   progressBytes: 8 * 1024,
   responseBytes: 8 * 1024 * 1024,

@@ -96,11 +96,11 @@ export const scheduledTask = z.strictObject({
   backoff: backoff.optional(),
 });
 
-/** What a schedule does at a time while the task of an earlier run is live (R17). */
+/** The behaviour of a schedule when a time comes while the task of an earlier run is live (R17). */
 export const overlap = z.enum(['skip', 'bufferOne', 'queue', 'allow']);
 export type Overlap = z.infer<typeof overlap>;
 
-/** Which times that passed unnoticed are made up for (R18). */
+/** The missed times that a schedule catches up on (R18). */
 export const catchUp = z.enum(['none', 'latest', 'all']);
 export type CatchUp = z.infer<typeof catchUp>;
 
@@ -212,7 +212,7 @@ export type BackfillRequest = z.output<typeof backfillRequest>;
 /** The runs of a backfill, in the order of their times. */
 export const backfillResponse = z.object({ runs: z.array(scheduleRun) });
 
-/** A question for the next times of a specification that is not stored. */
+/** A request for the next times of a specification that is not stored. */
 export const previewRequest = z
   .strictObject({ specs: scheduleSpecs, ...scheduleWindow })
   .refine(isWindow, windowIssue);

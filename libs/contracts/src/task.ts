@@ -135,8 +135,8 @@ export const taskDetail = z.object({
 export type TaskDetail = z.infer<typeof taskDetail>;
 
 /**
- * What a repeated `dedupKey` must match: `task` the payload, the type and the thread of its first task, else the request is
- * a `dedup_conflict`; `key` nothing more than the key.
+ * The comparison for a repeated `dedupKey`. With `task`, the payload, type and thread must equal those of the first
+ * task, else the request is a `dedup_conflict`. With `key`, the key alone decides.
  */
 export const dedupMatch = z.enum(['task', 'key']);
 

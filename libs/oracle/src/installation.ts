@@ -35,7 +35,7 @@ export interface Queue {
 export type TaskState =
   'ENQUEUED' | 'IN_PROGRESS' | 'COMPLETED' | 'DEAD' | 'RESTARTED' | 'FORWARDED' | 'DELETED' | 'DISCARDED';
 
-/** A worker's hold on a task. */
+/** A worker's exclusive right to run a task, until it lapses. */
 export interface Lease {
   token: number;
   workerId: string;

@@ -1,4 +1,4 @@
-/** A schedule with an interval that neither overlaps nor is caught up with: every time has a task (R16). */
+/** A schedule with an interval, whose overlap and catch-up policies skip no time: every time has a task (R16). */
 export interface IntervalSchedule {
   readonly name: string;
   readonly everyMs: number;
@@ -14,7 +14,7 @@ export interface ScheduledTask {
   readonly enqueuedAtMs: number;
 }
 
-/** What a plain reading of R16 finds wrong with the tasks of a schedule: too many, too few, too early, or at no time of it. */
+/** The violations of R16 among the tasks of a schedule: too many, too few, too early, or not at one of its times. */
 export const violationsOfSchedule = (
   { name, everyMs, anchorMs, createdAtMs }: IntervalSchedule,
   tasks: readonly ScheduledTask[],

@@ -1,7 +1,7 @@
 /** The dedup key of a task in a request. */
 export interface DedupRequest {
   readonly key: string;
-  /** Of what the task is: two tasks with the same digest are the same. */
+  /** A digest of the task's content: two tasks with the same digest are the same. */
   readonly digest: string;
   /** Whether the key alone decides, so that another task may repeat it. */
   readonly isKeyEnough: boolean;
@@ -14,7 +14,7 @@ export interface KnownTask {
   readonly digest: string | null;
 }
 
-/** What a task of a request becomes: a new task, or a repetition of an earlier one. */
+/** The result for a task of a request: a new task, a repetition of an earlier one, or a conflict. */
 export type DeduplicatedTask =
   /** The new task at this position among the new ones. */
   | { readonly kind: 'new'; readonly index: number }
@@ -22,7 +22,7 @@ export type DeduplicatedTask =
   | { readonly kind: 'known'; readonly taskId: string }
   /** A key that an earlier task of this request has: the new task at that position. */
   | { readonly kind: 'repeated'; readonly index: number }
-  /** A key of another task, which is null while it is one of this request. */
+  /** The key belongs to a different task. Its id is null if that task is in this request. */
   | { readonly kind: 'conflict'; readonly key: string; readonly taskId: string | null };
 
 /**

@@ -1,4 +1,4 @@
-/** What a worker's call made of a task. */
+/** The outcome with which a worker settled a task. */
 export type SettledOutcome = 'completed' | 'retrying' | 'dead';
 
 /** The state of a task for a caller that presents a lease token. */

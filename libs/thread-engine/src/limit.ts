@@ -17,7 +17,7 @@ export interface Bucket {
   readonly atMs: number;
 }
 
-/** What a queue or a key has used of its limit. */
+/** The usage of the limit of a queue or a key. */
 export interface Usage {
   readonly inProgress: number;
   /** Null for a full bucket. */

@@ -17,11 +17,11 @@ export interface Overtake {
 const compareArrivals = (left: Turn, right: Turn): number =>
   compareTaskIds(left.restartedFrom ?? left.taskId, right.restartedFrom ?? right.taskId);
 
-/** Of a turn and the earliest arrival after it, the one that arrived first. */
+/** Returns the earlier arrival of a turn and `later`, the earliest arrival among the turns after it. */
 export const earliestArrival = (later: Turn | null, turn: Turn): Turn =>
   later === null || compareArrivals(turn, later) <= 0 ? turn : later;
 
-/** Whether a turn passed the earliest arrival among the turns after it. A restart passes nobody: it is late itself. */
+/** Whether a turn passed the earliest arrival among the turns after it. A restart never counts as passing. */
 export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   if (later === null || turn.restartedFrom !== null || compareArrivals(turn, later) <= 0) return null;
   if (later.restartedFrom !== null) return { taskId: later.taskId, reason: 'restart' };

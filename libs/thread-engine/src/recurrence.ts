@@ -1,7 +1,7 @@
-/** What a schedule does at a time while tasks of its earlier runs are live (R17). */
+/** The behaviour of a schedule when a time comes while tasks of its earlier runs are live (R17). */
 export type Overlap = 'skip' | 'bufferOne' | 'queue' | 'allow';
 
-/** Which times that were not decided in time are made up for (R18). */
+/** The missed times that a schedule catches up on (R18). */
 export type CatchUp = 'none' | 'latest' | 'all';
 
 /** The result of one time of a schedule. */
@@ -19,7 +19,7 @@ export interface Recurrence {
   readonly catchUpWindowMs: number;
 }
 
-/** A time that is decided so much later at most is on time (R18). */
+/** A time counts as on time if it is decided within this delay (R18). */
 export const onTimeMs = 10_000;
 
 /** The first time later than `afterMs` of those that are a multiple of `everyMs` from an anchor. */
@@ -42,7 +42,7 @@ export const runAtMsOf = (
   dueAtMs: number,
 ): number => dueAtMs + Math.floor((hashOf(`${name} ${dueAtMs}`) / 2 ** 32) * (jitterMs + 1));
 
-/** Where a schedule stands: its first undecided time, the clock, and how many times one turn may decide. */
+/** The position of a schedule: its first undecided time, the clock, and how many times one turn may decide. */
 export interface TurnStart {
   readonly firstAtMs: number;
   readonly nowMs: number;

@@ -63,7 +63,7 @@ export type Ordering = 'scheduled' | 'fair';
 export const decideEligibleAtMs = (ordering: Ordering, scheduledAtMs: number, nowMs: number): number =>
   ordering === 'fair' ? Math.max(scheduledAtMs, nowMs) : scheduledAtMs;
 
-/** More milliseconds than any time has: it is a day in the year 10889. Ten times as many are exact in a double. */
+/** Larger than any time in milliseconds (the year 10889). Ten times this number is still exact in a double. */
 const ranksPerPriority = 2 ** 48;
 
 /** The rank of an eligible task in its queue, the smallest first: by priority, then by time (R20). */

@@ -144,7 +144,7 @@ const retriesAreOnTime: Check = ({ evidence: { records } }) =>
     return lateMs > clockSlackMs ? finding(`${Math.round(lateMs)} ms too late`) : [];
   });
 
-/** What each accepted task was sent as, and to which queue. */
+/** The content and the queue with which each accepted task was sent. */
 const sentTasksOf = (entries: readonly Entry[]): Map<number, { queue: string; sent: SentTask }> => {
   const sentTasks = new Map<number, { queue: string; sent: SentTask }>();
   for (const { request, response } of entries)

@@ -43,10 +43,10 @@ const actorsOf = (actor: string | undefined): readonly (string | undefined)[] =>
     ? [actor]
     : [`operator:${actor}`, `key:${actor}`];
 
-/** Each operation costs a statement, and few tasks are in more. */
+/** The most operations whose entries are listed with a task. Each costs a statement. */
 const mostOperations = 20;
 
-/** Beside a task, the operations that covered it: their entries are about it too. */
+/** The targets that a filter matches: a task also matches the entries of the operations that covered it. */
 const targetsOf = async (sql: Sql, target: string | undefined): Promise<readonly (string | undefined)[]> => {
   const [, id] = /^task:([0-9]{1,19})$/.exec(target ?? '') ?? [];
   if (id === undefined) return [target];

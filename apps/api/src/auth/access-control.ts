@@ -22,8 +22,8 @@ import {
 const keysPerStatement = 200;
 
 /**
- * The API keys in the database. Look-ups that arrive while one is under way share the next, so that invented keys take
- * one connection, and not all those of credentials and keepalives.
+ * Reads API keys from the database. Concurrent lookups share one read, so a flood of invented keys takes only one of
+ * the reserved connections.
  */
 @Injectable()
 export class StoredApiKeys {
@@ -238,7 +238,7 @@ export class AccessControl {
 }
 
 const scrapeTimeoutMs = 400;
-/** How long a caller stays authenticated that the database cannot confirm. */
+/** How long a caller stays authenticated while the database cannot confirm it. */
 const unconfirmedMs = 3_600_000;
 const mostScrapers = 1_000;
 

@@ -59,9 +59,9 @@ export interface AuditContext {
 
 /** The identity of a request that may be repeated. */
 export interface Idempotency {
-  /** Of the caller and its key. */
+  /** A digest of the caller and its key. */
   readonly digest: Buffer;
-  /** Of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
+  /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
   readonly secret: Buffer;
 }
 
@@ -126,7 +126,7 @@ export const requireEveryQueue = (caller: Caller): void => {
   throw new SpoolError('forbidden', 'This needs an administrator or a key that covers every queue ("*").');
 };
 
-/** Checks that a caller may give a place to a task in a thread that spans queues. Throws `forbidden`. */
+/** Checks that a caller may add or move tasks in threads that span queues. Throws `forbidden`. */
 export const requireSharedThreads = (caller: Caller): void => {
   if (caller.sharesThreads) return;
   throw new SpoolError(

@@ -101,7 +101,7 @@ export const passwordMatches = async (password: string, storedHash: string | nul
 };
 
 const productName = 'spool';
-/** A shorter name is part of too many words. */
+/** Shorter names are not searched for in a password, because they are part of many words. */
 const leastNameCharacters = 3;
 
 const readCommonPasswords = async (): Promise<ReadonlySet<string>> => {

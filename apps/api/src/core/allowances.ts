@@ -41,7 +41,7 @@ export class Allowances {
     private readonly nowMs: number,
   ) {}
 
-  /** Reads what a queue has used. The allowances stay true only under `lockBreaker` and `lockLimits`. */
+  /** Reads the usage of a queue's limits. The allowances stay valid only under `lockBreaker` and `lockLimits`. */
   static async read(sql: Sql, queue: QueueRecord): Promise<Allowances> {
     const [leases, buckets, breakerNow, nowMs] = await Promise.all([
       countLeases(sql, queue.id),
@@ -55,7 +55,7 @@ export class Allowances {
     return allowances;
   }
 
-  /** Reads the buckets of keys. A key must be loaded before anything is asked about it. */
+  /** Reads the buckets of keys. A key must be loaded before its allowance is read. */
   async load(keyed: readonly Keyed[]): Promise<void> {
     if (this.queue.configuration.limits.perKey?.rate === undefined) return;
     const unread = keyed.flatMap(({ limitKey }) => limitKey ?? []).filter((key) => !this.buckets.has(key));
@@ -77,7 +77,7 @@ export class Allowances {
     return admitByKey(tasks, (key) => this.of(key));
   }
 
-  /** The lanes whose keys allow a task, in order: up to `count` at first, then ever more at a time. */
+  /** The lanes whose keys allow a task, in order, in pages that start at `count` and grow. */
   async *openLanes(count: number): AsyncGenerator<Lane[]> {
     let after = firstPosition;
     let size = count;

@@ -52,7 +52,7 @@ type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord
 type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kind }>;
 type Ending = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
-/** What a caller of {@link changeTasks} adds to the outcomes. */
+/** The options of {@link changeTasks}. */
 export interface ChangeOptions {
   /** These threads are held instead of moving on. */
   readonly newHolds?: readonly HoldRecord[];
@@ -112,7 +112,7 @@ export const changeTasks = async (
   return promotions;
 };
 
-/** Has all locked threads elect after their holds have changed (R22). Their current members are locked too. */
+/** Elects the heads of all locked threads after their holds have changed (R22). Their current members are locked too. */
 export const electHeads = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
@@ -284,7 +284,7 @@ const insertDeaths = async (work: Work): Promise<void> => {
   );
 };
 
-/** Enqueues dead tasks into the queues that their own forward to, and keeps them as FORWARDED (R6, R13). */
+/** Enqueues dead tasks into the forward targets of their queues, and keeps them as FORWARDED (R6, R13). */
 const forwardDead = async (
   { transaction, locked }: Work,
   deaths: readonly ChangeTo<'dead'>[],

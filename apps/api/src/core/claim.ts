@@ -70,7 +70,7 @@ export const claimTasks = async (
   return await claimLocked(transaction, seen, await lock(transaction, demandOf(seen, requests)), requests);
 };
 
-/** What requests ask of a queue together. */
+/** The combined demand of several requests on a queue. */
 export const demandOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): Demand => ({
   queue,
   wanted: requests.reduce((sum, { max }) => sum + max, 0),

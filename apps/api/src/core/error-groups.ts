@@ -89,8 +89,8 @@ const updateOf = (
 };
 
 /**
- * Counts some of what the journal holds in the groups of dead tasks; tells how many changes that were. One fold runs
- * at a time in the whole installation, so who waits for it has everything that was committed before.
+ * Folds up to `limit` changes of the journal into the error groups; returns their number. One fold runs at a time in
+ * the installation, so a fold that waited for the lock sees every change that was committed before.
  */
 const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   await holdGroupFold(sql);
@@ -124,7 +124,7 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
 };
 
 const changesAtOnce = 1_000;
-/** What one call does before it answers; the rest is left to the scheduled job. */
+/** The most folds of one call. The scheduled job folds the rest. */
 const foldsACall = 10;
 
 /** Brings the groups of dead tasks up to date with the deaths and removals that were committed so far. */
@@ -132,7 +132,7 @@ const foldsACall = 10;
 export class ErrorGroupFolding {
   constructor(private readonly database: Database) {}
 
-  /** Counts up to 10,000 changes; with nothing to count it costs one look. Tells how many it counted. */
+  /** Folds up to 10,000 changes and returns their number. An empty journal costs one read. */
   async catchUp(): Promise<number> {
     let counted = 0;
     for (let fold = 0; fold < foldsACall; fold += 1) {

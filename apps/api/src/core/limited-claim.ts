@@ -42,7 +42,7 @@ export const lockWithinLimits = async (
 const hasLanes = async (sql: Sql, { id }: QueueRecord): Promise<boolean> =>
   (await findLanes(sql, { queueId: id, after: firstPosition, entries: 1 })).length > 0;
 
-/** Where the limits of a queue let a claim look now. It reads without a lock, for callers that wait (L6). */
+/** The lanes in which the limits of a queue allow a claim now. It reads without a lock, for callers that wait (L6). */
 export const findOpening = async (sql: Sql, queue: QueueRecord): Promise<'none' | 'main-lane' | 'parked'> => {
   const allowances = await Allowances.read(sql, queue);
   if (allowances.of(wholeQueue) === 0) return 'none';
@@ -53,7 +53,7 @@ export const findOpening = async (sql: Sql, queue: QueueRecord): Promise<'none' 
 class LaneMerge {
   /** The first allowed tasks of all that were read, in order; at most as many as are wanted. */
   private chosen: (ReadyTask | ParkedEntry)[] = [];
-  /** The keys of the tasks that this claim parked: the rows of their lanes do not lead to them yet. */
+  /** The keys of the tasks that this claim parked. The rows of their lanes are not updated yet. */
   private readonly parkedKeys = new Set<string>();
   /** Parked tasks that another transaction has locked. They must not hide the rest. */
   private readonly skippedIds = new Set<string>();

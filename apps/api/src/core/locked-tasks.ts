@@ -226,7 +226,7 @@ const lockForwardTargets = async (
   return targets;
 };
 
-/** A queue that forwards since a moment ago needs a lock that must come before the others. */
+/** Starts over when a queue has a new forward target, because that target must be locked first. */
 const checkForwardTargets = (queues: Iterable<QueueRecord>, targets: ForwardTargets): void => {
   const missing = forwardTargetNames(queues).find((name) => !targets.has(name));
   if (missing !== undefined) throw new TransactionConflict(`A queue now forwards to ${missing}.`);

@@ -68,7 +68,7 @@ export class Waiter {
     this.disconnected.addEventListener('abort', end, { once: true });
   }
 
-  /** Ends the wait: from now on no tasks are a response, too. */
+  /** Ends the wait: from now on an empty result is sent as the response. */
   endWait(): void {
     this.mayWait = false;
     clearTimeout(this.timer);
@@ -128,7 +128,7 @@ export class LongPollQueue {
     return [...this.waiters].filter(({ hasFoundNothing }) => hasFoundNothing).length;
   }
 
-  /** Whether the search leaves a limited queue alone for now: a look past many keys must stay a small part of the load. */
+  /** Whether the polling of a limited queue is paused. The pause bounds the load of reads that pass many keys. */
   get isResting(): boolean {
     return this.isServing || performance.now() < this.restsUntilMs;
   }

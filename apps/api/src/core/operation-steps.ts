@@ -188,7 +188,7 @@ const undo = async (step: Step, limit: number): Promise<StepResult> => {
   return saveOperation(step, { undoPlace: last.place }, { undone });
 };
 
-/** Skips the one task that an operation's next step is about and that no attempt could do. */
+/** Skips the next task of an operation after every attempt to process it has failed. */
 export const skipTask = async (transaction: TaskTransaction, operationId: string): Promise<StepResult> => {
   const { sql } = transaction;
   const operation = await lockOperationUnlessBusy(sql, operationId);

@@ -20,7 +20,7 @@ const smallestPage = 20;
 
 /** The tasks that a claim asks for. */
 export interface Demand {
-  /** As it was seen last. */
+  /** The queue as it was last read. */
   readonly queue: QueueRecord;
   readonly wanted: number;
   readonly types: TypeFilter | undefined;
@@ -144,7 +144,7 @@ const lockReadyOfTypes = async (
   locks: ReadyLocks,
   types: TypeFilter,
 ): Promise<LockedReady> => {
-  // What an exchange has just made ready may be among the tasks that an earlier walk passed.
+  // A task that an exchange has just made ready may be among those that an earlier walk passed.
   for (const [queueId, readyTypes] of ready.entries()) typeWalks.notice(queueId, readyTypes);
   const walk = typeWalks.begin(locks.queue.id, types, performance.now());
   let isFinished = false;

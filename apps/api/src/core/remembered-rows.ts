@@ -6,9 +6,9 @@ const maxQueues = 10_000;
 const maxLocations = 100_000;
 
 /**
- * What this replica read last of queues, and of where the tasks belong that it handed out. It tells a transaction where
- * to look, so that one packet can lock everything that a decision needs. Nothing is decided by it: the transaction reads
- * each row again under its locks, and starts over where it was led astray.
+ * Caches the queues that this replica read last, and the locations of the tasks that it handed out. With them one
+ * packet can lock every row that a decision needs. No decision depends on the cache: the transaction reads each row
+ * again under its locks, and starts over if an entry was stale.
  */
 export class RememberedRows {
   readonly typeWalks = new TypeWalks();

@@ -61,7 +61,7 @@ import { type TaskTransaction, TaskTransactions } from './task-transactions.js';
 interface InconsistentThread {
   readonly kind: 'thread';
   readonly leaseKey: string;
-  /** Tasks that show it. */
+  /** The tasks in which the inconsistency was found. */
   readonly taskIds: readonly string[];
 }
 
@@ -78,7 +78,7 @@ interface InconsistentLane {
   readonly limitKey: string;
 }
 
-/** An inconsistency that was read without a lock: once it is locked, it may be none. */
+/** An inconsistency that was read without a lock. It may be gone once its rows are locked. */
 export type Inconsistency = InconsistentThread | InconsistentCounters | InconsistentLane;
 
 /** A position in the walk over every thread, lease, task and counter. */

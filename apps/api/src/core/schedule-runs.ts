@@ -265,7 +265,7 @@ const afterRuns = (schedule: ScheduleRecord, records: readonly ScheduleRunRecord
   };
 };
 
-/** Each new run drops the one that is so many older. */
+/** A schedule keeps a fixed number of runs, so each new run deletes the oldest. */
 const forgetOldRuns = (sql: Sql, records: readonly ScheduleRunRecord[]): void =>
   deleteRunsNumbered(
     sql,

@@ -17,7 +17,7 @@ const endOfTimesMs = Date.parse('9999-12-30T00:00:00Z');
 
 const isCron = (spec: ScheduleSpec): spec is CronSpec => 'cron' in spec;
 
-/** croner takes a date as well, as a time that comes once. */
+/** croner also accepts a date, as a single time. */
 const isDate = (text: string): boolean => /^\s*\d{4}-\d{2}/.test(text);
 
 /** Without a wildcard an expression has times of the day, of which a change of the clock loses none and repeats none. */
@@ -73,7 +73,7 @@ export const timesBetween = (
 };
 
 const isTimeZone = (timeZone: string): boolean => {
-  // An offset such as +01:00 is none: it has no summer time, and looks as if it had.
+  // An offset such as +01:00 is not a time zone: it does not follow daylight saving time.
   if (!/^[A-Za-z]/.test(timeZone)) return false;
   try {
     return Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== '';

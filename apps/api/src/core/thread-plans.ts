@@ -146,7 +146,8 @@ const loadEarliestOthers = async (
   const lockedPerThread = new Map<string | null, number>();
   for (const { threadKey } of locked.tasks.values())
     lockedPerThread.set(threadKey, (lockedPerThread.get(threadKey) ?? 0) + 1);
-  // The member that was read before is the earliest besides all locked tasks: it holds where the changes name just these.
+  // The member that was read ahead is the earliest besides all locked tasks. It is valid only if the changes name
+  // exactly those.
   const isKnown = ({ threadKey, excludedIds }: MemberExclusion): boolean =>
     locked.earliestOthers.has(threadKey) &&
     lockedPerThread.get(threadKey) === excludedIds.length &&

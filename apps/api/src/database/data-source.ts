@@ -59,7 +59,7 @@ export const serverOf = ({ options }: DataSource): DatabaseServer => ({
   ...('ssl' in options && typeof options.ssl === 'object' ? { tls: options.ssl as SslOptions } : {}),
 });
 
-/** What to do about a connection that fails because of TLS; null for any other error. */
+/** The advice for a connection that fails because of TLS; null for any other error. */
 const tlsAdviceOn = (error: Error): string | null => {
   const code: unknown = Reflect.get(error, 'code');
   if (code === 'HANDSHAKE_NO_SSL_SUPPORT')

@@ -38,7 +38,7 @@ export type DatabaseErrorKind =
   | 'refused'
   | 'other';
 
-/** The kinds that pass by themselves: the caller may repeat what failed. */
+/** The transient kinds: the caller may repeat the call that failed. */
 export const transientErrorKinds = [
   'deadlock',
   'lock-timeout',
@@ -82,7 +82,7 @@ const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...all(failedWrites, 'cannot-write'),
 ]);
 
-/** What to do about errors that last. It names no table, user or value, since callers of the API read it. */
+/** The advice for permanent errors. It names no table, user or value, since callers of the API read it. */
 const adviceByNumber: ReadonlyMap<number, string> = new Map([
   ...[1142, 1143, 1227, 1370].map(
     (number) => [number, 'grant the user of DATABASE_URL all privileges on its database'] as const,
@@ -177,7 +177,7 @@ const kindsWithoutCommit: ReadonlySet<DatabaseErrorKind> = new Set([
 export const hasNoEffect = (error: unknown): boolean =>
   kindsWithoutCommit.has(errorKindOf(error)) || errorsOfStatements.has(errorNumberOf(error));
 
-/** What an operator must do about a database that refuses something for good, as a sentence without its full stop. */
+/** The advice to an operator about a permanent error, as a sentence without its full stop. */
 export const adviceOn = (error: unknown): string => {
   if (error instanceof UnsuitableServer) return error.message;
   const number = errorNumberOf(error);

@@ -37,7 +37,7 @@ export const transactionKinds = [
   'other',
 ] as const;
 
-/** What a transaction is for. */
+/** The purpose of a transaction. */
 export interface TransactionPurpose {
   readonly kind: (typeof transactionKinds)[number];
   /** How many callers it serves. */
@@ -46,7 +46,7 @@ export interface TransactionPurpose {
   readonly isTriedApart?: boolean;
 }
 
-/** What to do after a transaction failed. */
+/** The next step after a failed transaction. */
 export type RetryDecision =
   | { readonly action: 'retry'; readonly delayMs: number }
   | { readonly action: 'unavailable' }
@@ -144,7 +144,7 @@ const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
 export interface DatabaseObserver {
   transactionEnded(purpose: TransactionPurpose, seconds: number): void;
   transactionRetried(kind: DatabaseErrorKind): void;
-  /** The caller is told to try again later, or that it does not help to. */
+  /** A transaction is not retried any more, and its caller gets an error. */
   transactionGivenUp(kind: DatabaseErrorKind): void;
 }
 
@@ -254,7 +254,7 @@ export class Database {
     }
   }
 
-  /** Throws what keeps writes from working. Writes nothing, unless the last write was refused: then a commit marker. */
+  /** Throws the error that prevents writes. It writes a commit marker only if the last write was refused. */
   async requireWrites(): Promise<void> {
     if (this.isWriteRefused) await this.write(() => Promise.resolve());
   }

@@ -38,7 +38,7 @@ export class CircuitBreaker {
     this.respondedAtMs.set(connection, this.readClockMs());
   }
 
-  /** A connection was lost, or its server no longer writes: older connections may lead to the same dead end. */
+  /** Distrusts the open connections after one was lost or became read-only: they may lead to the same server. */
   distrustConnections(): void {
     this.distrustedAtMs = this.readClockMs();
   }

@@ -124,7 +124,7 @@ export class PipelinedSession implements Sql {
     return this.ownManager;
   }
 
-  /** Whether every statement has been sent, whatever became of the last packet. */
+  /** Whether every statement has been sent, even if the last packet failed. */
   get hasSentAll(): boolean {
     return this.queue.length === 0;
   }

@@ -115,17 +115,17 @@ const waitDelayMs = 250;
 
 /** How long to wait for a database, and how to report that. */
 export interface DatabaseWait {
-  /** How long it may fail. An attempt that took longer before it failed begins anew. */
+  /** How long failures are retried. A single attempt that fails after a longer time restarts this period. */
   readonly waitMs: number;
   /** Called with the reason when the wait begins, and whenever the reason changes. */
   readonly onWait: (reason: string) => void;
 }
 
-/** The error below those that the service made of it. */
+/** The original error, without the errors in which the service wrapped it. */
 const rootOf = (error: unknown): unknown =>
   error instanceof SpoolError && error.cause !== undefined ? rootOf(error.cause) : error;
 
-/** Whether the database may do by itself, in a moment, what it has just failed to do. */
+/** Whether an error is transient, so that a retry may succeed. */
 const isPassing = (error: unknown): boolean => {
   if (error instanceof ConfigError || isConnectionRefused(error)) return false;
   return (
@@ -133,14 +133,14 @@ const isPassing = (error: unknown): boolean => {
   );
 };
 
-/** What failed, in one line. An error for several addresses of a host has no message of its own. */
+/** The error in one line. An error for several addresses of a host has no message of its own. */
 const describe = (error: unknown): string => {
   if (!isNativeError(error)) return String(error);
   const text = error.message === '' ? String(Reflect.get(error, 'code')) : error.message;
   return text.replaceAll(/\s+/g, ' ').replace(/\.$/, '');
 };
 
-/** The ConfigError of a start that cannot use its database, in the server's words and ours. */
+/** The ConfigError of a start that cannot use its database, with the server's message and advice. */
 const unusable = (error: unknown): unknown => {
   if (error instanceof ConfigError) return error;
   const kind = errorKindOf(error);
@@ -155,8 +155,8 @@ const unusable = (error: unknown): unknown => {
 };
 
 /**
- * Runs a part of the start that needs the database, again as long as it fails for a reason that passes: the database is
- * not there yet, ends connections, or is read-only. Throws a ConfigError for a reason that lasts, or lasts too long.
+ * Runs a part of the start that needs the database, and retries it after transient errors: the database is not there
+ * yet, ends connections, or is read-only. Throws a ConfigError for a permanent error, and after `waitMs`.
  */
 export const whenDatabaseWorks = async <Result>(
   work: () => Promise<Result>,

@@ -65,7 +65,7 @@ export class EventStream extends Readable {
     if (this.pending.size > 0 && this.blockedSinceMs === null) this.sendPending();
   }
 
-  /** Shows proxies that the stream is open and, when its changes are current, the page that they are. */
+  /** Sends a heartbeat. It keeps proxies from closing the stream, and reports whether the changes are current. */
   sendHeartbeat(isCurrent: boolean): void {
     if (this.blockedSinceMs !== null) return;
     this.send(isCurrent ? ': alive\nevent: alive\ndata: {}\n\n' : ': open\n\n');

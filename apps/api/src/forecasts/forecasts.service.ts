@@ -37,7 +37,7 @@ const most = limits.lookAheadTasks;
 export class ForecastsService {
   constructor(private readonly database: Database) {}
 
-  /** What a queue hands out next, and what it does not yet. Throws `queue_not_found`. */
+  /** The tasks that a queue hands out next, and the first that it holds back. Throws `queue_not_found`. */
   next(queueName: string, limit: number, caller: Caller): Promise<NextTasks> {
     return this.database.readSnapshot(async (sql) =>
       readNextTasks(sql, await findVisibleQueue(sql, caller, queueName), limit),

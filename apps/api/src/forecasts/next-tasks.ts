@@ -81,7 +81,7 @@ const findFirstReady = async (
   return idsOf(found.flat());
 };
 
-/** What a queue hands out next. The later tasks are the ready ones that it holds back, then the others by time. */
+/** The tasks that a queue hands out next. The later ones are ready tasks that it holds back, then the others by time. */
 export const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise<NextTasks> => {
   // Read first: a task that comes due meanwhile is found twice, and not lost.
   const notReady = await selectLiveTasks(sql, await findNotReady(sql, queue.id, limits.lookAheadTasks));

@@ -36,7 +36,7 @@ describe('The canonical form of an address', () => {
   });
 });
 
-describe('What an address counts as', () => {
+describe('The group of an address', () => {
   it.each([
     ['192.0.2.7', '192.0.2.7'],
     ['::ffff:192.0.2.7', '192.0.2.7'],

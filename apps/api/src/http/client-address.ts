@@ -15,8 +15,8 @@ const ipv4OfGroups = (high: string, low: string): string =>
     .join('.');
 
 /**
- * The one form of an IP address, however it is written: without a port, brackets or a zone, IPv4 also where it is mapped
- * to IPv6, and IPv6 as RFC 5952 writes it. Null for any other text.
+ * The canonical form of an IP address: no port, brackets or zone, IPv4 also where it is mapped to IPv6, and IPv6 as RFC
+ * 5952 writes it. Null for any other text.
  */
 export const canonicalAddress = (text: string): string | null => {
   const trimmed = text.trim();
@@ -83,7 +83,7 @@ const normaliseForwarded = ({ headers }: FastifyRequest['raw']): void => {
   else delete headers['x-forwarded-for'];
 };
 
-/** The address of a request's client in its one form: the socket's, or the one that trusted proxies report. */
+/** The canonical address of a request's client: the socket's, or the one that trusted proxies report. */
 export const clientAddressOf = (request: FastifyRequest): string => {
   const { raw } = request;
   if (raw.headers['x-forwarded-for'] !== undefined || raw.headers.forwarded !== undefined)

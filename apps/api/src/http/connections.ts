@@ -2,7 +2,7 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { SpoolError, unavailable } from '../spool-error.js';
 
-/** Requests that may be open on one connection at once. HTTP answers them in order, so more gain nothing. */
+/** The most open requests of one connection. HTTP responds to them in order, so more gain nothing. */
 const mostPipelined = 16;
 
 const tooManyPipelined = (): SpoolError =>

@@ -10,7 +10,7 @@ export type CursorValue<Value> = (text: string) => Value | null;
 const largestId = 9_223_372_036_854_775_807n;
 const latestMs = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** A text of a form. */
+/** Accepts a text that matches a pattern. */
 export const textValue =
   (form: RegExp): CursorValue<string> =>
   (text) =>
@@ -41,7 +41,7 @@ type ListQuery = Readonly<Record<string, unknown>> & {
 
 const cursorSchema = z.array(z.string());
 
-/** Plain texts are padded to a multiple of this, because the length of a position could tell something too. */
+/** Plain texts are padded to a multiple of this, so that the length of a cursor reveals nothing. */
 const blockCharacters = 48;
 
 const parseJson = (text: string): unknown => {

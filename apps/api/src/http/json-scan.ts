@@ -194,7 +194,7 @@ export class JsonScan {
       isPlain = false;
     }
     if (at < chunk.length && isPlain && at - from <= exactCharacters) return at;
-    // Not more than a number may have, and a bit to see that.
+    // Keeps slightly more than the longest valid number, so that a longer one is detected.
     const text = this.number + chunk.toString('latin1', from, Math.min(at, from + longestNumber + 1));
     if (at === chunk.length) this.number = text.slice(0, longestNumber + 1);
     else {

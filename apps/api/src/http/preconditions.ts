@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { SpoolError, validationFailed } from '../spool-error.js';
 
-/** What a caller demands of a resource before it is written: absent, present, or at one of some versions. */
+/** The state that a resource must have before a write: absent, present, or at one of some versions. */
 export type Precondition =
   | { readonly kind: 'none' }
   | { readonly kind: 'absent' }
@@ -46,7 +46,7 @@ export interface Versioned {
   readonly version: number | null;
 }
 
-/** Holds the version of a resource against a precondition. Throws `precondition_failed`. */
+/** Checks the version of a resource against a precondition. Throws `precondition_failed`. */
 export const checkPrecondition = (precondition: Precondition, { noun, version }: Versioned): void => {
   switch (precondition.kind) {
     case 'none':

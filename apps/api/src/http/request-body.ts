@@ -78,7 +78,7 @@ const onePartBytes = limits.payloadBytes;
 /** How long a body may keep the event loop at a time. */
 const turnMs = 10;
 
-/** Bodies whose next turn has to come: one in each turn of the event loop, however many there are. */
+/** The bodies that wait to be parsed further. One continues in each turn of the event loop. */
 const waitingTurns: (() => void)[] = [];
 
 const beginTurn = (): void => {
@@ -169,7 +169,7 @@ const tooLarge = (mostBytes: number): SpoolError =>
       : `The body of this request may have ${mostBytes / mebibyte} MiB${mostBytes === limits.requestBodyBytes ? ': send smaller batches' : ''}.`,
   );
 
-/** The least that must arrive of a body in a time, except at its end. */
+/** The minimum rate at which a body must arrive, except for its last part. */
 const arrival = { bytes: 64 * 1024, everyMs: 10_000 };
 
 const tooSlow = (): SpoolError =>
@@ -178,7 +178,7 @@ const tooSlow = (): SpoolError =>
     `Less than ${arrival.bytes / 1024} KiB of the body came within ${arrival.everyMs / 1_000} s: send it faster, or in smaller requests.`,
   );
 
-/** A body on its way. */
+/** A body that is being received. */
 export interface ArrivingBody {
   readonly stream: Readable;
   readonly mostBytes: number;

@@ -12,7 +12,7 @@ import { findLapsed, type LapsedLease } from '../store/leases.js';
 import type { Job } from './job-scheduler.js';
 
 const leasesPerTransaction = 500;
-/** Transactions run side by side after many lapses. Each lease is of another thread, so none waits for another. */
+/** The concurrent transactions after many lapses. Each lease has its own thread, so none waits for another. */
 const transactionsAtOnce = 4;
 const pageSize = leasesPerTransaction * transactionsAtOnce;
 

@@ -6,7 +6,7 @@ import { TaskTransactions } from '../core/task-transactions.js';
 
 type Results = readonly (TakeBackResult | ItemRefusal)[];
 
-/** Ends the transaction of a preview, which changes nothing, with what it would have done. */
+/** Rolls back the transaction of a dry run, and carries its results. */
 class Previewed extends Error {
   constructor(readonly results: Results) {
     super('A preview was rolled back.');

@@ -142,7 +142,7 @@ const problemMetrics = (problems: readonly HealthProblem[] | null): string =>
   metricText(
     'gauge',
     'spool_problems',
-    'What needs an operator, as GET /v1/problems lists it.',
+    'Problems that need an operator, as GET /v1/problems lists them.',
     healthProblemKind.options.flatMap((kind) =>
       healthProblemSeverity.options.flatMap((severity) =>
         problems === null

@@ -28,7 +28,7 @@ export class Metrics implements DatabaseObserver {
   readonly registry = new Registry();
   private readonly requests = this.seconds({
     name: 'spool_request_duration_seconds',
-    help: 'Time from a request to its answer, by route and status; that of a dequeue includes its wait.',
+    help: 'Time from a request to its response, by route and status; that of a dequeue includes its wait.',
     labels: ['method', 'route', 'status'],
   });
   private readonly transactions = this.seconds({

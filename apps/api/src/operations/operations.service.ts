@@ -312,7 +312,7 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
   const ids = filter.ids?.slice(0, limits.auditIds);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },
-    // The same action as by a call: what happened counts, and not the way.
+    // A bulk action is audited under the same name as the single call.
     action: actionTraits[action].audit,
     queue: filter.queue ?? null,
     reason,
@@ -330,7 +330,7 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
 const refusals = {
   'has-ended': (state: string) =>
     `The operation has ended (${state}): it cannot be paused, resumed or cancelled.`,
-  'cannot-undo': () => 'What an operation deleted cannot come back: cancel the operation to keep the rest.',
+  'cannot-undo': () => 'Deleted tasks cannot come back: cancel the operation to keep the rest.',
 } as const;
 
 const commandIn = async (

@@ -33,7 +33,7 @@ const unknownLongLeaseMs = 10 * minuteMs;
 const silentPartOfTimeout = 0.5;
 const shortestSilenceMs = minuteMs;
 const boundStepMs = 5 * secondMs;
-/** A queue falls behind when the surplus of ten minutes is this much, and waits. */
+/** A queue falls behind when, in ten minutes, this many more tasks arrive than end, and they wait. */
 const flowMinutes = 10;
 const leastSurplus = 10;
 const leastSurplusPart = 0.1;
@@ -53,7 +53,7 @@ type Check = (facts: ProblemFacts) => readonly HealthProblem[];
 /** Rounded up, so that many queues have the same bounds. */
 const roundBound = (ms: number): number => Math.ceil(ms / boundStepMs) * boundStepMs;
 
-/** When leases of a queue are too long, and their workers silent. */
+/** The bounds beyond which a lease of a queue is too long, or its worker silent. */
 export const leaseBoundsOf = (runP95Ms: number | null, keepaliveTimeoutMs: number): LeaseBounds => ({
   heldMs:
     runP95Ms === null

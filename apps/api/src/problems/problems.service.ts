@@ -12,7 +12,7 @@ import { findProblems, leaseBoundsOf } from './problem-checks.js';
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
 const freshFactor = 20;
 const freshBoundsMs = { least: 1_000, most: 5_000 } as const;
-/** What runs usually take changes slowly, and a day of statistics is read for it. */
+/** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
 const usualRunsFreshMs = 300_000;
 
 /** Reads the facts that problems follow from, at most once a second and less often when they are costly. */
@@ -81,7 +81,7 @@ const visibleFacts = (facts: ProblemFacts, caller: Caller, queueName: string | u
   };
 };
 
-/** Finds what needs an operator, over all queues, threads, leases and error groups. */
+/** Finds problems in all queues, threads, leases and error groups. */
 @Injectable()
 export class ProblemsService {
   constructor(

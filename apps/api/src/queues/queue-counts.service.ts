@@ -4,7 +4,7 @@ import { CallBatcher } from '../core/call-batcher.js';
 import { Database } from '../database/database.js';
 import { type CountedQueue, countQueues } from '../store/counters.js';
 
-/** Counts that take less time, or walk fewer tasks, are never cached: a busy machine alone makes none stale. */
+/** A count that is faster than this, or reads few tasks, is never cached, even on a busy machine. */
 const cheapCountMs = 50;
 const cheapCountTasks = 1_000;
 /** Other counts are cached for this many times their duration, so that counting stays a small part of the load. */

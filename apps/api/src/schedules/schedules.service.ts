@@ -53,7 +53,7 @@ import { isoTime, isoTimeOrNull } from '../time-text.js';
 const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
 const latestRuns = 5;
 
-/** A schedule with what its response needs beside it. */
+/** A schedule with the related records that its response needs. */
 export interface WholeSchedule {
   readonly record: ScheduleRecord;
   readonly queue: string;
@@ -138,7 +138,7 @@ export class SchedulesService {
     });
   }
 
-  /** A payload with its hidden values, where a caller sends what it was shown. Throws `validation_failed`. */
+  /** Restores the redacted values in a payload that a caller sends back. Throws `validation_failed`. */
   private async restorePayload(given: string, original: string): Promise<string> {
     try {
       return await this.redaction.restore(given, () => Promise.resolve(original));

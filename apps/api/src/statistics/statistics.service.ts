@@ -70,7 +70,7 @@ export class StatisticsService {
     });
   }
 
-  /** A page of the queues that the caller covers, by name, with what came and went in them. */
+  /** A page of the queues that the caller covers, by name, with their rates and depths. */
   async listActivity(
     query: { limit: number; cursor?: string | undefined },
     caller: Caller,
@@ -114,7 +114,7 @@ const toActivityResponse = (queue: string, activity: Activity): QueueActivity =>
 interface Steps {
   readonly width: StatisticsWidth;
   readonly fromMs: number;
-  /** Not included. */
+  /** The end of the span, exclusive. */
   readonly toMs: number;
   readonly stepMs: number;
 }

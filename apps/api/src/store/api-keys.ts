@@ -93,7 +93,7 @@ export const insertApiKey = async ({ manager }: Sql, key: NewApiKeyRecord): Prom
   await manager.insert(ApiKeyRecord, { ...key, createdAtMs: databaseTime });
 };
 
-/** Gives a key another secret; its current one ends after `overlapMs`, one before it at once. */
+/** Gives a key a new secret. The current secret ends after `overlapMs`; an older one ends at once. */
 export const storeNewSecret = async (
   sql: Sql,
   id: string,

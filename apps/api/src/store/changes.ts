@@ -4,7 +4,7 @@ import type { Sql } from '../database/pipelined-session.js';
 /** The version of a part of the installation: it changes with the part. */
 export interface PartVersion {
   readonly kind: ChangeKind;
-  /** 0 for what belongs to no queue in particular. */
+  /** 0 for a part that belongs to no queue. */
   readonly queueId: number;
   readonly version: string;
 }

@@ -32,7 +32,7 @@ export const hexadecimal = transformer(
   (bytes: Buffer) => bytes.toString('hex'),
   (hex: string) => Buffer.from(hex, 'hex'),
 );
-/** An INT as decimal digits, as ids travel. */
+/** An INT as decimal digits, the form of ids in the API. */
 export const digits = transformer(String, (value: string) => value);
 const decimal = transformer(Number, (value: number) => value);
 

@@ -59,7 +59,7 @@ export interface DedupWindow {
   readonly key: string;
   readonly taskId: string;
   readonly expiresAtMs: number;
-  /** A SHA-256 of what the task is, in hexadecimal. */
+  /** A SHA-256 of the task's content, in hexadecimal. */
   readonly digest: string;
 }
 

@@ -54,7 +54,7 @@ const isHex = /^(?:0x)?[0-9a-f]+$/i;
 /** The prefix of an identifier says what it identifies: `req_`, `sk_live_`. */
 const prefixed = /^((?:[a-z]+_)+)(.+)$/;
 
-/** Whether the case changes at more than two of five characters, which it does in no name. */
+/** Whether the case changes at more than two of five characters, which is the sign of a random id. */
 const isScrambled = (text: string): boolean =>
   (text.match(/(?<=[a-z])[A-Z]|(?<=[A-Z])[a-z]/g) ?? []).length * 5 > text.length * 2;
 
@@ -63,7 +63,7 @@ const isIdentifier = (text: string): boolean =>
   (text.length >= shortestIdentifier && (text.match(/\d+/g) ?? []).length > 1) ||
   (text.length >= shortestScrambled && isScrambled(text));
 
-/** Behind a prefix, digits among letters make no name. */
+/** After a prefix, a mix of digits and letters is an id. */
 const isPrefixedIdentifier = (text: string): boolean =>
   text.length >= shortestPrefixed && (/\d[^\d]/.test(text) || isScrambled(text));
 
@@ -166,7 +166,7 @@ export const noteRemovals = (sql: Sql, ids: readonly string[]): void => {
 /** Whether the journal has changes that the groups do not count yet. */
 export const hasGroupChanges = async (sql: Sql): Promise<boolean> => (await sql.rows(selectAny)).length > 0;
 
-/** Waits until no other replica folds the journal, and keeps them from it until this transaction ends. */
+/** Takes the lock that admits one fold at a time in the installation, until this transaction ends. */
 export const holdGroupFold = async (sql: Sql): Promise<void> => {
   await sql.rows(lockFold);
 };
@@ -385,7 +385,7 @@ export const readErrorGroup = async (sql: Sql, group: string): Promise<ErrorGrou
   return row === undefined ? null : recordOf(row);
 };
 
-/** The groups with dead tasks in which tasks died since a time, from this many of the newest hours of groups. */
+/** The groups that have dead tasks and a death since `sinceMs`. It reads at most `hours` hourly rows, newest first. */
 export const readActiveErrorGroups = async (
   sql: Sql,
   sinceMs: number,

@@ -15,7 +15,7 @@ export interface InconsistentRow {
 /** A page of a walk: the inconsistent rows, and where the next page starts; null after the last. */
 export interface InconsistencyPage<Position> {
   readonly found: readonly InconsistentRow[];
-  /** The lanes that do not lead to one of their tasks. */
+  /** The lanes whose row is missing, or is positioned behind one of their tasks. */
   readonly wrongLanes?: readonly { readonly queueId: number; readonly limitKey: string }[];
   readonly next: Position | null;
 }

@@ -60,7 +60,7 @@ const deleteLanesOfQueue = 'DELETE /* scan: the lanes of a deleted queue */ FROM
 
 /** The parked tasks of a queue; its parameter is the queue's id. */
 export const fromParked = "FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane > ''";
-/** The condition for a parked task `t` that no claim finds, because no row leads to it. */
+/** The condition for a parked task `t` that no claim finds: the row of its lane is missing or positioned behind it. */
 export const isOutsideItsLane = `t.lane <> '' AND t.ready_at IS NOT NULL AND NOT EXISTS (
   SELECT 1 FROM lanes n FORCE INDEX (PRIMARY) WHERE n.queue_id = t.queue_id AND n.lane = t.lane
   AND (n.ready_priority, n.ready_at, n.id) <= (t.ready_priority, t.ready_at, t.id))`;

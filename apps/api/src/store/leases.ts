@@ -49,7 +49,7 @@ export interface NewLease {
   readonly limitKey: string | null;
 }
 
-/** A worker's hold on a task. */
+/** A worker's exclusive right to run a task, until it lapses. */
 export interface Lease extends Omit<NewLease, 'limitKey'> {
   readonly token: string;
 }

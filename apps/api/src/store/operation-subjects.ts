@@ -173,7 +173,8 @@ export const countSelected = (sql: Sql, selection: OperationSelection, max: numb
 
 /**
  * The order of an operation's subjects `c`, in which none passes another member of its thread between two steps (R25).
- * Tasks that leave or are postponed go last first; tasks that join or are brought forward go first first.
+ * Tasks that leave or are postponed go in reverse running order; tasks that join or are brought forward, in running
+ * order.
  */
 const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters): Prepared => {
   if (action === 'cancel' || action === 'purge') return ['c.is_pinned, c.scheduled_at DESC, c.id DESC', []];

@@ -26,7 +26,7 @@ export const failureNumber = {
 /** The codes of tasks that cannot be done. */
 export const failureCodes = Object.keys(failureNumber) as OperationFailureCode[];
 
-/** What is counted of an operation's tasks beyond its progress, by the number under which it is stored. */
+/** The counts of an operation beyond its progress, each with the number under which it is stored. */
 const countKind = {
   passed: 1,
   failedAgainAlike: 2,
@@ -34,7 +34,7 @@ const countKind = {
   removed: 4,
   ...failureNumber,
 } as const;
-/** What is counted of an operation's tasks. */
+/** A kind of count of an operation's tasks. */
 export type CountKind = keyof typeof countKind;
 
 /** A task of an operation, to be counted. */

@@ -65,7 +65,7 @@ export type NewOperation = Pick<
   | 'createdAtMs'
 >;
 
-/** What the scheduled jobs have to do for an operation. */
+/** The work that an operation needs from the scheduled jobs. */
 export const attention = { none: 0, verify: 1, work: 2 } as const;
 
 const operationRows = new EntityRows(OperationRecord);
@@ -128,7 +128,7 @@ export const lockOperationUnlessBusy = ({ manager }: Sql, id: string): Promise<O
     lock: { mode: 'pessimistic_write', onLocked: 'skip_locked' },
   });
 
-/** Operations for which there is this to do, oldest first. */
+/** The operations that need this work, oldest first. */
 export const findOperations = async (
   sql: Sql,
   which: { readonly attention: number; readonly afterId: string; readonly limit: number },
@@ -244,7 +244,7 @@ const deleteRest = [
   'DELETE FROM operations WHERE id = ?',
 ];
 
-/** Deletes some tasks of an operation that was verified thirty days ago, at last the operation; returns how many rows. */
+/** Deletes up to `limit` tasks of an operation that was verified 30 days ago, then the operation. Returns the row count. */
 export const pruneOperations = async (sql: Sql, limit: number): Promise<number> => {
   const [old] = await sql.rows<{ id: string }>(selectOldOperation);
   if (old === undefined) return 0;

@@ -25,7 +25,7 @@ export class OperatorRecord {
   @TimeColumn('password_changed_at') declare readonly passwordChangedAtMs: number | null;
 }
 
-/** Who an operator is at an identity provider. */
+/** The identity of an operator at an identity provider. */
 export interface Identity {
   readonly issuer: string;
   readonly subject: string;
@@ -92,7 +92,7 @@ export const storePassword = async ({ manager }: Sql, id: string, passwordHash: 
   await manager.update(OperatorRecord, { id }, { passwordHash, passwordChangedAtMs: databaseTime });
 };
 
-/** Locks an operator as it was read; false if it was barred or its password changed since. */
+/** Locks an operator; false if it was disabled or its password changed since it was read. */
 export const lockUnchanged = async (
   { manager }: Sql,
   { id, passwordHash }: Pick<OperatorRecord, 'id' | 'passwordHash'>,

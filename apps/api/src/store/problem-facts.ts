@@ -57,24 +57,24 @@ export interface ErrorFacts {
   readonly deathsPerHour: readonly number[];
 }
 
-/** What the problems of the installation are found in. */
+/** The facts from which the problems of the installation follow. */
 export interface ProblemFacts {
   readonly nowMs: number;
   readonly queues: readonly QueueFacts[];
   readonly leases: readonly LeaseFacts[];
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
-  /** Whether every lease, every late schedule and every lately failing group was looked at. */
+  /** Whether the read covered every lease, late schedule and active error group. */
   readonly isComplete: boolean;
 }
 
-/** From when on a lease of a queue is too long, and its worker silent. */
+/** The bounds beyond which a lease of a queue is too long, or its worker silent. */
 export interface LeaseBounds {
   readonly heldMs: number;
   readonly silentMs: number;
 }
 
-/** How much is looked at: of the oldest leases, of those that are too long, of error groups with deaths, of schedules. */
+/** The most rows that are read: oldest leases, long leases, active error groups, late schedules. */
 const most = { leases: 20_000, longLeases: 1_000, groupHours: 2_000, lateSchedules: 1_000 } as const;
 const flowMs = 600_000;
 const runsMs = 86_400_000;
@@ -250,7 +250,7 @@ const readErrors = async (sql: Sql, nowMs: number): Promise<ErrorFacts[]> => {
   }));
 };
 
-/** What a read of facts needs to know of each queue: its usual run, and the bounds of its leases. */
+/** The inputs of a read of facts for each queue: its usual run, and the bounds of its leases. */
 export interface Expectations {
   readonly runP95Ms: ReadonlyMap<number, number | null>;
   readonly boundsOf: (runP95Ms: number | null, keepaliveTimeoutMs: number) => LeaseBounds;

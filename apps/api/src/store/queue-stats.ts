@@ -294,7 +294,7 @@ const selectDepthsOverTime = `
 
 const rateSeconds = 60;
 
-/** What came and went in a queue, and its depths. */
+/** The rates and depths of a queue. */
 export interface Activity {
   readonly enqueuedPerSecond: number;
   readonly finishedPerSecond: number;

@@ -197,7 +197,7 @@ export const removeQueue = async ({ manager }: Sql, id: number): Promise<void> =
   await manager.delete(QueueRecord, { id });
 };
 
-/** Whose thread ids a queue's tasks carry. */
+/** The scope of the thread ids of a queue's tasks. */
 export const threadScopeOf = (queue: QueueRecord): ThreadScope =>
   queue.configuration.threadScope === 'queue' ? queue.id : 0;
 

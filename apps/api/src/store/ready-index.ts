@@ -61,7 +61,7 @@ export interface ReadyEntry extends ReadyPosition {
   readonly payloadBytes: number;
 }
 
-/** A ready task that is locked to be claimed, before it is. */
+/** A ready task that is locked for a claim and has no lease yet. */
 export interface ReadyTask extends LiveTask, ReadyEntry {
   readonly enqueuedAtMs: number;
   readonly payload: string;
@@ -187,7 +187,7 @@ export interface SeenTypes {
   readonly types: ReadonlyMap<string | null, number>;
   /** The last rank of all, 0 for none. */
   readonly lastRank: number;
-  /** As of {@link findReadyOfTypes}. */
+  /** The same as `end` of {@link findReadyOfTypes}. */
   readonly end: ReadyPosition | null;
 }
 

@@ -25,7 +25,7 @@ export interface SelectedTask {
   readonly diedAtMs: number;
 }
 
-/** A thread's dead tasks are next to each other in one index; where few of all are wanted, their own is read instead. */
+/** The index for a preview: the one by thread, unless the filter is narrow enough for its own. */
 const threadIndex = ({ threadKeys, group }: OperationSelection, own: string): string =>
   threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
 
@@ -91,7 +91,7 @@ export const selectFirstOfThreads = async (
   }));
 };
 
-/** How far members and finished tasks of a thread are counted. */
+/** The most members of a thread that are counted. */
 const membersCounted = 1_000;
 
 /** The other tasks of a thread in a preview. */
@@ -111,7 +111,7 @@ interface SurroundingsRow {
   behind: string | number;
 }
 
-/** What is around dead tasks in their threads at a time: each of them the first of its thread. */
+/** Counts the members that would run before and after the restarts of these dead tasks, one for each thread. */
 export const readSurroundings = async (
   sql: Sql,
   firsts: readonly SelectedTask[],
@@ -130,7 +130,7 @@ export const readSurroundings = async (
   );
 };
 
-/** Completions of some threads in each queue since a time: found in the index of ends alone, as a history is. */
+/** Selects the completions of some threads in each queue since a time, through the index of completion times. */
 const selectCompletions = (queueCount: number): string =>
   Array.from(
     { length: queueCount },

@@ -70,7 +70,7 @@ export interface ScheduleTick {
 /** Whether a schedule is paused, and why. */
 export type SchedulePause = Pick<ScheduleRecord, 'isPaused' | 'note'>;
 
-/** What a request sets of a schedule. */
+/** The settings of a schedule that a request provides. */
 export interface ScheduleSettings extends ScheduleTick, SchedulePause {
   readonly queueId: number;
   readonly configuration: StoredScheduleConfiguration;

@@ -70,7 +70,7 @@ const values = {
 };
 
 const valuesOfMariadb = {
-  // Above it, a list of keys becomes a join of MariaDB's own design.
+  // Above this length, MariaDB converts a list of keys into a join.
   in_predicate_conversion_threshold: '0',
   max_statement_time: '0',
   // An idle transaction holds the migration lock.
@@ -90,7 +90,7 @@ const assignments = (settings: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name} = ${value}`)
     .join(', ');
 
-/** Each kind of server takes the comment of the other kind for a comment. */
+/** Each server runs the conditional comment of its own kind and ignores the other. */
 const assignValues = `SET SESSION ${assignments(values)} /*M!100600 , ${assignments(valuesOfMariadb)} */ /*!80013 , ${assignments(valuesOfMysql)} */`;
 
 /** The largest statement that the limits of the API allow has 12 MiB; this is also MariaDB's default. */

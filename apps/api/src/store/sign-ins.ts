@@ -80,7 +80,7 @@ export const pruneKnownAddresses = async (sql: Sql, limit: number): Promise<numb
 /** How long the operator has at the provider. */
 export const providerSignInSeconds = 600;
 
-/** A pending sign-in at the identity provider: what its response must match, and where the console goes then. */
+/** A pending sign-in at the identity provider: the values that its response must match, and the page to return to. */
 @Entity('provider_sign_ins')
 export class PendingSignIn {
   @PrimaryColumn('binary', { name: 'token_hash' }) declare readonly tokenHash: Buffer;

@@ -52,7 +52,7 @@ export const rowTable = (columns: Readonly<Record<string, DerivedColumn>>): stri
       .join(', '),
   );
 
-/** In a statement a byte may become two, and servers take 16 MiB by default. Writing one list is a short piece of work. */
+/** Escaping may double a list, and servers accept 16 MiB by default. A list of this size blocks the event loop briefly. */
 const listBytes = 1024 * 1024;
 
 /**

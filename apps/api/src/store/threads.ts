@@ -213,7 +213,7 @@ interface MemberRow {
   queue_id: number;
   attempt: number;
   priority: number;
-  /** Null where a damaged thread names a task without a thread. */
+  /** Null where an inconsistent thread names a task without a thread. */
   thread_key: Buffer | null;
 }
 
@@ -309,7 +309,7 @@ export interface Successor extends LiveTask {
   readonly payload: string | null;
 }
 
-/** The payloads of successors may be read in vain, so together they have no more bytes than this. */
+/** The most bytes of payloads that are read ahead for successors, which may not be claimed after all. */
 const readAheadBytes = 1024 * 1024;
 const successorColumns = `${liveColumns}, t.enqueued_at, IF(t.payload_bytes <= ?, t.payload, NULL) AS payload`;
 

@@ -189,7 +189,10 @@ const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => 
   return await (await Allowances.read(sql, queue)).explain(ready);
 };
 
-/** What a limited task waits for: a probe, a slot, else the later of its rates. Null where no limit holds it back. */
+/**
+ * The event that a limited task waits for: a probe, a slot, else the later of its rates. Null if no limit holds it
+ * back.
+ */
 const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
   const breaker = causes.find(({ code }) => code === 'breaker_open');
   if (breaker !== undefined) return { code: 'after_probe', taskId: breaker.taskId, at: breaker.until };

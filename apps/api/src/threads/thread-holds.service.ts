@@ -234,7 +234,7 @@ const expire = async (transaction: TaskTransaction, seen: readonly HoldRecord[])
   });
 };
 
-/** Writes the audit entries, and tells the event streams: a hold may change no counter. */
+/** Writes the audit entries, and marks the change for event streams: a hold may change no counter. */
 const recordChanges = async (
   sql: Sql,
   audit: AuditContext,

@@ -321,7 +321,7 @@ describe('A lease', () => {
   });
 });
 
-/** What a handler awaits until the test ends it. */
+/** A promise that a handler awaits until the test resolves it. */
 const hanging = () => {
   let end = (): void => undefined;
   const hang = new Promise<void>((resolve) => (end = resolve));

@@ -158,7 +158,7 @@ describe('A waiting dequeue', () => {
 describe('A thousand waiting callers', () => {
   const callers = 1_000;
   const windowMs = 1_000;
-  /** What the scheduled jobs send in a window, at most. */
+  /** The most statements that the scheduled jobs send in a window. */
   const statementsOfJobs = 80;
   const looksForWork = /AS queue_id, TIMESTAMPDIFF/;
   let alone: TestSpool;

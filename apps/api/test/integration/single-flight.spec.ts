@@ -10,7 +10,7 @@ const longAgo = '2026-01-01T00:00:00.000Z';
 
 const sorted = (ids: Iterable<string>): string[] => [...ids].sort();
 
-/** Tasks by their own times; ids of the same time are of the same length here. */
+/** Sorts ids by `(scheduledAt, id)`. Comparing texts suffices, because ids with equal times have equal lengths here. */
 const inRunningOrder = async (ids: readonly string[]): Promise<string[]> => {
   const tasks = await Promise.all(ids.map((id) => here.task(id)));
   return sorted(tasks.map(({ scheduledAt, id }) => `${scheduledAt} ${id}`)).map(

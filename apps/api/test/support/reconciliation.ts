@@ -60,7 +60,7 @@ export const startReconciliation = (installation: {
   };
 };
 
-/** One store whose rows the tests of a file damage, empty before each but for the queues `orders`, `fair` and `scoped`. */
+/** One store whose rows the tests corrupt. Before each test it has only the queues `orders`, `fair` and `scoped`. */
 export const setUpReconciliation = () => {
   jest.setTimeout(60_000);
   const store = setUpStore();
@@ -78,7 +78,7 @@ export const setUpReconciliation = () => {
     return [first, second, third];
   };
 
-  /** Runs what can be dequeued until nothing can; answers the ids in the order in which they ran. */
+  /** Runs tasks until none can be dequeued; returns their ids in running order. */
   const drain = async (queueName = 'orders'): Promise<string[]> => {
     const ran: string[] = [];
     for (;;) {
@@ -103,11 +103,11 @@ export const setUpReconciliation = () => {
   return { store, enqueueThree, drain, expectRepairs };
 };
 
-/** Damage done by hand to thread `a` (first and second in line, first IN_PROGRESS), thread `b` and a free task. */
+/** A change by hand to thread `a` (two members, the first IN_PROGRESS), thread `b` or a task without a thread. */
 export interface RowDamage {
   readonly what: string;
   readonly statements: readonly string[];
-  /** What the auditor says, among other things. */
+  /** One of the findings of the consistency check. */
   readonly finding: RegExp;
 }
 

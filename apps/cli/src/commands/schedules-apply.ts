@@ -102,7 +102,7 @@ const settingsOf = (schedule: Schedule): ScheduleConfigurationInput =>
     scheduleConfiguration.parse(Object.fromEntries(settingNames.map((name) => [name, schedule[name]]))),
   );
 
-/** What has to change so that Spool has the schedules of the file; without `prune`, others stay. */
+/** The changes that give Spool the schedules of the file; without `prune`, other schedules stay. */
 export const changesBetween = (
   wanted: readonly WantedSchedule[],
   current: readonly Schedule[],

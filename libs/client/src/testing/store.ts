@@ -44,7 +44,7 @@ export interface ThreadRecord {
   hold: ThreadHold | null;
 }
 
-/** A worker's hold on a task. */
+/** A worker's exclusive right to run a task, until it lapses. */
 export interface LeaseRecord {
   readonly token: string;
   readonly workerId: string;

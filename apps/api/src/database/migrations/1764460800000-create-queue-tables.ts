@@ -17,7 +17,7 @@ CREATE TABLE IF NOT EXISTS queues (
   UNIQUE KEY queues_by_name (name)
 ) ${tableOptions}`;
 
-/** What a task carries through its whole life, whichever table it is in. */
+/** The columns that a task has in every table. */
 const taskColumns = `
   queue_id       INT UNSIGNED NOT NULL,
   thread_key     BINARY(16) NULL,
@@ -34,7 +34,7 @@ const taskColumns = `
   restarted_from BIGINT NULL,
   dead_letter    TEXT NULL`;
 
-/** `ready_at` is set exactly for candidates: tasks without a thread, and heads of threads with nobody IN_PROGRESS. */
+/** `ready_at` is set exactly for eligible tasks: tasks without a thread, and heads of threads with nobody IN_PROGRESS. */
 const createTasks = `
 CREATE TABLE IF NOT EXISTS tasks (
   id             BIGINT NOT NULL AUTO_INCREMENT,
@@ -60,7 +60,7 @@ CREATE TABLE IF NOT EXISTS threads (
   KEY threads_by_age (created_at, thread_key)
 ) ${tableOptions}`;
 
-/** The slot is the thread's key, or a free task's id: the primary key refuses a second lease (R1). */
+/** `slot` is the lease key: the thread's key, or a free task's id. As the primary key it refuses a second lease (R1). */
 const createLeases = `
 CREATE TABLE IF NOT EXISTS leases (
   slot       BINARY(16) NOT NULL,
@@ -142,7 +142,7 @@ CREATE TABLE IF NOT EXISTS transaction_marks (
   KEY transaction_marks_by_age (made_at)
 ) ${tableOptions}`;
 
-/** Kept with every change, in several slots a queue so that no row is hot; a count is the sum over the slots. */
+/** `slot` is the shard. Each queue has several, so that no row is hot; a count is the sum over the shards. */
 const createCounters = `
 CREATE TABLE IF NOT EXISTS counters (
   queue_id    INT UNSIGNED NOT NULL,

@@ -40,7 +40,7 @@ CREATE TABLE IF NOT EXISTS sessions (
 
 const tablesInOrder = [createApiKeys, createOperators, createSessions];
 
-/** Who may call: API keys, operators and their sessions. */
+/** Creates the tables of API keys, operators and their sessions. */
 export class CreateAccessTables1764460800001 implements MigrationInterface {
   readonly name = 'CreateAccessTables1764460800001';
 

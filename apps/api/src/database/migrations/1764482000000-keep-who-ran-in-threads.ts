@@ -6,7 +6,7 @@ ALTER TABLE failed_attempts
   ADD COLUMN thread_key BINARY(16) NULL,
   ADD KEY failed_attempts_by_thread (thread_key, ended_at, task_id, attempt)`;
 
-/** The key of the thread at the end: a thread's completions are found without a look at the rows of all others. */
+/** The index ends with the thread's key, so a thread's completions are found without reading other rows. */
 const nameThreadOfEndings = `
 ALTER TABLE finished_tasks
   DROP KEY finished_tasks_by_end,
@@ -23,7 +23,7 @@ ALTER TABLE finished_tasks
 const forgetThreadOfAttempts = `
 ALTER TABLE failed_attempts DROP KEY failed_attempts_by_thread, DROP COLUMN thread_key, DROP COLUMN queue_id`;
 
-/** Makes it possible to tell who ran when in a thread. */
+/** Keeps the worker and the times of each run in a thread. */
 export class KeepWhoRanInThreads1764482000000 implements MigrationInterface {
   readonly name = 'KeepWhoRanInThreads1764482000000';
 

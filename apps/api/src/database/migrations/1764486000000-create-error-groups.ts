@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
-/** What died alike in a queue. `dead` and `threads` count what is in the DLQ now; the times are of all deaths ever seen. */
+/** The tasks of a queue that died of one error. `dead` and `threads` count the DLQ now; the times cover all deaths. */
 const createErrorGroups = `
 CREATE TABLE IF NOT EXISTS error_groups (
   error_group    BINARY(8) NOT NULL,
@@ -41,7 +41,7 @@ CREATE TABLE IF NOT EXISTS error_group_hours (
   KEY error_group_hours_by_age (hour_at)
 ) ${tableOptions}`;
 
-/** The journal of what the groups do not count yet: deaths (`step` 1), removals from the DLQ (-1), returns to it (2). */
+/** The journal of changes that are not folded yet: deaths (`step` 1), removals from the DLQ (-1), returns to it (2). */
 const createErrorGroupChanges = `
 CREATE TABLE IF NOT EXISTS error_group_changes (
   task_id     BIGINT NOT NULL,
@@ -56,7 +56,7 @@ CREATE TABLE IF NOT EXISTS error_group_changes (
   PRIMARY KEY (task_id, died_at, step)
 ) ${tableOptions}`;
 
-/** One row, locked by whoever folds the journal into the groups. */
+/** One row, which each fold of the journal locks. */
 const createErrorGroupFolds = `
 CREATE TABLE IF NOT EXISTS error_group_folds (
   id TINYINT NOT NULL,
@@ -71,7 +71,7 @@ const tablesInOrder = [
   createErrorGroupFolds,
 ];
 
-/** Fingerprints of the old kind go; a scheduled job gives those who died before theirs (NULL means: not yet). */
+/** Clears the fingerprints of the old kind. A scheduled job assigns a group to each dead task whose group is NULL. */
 const allowNoGroup = 'ALTER TABLE dead_tasks MODIFY COLUMN error_group BINARY(8) NULL';
 const forgetSomeGroups = 'UPDATE dead_tasks SET error_group = NULL WHERE error_group IS NOT NULL LIMIT 5000';
 const rowsOfAnUpdate = z.object({ affectedRows: z.number() });
@@ -89,7 +89,7 @@ const bringOldGroupsBack = [
   'ALTER TABLE dead_tasks MODIFY COLUMN error_group BINARY(8) NOT NULL',
 ];
 
-/** Groups of tasks that died alike, with their counts, times and status. */
+/** Creates the error groups, with their counts, times and status. */
 export class CreateErrorGroups1764486000000 implements MigrationInterface {
   readonly name = 'CreateErrorGroups1764486000000';
 

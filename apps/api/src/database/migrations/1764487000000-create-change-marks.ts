@@ -2,7 +2,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
-/** Versions of what no counter counts, by kind and queue (0: none in particular); written by what happens seldom. */
+/** Versions of rare changes that no counter reflects, by kind and queue (0 for no queue). */
 const createChangeMarks = `
 CREATE TABLE IF NOT EXISTS change_marks (
   kind     VARCHAR(20) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
@@ -11,12 +11,12 @@ CREATE TABLE IF NOT EXISTS change_marks (
   PRIMARY KEY (kind, queue_id)
 ) ${tableOptions}`;
 
-/** Moves with every change of a row by itself, so that no statement of the hot path has to say so. */
+/** The server updates this column with each change of a row, so the hot path needs no statement for it. */
 const addTouchedAt = `
 ALTER TABLE counters ADD COLUMN touched_at DATETIME(6) NOT NULL
   DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6)`;
 
-/** What tells the listeners of `/v1/events` that something changed. */
+/** Adds the versions from which `/v1/events` detects changes. */
 export class CreateChangeMarks1764487000000 implements MigrationInterface {
   readonly name = 'CreateChangeMarks1764487000000';
 

@@ -4,9 +4,9 @@ const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin'
 const word = 'CHARACTER SET ascii COLLATE ascii_bin';
 
 /**
- * `attention`: 2 while the scheduled job has something to do, 1 while only the fate of restarted tasks is awaited, else
- * 0. `paced_until_us`: up to when, in microseconds, the allowance of `rate_per_second` is used up. `undo_place`: below
- * which place an undo goes on.
+ * `attention`: 2 while the operation has steps to take, 1 while it only waits for restarted tasks to end, else 0.
+ * `paced_until_us`: the time in microseconds until which the allowance of `rate_per_second` is used up. `undo_place`:
+ * an undo continues below this place.
  */
 const createOperations = `
 CREATE TABLE IF NOT EXISTS operations (
@@ -35,7 +35,7 @@ CREATE TABLE IF NOT EXISTS operations (
   KEY operations_by_attention (attention, id)
 ) ${tableOptions}`;
 
-/** The queues of the tasks that an operation covers: with their names, for a queue may be deleted before its operations. */
+/** The queues of the tasks that an operation covers. Names are copied, because a queue may be deleted first. */
 const createOperationQueues = `
 CREATE TABLE IF NOT EXISTS operation_queues (
   operation_id BIGINT NOT NULL,
@@ -44,7 +44,7 @@ CREATE TABLE IF NOT EXISTS operation_queues (
   PRIMARY KEY (operation_id, queue_id)
 ) ${tableOptions}`;
 
-/** One row a task that an operation covers: `place` is its turn, `error_group` and `died_at` are what an undo brings back. */
+/** One row for each covered task: `place` is its position; an undo restores `error_group` and `died_at`. */
 const createOperationTasks = `
 CREATE TABLE IF NOT EXISTS operation_tasks (
   operation_id BIGINT NOT NULL,
@@ -63,7 +63,7 @@ CREATE TABLE IF NOT EXISTS operation_tasks (
   KEY operation_tasks_by_task (task_id)
 ) ${tableOptions}`;
 
-/** What became of an operation's tasks, by kind and error; in slots, as the counters of queues are. */
+/** The outcomes of an operation's tasks by kind and error. `slot` is the shard, as in `counters`. */
 const createOperationCounts = `
 CREATE TABLE IF NOT EXISTS operation_counts (
   operation_id BIGINT NOT NULL,

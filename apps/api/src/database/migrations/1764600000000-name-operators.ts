@@ -1,8 +1,8 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * Operators get an id, queues, a switch, and for those who sign in elsewhere the issuer and subject that name them there
- * (then there is no password). What a replica of the version before inserts gets what it meant: every queue, enabled.
+ * Operators get an id, queues, an enabled flag, and the issuer and subject of an identity provider, which replace the
+ * password. A row that the previous version inserts gets the defaults: every queue, enabled.
  */
 const widenOperators = `
 ALTER TABLE operators
@@ -53,14 +53,14 @@ ALTER TABLE api_keys
   DROP COLUMN previous_ends_at,
   DROP COLUMN previous_secret_hash`;
 
-/** Each statement changes one table at once: its last column tells whether it did. */
+/** Each statement changes one table atomically, so its last column shows whether it has run. */
 const changes = [
   { table: 'operators', column: 'password_changed_at', widen: widenOperators, narrow: narrowOperators },
   { table: 'sessions', column: 'user_agent', widen: widenSessions, narrow: narrowSessions },
   { table: 'api_keys', column: 'previous_ends_at', widen: widenApiKeys, narrow: narrowApiKeys },
 ];
 
-/** Who operators are and what they cover; where their sessions came from; two secrets of a key. */
+/** Adds the identities and queues of operators, the clients of sessions, and the second secret of a key. */
 export class NameOperators1764600000000 implements MigrationInterface {
   readonly name = 'NameOperators1764600000000';
 

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `subject` is a SHA-256 of whom or what is counted: names and addresses are not kept. */
+/** `subject` is a SHA-256 of the counted user or address: names and addresses are not kept. */
 const createSignInAttempts = `
 CREATE TABLE IF NOT EXISTS sign_in_attempts (
   subject  BINARY(32) NOT NULL,
@@ -10,7 +10,7 @@ CREATE TABLE IF NOT EXISTS sign_in_attempts (
   KEY sign_in_attempts_by_age (began_at)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Failed sign-ins of late, counted for all replicas. */
+/** Counts recent failed sign-ins over all replicas. */
 export class CreateSignInAttempts1764600002000 implements MigrationInterface {
   readonly name = 'CreateSignInAttempts1764600002000';
 

@@ -1,8 +1,8 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * `floor`: the time of a migration. A replica that knows none as new as that must not serve with this schema; a newer
- * schema lets older replicas serve on until a migration raises it, before it takes away what they need.
+ * `floor` is the time of a migration. A replica whose newest migration is older must not serve. A migration raises the
+ * floor before it removes something that older replicas need.
  */
 const createSchemaFloor = `
 CREATE TABLE IF NOT EXISTS schema_floor (
@@ -11,10 +11,10 @@ CREATE TABLE IF NOT EXISTS schema_floor (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Nothing was released before, and what is older does not look. */
+/** No version was released before this migration, and older ones do not read the floor. */
 const setFloor = 'INSERT IGNORE INTO schema_floor (id, floor) VALUES (1, 1764630000000)';
 
-/** Lets replicas tell whether they may serve with a schema that is newer than they are. */
+/** Lets a replica check whether it may serve with a newer schema. */
 export class CreateSchemaFloor1764630000000 implements MigrationInterface {
   readonly name = 'CreateSchemaFloor1764630000000';
 

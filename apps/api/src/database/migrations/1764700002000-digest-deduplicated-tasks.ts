@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `digest` is the task id, which tells a digest of an earlier window, and a SHA-256 of what the task is. */
+/** `digest` is the task id and a SHA-256 of the task's content. The id reveals a digest left by an earlier window. */
 const addDigest = 'ALTER TABLE dedup_keys ADD COLUMN digest BINARY(40) NULL';
 const dropDigest = 'ALTER TABLE dedup_keys DROP COLUMN digest';
 

@@ -29,7 +29,7 @@ const addCarried =
   'ADD COLUMN priority TINYINT UNSIGNED NOT NULL DEFAULT 5, ADD COLUMN limit_key VARBINARY(255) NULL';
 const dropCarried = 'DROP COLUMN priority, DROP COLUMN limit_key';
 
-/** Each table changes with one statement, so `column` tells whether it has. */
+/** Each table changes with one statement, so `column` shows whether that has run. */
 const alterations = [
   { table: 'dead_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
   { table: 'finished_tasks', column: 'limit_key', up: addCarried, down: dropCarried },

@@ -32,7 +32,7 @@ import { CreateAwaitedEndings1764753000000 } from './1764753000000-create-awaite
 import { CreateTaskLogs1764753001000 } from './1764753001000-create-task-logs.js';
 import { CreateIdempotencyKeys1764753002000 } from './1764753002000-create-idempotency-keys.js';
 
-/** A migration's class; `name` ends with its time and is what the database remembers. */
+/** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
 
 /** Every migration, in the order in which they run. */

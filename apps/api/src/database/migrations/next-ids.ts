@@ -1,7 +1,7 @@
 import type { QueryRunner } from 'typeorm';
 import { z } from 'zod';
 
-/** Whose AUTO_INCREMENT never goes back: ids of tasks and tokens of leases (R12). */
+/** The tables whose AUTO_INCREMENT must never decrease: task ids and lease tokens (R12). */
 const tables = ['tasks', 'leases'];
 const kept = 'next_ids';
 
@@ -16,13 +16,13 @@ const keep = `INSERT IGNORE INTO ${kept} (name, next_id) VALUES (?, ?)`;
 const tableDefinitions = z.array(z.object({ 'Create Table': z.string() }));
 const keptIds = z.array(z.object({ name: z.enum(['tasks', 'leases']), next_id: z.string().regex(/^\d+$/) }));
 
-/** The definition tells it exactly; what information_schema tells may be of yesterday. */
+/** The table's definition has the exact value; information_schema may return a cached one. */
 const nextIdOf = async (runner: QueryRunner, table: string): Promise<string> => {
   const [definition] = tableDefinitions.parse(await runner.query(`SHOW CREATE TABLE ${table}`));
   return /AUTO_INCREMENT=(\d+)/.exec(definition?.['Create Table'] ?? '')?.[1] ?? '1';
 };
 
-/** Before the tables go: keeps where their ids had come to. */
+/** Saves the next task id and lease token before their tables are dropped. */
 export const keepIds = async (runner: QueryRunner): Promise<void> => {
   await runner.query(createKept);
   for (const table of tables) {
@@ -30,7 +30,7 @@ export const keepIds = async (runner: QueryRunner): Promise<void> => {
   }
 };
 
-/** When the tables are made again: goes on where their ids had come to. */
+/** Restores the next task id and lease token after their tables are created again. */
 export const continueIds = async (runner: QueryRunner): Promise<void> => {
   if (!(await runner.hasTable(kept))) return;
   for (const { name, next_id } of keptIds.parse(await runner.query(`SELECT name, next_id FROM ${kept}`)))
