@@ -20,6 +20,9 @@ import type { TaskTransaction } from './task-transactions.js';
  *
  * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. It may therefore
  * lock its tasks after the leases that an exchange ends, and after a limited queue's rows of `breakers` and `rate_buckets`.
+ *
+ * An election is the other exception: it may lock a further member of a locked thread after the leases. Only a claim
+ * can hold that row, and a claim waits for no thread.
  */
 export const lockOrder = [
   'idempotency_keys',
@@ -35,6 +38,8 @@ export const lockOrder = [
   'breakers',
   'finished_tasks',
   'operation_tasks',
+  'error_group_folds',
+  'error_groups',
   'change_marks',
   'rate_buckets',
   'lanes',

@@ -5,12 +5,15 @@ import {
   newTask,
   type NewTaskInput,
   operationRequest,
+  queueConfiguration,
   restartRequest,
   scheduleConfiguration,
 } from '@spool/contracts';
 import { pino } from 'pino';
+import { z } from 'zod';
 import { changeTasks, failedOutcome } from '../../src/core/change-tasks.js';
 import { deleteDeadTasks } from '../../src/core/delete.js';
+import { ErrorGroupFolding } from '../../src/core/error-groups.js';
 import { loadLockedTasks, lockOrder } from '../../src/core/locked-tasks.js';
 import { LongPollQueues } from '../../src/core/long-poll-queue.js';
 import { Notifier } from '../../src/core/notifier.js';
@@ -20,6 +23,7 @@ import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transa
 import { Database, transactionKinds, type TransactionPurpose } from '../../src/database/database.js';
 import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
 import { DeadTasksService } from '../../src/dead-tasks/dead-tasks.service.js';
+import { ErrorGroupsService } from '../../src/dead-tasks/error-groups.service.js';
 import { Cursors } from '../../src/http/cursor.js';
 import { Redaction } from '../../src/http/redaction.js';
 import { PruneFinished } from '../../src/jobs/prune.js';
@@ -29,12 +33,15 @@ import { KeepaliveService } from '../../src/leases/keepalive.service.js';
 import { SettleService } from '../../src/leases/settle.service.js';
 import { Metrics } from '../../src/monitoring/metrics.js';
 import { OperationsService } from '../../src/operations/operations.service.js';
+import { QueueCountsService } from '../../src/queues/queue-counts.service.js';
+import { QueuesService } from '../../src/queues/queues.service.js';
 import { ScheduleRunsService } from '../../src/schedules/schedule-runs.service.js';
 import { SchedulesService } from '../../src/schedules/schedules.service.js';
 import { Shutdown } from '../../src/shutdown.js';
 import { lockDead } from '../../src/store/dead-tasks.js';
 import { threadKeyOf } from '../../src/store/threads.js';
 import { WorkersSeen } from '../../src/store/workers.js';
+import { TaskLogsService } from '../../src/task-logs/task-logs.service.js';
 import { EnqueueService } from '../../src/tasks/enqueue.service.js';
 import { TasksService } from '../../src/tasks/tasks.service.js';
 import { ThreadHoldsService } from '../../src/threads/thread-holds.service.js';
@@ -58,29 +65,89 @@ const tablesOfNewRows = [
   'operation_tasks',
 ];
 
-/** The tables whose rows a statement locks, of those that the order names. */
-const tablesLockedBy = (statement: string): LockedTable[] => {
-  const text = statement.replaceAll('`', '').replaceAll(/\s+/g, ' ').trim();
-  const [, insertedInto = ''] = /^INSERT INTO (\w+)/.exec(text) ?? [];
-  const locksInserted = !tablesOfNewRows.includes(insertedInto) || text.includes('ON DUPLICATE KEY UPDATE');
-  const locksRead = /^(UPDATE|DELETE)/.test(text) || /FOR UPDATE|FOR SHARE|LOCK IN SHARE MODE/.test(text);
-  const read = locksRead
-    ? [...text.matchAll(/(?:FROM|JOIN|^UPDATE) (\w+)/g)].map(([, table = '']) => table)
-    : [];
-  return [...(locksInserted ? [insertedInto] : []), ...read].filter(isOrdered);
+/** The tables that the order leaves out, each with the reason why its locks close no cycle. */
+const unorderedTables: Readonly<Record<string, string>> = {
+  awaited_endings: 'the lock of the task guards the row',
+  failed_attempts: 'the lock of the task guards the row',
+  task_logs: 'the lock of the task guards the row',
+  thread_holds: 'the lock of the thread guards the row, or that of a queue without live tasks',
+  operation_queues: 'the lock of the operation guards the row',
+  schedule_runs: 'the lock of the schedule guards the row',
+  error_group_changes: 'the lock of the dead task guards the row, and a fold skips locked rows',
+  error_group_hours: 'the lock of the fold guards the row',
+  error_group_threads: 'the lock of the fold guards the row',
+  transaction_marks: 'each row is new, with a random key',
 };
 
-/** The tables in the order in which statements first lock rows of them. */
-const firstLocksOf = (statements: readonly string[]): LockedTable[] => [
-  ...new Set(statements.flatMap(tablesLockedBy)),
-];
+interface RecordedStatement {
+  readonly text: string;
+  /** The ids, keys and names in its parameters. */
+  readonly keys: readonly string[];
+  /** The current members of the threads that it returned. */
+  readonly currentIds: string[];
+}
 
-const inOrder = (tables: readonly LockedTable[]): LockedTable[] =>
-  tables.toSorted((left, right) => lockOrder.indexOf(left) - lockOrder.indexOf(right));
+const keysOf = (parameter: unknown): string[] => {
+  if (Array.isArray(parameter)) return parameter.flatMap(keysOf);
+  if (Buffer.isBuffer(parameter)) return [parameter.toString('hex')];
+  return String(parameter).match(/\b\w+\b(?!":)/g) ?? [];
+};
+
+const statementOf = (text: string, parameters: readonly unknown[] = []): RecordedStatement => ({
+  text: text.replaceAll('`', '').replaceAll(/\s+/g, ' ').trim(),
+  keys: keysOf(parameters),
+  currentIds: [],
+});
+
+const lockingRead = /FOR UPDATE|FOR SHARE|LOCK IN SHARE MODE/;
+const lockingInsert = /ON DUPLICATE KEY UPDATE (\w+) = \1$/;
+
+/** The tables whose rows a statement locks. */
+const tablesLockedBy = ({ text }: RecordedStatement): string[] => {
+  const [, insertedInto] = /^INSERT INTO (\w+)/.exec(text) ?? [];
+  const locksInserted =
+    insertedInto !== undefined &&
+    (!tablesOfNewRows.includes(insertedInto) || text.includes('ON DUPLICATE KEY UPDATE'));
+  const read =
+    /^(UPDATE|DELETE)/.test(text) || lockingRead.test(text)
+      ? [...text.matchAll(/(?:FROM|JOIN|^UPDATE) ([a-z_]+)/g)].map(([, table = '']) => table)
+      : [];
+  return [...(locksInserted ? [insertedInto] : []), ...read];
+};
+
+/**
+ * The locks of a transaction that break the order. A statement may return to a table that the transaction has locked
+ * before: to write, or to lock again by keys that it holds. The lock of a thread counts for its current member.
+ */
+const violationsOf = (statements: readonly RecordedStatement[]): string[] => {
+  const violations: string[] = [];
+  const heldTables = new Set<LockedTable>();
+  const heldKeys = new Set<string>();
+  for (const statement of statements) {
+    const { text, keys, currentIds } = statement;
+    const isLock = lockingRead.test(text) || lockingInsert.test(text);
+    const locksNewRows = isLock && !keys.every((key) => heldKeys.has(key));
+    const isWaitFree = text.endsWith('SKIP LOCKED');
+    for (const table of tablesLockedBy(statement)) {
+      if (!isOrdered(table)) {
+        if (!(table in unorderedTables)) violations.push(`${table} has no place in the order: ${text}`);
+        continue;
+      }
+      const later = lockOrder.slice(lockOrder.indexOf(table) + 1).find((other) => heldTables.has(other));
+      if (later !== undefined && !isWaitFree && (locksNewRows || !heldTables.has(table)))
+        violations.push(`${table} after ${later}: ${text}`);
+      heldTables.add(table);
+    }
+    // A claim inserts the leases of the tasks that it has locked.
+    if (isWaitFree && heldTables.has('tasks')) heldTables.add('leases');
+    if (isLock) for (const key of [...keys, ...currentIds]) heldKeys.add(key);
+  }
+  return violations;
+};
 
 interface RecordedTransaction {
   readonly kind: TransactionPurpose['kind'];
-  readonly statements: string[];
+  readonly statements: RecordedStatement[];
 }
 
 /** A database that records the statements of each transaction, in the order in which they run. */
@@ -92,7 +159,7 @@ class RecordingDatabase extends Database {
     purpose: TransactionPurpose = { kind: 'other' },
   ): Promise<Result> {
     return super.write((sql) => {
-      const statements: string[] = [];
+      const statements: RecordedStatement[] = [];
       this.recorded.push({ kind: purpose.kind, statements });
       recordStatements(sql, statements);
       return work(sql);
@@ -100,17 +167,22 @@ class RecordingDatabase extends Database {
   }
 }
 
+const threadRows = z.array(z.object({ front_task_id: z.string() })).catch([]);
+
 /** Records what a session sends: statements that return rows, deferred ones, and those of its repositories. */
-const recordStatements = (session: Sql, statements: string[]): void => {
+const recordStatements = (session: Sql, statements: RecordedStatement[]): void => {
   if (!(session instanceof PipelinedSession)) throw new Error('The session is of another class.');
   const send = session.send.bind(session);
   const defer = session.defer.bind(session);
-  session.send = (statement, parameters) => {
-    statements.push(statement);
-    return send(statement, parameters);
+  session.send = async (statement, parameters) => {
+    const recorded = statementOf(statement, parameters);
+    statements.push(recorded);
+    const response = await send(statement, parameters);
+    recorded.currentIds.push(...threadRows.parse(response).map((row) => row.front_task_id));
+    return response;
   };
   session.defer = (statement, parameters) => {
-    statements.push(statement);
+    statements.push(statementOf(statement, parameters));
     defer(statement, parameters);
   };
 };
@@ -144,6 +216,9 @@ const connect = () => {
     scheduleRuns: new ScheduleRunsService(database, transactions, cursors),
     runSchedules: new RunSchedules(database, transactions, logger),
     prune: new PruneFinished(database, transactions),
+    queues: new QueuesService(database, new QueueCountsService(database), notifier, cursors),
+    logs: new TaskLogsService(database, transactions),
+    groups: new ErrorGroupsService(database, new ErrorGroupFolding(database), cursors),
   };
 };
 
@@ -214,10 +289,7 @@ const restart = (ids: readonly string[]) =>
   service.deadTasks.restart(restartRequest.parse({ ids: [...ids] }), audit);
 
 /** Work that runs each transition, by the kind of its transaction, with the tables that it must at least lock. */
-const transitions: Record<
-  Exclude<TransactionPurpose['kind'], 'other'>,
-  readonly [() => Promise<unknown>, ...LockedTable[]]
-> = {
+const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<unknown>, ...LockedTable[]]> = {
   enqueue: [
     async () => {
       await enqueue([{ threadId: 'a', dedupKey: 'once' }, { threadId: 'a' }, {}]);
@@ -237,7 +309,13 @@ const transitions: Record<
       const byType = dequeueRequest.parse({ workerId: 'worker', types: ['mail'] });
       await service.dequeues.dequeue('orders', byType, claimantOf());
       await dequeue(10);
+      for (const queue of ['limited', 'guarded']) {
+        await enqueue([{ limitKey: 'a' }, { limitKey: 'a' }, { threadId: queue }], queue);
+        await dequeue(10, queue);
+      }
     },
+    'breakers',
+    'rate_buckets',
     'tasks',
     'leases',
     'counters',
@@ -471,19 +549,41 @@ const transitions: Record<
     'finished_tasks',
     'counters',
   ],
+  other: [
+    async () => {
+      await enqueue([{ threadId: 'a' }]);
+      for (const { id, leaseToken } of await dequeue(1))
+        await service.logs.append(id, { leaseToken, lines: [{ level: 'info', message: 'working' }] }, audit);
+      await dieInThread(1);
+      for (const { group } of (await service.groups.list({ limit: 10 }, audit.caller)).items)
+        await service.groups.update(group, { status: 'resolved' }, audit);
+      const configuration = queueConfiguration.parse({ threadScope: 'queue', breaker: {} });
+      await service.queues.put('passing', configuration, { kind: 'none' }, audit);
+      await service.holds.hold({ queue: 'passing', threadId: 'a', reason: 'audit' }, audit);
+      await service.queues.pause('passing', null, audit);
+      await service.queues.setBreaker('passing', { state: 'open' }, audit);
+      await service.queues.delete('passing', audit);
+    },
+    'queues',
+    'threads',
+    'tasks',
+    'leases',
+    'breakers',
+    'error_group_folds',
+    'error_groups',
+    'change_marks',
+    'counters',
+  ],
 };
 
 describe('The order of locks', () => {
-  it.each(transactionKinds.filter((kind) => kind !== 'other'))('is kept by every %s', async (kind) => {
+  it.each(transactionKinds)('is kept by every %s', async (kind) => {
     const [run, ...locked] = transitions[kind];
     await run();
     const { recorded } = service.database;
-    for (const { statements } of recorded) {
-      const tables = firstLocksOf(statements);
-      expect(tables).toEqual(inOrder(tables));
-    }
+    expect(recorded.flatMap(({ statements }) => violationsOf(statements))).toEqual([]);
     const ofKind = recorded.filter((transaction) => transaction.kind === kind);
-    const touched = new Set(ofKind.flatMap(({ statements }) => firstLocksOf(statements)));
+    const touched = new Set(ofKind.flatMap(({ statements }) => statements.flatMap(tablesLockedBy)));
     expect([...touched]).toEqual(expect.arrayContaining(locked));
     await expectConsistent(store);
   });
@@ -506,9 +606,12 @@ describe('The order of locks', () => {
       ['UPDATE tasks SET attempt = 1', 'INSERT INTO threads VALUES (1) ON DUPLICATE KEY UPDATE size = size'],
     ],
     ['a task after the lease that is inserted', ['INSERT INTO leases VALUES ?', 'DELETE FROM tasks']],
-  ])('is broken by %s', (_, statements) => {
-    const tables = firstLocksOf(statements);
-    expect(tables).toHaveLength(2);
-    expect(tables).not.toEqual(inOrder(tables));
+    [
+      'a further task after the leases',
+      ['SELECT 1 FROM tasks FOR UPDATE', 'SELECT 1 FROM leases FOR UPDATE', 'SELECT 1 FROM tasks FOR UPDATE'],
+    ],
+    ['a table that it does not name', ['SELECT 1 FROM invoices FOR UPDATE']],
+  ])('is broken by %s', (_, texts) => {
+    expect(violationsOf(texts.map((text, key) => statementOf(text, [key])))).toHaveLength(1);
   });
 });
