@@ -2,6 +2,7 @@ export * from './breaker.js';
 export * from './deduplication.js';
 export * from './failure.js';
 export * from './forecast.js';
+export * from './hold.js';
 export * from './lease.js';
 export * from './limit.js';
 export * from './operation.js';

@@ -1,4 +1,4 @@
-import { compareTaskIds } from './schedule.js';
+import { compareMembers, compareTaskIds, type Member } from './schedule.js';
 
 /** An attempt of a member of a thread, past or to come. */
 export interface Turn {
@@ -27,3 +27,12 @@ export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   if (later.restartedFrom !== null) return { taskId: later.taskId, reason: 'restart' };
   return { taskId: later.taskId, reason: later.attempt > 1 ? 'backoff' : 'scheduled_at' };
 };
+
+/**
+ * Whether a member that was behind a dead task has completed since its death. This compares places in the thread,
+ * while {@link overtakeOf} compares arrivals.
+ */
+export const hasRunPast = (
+  dead: Member & { readonly diedAtMs: number },
+  completed: Member & { readonly endedAtMs: number },
+): boolean => completed.endedAtMs >= dead.diedAtMs && compareMembers(completed, dead) > 0;

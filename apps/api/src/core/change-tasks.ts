@@ -1,13 +1,14 @@
 import type { Backoff, DeadLetterRecord } from '@spool/contracts';
 import {
-  compareTaskIds,
   type DeadRoute,
   decideDeadRoute,
+  decideDeathHold,
   decideEligibleAtMs,
   decideFailure,
   decideForward,
   decideReturn,
   eligibleAtMsAfter,
+  overtakeOf,
   rankOf,
   type ReturnCause,
   type ThreadChange,
@@ -195,17 +196,9 @@ export const holdOfDeath = (
   death: { readonly id: string; readonly type: string | null; readonly group: string | null },
 ): HoldRecord | null => {
   const thread = locked.threads.get(task.threadKey ?? '');
-  if (thread === undefined || queueOf(locked, task).configuration.onDeath !== 'hold') return null;
-  return {
-    ...thread,
-    queueId: task.queueId,
-    reason: `task ${death.id} died${death.type === null ? '' : `: ${death.type}`}`,
-    heldBy: systemCaller.name,
-    heldAtMs: locked.nowMs,
-    untilMs: null,
-    deadTaskId: death.id,
-    group: death.group,
-  };
+  if (thread === undefined) return null;
+  const hold = decideDeathHold(queueOf(locked, task).configuration.onDeath, death, locked.nowMs);
+  return hold && { ...thread, ...hold, queueId: task.queueId, heldBy: systemCaller.name, group: death.group };
 };
 
 const holdsOfDeaths = (locked: LockedTasks, changes: readonly Change[]): HoldRecord[] =>
@@ -621,12 +614,14 @@ const recordStats = ({ transaction: { stats }, locked, changes }: Work): void =>
   }
 };
 
+/** The next member's `restartedFrom` is not read, so the metric leaves out overtakes of a restart. */
 const ranBeforeEarlierArrival = (
   { earliestOthers }: LockedTasks,
-  { id, threadKey, restartedFrom }: LockedTask,
+  { id, threadKey, attempt, restartedFrom }: LockedTask,
 ): boolean => {
   const next = earliestOthers.get(threadKey ?? '') ?? null;
-  return next !== null && restartedFrom === null && compareTaskIds(next.id, id) < 0;
+  const later = next && { taskId: next.id, attempt: next.attempt, restartedFrom: null };
+  return overtakeOf({ taskId: id, attempt, restartedFrom }, later) !== null;
 };
 
 const stepOf = (change: Exclude<Change, { kind: 'deleted' }>): Pick<TaskStep, 'kind' | 'outcome'> => {

@@ -1,4 +1,4 @@
-import { compareMembers } from '@spool/thread-engine';
+import { hasRunPast } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState } from './finished-tasks.js';
@@ -141,15 +141,6 @@ const selectCompletions = (queueCount: number): string =>
     ORDER BY finished_at DESC, id DESC LIMIT ?) found${index}
   STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = found${index}.id`,
   ).join(' UNION ALL');
-
-interface Completion {
-  readonly id: string;
-  readonly scheduledAtMs: number;
-  readonly endedAtMs: number;
-}
-
-const hasRunPast = (dead: SelectedTask, completed: Completion): boolean =>
-  completed.endedAtMs >= dead.diedAtMs && compareMembers(completed, dead) > 0;
 
 /** The number of tasks of these queues behind each dead one in its thread that completed after its death, by thread. */
 export const countRanPast = async (

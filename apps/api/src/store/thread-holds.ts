@@ -1,18 +1,15 @@
+import type { Hold } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { type Condition, deletionByKey, hexOrNull, keyValues, msOrNull, valuesOf, whereOf } from './sql.js';
 import type { ThreadIdentity } from './threads.js';
 
 /** The hold of a thread (R22). The lock of the thread guards it. */
-export interface HoldRecord extends ThreadIdentity {
+export interface HoldRecord extends ThreadIdentity, Hold {
   /** The queue under which it is listed, which a caller must cover to read or change it; 0 stands for all queues. */
   readonly queueId: number;
-  readonly reason: string;
   /** A caller's name. */
   readonly heldBy: string;
-  readonly heldAtMs: number;
-  readonly untilMs: number | null;
-  /** The task whose death holds the thread, and its error group (R23). */
-  readonly deadTaskId: string | null;
+  /** The error group of the task whose death holds the thread (R23). */
   readonly group: string | null;
 }
 

@@ -7,6 +7,7 @@ import type {
   ResolveRequest,
   ThreadReleaseRequest,
 } from '@spool/contracts';
+import { decideRequestedHold, hasExpired } from '@spool/thread-engine';
 import { type AuditContext, type Caller, requireSharedThreads, systemAuditContext } from '../auth/caller.js';
 import { deleteDeadTasks } from '../core/delete.js';
 import { lockForRestart, restartDead } from '../core/restart.js';
@@ -82,22 +83,12 @@ export class ThreadHoldsService {
   hold(request: ThreadName & HoldRequest, audit: AuditContext): Promise<HoldResult> {
     const { reason, until: untilMs = null } = request;
     return this.change(request, audit, (present, thread, nowMs) => {
-      if (untilMs !== null && untilMs <= nowMs) {
+      if (hasExpired({ untilMs }, nowMs)) {
         const message = `This has passed: it is ${isoTime(nowMs)}. Send a later time, or none.`;
         throw validationFailed([{ path: '/until', message }]);
       }
-      if (present !== null && present.deadTaskId !== null) return present;
-      // An operation knows a hold by its time: it must not end one that has replaced it (R28).
-      const heldAtMs = Math.max(nowMs, (present?.heldAtMs ?? 0) + 1);
-      return {
-        ...thread,
-        reason,
-        untilMs,
-        heldAtMs,
-        heldBy: audit.caller.name,
-        deadTaskId: null,
-        group: null,
-      };
+      const hold = decideRequestedHold(present, { reason, untilMs }, nowMs);
+      return hold === null ? present : { ...thread, ...hold, heldBy: audit.caller.name, group: null };
     });
   }
 
@@ -224,7 +215,7 @@ const resolveDeath = async (
 
 const expire = async (transaction: TaskTransaction, seen: readonly HoldRecord[]): Promise<void> => {
   const changes = await changeHolds(transaction, seen, (present, _thread, nowMs) =>
-    (present?.untilMs ?? Infinity) <= nowMs ? null : present,
+    present !== null && hasExpired(present, nowMs) ? null : present,
   );
   const ended = changes.flatMap((change) =>
     change.before !== null && change.after === null ? [{ thread: change.before, change }] : [],

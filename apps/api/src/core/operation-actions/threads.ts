@@ -1,3 +1,4 @@
+import { isSelectedHold, undoHold, undoRelease } from '@spool/thread-engine';
 import { lockDead } from '../../store/dead-tasks.js';
 import { readFinished } from '../../store/finished-tasks.js';
 import { type CoveredTask, noTaskId, storeUndone, type TaskOutcome } from '../../store/operation-tasks.js';
@@ -45,9 +46,8 @@ const outcomesOf = (decided: readonly Decided[], outcome: 'done' | 'deleted'): T
       : { ...outcomeOf(covered, outcome), previous: { hold } };
   });
 
-/** A hold that began after the creation of the operation is not the operation's to end (R28). */
 const isSelected = (hold: HoldRecord | null, { sinceMs, taskId }: CoveredTask): boolean =>
-  hold?.heldAtMs === sinceMs && (hold.deadTaskId ?? noTaskId) === taskId;
+  isSelectedHold(hold, { heldAtMs: sinceMs, deadTaskId: taskId === noTaskId ? null : taskId });
 
 const endSelected: HoldDecision<CoveredTask> = (present, covered) =>
   isSelected(present, covered) ? null : present;
@@ -72,9 +72,7 @@ const holding: Action = {
   },
   async undo(step, done) {
     const decided = await decideHolds(step, done, (present, { previous }) =>
-      present?.heldAtMs === previous?.hold?.heldAtMs && present?.reason === previous?.hold?.reason
-        ? null
-        : present,
+      undoHold(present, previous?.hold),
     );
     return storeUndone(step.transaction.sql, changedOf(decided));
   },
@@ -87,11 +85,12 @@ const release: Action = {
   async undo(step, done) {
     const { sql } = step.transaction;
     const finished = await readFinished(sql, taskIdsOf(done));
-    const decided = await decideHolds(step, done, (present, { previous, taskId }, nowMs) => {
-      const hold = previous?.hold ?? null;
-      const isOver = (hold?.untilMs ?? Infinity) <= nowMs || finished.get(taskId)?.state === 'RESTARTED';
-      return present ?? (isOver ? null : hold);
-    });
+    const decided = await decideHolds(step, done, (present, { previous, taskId }, nowMs) =>
+      undoRelease(present, previous?.hold, {
+        nowMs,
+        wasRestarted: finished.get(taskId)?.state === 'RESTARTED',
+      }),
+    );
     return storeUndone(sql, changedOf(decided));
   },
 };

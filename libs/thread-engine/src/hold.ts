@@ -1,0 +1,56 @@
+/** The part of a thread's hold that decisions depend on (R22). */
+export interface Hold {
+  readonly reason: string;
+  readonly heldAtMs: number;
+  readonly untilMs: number | null;
+  /** The task whose death holds the thread (R23). */
+  readonly deadTaskId: string | null;
+}
+
+/** Whether the time of a hold is over (R22). */
+export const hasExpired = ({ untilMs }: Pick<Hold, 'untilMs'>, nowMs: number): boolean =>
+  untilMs !== null && untilMs <= nowMs;
+
+/**
+ * The hold that a caller's request puts in place of the present one (R22); null if the hold of a death stays (R23).
+ * The new hold begins later than the replaced one, because an operation identifies a hold by its time (R28).
+ */
+export const decideRequestedHold = (
+  present: Hold | null,
+  { reason, untilMs }: Pick<Hold, 'reason' | 'untilMs'>,
+  nowMs: number,
+): Hold | null => {
+  if (present !== null && present.deadTaskId !== null) return null;
+  return { reason, untilMs, heldAtMs: Math.max(nowMs, (present?.heldAtMs ?? 0) + 1), deadTaskId: null };
+};
+
+/** The hold that a death puts in place of any other; null unless the task's queue asks for one (R23). */
+export const decideDeathHold = (
+  onDeath: 'advance' | 'hold',
+  { id, type }: { readonly id: string; readonly type: string | null },
+  nowMs: number,
+): Hold | null => {
+  if (onDeath !== 'hold') return null;
+  const reason = `task ${id} died${type === null ? '' : `: ${type}`}`;
+  return { reason, heldAtMs: nowMs, untilMs: null, deadTaskId: id };
+};
+
+/** Whether the present hold is the one that an operation selected. An operation ends no other hold (R28). */
+export const isSelectedHold = (
+  present: Hold | null,
+  selected: Pick<Hold, 'heldAtMs' | 'deadTaskId'>,
+): boolean => present?.heldAtMs === selected.heldAtMs && present.deadTaskId === selected.deadTaskId;
+
+/** The hold of a thread after the undo of a bulk hold, which ends only the hold that it `made` (R28). */
+export const undoHold = <Held extends Hold>(present: Held | null, made: Hold | undefined): Held | null =>
+  present?.heldAtMs === made?.heldAtMs && present?.reason === made?.reason ? null : present;
+
+/**
+ * The hold of a thread after the undo of a bulk release (R28). The `ended` hold returns, unless it has expired, its
+ * dead task was restarted, or the thread is held again.
+ */
+export const undoRelease = <Held extends Hold>(
+  present: Held | null,
+  ended: Held | undefined,
+  { nowMs, wasRestarted }: { readonly nowMs: number; readonly wasRestarted: boolean },
+): Held | null => present ?? (ended === undefined || hasExpired(ended, nowMs) || wasRestarted ? null : ended);
