@@ -105,7 +105,8 @@ export const withContext =
     try {
       const context = { client, url, output, signal: interruption.signal };
       // To TypeScript, a slice of a tuple is an array.
-      await run(context, ...(given.slice(0, -1) as unknown as Given));
+      const values: readonly unknown[] = given.slice(0, -1);
+      await run(context, ...(values as Given));
     } catch (error) {
       if (!(error instanceof SpoolConnectionError)) throw error;
       const message = `Spool cannot be reached at ${url}. Does it run there?`;

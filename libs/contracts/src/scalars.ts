@@ -119,6 +119,10 @@ export const taskId = decimalId('A task id').meta({
   examples: ['4812'],
 });
 
+/** Compares two task ids as numbers: negative when `left` is smaller. The engine imports nothing and has its own. */
+export const compareTaskIds = (left: string, right: string): number =>
+  left.length - right.length || Number(left > right) - Number(left < right);
+
 /** The token of one dequeue. It grows with every later dequeue of a thread, so it is a fencing token (R12). */
 export const leaseToken = decimalId('A lease token').meta({
   description: 'A lease token.',
@@ -353,6 +357,10 @@ export interface Page<Item> {
   readonly items: readonly Item[];
   readonly nextCursor: string | null;
 }
+
+/** Whether a parsed JSON value is an object, and not an array or null. */
+export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** A JSON text that {@link jsonText} has checked. It is stored and returned as it is, and never parsed again. */
 export type JsonText = string & { readonly __json: unique symbol };

@@ -1,4 +1,4 @@
-import type { Backoff, DeadLetterRecord } from '@spool/contracts';
+import type { DeadLetterRecord } from '@spool/contracts';
 import {
   type DeadRoute,
   decideDeadRoute,
@@ -31,7 +31,7 @@ import {
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { deleteTags } from '../store/task-tags.js';
-import { deleteTasks, readPayloads, type TaskUpdate, updateTasks } from '../store/tasks.js';
+import { deleteTasks, parseBackoff, readPayloads, type TaskUpdate, updateTasks } from '../store/tasks.js';
 import { type HoldRecord, storeHolds } from '../store/thread-holds.js';
 import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../store/threads.js';
 import { insertCopies, type TaskCopy } from './insert.js';
@@ -151,8 +151,7 @@ export interface FailedTask {
 export const failedOutcome = (locked: LockedTasks, task: LockedTask, failed: FailedTask): Outcome => {
   const { failure, retryable, retryAfterMs } = failed;
   const queue = queueOf(locked, task);
-  // The contract checked a task's own backoff when the task was enqueued.
-  const own = task.backoff === null ? null : (JSON.parse(task.backoff) as Backoff);
+  const own = parseBackoff(task.backoff);
   const decision = decideFailure({
     attempt: task.attempt,
     maxAttempts: task.maxAttempts,

@@ -1,6 +1,7 @@
 import { type DataSource, type EntityManager, QueryResult } from 'typeorm';
 import type { MysqlDriver } from 'typeorm/driver/mysql/MysqlDriver.js';
 import { MysqlQueryRunner } from 'typeorm/driver/mysql/MysqlQueryRunner.js';
+import { countWithin } from '../batches.js';
 import type { CommitMarker } from '../store/commit-markers.js';
 
 /** The result of a statement that changes rows. */
@@ -65,15 +66,7 @@ const bytesOf = (parameter: unknown): number => {
   return bytes;
 };
 
-/** How many of the statements, one at least, fit into a packet. */
-const countFitting = (queue: readonly QueuedStatement[]): number => {
-  let bytes = 0;
-  for (const [index, { statement, parameters }] of queue.entries()) {
-    bytes += statement.length + bytesOf(parameters);
-    if (bytes > packetBytes && index > 0) return index;
-  }
-  return queue.length;
-};
+const sizeOf = ({ statement, parameters }: QueuedStatement): number => statement.length + bytesOf(parameters);
 
 const changeOf = (header: unknown): Change => {
   // The driver's response to a statement that changes rows.
@@ -166,7 +159,10 @@ export class PipelinedSession implements Sql {
   }
 
   private nextPacket(): QueuedStatement[] {
-    return this.queue.splice(0, this.connection.isPipelined ? countFitting(this.queue) : 1);
+    return this.queue.splice(
+      0,
+      this.connection.isPipelined ? countWithin(this.queue, packetBytes, sizeOf) : 1,
+    );
   }
 
   private async sendPacket(packet: readonly QueuedStatement[]): Promise<void> {

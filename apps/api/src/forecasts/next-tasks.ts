@@ -1,5 +1,5 @@
 import { type LaterTask, limits, type NextTasks } from '@spool/contracts';
-import { compareMembers, comparePositions, rankOf, type ReadyPosition } from '@spool/thread-engine';
+import { compareMembers, comparePositions, phaseOf, rankOf, type ReadyPosition } from '@spool/thread-engine';
 import { Allowances } from '../core/allowances.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { toTaskSummaryResponse } from '../http/task-presenter.js';
@@ -98,8 +98,10 @@ export const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): 
   const whyNot = ({ threadKey, eligibleAtMs, attempt }: TaskRecord): Pick<LaterTask, 'reason' | 'at'> => {
     const hold = holds.get(threadKey ?? '');
     if (hold !== undefined) return { reason: 'thread_held', at: isoTimeOrNull(hold.untilMs) };
-    if (eligibleAtMs === null) return { reason: 'behind_in_thread', at: null };
-    return { reason: attempt > 0 ? 'backoff' : 'not_due', at: isoTimeOrNull(eligibleAtMs) };
+    // The task was not ready when it was found, even if its time has come since.
+    const phase = phaseOf({ isQueuePaused: false, eligibleAtMs, attempt, nowMs: -Infinity });
+    if (phase === 'waiting') return { reason: 'behind_in_thread', at: null };
+    return { reason: phase === 'backoff' ? 'backoff' : 'not_due', at: isoTimeOrNull(eligibleAtMs) };
   };
   return {
     items: allowed.map(toTaskSummaryResponse),

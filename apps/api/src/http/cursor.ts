@@ -124,9 +124,9 @@ export class ListPage<const Position extends readonly (string | number)[]> {
 
   private parse(cursor: string, shape: readonly CursorValue<string | number>[]): Position {
     const texts = this.source.cursors.open(this.source.scope, cursor) ?? [];
-    const position = shape.map((parse, index) => parse(texts[index] ?? ''));
+    const position: readonly unknown[] = shape.map((parse, index) => parse(texts[index] ?? ''));
     // The parsers of the shape make the members; a mapped type keeps no tuple.
-    if (texts.length === shape.length && !position.includes(null)) return position as unknown as Position;
+    if (texts.length === shape.length && !position.includes(null)) return position as Position;
     const message = 'This cursor is not from this list with these filters: start without one.';
     throw validationFailed([{ path: '/cursor', message }]);
   }

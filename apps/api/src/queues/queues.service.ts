@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isObject,
   type Page,
   type Queue,
   queueConfiguration,
@@ -304,9 +305,6 @@ export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatc
     breaker: breaker === undefined ? current.breaker : mergeLimits(current.breaker, breaker),
   });
 };
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** `limits`, `perKey`, `rate`. */
 const limitLevels = 3;

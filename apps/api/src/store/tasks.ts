@@ -219,11 +219,14 @@ export const deleteTasks = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(...deleteTasksById(ids));
 };
 
+/** Parses the column `backoff`, which the contract checked when the task was enqueued. */
+export const parseBackoff = (text: string | null): Backoff | null =>
+  text === null ? null : (JSON.parse(text) as Backoff);
+
 /** A live task's own backoff; null when its queue's applies. */
 export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | null> => {
   const [row] = await sql.rows<{ backoff: string | null }>(selectOwnBackoff, [id]);
-  // It was checked by the contract when the task was enqueued.
-  return row === undefined || row.backoff === null ? null : (JSON.parse(row.backoff) as Backoff);
+  return parseBackoff(row?.backoff ?? null);
 };
 
 /** The row of a task to be inserted. */

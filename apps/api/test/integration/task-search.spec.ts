@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { pageOf, type Problem, type SavedView, suggestions, taskSummary } from '@spool/contracts';
+import { pageOf, type Problem, type SavedView, suggestions, taskPhase, taskSummary } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import {
   type DeadTaskPosition,
@@ -74,6 +74,30 @@ describe('A list of tasks', () => {
     for (const [query, ids] of Object.entries(expected)) {
       expect([query, await allIds(query, 1)]).toEqual([query, ids]);
       expect([query, await allIds(query, 200)]).toEqual([query, ids]);
+    }
+  });
+
+  it('finds each task under the phase that the engine gives it, and under no other', async () => {
+    const [queue, paused, threadId] = [freshName('queue'), freshName('paused'), freshName('thread')];
+    await calls.putQueue(queue, { backoff: { type: 'fixed', initialMs: 600_000 } });
+    await calls.putQueue(paused);
+    await spool.call('POST', `/v1/queues/${paused}/pause`, {});
+    const failed = await calls.enqueue(queue, {});
+    await calls.fail(await calls.dequeue(queue));
+    const tasks = [{ threadId }, { threadId }, { delayMs: 600_000 }];
+    const made = [
+      failed,
+      ...(await calls.enqueueBatch(queue, tasks)),
+      ...(await calls.enqueueBatch(paused, tasks)),
+    ];
+    const read = await Promise.all(made.map(({ id }) => calls.task(id)));
+    expect(new Set(read.map(({ phase }) => phase))).toEqual(new Set(taskPhase.options));
+    for (const phase of taskPhase.options) {
+      const found = await Promise.all(
+        [paused, queue].map((name) => allIds(`queue=${name}&phase=${phase}`, 200)),
+      );
+      const expected = read.filter((task) => task.phase === phase).map(({ id }) => id);
+      expect([phase, found.flat()]).toEqual([phase, newestFirst(expected)]);
     }
   });
 

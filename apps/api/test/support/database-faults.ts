@@ -1,4 +1,3 @@
-import { EventEmitter } from 'node:events';
 import { createConnection } from 'mysql2/promise';
 import { Notifier } from '../../src/core/notifier.js';
 import {
@@ -10,19 +9,28 @@ import type { Database, TransactionPurpose } from '../../src/database/database.j
 import { until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 
-const poolOf = ({ dataSource }: Database): EventEmitter => {
-  const pool: unknown = Reflect.get(dataSource.driver, 'pool');
-  if (!(pool instanceof EventEmitter)) throw new Error('The driver has no pool.');
-  return pool;
-};
-
 interface Queryable {
   query(...given: [statement: string | object, ...rest: unknown[]]): unknown;
 }
 
+/** Calls `listener` with a connection whenever a replica borrows it. */
+const onEveryUse = ({ dataSource }: Database, listener: (connection: Queryable) => void): void => {
+  const createQueryRunner = dataSource.createQueryRunner.bind(dataSource);
+  dataSource.createQueryRunner = (mode) => {
+    const runner = createQueryRunner(mode);
+    const connect: () => Promise<Queryable> = runner.connect.bind(runner);
+    runner.connect = async () => {
+      const connection = await connect();
+      listener(connection);
+      return connection;
+    };
+    return runner;
+  };
+};
+
 /** Runs a statement on every connection of a replica before each use. */
 export const prepareEveryUse = (database: Database, statement: string): void => {
-  poolOf(database).on('acquire', (connection: Queryable) => void connection.query(statement));
+  onEveryUse(database, (connection) => void connection.query(statement));
 };
 
 /** Takes all connections of a replica at once, and releases them. Never resolves when one is missing. */
@@ -45,7 +53,7 @@ const textOf = (statement: string | object): string =>
 export const countStatements = (database: Database, pattern = /^/): (() => number) => {
   let count = 0;
   const seen = new WeakSet<object>();
-  poolOf(database).on('acquire', (connection: Queryable) => {
+  onEveryUse(database, (connection) => {
     if (seen.has(connection)) return;
     seen.add(connection);
     const query = connection.query.bind(connection);

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
-import { issueMessage, newTask, type NewTaskInput } from '@spool/contracts';
+import { isObject, issueMessage, newTask, type NewTaskInput } from '@spool/contracts';
 import { messageOf, usageError } from '../errors.js';
 
 /** An input and the number of its bytes that were read. */
@@ -168,9 +168,6 @@ export interface ItemFormat {
 export type ParsedTask =
   | { readonly number: number; readonly task: NewTaskInput; readonly bytes: number }
   | { readonly number: number; readonly issue: string };
-
-const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Parses an item and validates it as the service does. */
 export const parseTask = ({ number, text }: InputItem, format: ItemFormat): ParsedTask => {

@@ -1,10 +1,11 @@
-import type {
-  Queue,
-  QueueConfiguration,
-  QueueDetail,
-  QueueLimits,
-  QueuePatch,
-  UnhandledType,
+import {
+  isObject,
+  type Queue,
+  type QueueConfiguration,
+  type QueueDetail,
+  type QueueLimits,
+  type QueuePatch,
+  type UnhandledType,
 } from '@spool/contracts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import {
@@ -104,9 +105,6 @@ const withQueueOptions = (command: Command): Command =>
     .option('--description <text>', 'the purpose of the queue');
 
 type Settings = Record<string, unknown>;
-
-const isObject = (value: unknown): value is Settings =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const readConfig = async (file: string | undefined): Promise<Settings> => {
   if (file === undefined) return {};

@@ -1,4 +1,5 @@
 import {
+  isObject,
   issueMessage,
   type Schedule,
   scheduleConfiguration,
@@ -26,9 +27,6 @@ export interface ScheduleChange {
   /** The settings that differ, before and after. */
   readonly settings: readonly { readonly name: string; readonly before: unknown; readonly after: unknown }[];
 }
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
  * Reads the schedules of a YAML text: `schedules` has the configuration of each under its name. Throws a usage error that

@@ -1,4 +1,4 @@
-import { limits, type DeadTask, type TaskSummary } from '@spool/contracts';
+import { compareTaskIds, limits, type DeadTask, type TaskSummary } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { subcommand } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
@@ -77,7 +77,7 @@ export class TaskComparison {
     return tasks.flatMap((task) => {
       const known = before.get(task.id);
       // An older task is no arrival: it is listed because newer ones were deleted.
-      if (known === undefined && oldest !== undefined && BigInt(task.id) < BigInt(oldest)) return [];
+      if (known === undefined && oldest !== undefined && compareTaskIds(task.id, oldest) < 0) return [];
       const what = changeOf(task, known);
       return what === null ? [] : [{ at: timeOf(what, task, seenAt), what, task }];
     });

@@ -1,4 +1,12 @@
-import type { Cause, DeadTask, FailureForecast, NextStep, TaskSummary, ThreadRun } from '@spool/contracts';
+import {
+  type Cause,
+  compareTaskIds,
+  type DeadTask,
+  type FailureForecast,
+  type NextStep,
+  type TaskSummary,
+  type ThreadRun,
+} from '@spool/contracts';
 import type { MemberRow } from '../../api/threads.js';
 import { formatPreciseDuration, formatRelativeTime, formatTime, formatTimeOfDay } from '../../format.js';
 import { describeLimit } from '../tasks/explanation.js';
@@ -187,9 +195,6 @@ const memberRow = ({ member, key }: MemberRow, index: number): ThreadTaskRow =>
     ? { kind: 'hidden', key, position: index + 1 }
     : { kind: 'member', key, position: index + 1, task: member };
 
-const byId = (left: DeadTask, right: DeadTask): number =>
-  left.id.length - right.id.length || (left.id < right.id ? -1 : 1);
-
 interface ThreadFacts {
   readonly nowMs: number;
   /** Whether all members are loaded. */
@@ -220,7 +225,7 @@ export const threadTaskRows = (
   const at = firstFuture < 0 ? rows.length : firstFuture;
   const others = dead
     .filter(({ id }) => id !== holdingId)
-    .sort(byId)
+    .sort((left, right) => compareTaskIds(left.id, right.id))
     .map(deadRow);
   return [...front, ...rows.slice(0, at), ...others, ...rows.slice(at)];
 };
