@@ -47,7 +47,7 @@ type OutputOf<Schema> = Schema extends z.ZodType ? z.output<Schema> : undefined;
 export type AnswerOf<Called extends Route> = OutputOf<Called['responses'][keyof Called['responses']]>;
 
 /** The call of a list: `await` gives one page, `for await` the items of that page and of all later ones. */
-export interface PagePromise<Answer, Item> extends Promise<Answer>, AsyncIterable<Item> {}
+export interface PagePromise<Result, Item> extends Promise<Result>, AsyncIterable<Item> {}
 
 type PromiseOf<Called extends Route> = [Called['method'], AnswerOf<Called>] extends ['GET', Page<infer Item>]
   ? PagePromise<AnswerOf<Called>, Item>
@@ -136,11 +136,11 @@ const bodyTextOf = (route: Route, body: unknown): string | null => {
 };
 
 async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Promise<unknown>) {
-  for (let answer = first; ;) {
-    const { items, nextCursor } = (await answer) as Page<unknown>;
+  for (let result = first; ;) {
+    const { items, nextCursor } = (await result) as Page<unknown>;
     yield* items;
     if (nextCursor === null) return;
-    answer = pageAt(nextCursor);
+    result = pageAt(nextCursor);
   }
 }
 
@@ -228,11 +228,11 @@ export class Transport {
     options?: CallOptions,
   ): PromiseOf<Called>;
   call(route: Route, request: UntypedRequest, options: CallOptions = {}): Promise<unknown> {
-    const answer = this.#withMiddleware(route, request, options);
-    if (route.method !== 'GET') return answer;
+    const result = this.#withMiddleware(route, request, options);
+    if (route.method !== 'GET') return result;
     const pageAt = (cursor: string) =>
       this.#withMiddleware(route, { ...request, query: { ...request.query, cursor } }, options);
-    return Object.assign(answer, { [Symbol.asyncIterator]: () => itemsOf(answer, pageAt) });
+    return Object.assign(result, { [Symbol.asyncIterator]: () => itemsOf(result, pageAt) });
   }
 
   async #withMiddleware(route: Route, request: UntypedRequest, options: CallOptions): Promise<unknown> {

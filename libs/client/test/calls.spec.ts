@@ -15,7 +15,7 @@ beforeAll(async () => {
 
 beforeEach(() => {
   server.requests.length = 0;
-  server.answerWith(json(200, { items: [], nextCursor: null }));
+  server.respondWith(json(200, { items: [], nextCursor: null }));
 });
 
 afterAll(() => server.stop());
@@ -174,7 +174,7 @@ describe('Addresses', () => {
     'find the thread id %p, which no path can carry, through the list',
     async (threadId) => {
       const summary = { threadId, queue: null, size: 1, inProgress: null, head: null };
-      server.answerWith(json(200, { items: [summary], nextCursor: null }));
+      server.respondWith(json(200, { items: [summary], nextCursor: null }));
 
       expect(await client.threads.get(threadId)).toEqual(summary);
       expect(server.lastRequest().url).toBe(`/v1/threads?threadId=${threadId}`);

@@ -25,13 +25,13 @@ const problem = {
 describe('Responses', () => {
   it('are returned with numbers and keys unchanged', async () => {
     const task = { id: '9007199254740993', payload: { __proto__x: 1, constructor: [1e-7, null] } };
-    server.answerWith(json(200, task));
+    server.respondWith(json(200, task));
 
     expect(await client.tasks.get('9007199254740993')).toEqual(task);
   });
 
   it('without a body are undefined', async () => {
-    server.answerWith(json(204, undefined));
+    server.respondWith(json(204, undefined));
 
     expect(await client.tasks.delete('1')).toBeUndefined();
   });
@@ -39,7 +39,7 @@ describe('Responses', () => {
 
 describe('Refused calls', () => {
   it('reject with a SpoolProblem that has the members of the document', async () => {
-    server.answerWith(json(400, problem, { 'content-type': 'application/problem+json' }));
+    server.respondWith(json(400, problem, { 'content-type': 'application/problem+json' }));
 
     const { type: _, ...members } = problem;
     const refused = {
@@ -57,14 +57,14 @@ describe('Refused calls', () => {
 
   it('have a Retry-After in seconds as milliseconds', async () => {
     const shed = { ...problem, status: 503, code: 'unavailable' };
-    server.answerWith(json(503, shed, { 'retry-after': '2' }));
+    server.respondWith(json(503, shed, { 'retry-after': '2' }));
 
     await expect(client.queues.list()).rejects.toMatchObject({ code: 'unavailable', retryAfterMs: 2_000 });
   });
 
   it('have a Retry-After of a date as milliseconds', async () => {
     const date = new Date(Date.now() + 60_000).toUTCString();
-    server.answerWith(json(503, problem, { 'retry-after': date }));
+    server.respondWith(json(503, problem, { 'retry-after': date }));
 
     const retryAfterMs = await client.queues.list().then(
       () => null,
@@ -80,7 +80,7 @@ describe('Refused calls', () => {
     ['other JSON', '{"error":"nope"}'],
     ['empty', ''],
   ])('keep the status of a response that is %s', async (_, text) => {
-    server.answerWith((response) => {
+    server.respondWith((response) => {
       response.writeHead(502, { 'content-type': 'text/html', 'x-request-id': 'edge-7' });
       response.end(text);
     });
@@ -93,7 +93,7 @@ describe('Refused calls', () => {
   });
 
   it('keep the detail of an unknown code', async () => {
-    server.answerWith(json(409, { ...problem, status: 409, code: 'from_the_future', detail: 'Later.' }));
+    server.respondWith(json(409, { ...problem, status: 409, code: 'from_the_future', detail: 'Later.' }));
 
     await expect(client.queues.list()).rejects.toMatchObject({ code: 'unexpected_answer', detail: 'Later.' });
   });
@@ -101,7 +101,7 @@ describe('Refused calls', () => {
 
 describe('Calls without a response', () => {
   it('end at their timeout', async () => {
-    server.answerWith(() => undefined);
+    server.respondWith(() => undefined);
 
     const call = client.tasks.get('1', { timeoutMs: 20 });
 
@@ -110,13 +110,13 @@ describe('Calls without a response', () => {
   });
 
   it('end at their timeout after an incomplete response', async () => {
-    server.answerWith((response) => void response.writeHead(200).write('{"items":'));
+    server.respondWith((response) => void response.writeHead(200).write('{"items":'));
 
     await expect(client.tasks.get('1', { timeoutMs: 20 })).rejects.toBeInstanceOf(SpoolTimeoutError);
   });
 
   it('add the wait of a long poll to the timeout', async () => {
-    server.answerWith(
+    server.respondWith(
       (response) => void setTimeout(() => json(200, { tasks: [] })(response, server.lastRequest()), 60),
     );
 
@@ -128,7 +128,7 @@ describe('Calls without a response', () => {
   it('end with the reason of the caller’s signal, and close the connection', async () => {
     const controller = new AbortController();
     const closed = new Promise<void>((resolve) => {
-      server.answerWith((response) => {
+      server.respondWith((response) => {
         response.on('close', resolve);
         controller.abort(new Error('The worker stops.'));
       });
@@ -153,7 +153,7 @@ describe('Calls without a response', () => {
     const { signal } = new AbortController();
     const added = jest.spyOn(signal, 'addEventListener');
     const removed = jest.spyOn(signal, 'removeEventListener');
-    server.answerWith(json(200, {}));
+    server.respondWith(json(200, {}));
 
     await client.queues.get('orders', { signal });
 

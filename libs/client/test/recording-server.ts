@@ -40,7 +40,7 @@ export const startRecordingServer = async () => {
   return {
     url: `http://127.0.0.1:${address.port}`,
     requests,
-    answerWith: (next: Reply): void => void (reply = next),
+    respondWith: (next: Reply): void => void (reply = next),
     lastRequest: (): RecordedRequest => {
       const last = requests.at(-1);
       if (last === undefined) throw new Error('No request came.');

@@ -34,7 +34,7 @@ const succeed = json(200, { items: [], nextCursor: null, results: [] });
 /** Responds with each reply in turn, and then always with the last one. */
 const answerInTurn = (...replies: [Reply, ...Reply[]]): void => {
   let asked = 0;
-  server.answerWith((response, request) => {
+  server.respondWith((response, request) => {
     const reply = replies[asked] ?? replies.at(-1);
     asked += 1;
     reply?.(response, request);
@@ -191,7 +191,7 @@ describe('Connections', () => {
     const callsAtOnce = 100;
     const waiting: (() => void)[] = [];
     const connections = new Set<unknown>();
-    server.answerWith((response, request) => {
+    server.respondWith((response, request) => {
       connections.add(response.socket);
       waiting.push(() => succeed(response, request));
       if (waiting.length === callsAtOnce) for (const answer of waiting.splice(0)) answer();

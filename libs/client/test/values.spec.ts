@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   server.requests.length = 0;
-  server.answerWith(json(200, {}));
+  server.respondWith(json(200, {}));
 });
 afterAll(() => server.stop());
 
@@ -74,7 +74,7 @@ describe('A time', () => {
   });
 
   it('of a response becomes a Date on request, except in a payload', async () => {
-    server.answerWith(
+    server.respondWith(
       json(200, {
         enqueuedAt: time,
         payload: { paidAt: time },
@@ -97,7 +97,7 @@ describe('A list', () => {
       { items: [], nextCursor: 'b' },
       { items: [{ id: '1' }], nextCursor: null },
     ];
-    server.answerWith((response, request) => json(200, pages.shift())(response, request));
+    server.respondWith((response, request) => json(200, pages.shift())(response, request));
     const ids: string[] = [];
     for await (const task of client.tasks.list({ queue: 'orders' })) ids.push(task.id);
     expect(ids).toEqual(['3', '2', '1']);

@@ -45,7 +45,7 @@ const serve = (
   queue = json(200, { keepaliveTimeoutMs: 60_000 }),
 ): void => {
   let rest = [...ids];
-  server.answerWith((response, request: RecordedRequest) => {
+  server.respondWith((response, request: RecordedRequest) => {
     const { method, url } = request;
     if (method === 'GET') return queue(response, request);
     if (url.endsWith('/exchange')) return exchange(request.body as ExchangeBody)(response, request);
@@ -184,7 +184,7 @@ describe('The start of a worker', () => {
     [403, 'forbidden'],
     [404, 'queue_not_found'],
   ])('rejects after a %p, and the worker stops', async (status, code) => {
-    server.answerWith(problem(status, code));
+    server.respondWith(problem(status, code));
     for (const more of [{}, { keepaliveTimeoutMs: 5_000 }]) {
       const refused = new Worker({ url: server.url, queue: 'orders', handlers: () => undefined, ...more });
       await expect(refused.start()).rejects.toMatchObject({ code });
@@ -199,7 +199,7 @@ describe('The start of a worker', () => {
       problem(401, 'unauthenticated'),
       problem(401, 'unauthenticated'),
     ];
-    server.answerWith((response, request) => replies.shift()?.(response, request));
+    server.respondWith((response, request) => replies.shift()?.(response, request));
     const running = start(undefined, { keepaliveTimeoutMs: 60_000 });
     await Promise.all([running.start(), untilEmitted(running, 'error', 3)]);
     expect(server.requests.slice(0, 3).map(({ body }) => body)).toMatchObject([
@@ -287,7 +287,7 @@ describe('A handler that ignores its signal', () => {
   it('keeps its slot until it returns, and is reported', async () => {
     const exchanges: unknown[] = [];
     let left = ['1', '2', '3'];
-    server.answerWith((response, request) => {
+    server.respondWith((response, request) => {
       const { method, url, body } = request;
       if (method === 'GET') return json(200, { keepaliveTimeoutMs: 60_000 })(response, request);
       if (url.endsWith('/exchange')) {
@@ -320,7 +320,7 @@ describe('A handler that ignores its signal', () => {
     const ofThread = (id: string) => ({ ...leased(id), threadId: 'account-9' });
     const next = [ofThread('2'), { ...leased('3'), type: 'quick' }];
     let answerPoll: () => void = () => undefined;
-    server.answerWith((response, request) => {
+    server.respondWith((response, request) => {
       const { method, url, body } = request;
       if (method === 'GET') return json(200, { keepaliveTimeoutMs: 60_000 })(response, request);
       if (url.endsWith('/exchange')) {

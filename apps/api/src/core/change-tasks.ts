@@ -26,7 +26,7 @@ import {
   type CountKind,
   readRestartedFrom,
   storeOutcomes,
-  type TaskOutcome,
+  type SubjectOutcome,
 } from '../store/operation-tasks.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
@@ -487,7 +487,7 @@ const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> 
     transaction.sql,
     endings.flatMap(({ task }) => task.restartedFrom ?? []),
   );
-  const outcomes: TaskOutcome[] = [];
+  const outcomes: SubjectOutcome[] = [];
   for (const ending of endings) {
     const covered = restarted.get(ending.id);
     if (covered === undefined) continue;

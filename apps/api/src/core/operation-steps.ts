@@ -15,7 +15,7 @@ import {
   readProcessedBelow,
   storeOutcomes,
   type SummedCounts,
-  type TaskOutcome,
+  type SubjectOutcome,
 } from '../store/operation-tasks.js';
 import {
   lockOperationUnlessBusy,
@@ -148,7 +148,7 @@ const saveOperation = (
 /** Stores outcomes, and counts the failures by their code. */
 const recordOutcomes = (
   { sql, operationCounts }: TaskTransaction,
-  outcomes: readonly TaskOutcome[],
+  outcomes: readonly SubjectOutcome[],
 ): StepCounts => {
   storeOutcomes(sql, outcomes);
   let failed = 0;

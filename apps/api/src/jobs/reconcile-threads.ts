@@ -58,18 +58,21 @@ export class ReconcileThreads implements Job {
   }
 
   /** Repairs one inconsistency; its failure is logged and does not stop the walk. */
-  private async repair(suspect: Inconsistency): Promise<number> {
+  private async repair(inconsistency: Inconsistency): Promise<number> {
     try {
       const kinds = await this.transactions.run({ kind: 'repair' }, (transaction) =>
-        repair(transaction, suspect),
+        repair(transaction, inconsistency),
       );
       for (const kind of kinds) {
         this.repairs.inc({ kind });
-        this.logger.warn({ kind, suspect }, 'rows contradicted each other and were repaired');
+        this.logger.warn({ kind, suspect: inconsistency }, 'rows contradicted each other and were repaired');
       }
       return kinds.length;
     } catch (error) {
-      this.logger.error({ err: error, suspect }, 'rows contradict each other and could not be repaired');
+      this.logger.error(
+        { err: error, suspect: inconsistency },
+        'rows contradict each other and could not be repaired',
+      );
       return 0;
     }
   }

@@ -190,7 +190,7 @@ export class CoveredTask {
 }
 
 /** The outcome of a covered task, to be stored. */
-export type TaskOutcome = Pick<
+export type SubjectOutcome = Pick<
   CoveredTask,
   'operationId' | 'place' | 'outcome' | 'code' | 'newId' | 'newGroup'
 > & { readonly previous?: PreviousValue };
@@ -307,7 +307,7 @@ export const selectOperationTasks = async (
 };
 
 /** Stores the outcomes of covered tasks. */
-export const storeOutcomes = (sql: Sql, outcomes: readonly TaskOutcome[]): void => {
+export const storeOutcomes = (sql: Sql, outcomes: readonly SubjectOutcome[]): void => {
   if (outcomes.length === 0) return;
   const rows = outcomes
     .toSorted(

@@ -33,9 +33,9 @@ describe('The program that checks the rows', () => {
     expect(await check(store.databaseUrl)).toEqual({ code: 0, stdout: sound, stderr: '' });
 
     await store.byHand('UPDATE tasks SET ready_at = NULL WHERE id = ?', [id]);
-    const damaged = await check(store.databaseUrl, '--json');
-    expect(damaged.code).toBe(1);
-    expect(JSON.parse(damaged.stdout)).toEqual({
+    const corrupted = await check(store.databaseUrl, '--json');
+    expect(corrupted.code).toBe(1);
+    expect(JSON.parse(corrupted.stdout)).toEqual({
       contradictions: [
         expect.stringMatching(
           new RegExp(`^Nobody runs in thread \\w+, but its head, task ${id}, is not offered.$`),

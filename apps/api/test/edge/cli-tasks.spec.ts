@@ -281,8 +281,8 @@ describe('The command line: enqueue', () => {
       ),
     });
     const { stderr } = await cli.run(['enqueue', 'going', '--keep-going', '--json'], 'nonsense\n');
-    const [flaw = '', summary = ''] = stderr.split('\n');
-    expect(JSON.parse(flaw).error.message).toMatch(/^line 1: It is no JSON: /);
+    const [issue = '', summary = ''] = stderr.split('\n');
+    expect(JSON.parse(issue).error.message).toMatch(/^line 1: It is no JSON: /);
     expect(JSON.parse(summary).error.message).toBe('1 of them are bad and were left out.');
     expect(await payloadsIn('going')).toEqual(numbers(1, 5));
   });
@@ -300,12 +300,12 @@ describe('The command line: enqueue', () => {
     ).stdout.split('\n');
     expect(JSON.parse(first ?? '')).toMatchObject({ tasks: 2, deduplicated: 0 });
     expect(JSON.parse(second ?? '')).toEqual({ ...JSON.parse(first ?? ''), deduplicated: 2 });
-    const flawed = await cli.run(
+    const invalid = await cli.run(
       ['enqueue', 'whole', '--tasks'],
       '{"payload":1}\n{"payload":2,"delay":1}\n[3]\n',
     );
-    expect(flawed).toMatchObject({ code: 2, stderr: expect.stringContaining('line 2: ') });
-    expect(flawed.stderr).toContain('delay');
+    expect(invalid).toMatchObject({ code: 2, stderr: expect.stringContaining('line 2: ') });
+    expect(invalid.stderr).toContain('delay');
   });
 
   it('prints the line numbers of rejected tasks', async () => {

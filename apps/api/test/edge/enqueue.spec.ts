@@ -36,8 +36,8 @@ describe('A payload', () => {
     expect(await refusalOf(queue, { payload })).toEqual(tooLargeAt('/payload'));
     const batch = { tasks: [{ payload: 1 }, { payload }] };
     expect(await refusalOf(queue, batch, 'tasks/batch')).toEqual(tooLargeAt('/tasks/1/payload'));
-    const twoFlaws = { payload, maxAttempts: 0 };
-    expect(await refusalOf(queue, twoFlaws)).toEqual(invalidAt('/payload', '/maxAttempts'));
+    const twoIssues = { payload, maxAttempts: 0 };
+    expect(await refusalOf(queue, twoIssues)).toEqual(invalidAt('/payload', '/maxAttempts'));
     await expectNothingIn(queue);
   });
 
@@ -239,12 +239,15 @@ describe('A batch', () => {
       { backoff: { initialMs: 10, maxMs: 5 } },
       '/tasks/1/backoff/maxMs',
     ],
-  ])('T33: with %s in one task is refused with its index, and nothing is inserted', async (_, flaw, path) => {
-    const queue = await tasks.makeQueue();
-    const batch = { tasks: [{ payload: 0, threadId: 'a' }, { payload: 1, ...flaw }, { payload: 2 }] };
-    expect(await refusalOf(queue, batch, 'tasks/batch')).toEqual(invalidAt(path));
-    await expectNothingIn(queue);
-  });
+  ])(
+    'T33: with %s in one task is refused with its index, and nothing is inserted',
+    async (_, invalid, path) => {
+      const queue = await tasks.makeQueue();
+      const batch = { tasks: [{ payload: 0, threadId: 'a' }, { payload: 1, ...invalid }, { payload: 2 }] };
+      expect(await refusalOf(queue, batch, 'tasks/batch')).toEqual(invalidAt(path));
+      await expectNothingIn(queue);
+    },
+  );
 
   it('T33: with a task without a payload is refused with its index', async () => {
     const queue = await tasks.makeQueue();

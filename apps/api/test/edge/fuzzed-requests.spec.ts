@@ -72,12 +72,12 @@ const forgeriesOf = (cursor: string): string[] => {
     spool.application.app.get(Cursors).seal(scope, forged),
   );
   const bytes = Buffer.from(cursor, 'base64url');
-  const damaged = [0, bytes.length >> 1, bytes.length - 1].map((place) => {
+  const corrupted = [0, bytes.length >> 1, bytes.length - 1].map((place) => {
     const copy = Buffer.from(bytes);
     copy.writeUInt8(copy.readUInt8(place) ^ 1, place);
     return copy.toString('base64url');
   });
-  return [...written, ...damaged, cursor.slice(0, 20), cursor.slice(4), `${cursor}AAAA`];
+  return [...written, ...corrupted, cursor.slice(0, 20), cursor.slice(4), `${cursor}AAAA`];
 };
 
 describe('No address gets a 500', () => {

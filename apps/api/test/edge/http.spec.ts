@@ -221,7 +221,7 @@ const tasks = new TaskCalls(spool.call);
 describe('A displayed name', () => {
   const refused = async (path: string, body: object) => {
     const { status, body: problem } = await spool.call<Problem>('POST', path, body);
-    return [status, problem.code, problem.errors?.map((flaw) => flaw.path)];
+    return [status, problem.code, problem.errors?.map((issue) => issue.path)];
   };
 
   it.each(['ann\u202Enimda', 'ann\u2067', 'a\u001b[2J', 'a\ud800'])(

@@ -7,7 +7,7 @@ import { eventually, until } from '../support/eventually.js';
 import { startFaultyReplica, type FaultyReplica } from '../support/replicas.js';
 import { monitoringFolder, promtool, startPrometheus, type Prometheus } from '../support/prometheus.js';
 import { startSpool, type TestSpool } from '../support/spool.js';
-import { readAnswer, repeat, TaskCalls } from '../support/task-calls.js';
+import { parseResponse, repeat, TaskCalls } from '../support/task-calls.js';
 
 const repository = new URL('../../../../', import.meta.url);
 const dashboardFile = new URL('docker/grafana/dashboards/spool.json', repository);
@@ -37,7 +37,7 @@ beforeAll(async () => {
     queues: ['*'],
   });
   const targets = [spool.url, slowReplica.url];
-  prometheus = await startPrometheus(targets, readAnswer(createdApiKey, 201, created).key);
+  prometheus = await startPrometheus(targets, parseResponse(createdApiKey, 201, created).key);
 });
 
 afterAll(async () => {

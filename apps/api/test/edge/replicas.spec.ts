@@ -46,7 +46,7 @@ describe('Three replicas', () => {
       .then(stopWatching);
 
     expect(violations).toEqual([]);
-    expect(traffic.holds.violations()).toEqual([]);
+    expect(traffic.leases.violations()).toEqual([]);
     expect(looks).toBeGreaterThan(50);
     expect(mostInProgress).toBeGreaterThan(1);
     for (const threadId of threads) expect(await calls.thread(threadId)).toBeNull();

@@ -10,7 +10,7 @@ import {
 import { countStatements } from '../support/database-faults.js';
 import { eventually, lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { untilWaiting } from '../support/long-poll.js';
-import { idsOf, readAnswer, repeat, setUpReplicas } from '../support/task-calls.js';
+import { idsOf, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 
@@ -76,7 +76,7 @@ describe('A breaker', () => {
     await makeProbeDue(queue);
     const complete = (await waiting).map(({ id, leaseToken }) => ({ id, leaseToken }));
     expect((await here.exchange(queue, { complete, dequeue })).tasks).toHaveLength(6);
-    const log = readAnswer(
+    const log = parseResponse(
       pageOf(auditEntry),
       200,
       await spool.call('GET', `/v1/audit?target=queue:${queue}&limit=2`),
@@ -149,7 +149,11 @@ describe('A breaker', () => {
   it('shows in the look ahead', async () => {
     const queue = await makeQueue({ rampMs: 24 * hourMs });
     const lookAhead = async () => {
-      const { items, later } = readAnswer(nextTasks, 200, await here.call('GET', `/v1/queues/${queue}/next`));
+      const { items, later } = parseResponse(
+        nextTasks,
+        200,
+        await here.call('GET', `/v1/queues/${queue}/next`),
+      );
       return { ids: idsOf(items), reason: later[0]?.reason, at: later[0]?.at };
     };
     await command(queue, 'open');
@@ -167,7 +171,7 @@ describe('A breaker', () => {
     const queue = await makeQueue();
     await here.fail(await take(queue), outage);
     const problem = await eventually('the problem', async () => {
-      const { items } = readAnswer(
+      const { items } = parseResponse(
         healthProblems,
         200,
         await spool.call('GET', `/v1/problems?queue=${queue}`),

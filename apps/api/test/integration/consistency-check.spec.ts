@@ -3,7 +3,7 @@ import { checkConsistency, walks, runCheck, findPage } from '../../src/store/con
 import { threadKeyOf } from '../../src/store/threads.js';
 import { setUpStore } from '../support/bare-store.js';
 import { countRowsLookedAt, statementsOf } from '../support/query-plan.js';
-import { rowDamages } from '../support/reconciliation.js';
+import { rowCorruptions } from '../support/reconciliation.js';
 
 jest.setTimeout(60_000);
 
@@ -32,7 +32,7 @@ describe('The consistency check', () => {
     expect(await checkConsistency(store.database, { rowsAtOnce: 1 })).toEqual([]);
   });
 
-  it.each(rowDamages)('reports $what', async ({ statements, finding }) => {
+  it.each(rowCorruptions)('reports $what', async ({ statements, finding }) => {
     for (const statement of statements) {
       expect(await store.byHand(withIds(statement))).toBeGreaterThan(0);
     }

@@ -6,20 +6,20 @@ import { deletionOfExpired } from '../../src/store/sql.js';
 import { callerForQueues } from '../support/callers.js';
 import { sweepOnce } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { idsOf, parseResponse, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
 /** Enqueues a task that may be a repetition; the status and the answer. */
 const send = async (calls: TaskCalls, queue: string, given: Partial<NewTaskInput>) => {
   const answer = await calls.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
-  return { status: answer.status, task: readAnswer(enqueuedTask, answer.status, answer) };
+  return { status: answer.status, task: parseResponse(enqueuedTask, answer.status, answer) };
 };
 
 const sendBatch = async (queue: string, given: readonly Partial<NewTaskInput>[]) => {
   const tasks = given.map((one) => ({ payload: null, ...one }));
   const answer = await here.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
-  return readAnswer(z.object({ tasks: z.array(enqueuedTask) }), 201, answer).tasks;
+  return parseResponse(z.object({ tasks: z.array(enqueuedTask) }), 201, answer).tasks;
 };
 
 describe('A dedupKey', () => {

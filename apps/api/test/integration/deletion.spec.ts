@@ -3,12 +3,12 @@ import { queue as queueSchema } from '@spool/contracts';
 import { holdOpen } from '../support/database-faults.js';
 import { sweepOnce, until } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplicas, type TaskLease } from '../support/task-calls.js';
+import { idsOf, parseResponse, setUpReplicas, type TaskLease } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
 const countsOf = async (queue: string) =>
-  readAnswer(queueSchema, 200, await here.call('GET', `/v1/queues/${queue}`)).counts;
+  parseResponse(queueSchema, 200, await here.call('GET', `/v1/queues/${queue}`)).counts;
 
 const nothing = { ready: 0, scheduled: 0, backoff: 0, waiting: 0, inProgress: 0, dead: 0, completed: 0 };
 

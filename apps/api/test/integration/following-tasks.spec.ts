@@ -5,7 +5,7 @@ import { EndWaiters } from '../../src/tasks/task-wait.service.js';
 import { callerForQueues } from '../support/callers.js';
 import { sweepOnce, until } from '../support/eventually.js';
 import type { TestSibling } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplicas, type TaskLease } from '../support/task-calls.js';
+import { idsOf, parseResponse, setUpReplicas, type TaskLease } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 const client = (): SpoolClient => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
@@ -35,7 +35,7 @@ describe('A read with waitMs', () => {
       await elsewhere.fail([task], { retryAfterMs: 0 });
       await elsewhere.complete([await elsewhere.takeOne(task.queue)], { result: { sent: '✓' } });
       for (const response of await Promise.all(reads)) {
-        const ended = readAnswer(taskDetail, 200, response);
+        const ended = parseResponse(taskDetail, 200, response);
         expect(ended).toMatchObject({ state: 'COMPLETED', payload: task.payload, result: { sent: '✓' } });
         expect(ended.history.at(-1)).toMatchObject({ attempt: 2, outcome: 'completed' });
       }

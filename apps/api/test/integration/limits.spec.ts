@@ -137,7 +137,7 @@ describe('L3: the limits of keys', () => {
   it('L5: lose no task with the row of its lane', async () => {
     const queue = await makeQueue({ limits: oneEach });
     const { id } = await here.enqueue(queue, { limitKey: 'lost' });
-    // The reconciler of the replicas never sees the damage: it is made and repaired in one transaction.
+    // The reconciler of the replicas never sees the corruption: it is made and repaired in one transaction.
     const kinds = await spool.application.app
       .get(TaskTransactions)
       .run({ kind: 'repair' }, async (transaction) => {

@@ -4,7 +4,7 @@ import { callerForQueues } from '../support/callers.js';
 import { until } from '../support/eventually.js';
 import { OperationCalls, type OperationInput, setUpOperations, workOff } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, repeat } from '../support/task-calls.js';
+import { idsOf, parseResponse, repeat } from '../support/task-calls.js';
 
 const stage = setUpOperations();
 const { tasks, operations, elsewhere, spool } = stage;
@@ -39,7 +39,7 @@ describe('A purge (R25)', () => {
     const behind = await tasks.enqueue(other, { threadId });
     const running = await tasks.takeOne(queue);
 
-    const begun = readAnswer(
+    const begun = parseResponse(
       operation,
       202,
       await spool.call('POST', `/v1/queues/${queue}/purge`, { reason: 'a load test' }),
@@ -248,7 +248,7 @@ describe('A move (R27)', () => {
 });
 
 const holdsOf = async (queue: string) =>
-  readAnswer(heldThreadPage, 200, await spool.call('GET', `/v1/thread-holds?queue=${queue}`));
+  parseResponse(heldThreadPage, 200, await spool.call('GET', `/v1/thread-holds?queue=${queue}`));
 
 const threadsOf = (queue: string, count: number, from = 0) =>
   Array.from({ length: count }, (_, index) => ({ threadId: `${queue}-${from + index}` }));
@@ -357,7 +357,7 @@ describe('An operation on threads (R28)', () => {
 
     await tasks.enqueue(queue, { threadId });
     const request = { name: 'alone', scopes: ['operate'], queues: [queue], sharesThreads: false };
-    const { key } = readAnswer(createdApiKey, 201, await spool.call('POST', '/v1/api-keys', request));
+    const { key } = parseResponse(createdApiKey, 201, await spool.call('POST', '/v1/api-keys', request));
     expect(await refusalOf({ action: 'hold', reason: 'mine' }, spool.callWith(key))).toBe('forbidden');
     const held = await operations.run({ action: 'hold', filter: { queue }, reason: 'of another' });
     expect((await spool.callWith(key)('POST', `/v1/operations/${held.id}/undo`)).status).toBe(403);

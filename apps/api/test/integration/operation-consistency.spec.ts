@@ -4,7 +4,7 @@ import { checkConsistency } from '../../src/store/consistency-check.js';
 import { setUpStore } from '../support/bare-store.js';
 
 /** A covered task in rows of operation 7, and one of the findings about it. */
-interface Damage {
+interface Corruption {
   readonly what: string;
   readonly row: string;
   readonly more?: string;
@@ -26,7 +26,7 @@ const finishedCopy = (id: string, state: number, successor = 'NULL'): string => 
   INSERT INTO finished_tasks (id, queue_id, attempt, max_attempts, scheduled_at, enqueued_at, payload, payload_bytes, state, finished_at, successor_id)
   SELECT ${id}, queue_id, attempt, max_attempts, scheduled_at, enqueued_at, payload, payload_bytes, ${state}, NOW(3), ${successor} FROM tasks WHERE id = :live`;
 
-const damages: readonly Damage[] = [
+const corruptions: readonly Corruption[] = [
   {
     what: 'an awaited restart that is in no table',
     row: row(2),
@@ -137,7 +137,7 @@ describe('The consistency check of operations', () => {
     expect(await checkConsistency(store.database)).toEqual([]);
   });
 
-  it.each(damages)('reports $what', async ({ row: covered, more, finding }) => {
+  it.each(corruptions)('reports $what', async ({ row: covered, more, finding }) => {
     for (const statement of [covered, ...(more === undefined ? [] : [more])])
       expect(await store.byHand(statement.replaceAll(':live', live))).toBe(1);
     expect(await checkConsistency(store.database)).toContain(finding);

@@ -5,7 +5,7 @@ import { addStatistics, bucketOf, emptyHistogram, type StatisticsRow } from '../
 import { callerForQueues } from '../support/callers.js';
 import { eventually } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, repeat, setUpReplica } from '../support/task-calls.js';
+import { idsOf, parseResponse, repeat, setUpReplica } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
@@ -14,7 +14,7 @@ const hourMs = 60 * minuteMs;
 const longAgo = (): string => new Date(Date.now() - hourMs).toISOString();
 
 const read = async (query = '', call: Call = spool.call): Promise<HealthProblems> =>
-  readAnswer(healthProblems, 200, await call('GET', `/v1/problems${query}`));
+  parseResponse(healthProblems, 200, await call('GET', `/v1/problems${query}`));
 
 /** The facts are up to five seconds old: waits until the problems of a queue are of these kinds. */
 const untilKinds = (queue: string, ...kinds: HealthProblem['kind'][]): Promise<HealthProblem[]> =>

@@ -3,14 +3,14 @@ import { type LeasedTask, type Problem, queue as queueSchema } from '@spool/cont
 import { callerForQueues } from '../support/callers.js';
 import { holdOpen } from '../support/database-faults.js';
 import { freshName } from '../support/spool.js';
-import { readAnswer, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
 const pause = async (queue: string, reason?: string) =>
-  readAnswer(queueSchema, 200, await here.call('POST', `/v1/queues/${queue}/pause`, { reason }));
+  parseResponse(queueSchema, 200, await here.call('POST', `/v1/queues/${queue}/pause`, { reason }));
 const resume = async (queue: string) =>
-  readAnswer(queueSchema, 200, await here.call('POST', `/v1/queues/${queue}/resume`));
+  parseResponse(queueSchema, 200, await here.call('POST', `/v1/queues/${queue}/resume`));
 
 describe('A paused queue', () => {
   it('R14: returns no tasks on any replica after the response to the pause', async () => {
@@ -63,7 +63,7 @@ describe('A paused queue', () => {
     });
     await here.putQueue(queue, { maxAttempts: 7 });
     const patched = await here.call('PATCH', `/v1/queues/${queue}`, { keepaliveTimeoutMs: 5_000 });
-    const configured = readAnswer(queueSchema, 200, patched);
+    const configured = parseResponse(queueSchema, 200, patched);
     expect(configured).toMatchObject({ paused: true, pausedAt: expect.any(String), maxAttempts: 7 });
     expect(await pause(queue, 'still down')).toMatchObject({ pausedAt: configured.pausedAt });
     expect(await resume(queue)).toMatchObject({ paused: false, pauseReason: null });

@@ -192,11 +192,11 @@ describe('T9: the reconciliation', () => {
   it('finds inconsistencies on every page of every walk', async () => {
     const members = Array.from({ length: 1_100 }, (_, index) => ({ thread: `thread ${index}` }));
     const ids = [...(await store.enqueue(members)), ...(await store.enqueue(members.map(() => ({}))))];
-    const damaged = ids.filter((_, index) => index % 500 === 499);
-    await store.byHand('UPDATE tasks SET ready_at = NULL WHERE id IN (?)', [damaged]);
+    const corrupted = ids.filter((_, index) => index % 500 === 499);
+    await store.byHand('UPDATE tasks SET ready_at = NULL WHERE id IN (?)', [corrupted]);
     const reconciliation = startReconciliation(store);
     let ticks = 0;
-    for (let repaired = 0; repaired < damaged.length; ticks += 1) repaired += await reconciliation.tick();
+    for (let repaired = 0; repaired < corrupted.length; ticks += 1) repaired += await reconciliation.tick();
     expect(ticks).toBeGreaterThan(2);
     expect(await reconciliation.countedKinds()).toEqual({ stalled_thread: 2, stalled_task: 2 });
     await expectConsistent(store);

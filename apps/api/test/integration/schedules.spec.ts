@@ -6,7 +6,7 @@ import { expectConsistent } from '../support/consistency.js';
 import { stopJobs } from '../support/replicas.js';
 import { eachMinute, makeDue, minuteMs, ScheduleCalls } from '../support/schedule-calls.js';
 import { freshName, setUpSpool } from '../support/spool.js';
-import { readAnswer, TaskCalls } from '../support/task-calls.js';
+import { parseResponse, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const tasks = new TaskCalls(spool.call);
@@ -42,7 +42,7 @@ describe('The configuration of a schedule', () => {
     };
     const created = await spool.call('PUT', `/v1/schedules/${name}`, body);
     expect([created.status, created.headers.get('etag')]).toEqual([201, '"1"']);
-    const first = readAnswer(scheduleSchema, 201, created);
+    const first = parseResponse(scheduleSchema, 201, created);
     expect(first).toMatchObject({
       name,
       queue,
@@ -61,7 +61,7 @@ describe('The configuration of a schedule', () => {
     expect(Date.parse(first.nextAt ?? '')).toBeGreaterThan(Date.parse(first.createdAt));
     const again = await spool.call('PUT', `/v1/schedules/${name}`, body, { 'if-match': '"1"' });
     expect([again.status, again.headers.get('etag')]).toEqual([200, '"2"']);
-    expect(readAnswer(scheduleSchema, 200, again)).toEqual({
+    expect(parseResponse(scheduleSchema, 200, again)).toEqual({
       ...first,
       version: 2,
       updatedAt: expect.any(String),
@@ -77,7 +77,7 @@ describe('The configuration of a schedule', () => {
     const name = await schedules.make({ queue, task: { payload: [1], type: 'report' }, specs });
     const patch = { task: { type: null }, overlap: 'queue', startAt: '2100-01-01T00:00:00Z' };
     const patched = await spool.call('PATCH', `/v1/schedules/${name}`, patch);
-    expect(readAnswer(scheduleSchema, 200, patched)).toMatchObject({
+    expect(parseResponse(scheduleSchema, 200, patched)).toMatchObject({
       task: { payload: [1], type: null },
       overlap: 'queue',
       nextAt: '2100-01-01T00:00:00.000Z',
@@ -122,7 +122,7 @@ describe('The configuration of a schedule', () => {
     expect(resumed).toMatchObject({ paused: false, note: null });
     expect(Date.parse(resumed.nextAt ?? '')).toBeGreaterThan(Date.now());
     const patched = await spool.call('PATCH', `/v1/schedules/${name}`, { paused: true });
-    expect(readAnswer(scheduleSchema, 200, patched)).toMatchObject({ paused: true, note: null });
+    expect(parseResponse(scheduleSchema, 200, patched)).toMatchObject({ paused: true, note: null });
   });
 
   it('names a queue that exists and that the caller covers', async () => {
@@ -167,7 +167,7 @@ describe('The configuration of a schedule', () => {
     for (const one of [queue, other, queue]) names.push(await schedules.make({ queue: one }));
     const caller = await callerForQueues(spool, ['listed*']);
     const list = async (query: string) =>
-      readAnswer(pageOf(scheduleSchema), 200, await caller('GET', `/v1/schedules?${query}`));
+      parseResponse(pageOf(scheduleSchema), 200, await caller('GET', `/v1/schedules?${query}`));
     const sorted = names.toSorted();
     expect((await list('')).items.map(({ name }) => name)).toEqual(sorted);
     expect((await list(`queue=${other}`)).items.map(({ name }) => name)).toEqual(names.slice(1, 2));
@@ -181,11 +181,11 @@ describe('The configuration of a schedule', () => {
     const specs = [{ cron: '0 12 24 12 *', timeZone: 'Europe/Berlin' }];
     const request = { specs, startAt: '2090-01-01T00:00:00Z', endAt: '2093-01-01T00:00:00Z' };
     const answer = await spool.call('POST', '/v1/schedule-preview', request);
-    expect(readAnswer(previewResponse, 200, answer).items.map(({ dueAt }) => dueAt)).toEqual(
+    expect(parseResponse(previewResponse, 200, answer).items.map(({ dueAt }) => dueAt)).toEqual(
       ['2090', '2091', '2092'].map((year) => `${year}-12-24T11:00:00.000Z`),
     );
     const many = await spool.call('POST', '/v1/schedule-preview', { specs: [{ everyMs: 1_000 }] });
-    expect(readAnswer(previewResponse, 200, many).items).toHaveLength(limits.previewTimes);
+    expect(parseResponse(previewResponse, 200, many).items).toHaveLength(limits.previewTimes);
     const never = { specs: [{ cron: '0 0 30 2 *' }] };
     expect(await schedules.refusal('POST', '/v1/schedule-preview', never)).toBe(
       'validation_failed /specs/0/cron',

@@ -247,7 +247,7 @@ describe('A setting that a session cannot change', () => {
   });
 
   it.each(unsuitable)(
-    '%s = %s makes a running replica not ready, with its name, until it is mended',
+    '%s = %s makes a running replica not ready, with its name, until it is fixed',
     async (name, value) => {
       const { call } = shared;
       await setGlobal(name, value);
@@ -304,7 +304,7 @@ describe('A database', () => {
   });
 
   it.each(refusals)(
-    '$fault is told as what it is, once, and readiness says so until it is mended',
+    '$fault is reported once, and readiness says so until it is fixed',
     async ({ cause, remedy, problem, readiness }) => {
       const { call, tasks, application } = shared;
       const name = new URL(application.parts.config.databaseUrl).pathname.slice(1);

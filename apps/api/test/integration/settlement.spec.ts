@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import type { z } from 'zod';
 import { eventually } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplica, TaskCalls, type TaskLease } from '../support/task-calls.js';
+import { idsOf, parseResponse, setUpReplica, TaskCalls, type TaskLease } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
@@ -207,7 +207,7 @@ describe('Settling in batches', () => {
 });
 
 const exchange = async (queue: string, request: z.input<typeof exchangeRequest>) =>
-  readAnswer(exchangeResponse, 200, await spool.call('POST', `/v1/queues/${queue}/exchange`, request));
+  parseResponse(exchangeResponse, 200, await spool.call('POST', `/v1/queues/${queue}/exchange`, request));
 
 const completeAndTake = async (
   queue: string,

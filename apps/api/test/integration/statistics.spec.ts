@@ -16,7 +16,7 @@ import { findQueue } from '../../src/store/queues.js';
 import { readClock } from '../../src/store/sql.js';
 import { callerForQueues } from '../support/callers.js';
 import { freshName } from '../support/spool.js';
-import { readAnswer, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { parseResponse, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 
@@ -118,7 +118,7 @@ describe('Statistics', () => {
 describe('The activity of queues', () => {
   const activityOf = async (queues: string, query = '') => {
     const call = await callerForQueues(spool, [queues], ['read']);
-    return readAnswer(pageOf(queueActivity), 200, await call('GET', `/v1/statistics/queues?${query}`));
+    return parseResponse(pageOf(queueActivity), 200, await call('GET', `/v1/statistics/queues?${query}`));
   };
 
   it('has the rates of the last minute and the depths of the last hour', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type AuditEntry, type Page, pageOf, type Problem, worker } from '@spool/contracts';
 import { callerForQueues, signInNew } from '../support/callers.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, setUpReplicas } from '../support/task-calls.js';
+import { idsOf, parseResponse, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -128,7 +128,7 @@ describe('A worker that holds tasks', () => {
   it('stays listed with the time of its last keepalive, which its lease shows too', async () => {
     const { queue, held } = await makeHeld();
     const list = async () => {
-      const { items } = readAnswer(pageOf(worker), 200, await spool.call('GET', '/v1/workers?limit=200'));
+      const { items } = parseResponse(pageOf(worker), 200, await spool.call('GET', '/v1/workers?limit=200'));
       return items.find(({ workerId, queues }) => workerId === 'worker-stuck' && queues.includes(queue));
     };
     await spool.call('GET', '/v1/workers');

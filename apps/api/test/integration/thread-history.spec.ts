@@ -4,7 +4,7 @@ import { findQueue } from '../../src/store/queues.js';
 import { latestRun, readReach } from '../../src/store/thread-runs.js';
 import { callerForQueues } from '../support/callers.js';
 import { freshName } from '../support/spool.js';
-import { readAnswer, repeat, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import { parseResponse, repeat, setUpReplica, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
@@ -14,7 +14,7 @@ const makeQueue = (configuration: Parameters<TaskCalls['makeQueue']>[0] = {}): P
   here.makeQueue({ backoff: atOnceAgain, ...configuration });
 
 const pageOf = async (path: string, call = spool.call) =>
-  readAnswer(threadHistory, 200, await call('GET', path));
+  parseResponse(threadHistory, 200, await call('GET', path));
 const historyOf = (threadId: string, query = '', call = spool.call) =>
   pageOf(`/v1/threads/${encodeURIComponent(threadId)}/history?${query}`, call);
 
@@ -191,7 +191,7 @@ describe('The reach of a page', () => {
 
 describe('A thread with a running task', () => {
   const forecastOf = async (threadId: string) =>
-    readAnswer(thread, 200, await spool.call('GET', `/v1/threads/${threadId}`)).ifItFails;
+    parseResponse(thread, 200, await spool.call('GET', `/v1/threads/${threadId}`)).ifItFails;
 
   it('R5: forecasts the next attempt by the task’s own backoff', async () => {
     const queue = await makeQueue({ backoff: { type: 'fixed', initialMs: 5_000 } });

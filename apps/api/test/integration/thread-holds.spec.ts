@@ -14,7 +14,7 @@ import { callerForQueues } from '../support/callers.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, readAnswer, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { idsOf, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -44,7 +44,7 @@ const drain = async (queue: string): Promise<string> => {
 };
 
 const holdsOf = async (query: string, { call } = here) =>
-  readAnswer(heldThreadPage, 200, await call('GET', `/v1/thread-holds?${query}`));
+  parseResponse(heldThreadPage, 200, await call('GET', `/v1/thread-holds?${query}`));
 
 const refusalOf = async (path: string, body: object, { call } = here) =>
   (await call('POST', `/v1/threads/${path}`, body)).body['code'];
@@ -56,7 +56,7 @@ const readOneByOne = async <Item>(path: string, cursor = ''): Promise<Item[]> =>
 };
 
 const forecastOf = async (request: object, { call } = here) =>
-  readAnswer(forecast, 200, await call('POST', '/v1/forecast', request));
+  parseResponse(forecast, 200, await call('POST', '/v1/forecast', request));
 
 describe('R22: a hold', () => {
   it('lets the running task end, takes arrivals in order, and hands out nothing', async () => {
@@ -167,7 +167,7 @@ describe('R23: a death that holds its thread', () => {
       sharesThreads: false,
     });
     const postponed = { ids: [a], scheduledAt: '2100-01-01T00:00:00Z' };
-    const restricted = spool.callWith(readAnswer(createdApiKey, 201, key).key);
+    const restricted = spool.callWith(parseResponse(createdApiKey, 201, key).key);
     expect((await restricted('POST', '/v1/dead-tasks/restart', postponed)).status).toBe(403);
     await here.deleteDead([a]);
     expect((await here.call('POST', '/v1/forecast', { action: 'retry', threadId })).status).toBe(409);
@@ -253,7 +253,11 @@ describe('The four combinations, where A fails twice and dies', () => {
 
 describe('A look ahead', () => {
   const nextOf = async (queue: string) => {
-    const { items, later } = readAnswer(nextTasks, 200, await here.call('GET', `/v1/queues/${queue}/next`));
+    const { items, later } = parseResponse(
+      nextTasks,
+      200,
+      await here.call('GET', `/v1/queues/${queue}/next`),
+    );
     return {
       ids: idsOf(items),
       reasons: later.map(({ reason, at }) => (at === null ? reason : `${reason} until`)),

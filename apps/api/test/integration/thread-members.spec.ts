@@ -12,16 +12,16 @@ import {
 import { callerForQueues } from '../support/callers.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { enqueueMany, idsOf, readAnswer, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import { enqueueMany, idsOf, parseResponse, setUpReplica, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
 const readThread = async (path: string, call = spool.call) =>
-  readAnswer(thread, 200, await call('GET', path));
+  parseResponse(thread, 200, await call('GET', path));
 const readThreads = async (query: string, call = spool.call) =>
-  readAnswer(pageOf(threadSummary), 200, await call('GET', `/v1/threads?${query}`)).items;
+  parseResponse(pageOf(threadSummary), 200, await call('GET', `/v1/threads?${query}`)).items;
 const readMembers = async (path: string, call = spool.call) =>
-  readAnswer(pageOf(threadMember), 200, await call('GET', path)).items;
+  parseResponse(pageOf(threadMember), 200, await call('GET', path)).items;
 
 describe('A thread of the whole installation', () => {
   it('R1: is one order over all queues of its members', async () => {
@@ -277,7 +277,7 @@ describe('A caller for some queues', () => {
       await here.takeOne(queue, { workerId });
     }
     const leasesSeenBy = async ({ call }: TaskCalls, query = 'limit=200') => {
-      const { items } = readAnswer(pageOf(worker), 200, await call('GET', `/v1/workers?${query}`));
+      const { items } = parseResponse(pageOf(worker), 200, await call('GET', `/v1/workers?${query}`));
       return items.find((one) => one.workerId === workerId)?.leases;
     };
     expect([await leasesSeenBy(mine), await leasesSeenBy(here)]).toEqual([1, 3]);
@@ -314,7 +314,11 @@ it('finds the threads of a large queue behind more threads than one call searche
     const pages: string[][] = [];
     for (let cursor: string | null = ''; cursor !== null;) {
       const path = `/v1/threads?queue=${large}&sort=${sort}&limit=2${cursor && `&cursor=${cursor}`}`;
-      const page: Page<ThreadSummary> = readAnswer(pageOf(threadSummary), 200, await spool.call('GET', path));
+      const page: Page<ThreadSummary> = parseResponse(
+        pageOf(threadSummary),
+        200,
+        await spool.call('GET', path),
+      );
       pages.push(page.items.map(({ threadId }) => threadId));
       cursor = page.nextCursor;
     }

@@ -4,7 +4,7 @@ import { type Replica, startReplica } from '@spool/test-bed/replica.js';
 import { countStatements } from '../support/database-faults.js';
 import { eventually } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { readAnswer, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import { parseResponse, setUpReplica, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here: calls } = setUpReplica();
 
@@ -71,7 +71,7 @@ describe('T38: times far away', () => {
     await calls.fail([await calls.takeOne(queue)]);
     const restart = { ids: [dead.id], scheduledAt };
     const answer = await spool.call('POST', '/v1/dead-tasks/restart', restart);
-    const [restarted] = readAnswer(resultsOf(restartResult), 200, answer).results;
+    const [restarted] = parseResponse(resultsOf(restartResult), 200, answer).results;
     const restartedId = (restarted?.status === 'ok' ? restarted.newId : undefined) ?? '';
     const threadId = freshName('thread');
     const { id } = await calls.enqueue(queue, { threadId, scheduledAt });

@@ -2,7 +2,7 @@ import { createdApiKey, type CreatedOperator, type NewOperator, type Permission 
 import { type Call, callerOf, type ExtraHeaders } from '@spool/test-bed/caller.js';
 import type { AuditContext, Caller } from '../../src/auth/caller.js';
 import { adminPassword, freshName, type TestSpool } from './spool.js';
-import { readAnswer } from './task-calls.js';
+import { parseResponse } from './task-calls.js';
 
 /** The caller of a key, as the HTTP edge makes it. */
 export const testCaller = (permissions: Permission[], queuePatterns: string[] = ['*']): Caller => ({
@@ -82,6 +82,6 @@ export const callerForQueues = async (
   queues: readonly string[],
   scopes: readonly Permission[] = everything,
 ): Promise<Call> => {
-  const answer = await spool.call('POST', '/v1/api-keys', { name: 'for some queues', scopes, queues });
-  return spool.callWith(readAnswer(createdApiKey, 201, answer).key);
+  const response = await spool.call('POST', '/v1/api-keys', { name: 'for some queues', scopes, queues });
+  return spool.callWith(parseResponse(createdApiKey, 201, response).key);
 };

@@ -34,7 +34,7 @@ export interface CommandLine {
   /** Runs it to its end with a text on standard input. */
   run(given: readonly string[], input?: string): Promise<RunResult>;
   /** Runs it to its end and reads the JSON document that it prints. */
-  json<Answer = Record<string, unknown>>(...given: string[]): Promise<Answer>;
+  json<Printed = Record<string, unknown>>(...given: string[]): Promise<Printed>;
 }
 
 /** The command line as a process with these environment variables. Build first. */

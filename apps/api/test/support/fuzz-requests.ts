@@ -59,11 +59,11 @@ export class FuzzedRequests {
   }
 
   private async check({ what, method, address, body, headers }: FuzzedRequest): Promise<void> {
-    const answer = await this.call(method, address, body, headers);
-    this.statuses.set(answer.status, (this.statuses.get(answer.status) ?? 0) + 1);
-    const fault = faultOf(answer);
+    const response = await this.call(method, address, body, headers);
+    this.statuses.set(response.status, (this.statuses.get(response.status) ?? 0) + 1);
+    const fault = faultOf(response);
     if (fault === null) return;
-    this.faults.push(`${what} → ${fault}: ${JSON.stringify(answer.body).slice(0, shownCharacters)}`);
+    this.faults.push(`${what} → ${fault}: ${JSON.stringify(response.body).slice(0, shownCharacters)}`);
   }
 }
 

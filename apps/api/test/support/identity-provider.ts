@@ -104,10 +104,10 @@ export class TestIdentityProvider {
       await next();
       if (context.path === '/jwks' && this.published !== null) context.body = this.published;
     });
-    const answer = provider.callback();
+    const respond = provider.callback();
     this.server.on('request', (request: IncomingMessage, response: ServerResponse) => {
       const [, uid] = /^\/interaction\/([^/?]+)$/.exec(request.url ?? '') ?? [];
-      if (uid === undefined) void answer(request, response);
+      if (uid === undefined) void respond(request, response);
       else if (request.method === 'GET') response.setHeader('content-type', 'text/html').end(page(uid));
       else void this.finish(provider, request, response);
     });

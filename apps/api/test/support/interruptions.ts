@@ -3,7 +3,7 @@ import type { Call } from '@spool/test-bed/caller.js';
 import type { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { freshName } from './spool.js';
-import { type TaskLease, readAnswer, TaskCalls } from './task-calls.js';
+import { type TaskLease, parseResponse, TaskCalls } from './task-calls.js';
 
 /** A replica for an operation. */
 export interface Via {
@@ -88,8 +88,8 @@ const exchange: Operation = {
   act: async ({ call }, { queue, held }) => {
     const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
     const request = { complete, dequeue: { workerId: 'worker-1', max: 1 } };
-    const answer = await call('POST', `/v1/queues/${queue}/exchange`, request);
-    const { complete: settled, tasks } = readAnswer(exchangeResponse, 200, answer);
+    const response = await call('POST', `/v1/queues/${queue}/exchange`, request);
+    const { complete: settled, tasks } = parseResponse(exchangeResponse, 200, response);
     const extended = await reportOf(new TaskCalls(call).keepalive(tasks));
     return `${await reportOf(settled)}; ${tasks.map(({ type }) => type?.charAt(0)).join()}: ${extended}`;
   },

@@ -165,11 +165,11 @@ export const watchedRunner = (
     get(target, name, receiver) {
       if (name !== 'query') return Reflect.get(target, name, receiver);
       return async (text: string, parameters?: unknown[]): Promise<unknown> => {
-        const answer: unknown = await target.query(text, parameters);
+        const response: unknown = await target.query(text, parameters);
         onStatement?.(text);
         left -= 1;
         if (left === 0) throw new Interruption();
-        return answer;
+        return response;
       };
     },
   });

@@ -16,7 +16,7 @@ import type { z } from 'zod';
 import { expectNoRepairs } from './consistency.js';
 import { eventually, until } from './eventually.js';
 import { setUpSibling, setUpSpool, type TestSibling, type TestSpool } from './spool.js';
-import { readAnswer, type FailureOptions, TaskCalls } from './task-calls.js';
+import { parseResponse, type FailureOptions, TaskCalls } from './task-calls.js';
 
 /** The request for an operation. */
 export type OperationInput = z.input<typeof operationRequest>;
@@ -29,24 +29,24 @@ export class OperationCalls {
   constructor(readonly call: Call) {}
 
   async create(order: OperationInput): Promise<Operation> {
-    return readAnswer(operation, 202, await this.call('POST', path, order));
+    return parseResponse(operation, 202, await this.call('POST', path, order));
   }
 
   async preview(order: OperationInput, query = '') {
-    const answer = await this.call('POST', `${path}${query}`, { ...order, dryRun: true });
-    return readAnswer(operationPreview, 200, answer);
+    const response = await this.call('POST', `${path}${query}`, { ...order, dryRun: true });
+    return parseResponse(operationPreview, 200, response);
   }
 
   async get(id: string) {
-    return readAnswer(operationDetail, 200, await this.call('GET', `${path}/${id}`));
+    return parseResponse(operationDetail, 200, await this.call('GET', `${path}/${id}`));
   }
 
   async list(query = '') {
-    return readAnswer(pageOf(operation), 200, await this.call('GET', `${path}${query}`));
+    return parseResponse(pageOf(operation), 200, await this.call('GET', `${path}${query}`));
   }
 
   async tasks(id: string, query = '') {
-    return readAnswer(pageOf(operationTask), 200, await this.call('GET', `${path}/${id}/tasks${query}`));
+    return parseResponse(pageOf(operationTask), 200, await this.call('GET', `${path}/${id}/tasks${query}`));
   }
 
   /** Every task of an operation in order. */
@@ -64,7 +64,7 @@ export class OperationCalls {
   }
 
   async command(id: string, command: 'pause' | 'resume' | 'cancel' | 'undo'): Promise<Operation> {
-    return readAnswer(operation, 200, await this.call('POST', `${path}/${id}/${command}`, {}));
+    return parseResponse(operation, 200, await this.call('POST', `${path}/${id}/${command}`, {}));
   }
 
   /** Creates an operation and waits for its end. */

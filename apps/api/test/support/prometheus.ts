@@ -100,13 +100,13 @@ const writeConfiguration = async (
 };
 
 const ask = async <Schema extends z.ZodType>(schema: Schema, url: string): Promise<z.output<Schema>> => {
-  const answer = await fetch(url);
-  const body: unknown = await answer.json();
-  if (!answer.ok) throw new Error(`Prometheus answered ${answer.status}: ${JSON.stringify(body)}`);
+  const response = await fetch(url);
+  const body: unknown = await response.json();
+  if (!response.ok) throw new Error(`Prometheus answered ${response.status}: ${JSON.stringify(body)}`);
   return schema.parse(body);
 };
 
-const answersOf = (url: string): Omit<Prometheus, 'close'> => ({
+const queriesOf = (url: string): Omit<Prometheus, 'close'> => ({
   firing: async () => {
     const { data } = await ask(alerts, `${url}/api/v1/alerts`);
     return data.alerts.flatMap(({ labels, state }) => (state === 'firing' ? [labels] : []));
@@ -139,11 +139,11 @@ export const startPrometheus = async (targets: readonly string[], apiKey: string
   const ended = once(child, 'exit');
   await until('Prometheus to be ready', async () => {
     if (child.exitCode !== null) throw new Error(`Prometheus ended:\n${output}`);
-    const answer = await fetch(`http://${address}/-/ready`).catch(() => null);
-    return answer?.ok === true;
+    const response = await fetch(`http://${address}/-/ready`).catch(() => null);
+    return response?.ok === true;
   });
   return {
-    ...answersOf(`http://${address}`),
+    ...queriesOf(`http://${address}`),
     close: async () => {
       child.kill('SIGKILL');
       await ended;

@@ -104,7 +104,7 @@ export const setUpReconciliation = () => {
 };
 
 /** A change by hand to thread `a` (two members, the first IN_PROGRESS), thread `b` or a task without a thread. */
-export interface RowDamage {
+export interface RowCorruption {
   readonly what: string;
   readonly statements: readonly string[];
   /** One of the findings of the consistency check. */
@@ -112,7 +112,7 @@ export interface RowDamage {
 }
 
 /** Each contradiction that hands can make. */
-export const rowDamages: readonly RowDamage[] = [
+export const rowCorruptions: readonly RowCorruption[] = [
   {
     what: 'the history of a task that is gone',
     statements: [

@@ -153,8 +153,8 @@ export interface ReplicaProxy {
 const localAddress = (port: number): string => `127.0.0.1:${port}`;
 
 const readState = async (statusUrl: string, index: number): Promise<string | undefined> => {
-  const answer = await fetch(`${statusUrl}/;csv`).catch(() => null);
-  const [head = '', ...lines] = (await answer?.text())?.split('\n') ?? [];
+  const upstream = await fetch(`${statusUrl}/;csv`).catch(() => null);
+  const [head = '', ...lines] = (await upstream?.text())?.split('\n') ?? [];
   const line = lines.find((text) => text.startsWith(`replicas,spool-${index + 1},`));
   return line?.split(',')[head.split(',').indexOf('status')];
 };
@@ -219,9 +219,9 @@ export class TestProxy {
 
   private forward(request: IncomingMessage, response: ServerResponse): void {
     const { url = '/', method = 'GET', headers } = request;
-    const onward = sendOn(new URL(url, this.choose(url)), { method, headers }, (answer) => {
-      response.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(response);
+    const onward = sendOn(new URL(url, this.choose(url)), { method, headers }, (upstream) => {
+      response.writeHead(upstream.statusCode ?? 502, upstream.headers);
+      upstream.pipe(response);
     });
     onward.on('error', () => response.destroy());
     response.once('close', () => onward.destroy());

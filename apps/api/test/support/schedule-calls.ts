@@ -10,7 +10,7 @@ import type { Call } from '@spool/test-bed/caller.js';
 import type { z } from 'zod';
 import type { Database } from '../../src/database/database.js';
 import { freshName } from './spool.js';
-import { readAnswer } from './task-calls.js';
+import { parseResponse } from './task-calls.js';
 
 export const minuteMs = 60_000;
 
@@ -32,31 +32,31 @@ export class ScheduleCalls {
 
   async put(name: string, given: Partial<z.input<typeof scheduleConfiguration>> & { queue: string }) {
     const configuration = { task: { payload: { report: name } }, specs: eachMinute(), ...given };
-    const answer = await this.call('PUT', `/v1/schedules/${name}`, configuration);
-    return readAnswer(schedule, answer.status === 200 ? 200 : 201, answer);
+    const response = await this.call('PUT', `/v1/schedules/${name}`, configuration);
+    return parseResponse(schedule, response.status === 200 ? 200 : 201, response);
   }
 
   async get(name: string) {
-    return readAnswer(schedule, 200, await this.call('GET', `/v1/schedules/${name}`));
+    return parseResponse(schedule, 200, await this.call('GET', `/v1/schedules/${name}`));
   }
 
   async command(name: string, command: 'pause' | 'resume', body: unknown = {}) {
-    return readAnswer(schedule, 200, await this.call('POST', `/v1/schedules/${name}/${command}`, body));
+    return parseResponse(schedule, 200, await this.call('POST', `/v1/schedules/${name}/${command}`, body));
   }
 
   async trigger(name: string) {
-    return readAnswer(scheduleRun, 200, await this.call('POST', `/v1/schedules/${name}/trigger`));
+    return parseResponse(scheduleRun, 200, await this.call('POST', `/v1/schedules/${name}/trigger`));
   }
 
   async backfill(name: string, request: { from: string; to: string; dryRun?: boolean }) {
-    const answer = await this.call('POST', `/v1/schedules/${name}/backfill`, request);
-    return readAnswer(backfillResponse, 200, answer).runs;
+    const response = await this.call('POST', `/v1/schedules/${name}/backfill`, request);
+    return parseResponse(backfillResponse, 200, response).runs;
   }
 
   /** Up to 200 runs, newest first. */
   async runs(name: string) {
-    const answer = await this.call('GET', `/v1/schedules/${name}/runs?limit=200`);
-    return readAnswer(pageOf(scheduleRun), 200, answer).items;
+    const response = await this.call('GET', `/v1/schedules/${name}/runs?limit=200`);
+    return parseResponse(pageOf(scheduleRun), 200, response).items;
   }
 
   /** The outcomes of the runs, oldest first. */
@@ -66,8 +66,8 @@ export class ScheduleCalls {
 
   /** The code and the messages of a refusal. */
   async refusal(method: 'PUT' | 'PATCH' | 'POST' | 'GET' | 'DELETE', path: string, body?: unknown) {
-    const answer = await this.call<Problem>(method, path, body);
-    return [answer.body.code, ...(answer.body.errors ?? []).map(({ path: at }) => at)].join(' ');
+    const response = await this.call<Problem>(method, path, body);
+    return [response.body.code, ...(response.body.errors ?? []).map(({ path: at }) => at)].join(' ');
   }
 }
 

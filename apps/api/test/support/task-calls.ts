@@ -64,7 +64,7 @@ const itemsOf = (tasks: readonly TaskLease[], options: object): object => ({
 const queryOf = (names: Readonly<Record<string, string>>): string => new URLSearchParams(names).toString();
 
 /** Parses a response by the contract; throws for another status or shape. */
-export const readAnswer = <Schema extends z.ZodType>(
+export const parseResponse = <Schema extends z.ZodType>(
   schema: Schema,
   expectedStatus: number,
   { status, body }: ApiResponse<unknown>,
@@ -92,21 +92,24 @@ export class TaskCalls {
 
   /** Enqueues a task, by default with the payload null. */
   async enqueue(queue: string, given: Partial<NewTaskInput> = {}) {
-    const answer = await this.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
-    return readAnswer(task, 201, answer);
+    const response = await this.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
+    return parseResponse(task, 201, response);
   }
 
   /** Enqueues a batch; returns the tasks in request order. */
   async enqueueBatch(queue: string, given: readonly Partial<NewTaskInput>[]) {
     const tasks = given.map((one) => ({ payload: null, ...one }));
-    const answer = await this.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
-    return readAnswer(tasksOfBatch, 201, answer).tasks;
+    const response = await this.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
+    return parseResponse(tasksOfBatch, 201, response).tasks;
   }
 
   async dequeue(queue: string, given: Partial<z.input<typeof dequeueRequest>> = {}) {
     const request = { workerId: 'worker-1', ...given };
-    return readAnswer(dequeueResponse, 200, await this.call('POST', `/v1/queues/${queue}/dequeue`, request))
-      .tasks;
+    return parseResponse(
+      dequeueResponse,
+      200,
+      await this.call('POST', `/v1/queues/${queue}/dequeue`, request),
+    ).tasks;
   }
 
   /** Dequeues one task; throws when there is none. */
@@ -117,7 +120,7 @@ export class TaskCalls {
   }
 
   async exchange(queue: string, request: z.input<typeof exchangeRequest>) {
-    return readAnswer(
+    return parseResponse(
       exchangeResponse,
       200,
       await this.call('POST', `/v1/queues/${queue}/exchange`, request),
@@ -126,7 +129,7 @@ export class TaskCalls {
 
   /** A queue with its counts. */
   async queue(name: string) {
-    return readAnswer(queueDetail, 200, await this.call('GET', `/v1/queues/${name}`));
+    return parseResponse(queueDetail, 200, await this.call('GET', `/v1/queues/${name}`));
   }
 
   async keepalive(tasks: readonly TaskLease[], options: { extendMs?: number; progress?: unknown } = {}) {
@@ -173,44 +176,49 @@ export class TaskCalls {
   }
 
   async task(id: string) {
-    return readAnswer(taskDetail, 200, await this.call('GET', `/v1/tasks/${id}`));
+    return parseResponse(taskDetail, 200, await this.call('GET', `/v1/tasks/${id}`));
   }
 
   async explain(id: string) {
-    return readAnswer(explanation, 200, await this.call('GET', `/v1/tasks/${id}/explain`));
+    return parseResponse(explanation, 200, await this.call('GET', `/v1/tasks/${id}/explain`));
   }
 
   /** The first page of a list of tasks. */
   async tasks(names: Readonly<Record<string, string>>) {
-    return readAnswer(pageOf(taskSummary), 200, await this.call('GET', `/v1/tasks?${queryOf(names)}`)).items;
+    return parseResponse(pageOf(taskSummary), 200, await this.call('GET', `/v1/tasks?${queryOf(names)}`))
+      .items;
   }
 
   /** The first page of the DLQ. */
   async deadTasks(names: Readonly<Record<string, string>>) {
-    return readAnswer(pageOf(deadTask), 200, await this.call('GET', `/v1/dead-tasks?${queryOf(names)}`))
+    return parseResponse(pageOf(deadTask), 200, await this.call('GET', `/v1/dead-tasks?${queryOf(names)}`))
       .items;
   }
 
   /** The first page of the groups of a queue's dead tasks. */
   async deadGroups(queue: string) {
-    const answer = await this.call('GET', `/v1/dead-tasks/groups?queue=${queue}`);
-    return readAnswer(pageOf(deadTaskGroup), 200, answer).items;
+    const response = await this.call('GET', `/v1/dead-tasks/groups?queue=${queue}`);
+    return parseResponse(pageOf(deadTaskGroup), 200, response).items;
   }
 
   /** A thread, or null when it does not exist. */
   async thread(threadId: string) {
-    const answer = await this.call<{ code?: string }>('GET', `/v1/threads/${encodeURIComponent(threadId)}`);
-    if (answer.status === 404 && answer.body.code === 'thread_not_found') return null;
-    return readAnswer(thread, 200, answer);
+    const response = await this.call<{ code?: string }>('GET', `/v1/threads/${encodeURIComponent(threadId)}`);
+    if (response.status === 404 && response.body.code === 'thread_not_found') return null;
+    return parseResponse(thread, 200, response);
   }
 
   /** Holds, releases or resolves a thread. */
   async command(threadId: string, command: 'hold' | 'release' | 'resolve', body: object = {}) {
-    return readAnswer(holdResult, 200, await this.call('POST', `/v1/threads/${threadId}/${command}`, body));
+    return parseResponse(
+      holdResult,
+      200,
+      await this.call('POST', `/v1/threads/${threadId}/${command}`, body),
+    );
   }
 
   private async perItem<Result extends z.ZodType>(path: string, body: object, result: Result) {
-    return readAnswer(resultsOf(result), 200, await this.call('POST', path, body)).results;
+    return parseResponse(resultsOf(result), 200, await this.call('POST', path, body)).results;
   }
 }
 
@@ -243,8 +251,8 @@ export const withConflictRetries =
   (call: Call): Call =>
   async <Body>(...request: Parameters<Call>) => {
     for (let tries = 1; ; tries += 1) {
-      const answer = await call<Body>(...request);
-      if (tries === mostTries || !isLockConflict(answer)) return answer;
+      const response = await call<Body>(...request);
+      if (tries === mostTries || !isLockConflict(response)) return response;
     }
   };
 

@@ -72,12 +72,12 @@ export const startTraceCollector = async (): Promise<TraceCollector> => {
       }
     }
   };
-  const server = createServer((incoming, answer) => {
+  const server = createServer((incoming, response) => {
     const chunks: Buffer[] = [];
     incoming.on('data', (chunk: Buffer) => chunks.push(chunk));
     incoming.on('end', () => {
       if (incoming.url === '/v1/traces') take(Buffer.concat(chunks).toString('utf8'));
-      answer.setHeader('content-type', 'application/json').end('{}');
+      response.setHeader('content-type', 'application/json').end('{}');
     });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');

@@ -124,36 +124,36 @@ export interface TakenMember {
   readonly expiresAtMs: number;
 }
 
-interface Hold extends TakenMember {
+interface Lease extends TakenMember {
   /** The time until which it certainly lasted: before its worker's call to end it and before its lapse. */
   untilMs: number;
 }
 
 /**
- * The leases of workers. A hold begins at the time of the database and ends at the earliest possible time: two holds
+ * The leases of workers. A lease begins at the time of the database and ends at the earliest possible time: two leases
  * that overlap here have overlapped.
  */
-export class HoldLog {
-  private readonly holds = new Map<string, Hold>();
+export class LeaseLog {
+  private readonly leases = new Map<string, Lease>();
   private readonly tokenOfTask = new Map<string, string>();
   /** The time of the request to delete a task, which can precede the report of its dequeue. */
   private readonly deletingAtMs = new Map<string, number>();
 
   get size(): number {
-    return this.holds.size;
+    return this.leases.size;
   }
 
   noteTaken(taken: TakenMember): void {
-    if (this.holds.has(taken.leaseToken)) throw new Error(`Token ${taken.leaseToken} was repeated.`);
+    if (this.leases.has(taken.leaseToken)) throw new Error(`Token ${taken.leaseToken} was repeated.`);
     const untilMs = Math.min(taken.expiresAtMs, this.deletingAtMs.get(taken.id) ?? taken.expiresAtMs);
-    this.holds.set(taken.leaseToken, { ...taken, untilMs });
+    this.leases.set(taken.leaseToken, { ...taken, untilMs });
     this.tokenOfTask.set(taken.id, taken.leaseToken);
   }
 
-  /** Call before a request that ends a hold is sent. */
+  /** Call before a request that ends a lease is sent. */
   noteEnding(leaseToken: string): void {
-    const hold = this.holds.get(leaseToken);
-    if (hold !== undefined) hold.untilMs = Math.min(hold.untilMs, Date.now());
+    const lease = this.leases.get(leaseToken);
+    if (lease !== undefined) lease.untilMs = Math.min(lease.untilMs, Date.now());
   }
 
   /** Call before the request to delete a task. */
@@ -163,20 +163,20 @@ export class HoldLog {
     if (token !== undefined) this.noteEnding(token);
   }
 
-  /** Every overlap of two holds of a thread. */
+  /** Every overlap of two leases of a thread. */
   violations(): string[] {
-    const byThread = new Map<string, Hold[]>();
-    for (const hold of this.holds.values()) {
-      const holds = byThread.get(hold.threadId) ?? [];
-      holds.push(hold);
-      byThread.set(hold.threadId, holds);
+    const byThread = new Map<string, Lease[]>();
+    for (const lease of this.leases.values()) {
+      const leases = byThread.get(lease.threadId) ?? [];
+      leases.push(lease);
+      byThread.set(lease.threadId, leases);
     }
-    return [...byThread.values()].flatMap((holds) => violationsOf(holds));
+    return [...byThread.values()].flatMap((leases) => violationsOf(leases));
   }
 }
 
-const violationsOf = (holds: readonly Hold[]): string[] => {
-  const byToken = holds.toSorted((left, right) =>
+const violationsOf = (leases: readonly Lease[]): string[] => {
+  const byToken = leases.toSorted((left, right) =>
     BigInt(left.leaseToken) < BigInt(right.leaseToken) ? -1 : 1,
   );
   return byToken.flatMap((later, index) => {
@@ -216,7 +216,7 @@ const pick = <Item>(items: readonly Item[]): Item | undefined =>
 
 /** Clients of several replicas that change the members of a few threads concurrently. */
 export class HotTraffic {
-  readonly holds = new HoldLog();
+  readonly leases = new LeaseLog();
   readonly acceptedIds = new Set<string>();
   readonly deletedIds = new Set<string>();
   /** The number of calls of each kind. */
@@ -302,7 +302,7 @@ export class HotTraffic {
     for (const { id, threadId, leaseToken, leaseExpiresAt } of taken) {
       const expiresAtMs = Date.parse(leaseExpiresAt);
       const startedAtMs = expiresAtMs - keepaliveTimeoutMs;
-      this.holds.noteTaken({ id, threadId: threadId ?? '', leaseToken, startedAtMs, expiresAtMs });
+      this.leases.noteTaken({ id, threadId: threadId ?? '', leaseToken, startedAtMs, expiresAtMs });
     }
     this.count('dequeued', taken.length);
     return taken;
@@ -338,14 +338,14 @@ export class HotTraffic {
     this.dead.push(...taken.map(({ id }) => id));
   }
 
-  /** Records the end of holds, and ends them. */
+  /** Records the end of leases, and ends them. */
   private async end(
     what: string,
     taken: readonly LeasedTask[],
     send: () => Promise<readonly { readonly status: string }[]>,
   ): Promise<void> {
     if (taken.length === 0) return;
-    for (const { leaseToken } of taken) this.holds.noteEnding(leaseToken);
+    for (const { leaseToken } of taken) this.leases.noteEnding(leaseToken);
     const settled = (await send()).filter(({ status }) => status === 'ok').length;
     if (what === 'completed' || what === 'died') this.live -= settled;
     this.count(what, settled);
@@ -357,7 +357,7 @@ export class HotTraffic {
     if (dying.length > 0) await this.restart(dying);
     const victim = Math.random() < 0.1 ? pick(this.recent.slice(-50)) : undefined;
     if (victim === undefined) return;
-    this.holds.noteDeleting(victim);
+    this.leases.noteDeleting(victim);
     const [result] = await this.anyReplica().delete([victim]);
     if (result?.status !== 'ok') return;
     this.deletedIds.add(victim);

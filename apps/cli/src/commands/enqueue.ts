@@ -257,9 +257,9 @@ const printSummary = async (
 /** Reads and validates everything, prints the issues, and sends nothing. */
 const checkAll = async ({ output }: CommandContext, { items, noun, format }: Input): Promise<void> => {
   let good = 0;
-  const flaws: { readonly number: number; readonly flaw: string }[] = [];
+  const issues: { readonly number: number; readonly flaw: string }[] = [];
   const report = (number: number, issue: string): void => {
-    flaws.push({ number, flaw: issue });
+    issues.push({ number, flaw: issue });
     output.note(`${noun} ${number}: ${issue}`);
   };
   try {
@@ -272,9 +272,9 @@ const checkAll = async ({ output }: CommandContext, { items, noun, format }: Inp
     if (!(error instanceof InputError)) throw error;
     report(error.number, error.message);
   }
-  const summary = { good, bad: flaws.length, flaws };
+  const summary = { good, bad: issues.length, flaws: issues };
   await output.result(summary, `Good: ${formatCount(good, 'task')}; nothing was sent.`);
-  if (flaws.length > 0) throw new CommandError(`Bad: ${formatCount(flaws.length, noun)}.`, exitCodes.usage);
+  if (issues.length > 0) throw new CommandError(`Bad: ${formatCount(issues.length, noun)}.`, exitCodes.usage);
 };
 
 const examples = `

@@ -6,12 +6,12 @@ import { CommandError, exitCodes, messageOf, usageError } from '../errors.js';
 import { finalFailureCode, shellHandler } from '../shell-handler.js';
 import { escapedJson, formatTime, type Output } from '../terminal.js';
 
-interface TakingOptions {
+interface DequeueOptions {
   readonly type?: string[];
   readonly worker?: string;
 }
 
-interface RunOptions extends TakingOptions {
+interface RunOptions extends DequeueOptions {
   readonly exec: string;
   readonly concurrency: number;
   readonly timeout?: number;
@@ -61,7 +61,7 @@ const run = async (context: CommandContext, queue: string, options: RunOptions):
   await stopped;
 };
 
-interface TakeOptions extends TakingOptions {
+interface TakeOptions extends DequeueOptions {
   readonly wait?: number;
   readonly lease: number;
 }
@@ -89,7 +89,7 @@ const take = async (
   output.note(`Settle it: spool work complete ${task.id} ${task.leaseToken} (or fail, release)`);
 };
 
-const withTakingOptions = (command: Command): Command =>
+const withDequeueOptions = (command: Command): Command =>
   command
     .option('--type <types...>', 'only tasks of these types')
     .option('--worker <id>', 'the name of this worker');
@@ -145,7 +145,7 @@ export const addWork = (program: Command): void => {
     'work',
     'Run a shell command for each task, or take and settle tasks by hand',
   );
-  withTakingOptions(work.command('run <queue>', { isDefault: true }))
+  withDequeueOptions(work.command('run <queue>', { isDefault: true }))
     .description('Run a shell command for each task, until Ctrl-C')
     .requiredOption('--exec <command>', 'the shell command')
     .option('--concurrency <number>', 'commands at once', wholeNumberArgument, 1)
@@ -154,7 +154,7 @@ export const addWork = (program: Command): void => {
     .option('--until-empty', 'stop when no task is ready')
     .addHelpText('after', runHelp)
     .action(withContext(run));
-  withTakingOptions(subcommand(work, 'take <queue>', 'Take one task; exit with 1 if none is ready'))
+  withDequeueOptions(subcommand(work, 'take <queue>', 'Take one task; exit with 1 if none is ready'))
     .option('--wait <duration>', 'wait for one, up to 30s', durationArgument)
     .addOption(leaseOption())
     .action(withContext(take));

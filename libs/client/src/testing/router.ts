@@ -106,7 +106,7 @@ const dispatch = async (
   const parameters = Object.entries(pattern.exec(pathname)?.groups ?? {});
   const parse = (part: Part, value: unknown) => route[part] && validate(route[part], value);
   signal?.throwIfAborted();
-  const answer = await handle({
+  const result = await handle({
     params: parse(
       'params',
       Object.fromEntries(parameters.map(([key, value]) => [key, decodeURIComponent(value)])),
@@ -116,7 +116,7 @@ const dispatch = async (
     signal,
     idempotencyKey: request.headers.get('idempotency-key'),
   });
-  return isRecord(answer) ? Response.json(answer) : new Response(null, { status: 204 });
+  return isRecord(result) ? Response.json(result) : new Response(null, { status: 204 });
 };
 
 const problemOf = (error: unknown) => {

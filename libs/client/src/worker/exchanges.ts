@@ -212,14 +212,14 @@ export class Exchanges {
       const request = { max, waitMs, workerId, keepaliveTimeoutMs, ...this.#types };
       const { tasks } = await client.tasks.dequeue(queue, request, { signal: this.#polling.signal });
       startup.end();
-      const answeredAtMs = performance.now();
-      const durationMs = answeredAtMs - sentAtMs;
+      const respondedAtMs = performance.now();
+      const durationMs = respondedAtMs - sentAtMs;
       // A service that does not let calls wait, such as a stopping one, is not polled again at once.
       if (tasks.length === 0 && durationMs < waitMs / 2) backoff.recordFailure(null);
       else backoff.recordSuccess();
       // The dequeue of the start does not wait, so it does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
-        this.#take(tasks, leaseEndAfterWaitMs({ sentAtMs, answeredAtMs }, keepaliveTimeoutMs));
+        this.#take(tasks, leaseEndAfterWaitMs({ sentAtMs, respondedAtMs }, keepaliveTimeoutMs));
       events.measure({ name: 'poll', asked: max, taken: tasks.length, durationMs });
     } catch (error) {
       if (!this.#polling.signal.aborted && !startup.failsWith(error)) this.#recordFailure(error, 'taking');

@@ -35,11 +35,11 @@ const timeoutMs = 30_000;
 
 describe('The end of a lease after a waiting dequeue', () => {
   it('is counted from the response, minus its assumed travel time', () => {
-    expect(leaseEndAfterWaitMs({ sentAtMs: 0, answeredAtMs: 20_000 }, timeoutMs)).toBe(47_000);
+    expect(leaseEndAfterWaitMs({ sentAtMs: 0, respondedAtMs: 20_000 }, timeoutMs)).toBe(47_000);
   });
 
   it('is counted from the request if the response came at once', () => {
-    expect(leaseEndAfterWaitMs({ sentAtMs: 1_000, answeredAtMs: 1_005 }, timeoutMs)).toBe(31_000);
+    expect(leaseEndAfterWaitMs({ sentAtMs: 1_000, respondedAtMs: 1_005 }, timeoutMs)).toBe(31_000);
   });
 });
 

@@ -9,14 +9,14 @@ export type Settlement =
   | { readonly kind: 'release'; readonly bytes: number };
 
 /**
- * The phase of a held task: `waiting` for a free slot, `running`, `settled` but not sent, `sending` its settlement, or
+ * The stage of a held task: `waiting` for a free slot, `running`, `settled` but not sent, `sending` its settlement, or
  * `done`.
  */
-export type Phase = 'waiting' | 'running' | 'settled' | 'sending' | 'done';
+export type LeaseStage = 'waiting' | 'running' | 'settled' | 'sending' | 'done';
 
 /** A task that the worker holds. */
 export class HeldTask {
-  phase: Phase = 'waiting';
+  stage: LeaseStage = 'waiting';
   /** Whether its lease is lost. Its run may not have returned yet. */
   isLost = false;
   settlement: Settlement | null = null;
@@ -52,41 +52,41 @@ export class HeldTask {
   }
 }
 
-/** The tasks that a worker holds, by phase and in order of arrival there. */
+/** The tasks that a worker holds, by stage and in order of arrival there. */
 export class HeldTasks {
-  readonly #byPhase: Record<Exclude<Phase, 'done'>, Set<HeldTask>> = {
+  readonly #byStage: Record<Exclude<LeaseStage, 'done'>, Set<HeldTask>> = {
     waiting: new Set(),
     running: new Set(),
     settled: new Set(),
     sending: new Set(),
   };
 
-  /** The tasks in a phase. */
-  in(phase: Exclude<Phase, 'done'>): ReadonlySet<HeldTask> {
-    return this.#byPhase[phase];
+  /** The tasks in a stage. */
+  in(stage: Exclude<LeaseStage, 'done'>): ReadonlySet<HeldTask> {
+    return this.#byStage[stage];
   }
 
   /** Adds a waiting task. */
   add(held: HeldTask): void {
-    this.#byPhase.waiting.add(held);
+    this.#byStage.waiting.add(held);
   }
 
-  /** Moves a task to the end of a phase; a task that is done stays done. */
-  move(held: HeldTask, phase: Phase): void {
-    if (held.phase === 'done') return;
-    this.#byPhase[held.phase].delete(held);
-    held.phase = phase;
-    if (phase !== 'done') this.#byPhase[phase].add(held);
+  /** Moves a task to the end of a stage; a task that is done stays done. */
+  move(held: HeldTask, stage: LeaseStage): void {
+    if (held.stage === 'done') return;
+    this.#byStage[held.stage].delete(held);
+    held.stage = stage;
+    if (stage !== 'done') this.#byStage[stage].add(held);
   }
 
   /** The tasks whose leases are not lost. */
   leased(): HeldTask[] {
-    return Object.values(this.#byPhase).flatMap((tasks) => [...tasks].filter(({ isLost }) => !isLost));
+    return Object.values(this.#byStage).flatMap((tasks) => [...tasks].filter(({ isLost }) => !isLost));
   }
 
   /** Whether the worker holds no task. */
   get isEmpty(): boolean {
-    return Object.values(this.#byPhase).every(({ size }) => size === 0);
+    return Object.values(this.#byStage).every(({ size }) => size === 0);
   }
 }
 
@@ -95,9 +95,9 @@ export class HeldTasks {
  * a response is assumed to travel for at most a tenth of the timeout. The first keepalive makes the end exact.
  */
 export const leaseEndAfterWaitMs = (
-  { sentAtMs, answeredAtMs }: { readonly sentAtMs: number; readonly answeredAtMs: number },
+  { sentAtMs, respondedAtMs }: { readonly sentAtMs: number; readonly respondedAtMs: number },
   timeoutMs: number,
-): number => Math.max(sentAtMs, answeredAtMs - timeoutMs / 10) + timeoutMs;
+): number => Math.max(sentAtMs, respondedAtMs - timeoutMs / 10) + timeoutMs;
 
 /** The delay between keepalives: a third of the timeout, or a twelfth after a failure. */
 export const keepaliveDelayMs = (timeoutMs: number, hasFailed: boolean): number =>
@@ -155,12 +155,12 @@ export class Leases {
 
   /** Marks a lease as lost: its run is cancelled and does not count. */
   lose(held: HeldTask, loss: LeaseLoss): void {
-    if (held.isLost || held.phase === 'done') return;
+    if (held.isLost || held.stage === 'done') return;
     held.isLost = true;
     this.events.emit('leaseLost', { task: held.task, loss });
     held.cancel(new LeaseLostError(loss));
     // A run keeps its slot until it returns.
-    if (held.phase !== 'running') this.held.move(held, 'done');
+    if (held.stage !== 'running') this.held.move(held, 'done');
     this.onLost();
   }
 
@@ -186,7 +186,7 @@ export class Leases {
     const nowMs = performance.now();
     for (const held of this.held.leased()) {
       // The response decides about a settlement that is being sent.
-      if (held.phase === 'sending') continue;
+      if (held.stage === 'sending') continue;
       if (held.leaseEndsAtMs <= nowMs) this.lose(held, 'lapsed');
       else this.watchUntil(held.leaseEndsAtMs);
     }
@@ -211,12 +211,12 @@ export class Leases {
     const items = batch.map(({ task: { id, leaseToken } }) => ({ id, leaseToken }));
     const options = { signal: this.#ending.signal, timeoutMs: checkTimeoutMs };
     const lost = new Set((await this.settings.client.tasks.checkLeases(items, options)).lost);
-    const suspects = batch.filter(({ task, phase }) => phase === 'running' && lost.has(task.id));
-    if (suspects.length > 0) await this.#extend(suspects);
+    const reported = batch.filter(({ task, stage }) => stage === 'running' && lost.has(task.id));
+    if (reported.length > 0) await this.#extend(reported);
   }
 
   #withProgress(): HeldTask[] {
-    return this.held.leased().filter(({ phase, progress }) => phase === 'running' && progress !== null);
+    return this.held.leased().filter(({ stage, progress }) => stage === 'running' && progress !== null);
   }
 
   #scheduleKeepalive(hasFailed: boolean): void {
@@ -267,7 +267,7 @@ export class Leases {
       return true;
     }
     // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.
-    if (held.phase !== 'sending') this.lose(held, 'refused');
+    if (held.stage !== 'sending') this.lose(held, 'refused');
     return false;
   }
 }

@@ -150,22 +150,22 @@ export interface RunParts {
 }
 
 /** A thread, or a task without one: two of its runs may not overlap. */
-const laneOf = ({ id, threadId }: LeasedTask): string =>
+const exclusionKeyOf = ({ id, threadId }: LeasedTask): string =>
   threadId === null ? `task ${id}` : `thread ${threadId}`;
 
-/** The lanes of the abandoned runs that have not returned, for all workers of the process. */
-const occupiedLanes = new Map<string, number>();
+/** The exclusion keys of the abandoned runs that have not returned, for all workers of the process. */
+const occupiedKeys = new Map<string, number>();
 /** Called once when one of those runs returns. */
-const awaitingLanes = new Set<() => void>();
+const awaitingKeys = new Set<() => void>();
 
-const occupyLane = (lane: string): (() => void) => {
-  occupiedLanes.set(lane, (occupiedLanes.get(lane) ?? 0) + 1);
+const occupyKey = (exclusionKey: string): (() => void) => {
+  occupiedKeys.set(exclusionKey, (occupiedKeys.get(exclusionKey) ?? 0) + 1);
   return () => {
-    const remaining = (occupiedLanes.get(lane) ?? 1) - 1;
-    if (remaining > 0) occupiedLanes.set(lane, remaining);
-    else occupiedLanes.delete(lane);
-    const awaiting = [...awaitingLanes];
-    awaitingLanes.clear();
+    const remaining = (occupiedKeys.get(exclusionKey) ?? 1) - 1;
+    if (remaining > 0) occupiedKeys.set(exclusionKey, remaining);
+    else occupiedKeys.delete(exclusionKey);
+    const awaiting = [...awaitingKeys];
+    awaitingKeys.clear();
     for (const onEnd of awaiting) onEnd();
   };
 };
@@ -181,14 +181,14 @@ export class Runs {
 
   constructor(private readonly parts: RunParts) {}
 
-  /** Starts waiting tasks while there are free slots, but none whose lane an abandoned run occupies. */
+  /** Starts waiting tasks while there are free slots, but none whose exclusion key an abandoned run occupies. */
   start(): void {
     const { held, settings, onEnd } = this.parts;
     let free = settings.concurrency - held.in('running').size - this.overdue;
     for (const next of held.in('waiting')) {
       if (free <= 0) return;
-      if (occupiedLanes.size > 0 && occupiedLanes.has(laneOf(next.task))) {
-        awaitingLanes.add(onEnd);
+      if (occupiedKeys.size > 0 && occupiedKeys.has(exclusionKeyOf(next.task))) {
+        awaitingKeys.add(onEnd);
         continue;
       }
       if (this.#isTypeFull(next.task)) continue;
@@ -238,15 +238,15 @@ export class Runs {
     running.then(end, end);
   }
 
-  /** Keeps the slot and the lane of an abandoned run until it returns. */
+  /** Keeps the slot and the exclusion key of an abandoned run until it returns. */
   #keepSlot({ task }: HeldTask, running: Promise<unknown>): void {
     const { events, onEnd } = this.parts;
-    const freeLane = occupyLane(laneOf(task));
+    const freeKey = occupyKey(exclusionKeyOf(task));
     const startedAtMs = performance.now();
     this.overdue += 1;
     const end = (): void => {
       this.overdue -= 1;
-      freeLane();
+      freeKey();
       events.emit('returnedLate', { task, lateMs: performance.now() - startedAtMs });
       onEnd();
     };

@@ -94,7 +94,7 @@ export class Worker {
 
   /** The number of tasks that it holds now. */
   get counts(): WorkerCounts {
-    const size = (phase: 'waiting' | 'running' | 'settled' | 'sending') => this.#held.in(phase).size;
+    const size = (stage: 'waiting' | 'running' | 'settled' | 'sending') => this.#held.in(stage).size;
     const unsettled = size('settled') + size('sending');
     return { waiting: size('waiting'), running: size('running'), unsettled, overdue: this.#runs.overdue };
   }

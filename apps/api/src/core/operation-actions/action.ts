@@ -1,5 +1,5 @@
 import type { OperationFailureCode, OperationOutcome } from '@spool/contracts';
-import type { CoveredTask, TaskOutcome } from '../../store/operation-tasks.js';
+import type { CoveredTask, SubjectOutcome } from '../../store/operation-tasks.js';
 import type { OperationRecord } from '../../store/operations.js';
 import type { TaskTransaction } from '../task-transactions.js';
 
@@ -12,7 +12,7 @@ export interface Step {
 
 /** The result of a step. A subject without an outcome stays pending. */
 export interface WorkDone {
-  readonly outcomes: readonly TaskOutcome[];
+  readonly outcomes: readonly SubjectOutcome[];
   /** The latest time that a restart was given. */
   readonly lastRestartAtMs?: number;
 }
@@ -25,7 +25,10 @@ export interface Action {
 }
 
 /** The outcome of a subject. */
-export const outcomeOf = ({ operationId, place }: CoveredTask, outcome: OperationOutcome): TaskOutcome => ({
+export const outcomeOf = (
+  { operationId, place }: CoveredTask,
+  outcome: OperationOutcome,
+): SubjectOutcome => ({
   operationId,
   place,
   outcome,
@@ -35,7 +38,7 @@ export const outcomeOf = ({ operationId, place }: CoveredTask, outcome: Operatio
 });
 
 /** The outcome of a subject that cannot be processed. */
-export const failureOf = (covered: CoveredTask, code: OperationFailureCode): TaskOutcome => ({
+export const failureOf = (covered: CoveredTask, code: OperationFailureCode): SubjectOutcome => ({
   ...outcomeOf(covered, 'failed'),
   code,
 });

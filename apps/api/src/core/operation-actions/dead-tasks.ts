@@ -1,7 +1,7 @@
 import { countWithin } from '../../batches.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks.js';
-import type { CoveredTask, TaskOutcome } from '../../store/operation-tasks.js';
+import type { CoveredTask, SubjectOutcome } from '../../store/operation-tasks.js';
 import { deleteDeadTasks } from '../delete.js';
 import { lockForRestart, readDeparted, restartDead, undoRestarts } from '../restart.js';
 import { type Action, failureOf, outcomeOf, taskIdsOf } from './action.js';
@@ -57,7 +57,7 @@ const goneOutcomes = async (
   sql: Sql,
   pending: readonly CoveredTask[],
   dead: ReadonlyMap<string, DeadTaskRecord>,
-): Promise<TaskOutcome[]> => {
+): Promise<SubjectOutcome[]> => {
   const gone = pending.filter(({ taskId }) => !dead.has(taskId));
   const finished = await readDeparted(sql, taskIdsOf(gone));
   return gone.map((covered) => {

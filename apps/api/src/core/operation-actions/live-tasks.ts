@@ -1,5 +1,5 @@
 import { decideEligibleAtMs, rankOf } from '@spool/thread-engine';
-import { type CoveredTask, storeUndone, type TaskOutcome } from '../../store/operation-tasks.js';
+import { type CoveredTask, storeUndone, type SubjectOutcome } from '../../store/operation-tasks.js';
 import {
   findQueue,
   lockQueueShared,
@@ -26,7 +26,7 @@ interface Enqueued {
 const lockEnqueued = async (transaction: TaskTransaction, all: readonly CoveredTask[], queueId?: number) => {
   const locked = await loadLockedTasks(transaction, taskIdsOf(all), { areLeased: false });
   const enqueued: Enqueued[] = [];
-  const failures: TaskOutcome[] = [];
+  const failures: SubjectOutcome[] = [];
   for (const covered of all) {
     const task = locked.tasks.get(covered.taskId);
     if (task?.lease === null && task.queueId === (queueId ?? covered.queueId))
@@ -54,7 +54,7 @@ const purge: Action = {
 type Transition = (
   transaction: TaskTransaction,
   all: readonly CoveredTask[],
-) => Promise<{ readonly changed: CoveredTask[]; readonly failures: TaskOutcome[] }>;
+) => Promise<{ readonly changed: CoveredTask[]; readonly failures: SubjectOutcome[] }>;
 
 const toCancelled: Transition = async (transaction, all) => {
   const { locked, enqueued, failures } = await lockEnqueued(transaction, all);

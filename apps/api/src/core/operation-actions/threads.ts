@@ -1,7 +1,7 @@
 import { isSelectedHold, undoHold, undoRelease } from '@spool/thread-engine';
 import { lockDead } from '../../store/dead-tasks.js';
 import { readFinished } from '../../store/finished-tasks.js';
-import { type CoveredTask, noTaskId, storeUndone, type TaskOutcome } from '../../store/operation-tasks.js';
+import { type CoveredTask, noTaskId, storeUndone, type SubjectOutcome } from '../../store/operation-tasks.js';
 import type { HoldRecord } from '../../store/thread-holds.js';
 import { type ThreadIdentity, threadKeyOf } from '../../store/threads.js';
 import { deleteDeadTasks } from '../delete.js';
@@ -38,7 +38,7 @@ const decideHolds = async (
 const changedOf = (decided: readonly Decided[]): CoveredTask[] =>
   decided.filter(({ before, after }) => before !== after).map(({ covered }) => covered);
 
-const outcomesOf = (decided: readonly Decided[], outcome: 'done' | 'deleted'): TaskOutcome[] =>
+const outcomesOf = (decided: readonly Decided[], outcome: 'done' | 'deleted'): SubjectOutcome[] =>
   decided.map(({ covered, before, after }) => {
     const hold = before ?? after;
     return before === after || hold === null

@@ -79,8 +79,8 @@ const rowsOfAnUpdate = z.object({ affectedRows: z.number() });
 const forgetOldGroups = async (runner: QueryRunner): Promise<void> => {
   await runner.query(allowNoGroup);
   for (;;) {
-    const answer: unknown = await runner.query(forgetSomeGroups);
-    if (rowsOfAnUpdate.parse(answer).affectedRows === 0) return;
+    const response: unknown = await runner.query(forgetSomeGroups);
+    if (rowsOfAnUpdate.parse(response).affectedRows === 0) return;
   }
 };
 
