@@ -314,7 +314,6 @@ export const previewedTask = z.object({
   scheduledAt: timestampOut,
   diedAt: timestampOut,
 });
-export type PreviewedTask = z.infer<typeof previewedTask>;
 
 /**
  * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`:

@@ -243,7 +243,6 @@ export type TaskQuery = z.output<typeof taskQuery>;
 export const liveTaskFilter = taskQuery
   .omit({ state: true, workerId: true, limit: true, cursor: true })
   .extend({ priority: priority.optional(), ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
-export type LiveTaskFilter = z.output<typeof liveTaskFilter>;
 
 /** A new time, a new priority, or both, for an ENQUEUED task. */
 export const rescheduleRequest = z

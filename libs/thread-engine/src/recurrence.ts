@@ -20,7 +20,7 @@ export interface Recurrence {
 }
 
 /** A time counts as on time if it is decided within this delay (R18). */
-export const onTimeMs = 10_000;
+const onTimeMs = 10_000;
 
 /** The first time later than `afterMs` of those that are a multiple of `everyMs` from an anchor. */
 export const nextMultiple = (afterMs: number, everyMs: number, anchorMs: number): number =>

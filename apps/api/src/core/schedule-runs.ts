@@ -131,7 +131,7 @@ interface RunTask {
  * Writes the runs of schedules that this transaction has locked, with their tasks; returns the runs. A run whose queue is
  * gone is missed. The caller has made sure that no time has a run already.
  */
-export const writeTurns = async (
+const writeTurns = async (
   transaction: TaskTransaction,
   turns: readonly ScheduleTurn[],
 ): Promise<ScheduleRunRecord[]> => {

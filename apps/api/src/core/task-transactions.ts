@@ -81,7 +81,7 @@ const shardsPerReplica = 16;
  * Gives each running transaction of this replica its own shard of the counters, so that transactions wait for each
  * other's counter rows only when two replicas have drawn the same block of shards.
  */
-export class CounterShards {
+class CounterShards {
   private readonly firstShard: number;
   private readonly free: number[];
 

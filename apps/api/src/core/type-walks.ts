@@ -59,7 +59,7 @@ export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): 
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
 /** The first rank of a type that the filter takes; Infinity for none. */
-export const earliestFor = (ready: ReadyTypes, filter: TypeFilter): number => {
+const earliestFor = (ready: ReadyTypes, filter: TypeFilter): number => {
   let firstRank = Infinity;
   for (const [type, rank] of ready)
     if (type === undefined || filter.has(type)) firstRank = Math.min(firstRank, rank);

@@ -117,7 +117,7 @@ export const openConnection = async (
 };
 
 /** Connects to a server to read its type. */
-export const detectServerType = async (server: DatabaseServer): Promise<ServerType> => {
+const detectServerType = async (server: DatabaseServer): Promise<ServerType> => {
   const connection = await openConnection(server);
   try {
     return await readServerType(connection);

@@ -92,7 +92,7 @@ const tooMuchOfOne = (own: number, unit: string): SpoolError =>
  * Divides a capacity among holders: each may hold as much as it leaves free. One holder alone gets half, and there is
  * always something left for another one.
  */
-export class SharedCapacity {
+class SharedCapacity {
   total = 0;
   private readonly held = new Map<string, number>();
 

@@ -181,7 +181,7 @@ const emptyWalk: EligibleWalk = {
 };
 
 /** How long the longest-running task of a thread with waiting tasks has run, by queue; among the oldest leases. */
-export const readHeldThreads = async (sql: Sql, leases = maxLeases): Promise<Map<number, number>> => {
+const readHeldThreads = async (sql: Sql, leases = maxLeases): Promise<Map<number, number>> => {
   const rows = await sql.rows<{ queue_id: number; held_ms: Amount }>(selectHeldThreads, [leases]);
   const longest = new Map<number, number>();
   for (const { queue_id: id, held_ms: heldMs } of rows)

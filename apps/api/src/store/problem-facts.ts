@@ -216,7 +216,7 @@ const leaseOf = (row: LeaseRow): LeaseFacts => ({
 });
 
 /** The leases that exceed the bounds of their queues, among the 20,000 oldest; at most 1,000. */
-export const readLongLeases = async (
+const readLongLeases = async (
   sql: Sql,
   queues: readonly Pick<QueueFacts, 'id' | 'bounds'>[],
   nowMs: number,
