@@ -15,7 +15,7 @@ const withLaterSettings = (stored: unknown): unknown =>
     stored,
   );
 
-/** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 39). */
+/** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
   isLimiting(limits) || isLimiting(limits.perKey) || breaker !== null;
 

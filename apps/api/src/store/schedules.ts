@@ -209,7 +209,7 @@ export interface ScheduleSelection {
 
 const namesAtOnce = 1_000;
 
-/** The schedules of these queues after a name, by name. Names are walked in steps until the page is full (ADR 22). */
+/** The schedules of these queues after a name, by name. Names are walked in steps until the page is full (ADR 36). */
 export const listSchedules = async (sql: Sql, selection: ScheduleSelection): Promise<ScheduleRecord[]> => {
   const { queueIds, rows } = selection;
   if (queueIds?.length === 0) return [];

@@ -78,7 +78,7 @@ const selectReach = (name: string): string => `
 
 /** A thread's completions in each queue: found in the index alone, so only their rows are read. */
 const selectCompleted = (name: string): string => `
-  SELECT /* scan: the reach bounds the completions that are walked (ADR 22) */
+  SELECT /* scan: the reach bounds the completions that are walked (ADR 36) */
     t.id AS task_id, t.queue_id, t.attempt, t.worker_id, t.started_at, t.finished_at AS ended_at,
     'completed' AS outcome, NULL AS error_type, NULL AS error_message
   FROM (

@@ -11,7 +11,7 @@ CREATE TABLE IF NOT EXISTS breakers (
 
 const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
-/** Keeps the state of breakers, and the attempts that they refunded to each task (ADR 39). */
+/** Keeps the state of breakers, and the attempts that they refunded to each task (ADR 37). */
 export class CreateBreakers1764751001000 implements MigrationInterface {
   readonly name = 'CreateBreakers1764751001000';
 
