@@ -32,7 +32,7 @@ const rules = [
   },
   {
     rule: 'the phase of a task',
-    pattern: /attempt \S+ [01] \? '(?:backoff|scheduled|not_due)'/,
+    pattern: /attempt \S+ [01] \? '(?:backoff' : ')?(?:scheduled|not_due)'/,
     files: ['libs/thread-engine/src/schedule.ts'],
   },
   {

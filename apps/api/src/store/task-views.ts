@@ -3,6 +3,7 @@ import { type Phase, phaseOf } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { readLatestErrors } from './failed-attempts.js';
 import { finishedStateOf } from './finished-tasks.js';
+import { leaseKeyOfTask } from './leases.js';
 import { hexOrNull, idValues, msOrNull, textOrNull } from './sql.js';
 
 /** A task as it is read, whichever table holds it. */
@@ -103,7 +104,7 @@ const ownColumns: Readonly<Record<TaskTable, string>> = {
     t.started_at, t.successor_id`,
 };
 const joinLease = `LEFT JOIN leases l
-  ON l.slot = COALESCE(t.thread_key, UNHEX(LPAD(HEX(t.id), 32, '0'))) AND l.task_id = t.id`;
+  ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id`;
 
 /**
  * The tasks `t` of a table by an index, with their queues `q` and, of live tasks, their leases `l`. The queue is
