@@ -58,7 +58,7 @@ export const noTaskId = '0';
 export const noQueueName = '*';
 const noGroup = '0'.repeat(16);
 
-/** What one transaction adds to the counts of operations. */
+/** The changes that one transaction makes to the counts of operations. */
 export class OperationCounts {
   private readonly byKey = new Map<string, Count>();
 
