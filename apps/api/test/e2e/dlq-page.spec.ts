@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { operationPreview } from '@spool/contracts';
 import type { Page } from 'playwright-core';
 import {
   expectHidden,
@@ -86,6 +87,15 @@ describe('the DLQ', () => {
       error: { type: 'Many', message: 'The same for all' },
     });
     const { page } = await stage.open('/dlq?queue=many&view=tasks&error=Many');
+    // The service sets this time after 50,000 later completions.
+    await page.route(
+      ({ pathname }) => pathname === '/v1/operations',
+      async (route) => {
+        const response = await route.fetch();
+        const preview = operationPreview.parse(await response.json());
+        await route.fulfill({ response, json: { ...preview, lookedBackTo: '2026-01-02T03:04:05.000Z' } });
+      },
+    );
     await page.getByRole('checkbox', { name: 'Select all loaded' }).check();
     await page.getByRole('toolbar', { name: 'Selected tasks' }).getByText('100 tasks selected').waitFor();
 
@@ -96,6 +106,7 @@ describe('the DLQ', () => {
     await page.waitForURL(/asOf=/);
     const affected = page.getByRole('table', { name: 'Affected threads' });
     await expectShown(affected.getByRole('link', { name: 'customer-0', exact: true }));
+    await expectShown(page.getByText(/^It is unknown whether .* before 2026-01-02 .* were not searched/));
   });
 });
 

@@ -17,6 +17,7 @@ import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { Dash } from '../../components/text.js';
+import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
 import { bulkActionSearch, type BulkActionSearch, deadTaskFilterOf } from '../../routes/search.js';
 import type { Column } from '../../table/column.js';
@@ -132,15 +133,30 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
   },
 ];
 
+interface OvertakenProps extends Pick<AffectedThreadsProps, 'threads' | 'hasMore'> {
+  /** The time of the oldest completion that was searched; undefined when the search reached every death. */
+  readonly lookedBackTo: string | undefined;
+}
+
 /** Whether later members have already run past the tasks: above the button that starts the restart. */
-const Overtaken = ({ threads, hasMore }: Pick<AffectedThreadsProps, 'threads' | 'hasMore'>) => {
+const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) => {
   const which = hasMore ? `the first ${formatCount(threads.length)} threads` : 'these threads';
   const overtaken = threads.filter(({ ranPast }) => ranPast > 0).length;
+  const isWhole = lookedBackTo === undefined;
   return (
-    <p className={overtaken === 0 ? 'section-text' : 'section-text overtaken'}>
-      {overtaken === 0
-        ? `No later member of ${which} has completed since.`
-        : `In ${overtaken} of ${which}, later members have already completed: the restarted tasks would run after them.`}
+    <p className={overtaken === 0 && isWhole ? 'section-text' : 'section-text overtaken'}>
+      {overtaken > 0 &&
+        `In ${overtaken} of ${which}, later members have already completed: the restarted tasks would run after them.`}
+      {overtaken === 0 &&
+        (isWhole
+          ? `No later member of ${which} has completed since.`
+          : `It is unknown whether later members of ${which} have completed.`)}
+      {!isWhole && (
+        <>
+          {' '}
+          Completions before <AbsoluteTime at={lookedBackTo} /> were not searched.
+        </>
+      )}
     </p>
   );
 };
@@ -284,6 +300,7 @@ export const BulkActionPage = () => {
   const preview = query.data?.pages[0];
   useFixedTime(search, preview);
   const threads = query.data?.pages.flatMap((page) => page.threads.items) ?? [];
+  const lookedBackTo = query.data?.pages.flatMap((page) => page.lookedBackTo ?? []).at(-1);
   return (
     <Page
       title={`${actionWords[action].verb} ${actionTraits[action].subject}s`}
@@ -303,7 +320,7 @@ export const BulkActionPage = () => {
           <Section title="2. Preview">
             <PreviewSummary preview={{ ...preview, action }} />
             {action === 'restart' && threads.length > 0 && (
-              <Overtaken threads={threads} hasMore={query.hasNextPage} />
+              <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
             )}
           </Section>
           <BulkActionForm key={action} operation={operation} preview={preview} />
