@@ -28,13 +28,29 @@ export const idOf = ({ id }: { readonly id: string }): string => id;
 export const isSignedOut = (error: unknown): boolean =>
   error instanceof SpoolProblem && error.code === 'unauthenticated';
 
+/** TanStack drops the error of a query without data at each refetch, so its notice would alternate with a skeleton. */
+const keepShownErrors = (cache: QueryCache): void => {
+  const errors = new Map<string, unknown>();
+  cache.subscribe((event) => {
+    const { query } = event;
+    const { queryHash } = query;
+    if (query.getObserversCount() === 0) errors.delete(queryHash);
+    else if (event.type !== 'updated') return;
+    else if (event.action.type === 'error') errors.set(queryHash, event.action.error);
+    else if (event.action.type === 'fetch' && query.state.data === undefined && errors.has(queryHash))
+      query.setState({ status: 'error', error: errors.get(queryHash) });
+  });
+};
+
 /** Creates the query cache. It calls `onSignedOut` when a response reports that the session has ended. */
 export const createQueryClient = (onSignedOut: () => void): QueryClient => {
   const onError = (error: unknown): void => {
     if (isSignedOut(error)) onSignedOut();
   };
+  const queryCache = new QueryCache({ onError });
+  keepShownErrors(queryCache);
   return new QueryClient({
-    queryCache: new QueryCache({ onError }),
+    queryCache,
     mutationCache: new MutationCache({ onError }),
     defaultOptions: {
       queries: { retry: false, networkMode: 'always', staleTime: 1_000, refetchOnWindowFocus: false },
