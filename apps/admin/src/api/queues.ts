@@ -2,7 +2,8 @@ import type { AuditEntry, Queue, QueueActivity, QueueConfiguration } from '@spoo
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/screen.js';
+import { pollIntervalMs } from '../live/live-updates.js';
+import { isUnreachable, type LiveScope } from '../live/screen.js';
 import { client, useChange, useRead } from './client.js';
 
 const nameOf = ({ name }: Queue): string => name;
@@ -90,8 +91,10 @@ export const useStatistics = (span: StatisticsSpan, queue?: string) =>
   useQuery({
     queryKey: ['statistics', queue, span],
     queryFn: ({ signal }) => client.statistics.get({ queue, ...queryOf(span) }, { signal }),
-    refetchInterval:
-      span.kind === 'latest' ? Math.max(minStatisticsPollMs, span.stepMs / pollsPerStep) : false,
+    refetchInterval: ({ state }) => {
+      if (isUnreachable(state.error)) return pollIntervalMs;
+      return span.kind === 'latest' && Math.max(minStatisticsPollMs, span.stepMs / pollsPerStep);
+    },
     meta: { isLive: false },
   });
 

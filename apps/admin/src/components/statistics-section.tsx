@@ -1,7 +1,9 @@
 import type { Statistics, StatisticsPoint } from '@spool/contracts';
+import type { UseQueryResult } from '@tanstack/react-query';
 import { usePauses, useStatistics, type StatisticsSpan } from '../api/queues.js';
 import { useMissingPermission } from '../api/session.js';
 import { formatCount } from '../format.js';
+import { PartResult } from './error-notice.js';
 import { Section } from './page.js';
 import type { TimeSpan } from './time-axis.js';
 import {
@@ -92,7 +94,7 @@ const throughputLines = [
 const throughputOf = (points: readonly StatisticsPoint[], stepMs: number): ChartSeries[] =>
   throughputLines.map((line) => {
     const counts = points.map((point) => point[line.name]);
-    const total = counts.reduce((sum, count) => sum + count, 0);
+    const total = counts.length === 0 ? undefined : counts.reduce((sum, count) => sum + count, 0);
     return { ...line, total, values: counts.map((count) => (count * minuteMs) / stepMs) };
   });
 
@@ -152,14 +154,24 @@ const QueueCharts = ({ points, ...chart }: ChartsProps) => (
   </div>
 );
 
+/** The notice of a failed read. While the statistics load, the empty charts take their place. */
+const ReadFailure = ({ query }: { readonly query: UseQueryResult<Statistics> }) =>
+  query.error !== null && (
+    <PartResult name="Statistics" query={query}>
+      {() => null}
+    </PartResult>
+  );
+
 /** Charts of the last hour of all queues. */
 export const StatisticsSection = () => {
   const span = spanOf({});
-  const { data } = useStatistics(span);
+  const query = useStatistics(span);
+  const { data } = query;
   const { points, steps } = shownSteps(data, span);
   const events = deploysOf(data, steps);
   return (
     <Section title={ranges['1h'].title}>
+      <ReadFailure query={query} />
       <div className="charts">
         <Throughput points={points} steps={steps} events={events} />
         <TimeChart
@@ -216,7 +228,8 @@ interface QueueStatisticsProps extends RangeChoiceProps {
 /** Charts of one queue over a range, with its pauses and deploys. Selecting a span in a chart zooms all of them. */
 export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps) => {
   const span = spanOf(shown);
-  const { data } = useStatistics(span, queue);
+  const query = useStatistics(span, queue);
+  const { data } = query;
   const { points, steps } = shownSteps(data, span);
   const pauses = usePauses(queue, useMissingPermission('admin') === null);
   const marks = pauses
@@ -230,6 +243,7 @@ export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps
       title={zoomOf(shown) === null ? ranges[shown.range ?? '1h'].title : 'The selected time'}
       aside={<RangeChoice shown={shown} onChange={onChange} />}
     >
+      <ReadFailure query={query} />
       <QueueCharts
         points={points}
         steps={steps}

@@ -18,8 +18,8 @@ export interface ChartSeries {
   readonly color: string;
   readonly isDashed?: boolean;
   /** Shown beside the name. */
-  readonly total?: number;
-  /** One value a step; null where there is none. */
+  readonly total?: number | undefined;
+  /** One value a step, null where there is none; empty while the values are unknown. */
   readonly values: readonly (number | null)[];
 }
 
@@ -231,6 +231,7 @@ const EventLines = ({ events = [], steps: { fromMs, toMs } }: Pick<TimeChartProp
 const describe = ({ title, kind, series, events = [] }: TimeChartProps): string =>
   `${title}: ${series
     .map(({ name, values }) => {
+      if (values.length === 0) return `${name} unknown`;
       const known = values.filter((value) => value !== null);
       return known.length === 0 ? `${name} none` : `${name} at most ${formats[kind](Math.max(...known))}`;
     })

@@ -14,7 +14,8 @@ interface LiveStatus {
 
 const streamUrl = '/v1/events';
 const reopenMs = 15_000;
-const pollIntervalMs = 2_000;
+/** The interval of reads without an event stream, and after a read that the service did not respond to. */
+export const pollIntervalMs = 2_000;
 const minRefreshIntervalMs = 1_000;
 /** Heartbeats read the whole screen this often: changes that only the passing of time causes have no event. */
 const wholeScreenIntervalMs = 10_000;
