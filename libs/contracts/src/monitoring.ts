@@ -52,6 +52,14 @@ export const deploy = z.object({
 });
 export type Deploy = z.infer<typeof deploy>;
 
+/** A pause of a queue, which charts mark. */
+export const queuePause = z.object({
+  from: timestampOut,
+  to: timestampOut.nullable().meta({ description: 'Null while it lasts.' }),
+  reason: z.string().nullable(),
+});
+export type QueuePause = z.infer<typeof queuePause>;
+
 /** Rates, latencies and queue depth over time. */
 export const statistics = z.object({
   from: timestampOut,
@@ -62,6 +70,9 @@ export const statistics = z.object({
     .array(deploy)
     .max(limits.statisticsDeploys)
     .meta({ description: 'The latest deploys of the range, newest first.' }),
+  pauses: z
+    .array(queuePause)
+    .meta({ description: 'The latest pauses of the range, oldest first; empty without a `queue`.' }),
 });
 export type Statistics = z.infer<typeof statistics>;
 

@@ -1,4 +1,4 @@
-import type { AuditEntry, Queue, QueueActivity, QueueConfiguration } from '@spool/contracts';
+import type { Queue, QueueActivity, QueueConfiguration } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useLiveList } from '../live/live-list.js';
@@ -107,41 +107,6 @@ export const useQueueActivity = (): ReadonlyMap<string, QueueActivity> | undefin
     meta: { isLive: false },
   });
   return useMemo(() => data && new Map(data.items.map((activity) => [activity.queue, activity])), [data]);
-};
-
-/** A pause of a queue; it has no end while it lasts. */
-export interface QueuePause {
-  readonly fromMs: number;
-  readonly toMs: number | null;
-  readonly reason: string | null;
-}
-
-/** Pairs pauses with the resumes after them; the entries are newest first. */
-export const pausesOf = (entries: readonly Pick<AuditEntry, 'action' | 'at' | 'reason'>[]): QueuePause[] => {
-  const pauses: QueuePause[] = [];
-  let open: QueuePause | null = null;
-  for (const { action, at, reason } of entries.toReversed()) {
-    const atMs = Date.parse(at);
-    if (action === 'queue.pause') open ??= { fromMs: atMs, toMs: null, reason };
-    if (action !== 'queue.resume' || open === null) continue;
-    pauses.push({ ...open, toMs: atMs });
-    open = null;
-  }
-  return open === null ? pauses : [...pauses, open];
-};
-
-const shownPauseChanges = 200;
-
-/** The latest pauses of a queue, from the audit log; disabled for operators who may not read it. */
-export const usePauses = (queue: string, isEnabled: boolean): readonly QueuePause[] => {
-  const entries = useQuery({
-    queryKey: ['audit', 'pauses', queue],
-    enabled: isEnabled,
-    queryFn: ({ signal }) =>
-      client.audit.list({ target: `queue:${queue}`, limit: shownPauseChanges }, { signal }),
-    meta: { changes: ['queues'], queue },
-  });
-  return useMemo(() => pausesOf(entries.data?.items ?? []), [entries.data]);
 };
 
 /** What a queue hands out next, and what it does not yet. */

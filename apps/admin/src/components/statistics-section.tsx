@@ -1,7 +1,6 @@
 import type { Statistics, StatisticsPoint } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
-import { usePauses, useStatistics, type StatisticsSpan } from '../api/queues.js';
-import { useMissingPermission } from '../api/session.js';
+import { useStatistics, type StatisticsSpan } from '../api/queues.js';
 import { formatCount } from '../format.js';
 import { PartResult } from './error-notice.js';
 import { Section } from './page.js';
@@ -76,6 +75,15 @@ const deploysOf = (statistics: Statistics | undefined, { toMs }: ChartSteps): Ch
     atMs: Math.min(Date.parse(at), toMs - 1),
     label: queue === null ? `Deploy: ${note}` : `Deploy of ${queue}: ${note}`,
   }));
+
+const pausesOf = (statistics: Statistics | undefined, { toMs }: ChartSteps): ChartMark[] =>
+  (statistics?.pauses ?? [])
+    .map(({ from, to, reason }) => ({
+      fromMs: Date.parse(from),
+      toMs: to === null ? toMs : Date.parse(to),
+      label: reason === null ? 'Paused' : `Paused: ${reason}`,
+    }))
+    .filter(({ fromMs }) => fromMs < toMs);
 
 interface ChartsProps {
   readonly points: readonly StatisticsPoint[];
@@ -231,13 +239,6 @@ export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps
   const query = useStatistics(span, queue);
   const { data } = query;
   const { points, steps } = shownSteps(data, span);
-  const pauses = usePauses(queue, useMissingPermission('admin') === null);
-  const marks = pauses
-    .map(({ fromMs, toMs, reason }): ChartMark => {
-      const label = reason === null ? 'Paused' : `Paused: ${reason}`;
-      return { fromMs, toMs: toMs ?? steps.toMs, label };
-    })
-    .filter(({ fromMs, toMs }) => fromMs < steps.toMs && toMs > steps.fromMs);
   return (
     <Section
       title={zoomOf(shown) === null ? ranges[shown.range ?? '1h'].title : 'The selected time'}
@@ -247,7 +248,7 @@ export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps
       <QueueCharts
         points={points}
         steps={steps}
-        marks={marks}
+        marks={pausesOf(data, steps)}
         events={deploysOf(data, steps)}
         onZoom={({ fromMs, toMs }) =>
           onChange({

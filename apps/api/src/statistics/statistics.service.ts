@@ -5,6 +5,7 @@ import {
   type NewDeploy,
   type Page,
   type QueueActivity,
+  type QueuePause,
   type Statistics,
   type StatisticsPoint,
   type StatisticsQuery,
@@ -12,10 +13,11 @@ import {
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../auth/caller.js';
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
+import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, queueNameValue } from '../http/cursor.js';
 import { writeOnce } from '../http/idempotency.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
-import { recordAudit } from '../store/audit-log.js';
+import { recordAudit, selectAudit } from '../store/audit-log.js';
 import { type DeployRecord, insertDeploy, readDeploys } from '../store/deploys.js';
 import {
   type Activity,
@@ -53,7 +55,8 @@ export class StatisticsService {
       const { fromMs, toMs, stepMs } = steps;
       const points = toPointResponses(steps, await readStatistics(sql, { ...steps, queueIds }));
       const deploys = (await readDeploys(sql, { fromMs, toMs, queueIds: visibleIds })).map(toDeployResponse);
-      return { from: isoTime(fromMs), to: isoTime(toMs), stepMs, points, deploys };
+      const pauses = query.queue === undefined ? [] : await readPauses(sql, query.queue, steps);
+      return { from: isoTime(fromMs), to: isoTime(toMs), stepMs, points, deploys, pauses };
     });
   }
 
@@ -98,6 +101,26 @@ const toDeployResponse = ({ id, atMs, note, queue }: DeployRecord): Deploy => ({
   note,
   queue,
 });
+
+const searchedAuditEntries = 200;
+
+/** The pauses of a queue that reach into a time span, from its latest audit entries. */
+const readPauses = async (sql: Sql, queue: string, { fromMs, toMs }: Steps): Promise<QueuePause[]> => {
+  const entries = await selectAudit(sql, {
+    target: `queue:${queue}`,
+    before: null,
+    rows: searchedAuditEntries,
+  });
+  let pauses: QueuePause[] = [];
+  for (const { action, atMs, reason } of entries.toReversed()) {
+    const last = pauses.at(-1);
+    const isPaused = last?.to === null;
+    if (action === 'queue.delete') pauses = [];
+    if (action === 'queue.pause' && !isPaused) pauses.push({ from: isoTime(atMs), to: null, reason });
+    if (action === 'queue.resume' && isPaused) last.to = isoTime(atMs);
+  }
+  return pauses.filter(({ from, to }) => Date.parse(from) < toMs && (to === null || Date.parse(to) > fromMs));
+};
 
 const noActivity: Activity = { enqueuedPerSecond: 0, finishedPerSecond: 0, depths: [] };
 

@@ -261,6 +261,25 @@ describe('Metrics', () => {
   });
 });
 
+describe('A pause', () => {
+  it('is in the statistics of its queue and time for every reader, until the queue is deleted', async () => {
+    const queue = await here.makeQueue();
+    const reader = await callerForQueues(spool, [queue], ['read']);
+    await spool.call('POST', `/v1/queues/${queue}/pause`, { reason: 'repairs' });
+    await spool.call('POST', `/v1/queues/${queue}/resume`);
+    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
+    expect((await read(`queue=${queue}`, reader)).pauses).toMatchObject([
+      { to: expect.any(String), reason: 'repairs' },
+      { to: null, reason: null },
+    ]);
+    const earlier = new Date(Date.now() - 3_600_000).toISOString();
+    expect((await read(`queue=${queue}&to=${earlier}`)).pauses).toEqual([]);
+    await spool.call('DELETE', `/v1/queues/${queue}`);
+    await here.putQueue(queue);
+    expect((await read(`queue=${queue}`)).pauses).toEqual([]);
+  });
+});
+
 describe('A deploy', () => {
   const note = (body: object, call: Call = spool.call) => call('POST', '/v1/deploys', body);
   const notesOf = async (query: string, call?: Call) =>
