@@ -37,6 +37,10 @@ tests:
       - { series: 'spool_queue_unhandled_tasks{queue="manned"}', values: '3x20' }
       - { series: 'spool_queue_unhandled_tasks{queue="alone"}', values: '0x20' }
       - { series: 'spool_queue_paused{queue="manned"}', values: '0x20' }
+      - { series: 'spool_queue_tasks{queue="busy", phase="ready"}', values: '7x20' }
+      - { series: 'spool_queue_tasks{queue="busy", phase="in_progress"}', values: '2x20' }
+      - { series: 'spool_queue_workers{queue="busy"}', values: '0x20' }
+      - { series: 'spool_queue_paused{queue="busy"}', values: '0x20' }
       - { series: 'spool_queue_tasks{queue="paused", phase="ready"}', values: '7x20' }
       - { series: 'spool_queue_workers{queue="paused"}', values: '0x20' }
       - { series: 'spool_queue_paused{queue="paused"}', values: '1x20' }

@@ -7,6 +7,7 @@ groups:
           max by (queue) (spool_queue_tasks{phase="ready"}) > 0
           and on (queue) max by (queue) (spool_queue_workers) == 0
           and on (queue) max by (queue) (spool_queue_paused) == 0
+          unless on (queue) max by (queue) (spool_queue_tasks{phase="in_progress"}) > 0
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -17,7 +18,7 @@ groups:
       - alert: SpoolTasksWaitLong
         expr: |
           max by (queue) (spool_queue_oldest_ready_age_seconds) > 600
-          and on (queue) max by (queue) (spool_queue_workers) > 0
+          and on (queue) (spool_queue_workers > 0 or spool_queue_tasks{phase="in_progress"} > 0)
           and on (queue) max by (queue) (spool_queue_paused) == 0
           unless on (queue) max by (queue) (spool_queue_breaker_open) > 0
         for: 5m

@@ -69,6 +69,7 @@ describe('A queue', () => {
   it.each([
     ['has no worker', { workers: 0 }, ['no-workers critical']],
     ['has no worker for moments', { workers: 0, oldestReadyAgeMs: 20_000 }, []],
+    ['has only busy workers', { workers: 0, tasks: { ...queueWith({}).tasks, in_progress: 2 } }, []],
     ['keeps up', { flow: { enqueued: 100, finished: 95, waitP95Ms: 2_000 } }, []],
     [
       'falls behind',

@@ -74,7 +74,8 @@ const formatCount = (count: number): string => count.toLocaleString('en');
 const counted = (count: number, one: string, many = `${one}s`): string =>
   `${formatCount(count)} ${count === 1 ? one : many}`;
 
-const isWaited = ({ pausedSinceMs, tasks }: QueueFacts): boolean => pausedSinceMs === null && tasks.ready > 0;
+const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
+  pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
 
 const backlogOf = ({ tasks }: QueueFacts): number => tasks.ready + tasks.waiting;
 
@@ -88,8 +89,9 @@ const ofQueue = (
   taskId: null,
 });
 
+/** Workers that are busy with long tasks do not dequeue. */
 const hasNoWorkers = (queue: QueueFacts): boolean =>
-  isWaited(queue) && queue.workers === 0 && queue.oldestReadyAgeMs > noWorkersAfterMs;
+  isWaited(queue) && queue.workers === 0 && queue.tasks.in_progress === 0;
 
 const findNoWorkers: Check = ({ queues, nowMs }) =>
   queues.filter(hasNoWorkers).map((queue) =>
@@ -264,19 +266,18 @@ const mostUrgentFirst = (left: LeaseFacts, right: LeaseFacts): number =>
   waitingBehind(right) - waitingBehind(left) || left.startedAtMs - right.startedAtMs;
 
 /** Leases with their queue, in the order of urgency. */
-const leasesWithQueues = ({ leases, queues, nowMs }: ProblemFacts) => {
+const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
   const byId = new Map(queues.map((queue) => [queue.id, queue]));
   return leases.toSorted(mostUrgentFirst).flatMap((lease) => {
     const queue = byId.get(lease.queueId);
-    if (queue === undefined) return [];
-    return [{ lease, queue, isSilent: nowMs - lease.heardAtMs > queue.bounds.silentMs }];
+    return queue === undefined ? [] : [{ lease, queue }];
   });
 };
 
 const findSilentWorkers: Check = (facts) =>
   [
     ...groupBy(
-      leasesWithQueues(facts).filter(({ isSilent }) => isSilent),
+      leasesWithQueues(facts).filter(({ lease }) => lease.isSilent),
       ({ lease, queue: { name } }) => `${name} ${lease.workerId}`,
     ).values(),
   ].flatMap((ofWorker): HealthProblem[] => {
@@ -309,8 +310,8 @@ const usualText = ({ runP95Ms }: QueueFacts): string =>
     : `, where 19 of 20 runs take ${inWords(Math.ceil(runP95Ms / secondMs) * secondMs)} or less`;
 
 const findBlockedThreads: Check = (facts) =>
-  leasesWithQueues(facts).flatMap(({ lease, queue, isSilent }): HealthProblem[] => {
-    const { thread } = lease;
+  leasesWithQueues(facts).flatMap(({ lease, queue }): HealthProblem[] => {
+    const { thread, isSilent } = lease;
     if (isSilent || thread === null || thread.waiting === 0) return [];
     const heldMs = facts.nowMs - lease.startedAtMs;
     return [
@@ -339,7 +340,7 @@ const findBlockedThreads: Check = (facts) =>
 const findLongLeases: Check = (facts) =>
   [
     ...groupBy(
-      leasesWithQueues(facts).filter(({ lease, isSilent }) => !isSilent && waitingBehind(lease) === 0),
+      leasesWithQueues(facts).filter(({ lease }) => !lease.isSilent && waitingBehind(lease) === 0),
       ({ queue }) => queue.name,
     ).values(),
   ].flatMap((ofOne): HealthProblem[] => {

@@ -47,6 +47,8 @@ export interface LeaseFacts {
   readonly startedAtMs: number;
   /** When its worker last extended it, or took it. */
   readonly heardAtMs: number;
+  /** Whether that is longer ago than its queue's bound, and than half of the time that the worker asked for. */
+  readonly isSilent: boolean;
   /** Null for a task without a thread. */
   readonly thread: { readonly id: string; readonly scopeQueueId: number; readonly waiting: number } | null;
 }
@@ -106,15 +108,17 @@ const selectDead = (queueCount: number): string =>
     (SELECT died_at FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
       WHERE queue_id = ? ORDER BY died_at, id LIMIT 1) AS oldest_at`,
   ).join(' UNION ALL');
+/** A dequeue or a keepalive can ask for more time than the timeout of the queue. */
+const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SECOND, NOW(3), l.expires_at)';
 /** Tokens grow, so the oldest leases come first. Queues with the same bounds share a part of the condition. */
 const selectLongLeases = (partCount: number): string => `
   SELECT /* scan: the oldest leases: a lease has no index by the queue whose bound it may exceed */
-    l.queue_id, l.task_id, l.worker_id, l.started_at, COALESCE(l.heard_at, l.started_at) AS heard_at,
+    l.queue_id, l.task_id, l.worker_id, l.started_at, l.heard_at, ${isPastHalf} AS is_past_half,
     t.thread_id, t.scope_queue_id, t.size
-  FROM (SELECT slot, queue_id, task_id, worker_id, started_at, heard_at FROM leases FORCE INDEX (leases_by_token)
-    WHERE token > 0 ORDER BY token LIMIT ${most.leases}) l
+  FROM (SELECT slot, queue_id, task_id, worker_id, started_at, COALESCE(heard_at, started_at) AS heard_at, expires_at
+    FROM leases FORCE INDEX (leases_by_token) WHERE token > 0 ORDER BY token LIMIT ${most.leases}) l
   LEFT JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = l.slot
-  WHERE ${Array.from({ length: partCount }, () => '(l.queue_id IN (?) AND (l.started_at < ? OR COALESCE(l.heard_at, l.started_at) < ?))').join(' OR ')}
+  WHERE ${Array.from({ length: partCount }, () => `(l.queue_id IN (?) AND (l.started_at < ? OR l.heard_at < ? AND ${isPastHalf}))`).join(' OR ')}
   LIMIT ?`;
 
 interface HistogramRow {
@@ -194,17 +198,19 @@ interface LeaseRow {
   readonly worker_id: Buffer;
   readonly started_at: Date;
   readonly heard_at: Date;
+  readonly is_past_half: Amount;
   readonly thread_id: Buffer | null;
   readonly scope_queue_id: number | null;
   readonly size: number | null;
 }
 
-const leaseOf = (row: LeaseRow): LeaseFacts => ({
+const leaseOf = (row: LeaseRow, silentBeforeMs: number): LeaseFacts => ({
   queueId: row.queue_id,
   taskId: row.task_id,
   workerId: row.worker_id.toString('utf8'),
   startedAtMs: row.started_at.getTime(),
   heardAtMs: row.heard_at.getTime(),
+  isSilent: Number(row.is_past_half) === 1 && row.heard_at.getTime() < silentBeforeMs,
   thread:
     row.thread_id === null
       ? null
@@ -230,7 +236,9 @@ const readLongLeases = async (
   });
   if (parts.length === 0) return [];
   const parameters = [...parts.flat(), most.longLeases];
-  return (await sql.rows<LeaseRow>(selectLongLeases(parts.length), parameters)).map(leaseOf);
+  const rows = await sql.rows<LeaseRow>(selectLongLeases(parts.length), parameters);
+  const silentMs = new Map(queues.map(({ id, bounds }) => [id, bounds.silentMs]));
+  return rows.map((row) => leaseOf(row, nowMs - (silentMs.get(row.queue_id) ?? 0)));
 };
 
 const readErrors = async (sql: Sql, nowMs: number): Promise<ErrorFacts[]> => {

@@ -41,10 +41,11 @@ const histogramOf = (ms: number, count: number): number[] =>
   emptyHistogram().map((_, bucket) => (bucket === bucketOf(ms) ? count : 0));
 
 const startEarlier = (ids: readonly string[], ms: number): Promise<unknown> =>
-  change('UPDATE leases SET started_at = started_at - INTERVAL ? SECOND WHERE task_id IN (?)', [
-    ms / 1_000,
-    ids,
-  ]);
+  change(
+    `UPDATE leases SET started_at = started_at - INTERVAL ? SECOND, expires_at = expires_at - INTERVAL ? SECOND
+     WHERE task_id IN (?)`,
+    [ms / 1_000, ms / 1_000, ids],
+  );
 
 describe('The problems', () => {
   it('are none in a queue that works', async () => {
@@ -115,6 +116,19 @@ describe('The problems', () => {
     const [blocked] = await untilKinds(queue, 'blocked-thread');
     expect(blocked).toMatchObject({ subject: { type: 'thread', id: threadId, scope: queue } });
     expect(blocked?.numbers['lastHeardAgeMs']).toBeLessThan(minuteMs);
+  });
+
+  it('have a worker as silent only after half of the time that its dequeue asked for', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, repeat(3));
+    for (const minutes of [5, 20, 35]) {
+      const { id } = await here.takeOne(queue, { workerId: `for-${minutes}`, keepaliveTimeoutMs: hourMs });
+      await startEarlier([id], minutes * minuteMs);
+    }
+    expect(await untilKinds(queue, 'silent-worker', 'long-lease')).toMatchObject([
+      { subject: { id: 'for-35' } },
+      { numbers: { leases: 1 } },
+    ]);
   });
 
   it('have a queue that falls behind, with the time for its backlog', async () => {
