@@ -12,6 +12,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   tasks: { ready: 20, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0, dead: 0, completed: 0 },
   oldestReadyAgeMs: 2 * minuteMs,
   workers: 1,
+  unhandledTasks: 0,
   ageMs: 24 * hourMs,
   pausedSinceMs: null,
   pauseReason: null,
@@ -50,6 +51,7 @@ const kindsOf = (facts: Partial<ProblemFacts>): string[] =>
     nowMs,
     queues: [],
     leases: [],
+    retries: [],
     errors: [],
     lateSchedules: [],
     isComplete: true,
@@ -70,6 +72,8 @@ describe('A queue', () => {
     ['has no worker', { workers: 0 }, ['no-workers critical']],
     ['has no worker for moments', { workers: 0, oldestReadyAgeMs: 20_000 }, []],
     ['has only busy workers', { workers: 0, tasks: { ...queueWith({}).tasks, in_progress: 2 } }, []],
+    ['has a type without a worker', { unhandledTasks: 3 }, ['no-workers warning']],
+    ['has such a type for moments', { unhandledTasks: 3, oldestReadyAgeMs: 20_000 }, []],
     ['keeps up', { flow: { enqueued: 100, finished: 95, waitP95Ms: 2_000 } }, []],
     [
       'falls behind',
@@ -148,7 +152,7 @@ it.each([
 ])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
   const flow = { enqueued: 100, finished: 20, waitP95Ms: null };
   const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
-  const facts = { nowMs, queues, leases: [], errors: [], lateSchedules: [], isComplete: true };
+  const facts = { nowMs, queues, leases: [], retries: [], errors: [], lateSchedules: [], isComplete: true };
   expect(findProblems(facts)).toMatchObject([
     {
       since: new Date(nowMs - minutes * minuteMs).toISOString(),

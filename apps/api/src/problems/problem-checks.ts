@@ -106,6 +106,19 @@ const findNoWorkers: Check = ({ queues, nowMs }) =>
     }),
   );
 
+const findUnhandledTypes: Check = ({ queues, nowMs }) =>
+  queues
+    .filter((queue) => isWaited(queue) && queue.unhandledTasks > 0)
+    .map((queue) =>
+      ofQueue(queue, {
+        kind: 'no-workers',
+        severity: 'warning',
+        since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
+        message: `${queue.name} has ${counted(queue.unhandledTasks, 'ready task')} whose type no worker requests.`,
+        numbers: { unhandledTasks: queue.unhandledTasks },
+      }),
+    );
+
 const surplusOf = ({ flow }: QueueFacts): number => flow.enqueued - flow.finished;
 
 /** The longest wait that is seen: of the oldest ready task, or of those that were dequeued lately. */
@@ -337,6 +350,28 @@ const findBlockedThreads: Check = (facts) =>
     ];
   });
 
+const findBlockingRetries: Check = ({ retries, queues, nowMs }) =>
+  retries.flatMap(({ queueId, taskId, dueAtMs, thread, waitingSinceMs }): HealthProblem[] => {
+    const queue = queues.find(({ id }) => id === queueId);
+    const waitMs = nowMs - waitingSinceMs;
+    if (queue === undefined || !isFlowing(queue) || waitMs <= longWaitMs) return [];
+    const dueInMs = Math.max(0, dueAtMs - nowMs);
+    return [
+      {
+        kind: 'blocked-thread',
+        severity: waitMs >= criticalWaitMs ? 'critical' : 'warning',
+        since: sinceOf(queue, nowMs, waitMs),
+        queue: queue.name,
+        subject: { type: 'thread', id: thread.id, scope: thread.scopeQueueId === 0 ? null : queue.name },
+        taskId,
+        message:
+          `Thread ${thread.id} is blocked by task ${taskId}, which is retried in ${inWords(dueInMs)}: ` +
+          `${counted(thread.waiting, 'task waits', 'tasks wait')} behind it, for up to ${inWords(waitMs)}.`,
+        numbers: { waiting: thread.waiting, waitMs, dueInMs },
+      },
+    ];
+  });
+
 const findLongLeases: Check = (facts) =>
   [
     ...groupBy(
@@ -440,10 +475,10 @@ const findLateSchedules: Check = ({ lateSchedules, queues, nowMs }) => {
 
 /** One check a kind. A new kind is added here, and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {
-  'no-workers': findNoWorkers,
+  'no-workers': (facts) => [...findNoWorkers(facts), ...findUnhandledTypes(facts)],
   'open-breaker': findOpenBreakers,
   'silent-worker': findSilentWorkers,
-  'blocked-thread': findBlockedThreads,
+  'blocked-thread': (facts) => [...findBlockedThreads(facts), ...findBlockingRetries(facts)],
   'held-threads': findHeldThreads,
   'rising-error': findRisingErrors,
   'late-schedule': findLateSchedules,

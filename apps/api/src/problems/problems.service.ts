@@ -77,6 +77,7 @@ const visibleFacts = (facts: ProblemFacts, caller: Caller, queueName: string | u
     ...facts,
     queues,
     leases: facts.leases.filter(({ queueId }) => ids.has(queueId)),
+    retries: facts.retries.filter(({ queueId }) => ids.has(queueId)),
     errors: facts.errors.filter(({ group }) => isVisible(group.queue)),
   };
 };

@@ -9,8 +9,9 @@ import {
   statisticsWidths,
 } from './queue-stats.js';
 import { listQueues, pausedSinceMs } from './queues.js';
+import { inMainLane } from './ready-index.js';
 import { type LateSchedule, readLateSchedules } from './schedules.js';
-import { groupBy, readClock, textOrNull } from './sql.js';
+import { groupBy, readClock, selectEach, textOrNull } from './sql.js';
 
 /** The recent flow of a queue's tasks. */
 export interface QueueFlow {
@@ -24,7 +25,7 @@ export interface QueueFlow {
 /** The facts about a queue from which its problems follow. */
 export interface QueueFacts extends Pick<
   QueueNumbers,
-  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers' | 'openBreaker'
+  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers' | 'unhandledTasks' | 'openBreaker'
 > {
   readonly ageMs: number;
   /** Null while it is not paused. */
@@ -53,6 +54,16 @@ export interface LeaseFacts {
   readonly thread: { readonly id: string; readonly scopeQueueId: number; readonly waiting: number } | null;
 }
 
+/** A thread whose head waits for a retry that no member may pass (R24). */
+export interface BlockingRetry {
+  readonly queueId: number;
+  readonly taskId: string;
+  readonly dueAtMs: number;
+  readonly thread: NonNullable<LeaseFacts['thread']>;
+  /** The earliest scheduled time of the other members. */
+  readonly waitingSinceMs: number;
+}
+
 /** An error group in which a task died lately, with its deaths by hour, oldest first. */
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
@@ -64,6 +75,7 @@ export interface ProblemFacts {
   readonly nowMs: number;
   readonly queues: readonly QueueFacts[];
   readonly leases: readonly LeaseFacts[];
+  readonly retries: readonly BlockingRetry[];
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
   /** Whether the read covered every lease, late schedule and active error group. */
@@ -120,6 +132,18 @@ const selectLongLeases = (partCount: number): string => `
   LEFT JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = l.slot
   WHERE ${Array.from({ length: partCount }, () => `(l.queue_id IN (?) AND (l.started_at < ? OR l.heard_at < ? AND ${isPastHalf}))`).join(' OR ')}
   LIMIT ?`;
+
+/** Of each queue, so many tasks that are not due are read, and so many of the threads that they block. */
+const retriesRead = { tasks: 2_000, threads: 20 } as const;
+const selectPinnedHeads = `(
+  SELECT h.id, h.queue_id, h.ready_at, h.thread_key, t.thread_id, t.scope_queue_id, t.size
+  FROM (SELECT id, queue_id, ready_at, thread_key FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND ${inMainLane} AND ready_at > NOW(3) LIMIT ${retriesRead.tasks}) h
+  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key
+  WHERE t.pinned = 1 AND t.size > 1 ORDER BY t.size DESC, h.id LIMIT ${retriesRead.threads})`;
+const selectEarliestOther = `(
+  SELECT thread_key, scheduled_at FROM tasks FORCE INDEX (tasks_line)
+  WHERE thread_key = ? AND id <> ? ORDER BY scheduled_at, id LIMIT 1)`;
 
 interface HistogramRow {
   readonly queue_id: number;
@@ -241,6 +265,45 @@ const readLongLeases = async (
   return rows.map((row) => leaseOf(row, nowMs - (silentMs.get(row.queue_id) ?? 0)));
 };
 
+interface PinnedHeadRow {
+  readonly id: string;
+  readonly queue_id: number;
+  readonly ready_at: Date;
+  readonly thread_key: Buffer;
+  readonly thread_id: Buffer;
+  readonly scope_queue_id: number;
+  readonly size: number;
+}
+
+const readBlockingRetries = async (sql: Sql, queueIds: readonly number[]): Promise<BlockingRetry[]> => {
+  const heads = await selectEach<PinnedHeadRow>(
+    sql,
+    selectPinnedHeads,
+    queueIds.map((id) => [id]),
+  );
+  const others = await selectEach<{ thread_key: Buffer; scheduled_at: Date }>(
+    sql,
+    selectEarliestOther,
+    heads.map((head) => [head.thread_key, BigInt(head.id)]),
+  );
+  const earliest = new Map(others.map((row) => [row.thread_key.toString('hex'), row.scheduled_at]));
+  return heads.flatMap((head) => {
+    const waitingSince = earliest.get(head.thread_key.toString('hex'));
+    if (waitingSince === undefined) return [];
+    return {
+      queueId: head.queue_id,
+      taskId: head.id,
+      dueAtMs: head.ready_at.getTime(),
+      thread: {
+        id: head.thread_id.toString('utf8'),
+        scopeQueueId: head.scope_queue_id,
+        waiting: head.size - 1,
+      },
+      waitingSinceMs: waitingSince.getTime(),
+    };
+  });
+};
+
 const readErrors = async (sql: Sql, nowMs: number): Promise<ErrorFacts[]> => {
   const firstHourMs = Math.floor(nowMs / hourMs) * hourMs - (sparkHours - 1) * hourMs;
   const groups = await readActiveErrorGroups(sql, firstHourMs, most.groupHours);
@@ -291,6 +354,7 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
         tasks,
         oldestReadyAgeMs,
         workers,
+        unhandledTasks: queue.unhandledTasks,
         holds: queue.holds,
         runP95Ms,
         ageMs: Math.max(0, nowMs - record.createdAtMs),
@@ -309,6 +373,13 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
     queues.filter(({ tasks }) => tasks.in_progress > 0),
     nowMs,
   );
+  const blocking = queues.filter(
+    ({ id, tasks }) => tasks.backoff > 0 && records.get(id)?.configuration.retryOrder === 'block',
+  );
+  const retries = await readBlockingRetries(
+    sql,
+    blocking.map(({ id }) => id),
+  );
   const errors = await readErrors(sql, nowMs);
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const inProgress = numbers.reduce((sum, { tasks }) => sum + tasks.in_progress, 0);
@@ -317,5 +388,5 @@ export const readProblemFacts = async (sql: Sql, expected: Expectations): Promis
     leases.length < most.longLeases &&
     errors.length < most.groupHours &&
     lateSchedules.length < most.lateSchedules;
-  return { nowMs, queues, leases, errors, lateSchedules, isComplete };
+  return { nowMs, queues, leases, retries, errors, lateSchedules, isComplete };
 };

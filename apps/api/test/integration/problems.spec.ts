@@ -97,6 +97,25 @@ describe('The problems', () => {
     expect(long).toMatchObject({ severity: 'warning', taskId: older[0]?.id, numbers: { leases: 1 } });
   });
 
+  it('R24: have a thread whose members wait long behind a retry', async () => {
+    const queue = await here.makeQueue({
+      retryOrder: 'block',
+      backoff: { type: 'fixed', initialMs: hourMs },
+    });
+    const [threadId, recent] = [freshName('blocked'), freshName('recent')];
+    const scheduledAt = new Date(Date.now() - 6 * minuteMs).toISOString();
+    const [head] = await here.enqueueBatch(queue, repeat(3, { threadId, scheduledAt }));
+    await here.enqueueBatch(queue, [{ threadId: recent, scheduledAt }, { threadId: recent }]);
+    await here.fail(await here.dequeue(queue, { max: 2 }));
+    const blocked = await eventually('a blocked thread', async () => {
+      const found = (await read(`?queue=${queue}`)).items.filter(({ kind }) => kind === 'blocked-thread');
+      return found.length > 0 ? found : null;
+    });
+    expect(blocked).toMatchObject([
+      { severity: 'warning', subject: { id: threadId }, taskId: head?.id, numbers: { waiting: 2 } },
+    ]);
+  });
+
   it('have a silent worker, until it is heard again', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 2 * hourMs, threadScope: 'queue' });
     const threadId = freshName('thread');
