@@ -87,18 +87,15 @@ export const useSetGroupStatus = (group: string) =>
 export const useRestartWithPayload = (id: string) =>
   useChange((payloadText: string) => client.deadTasks.restart(bodyWithPayload({ ids: [id] }, payloadText)));
 
-/** Deletes in batches that the API accepts; returns the number of deleted tasks and the refusals. */
-const deleteInBatches = async (ids: readonly string[]) => {
-  let deletedCount = 0;
+/** Deletes each task by a call of its own, which the audit log lists under the task. Returns their number and the refusals. */
+const deleteEach = async (ids: readonly string[]) => {
   const refused: ItemRefusal[] = [];
-  for (let from = 0; from < ids.length; from += limits.batchItems) {
-    const { results } = await client.deadTasks.delete(ids.slice(from, from + limits.batchItems));
-    for (const result of results) {
-      if (result.status === 'ok') deletedCount += 1;
-      else refused.push(result);
-    }
+  for (const id of ids) {
+    const { results } = await client.deadTasks.delete([id]);
+    for (const result of results) if (result.status !== 'ok') refused.push(result);
   }
-  return { deletedCount, refused };
+  return { deletedCount: ids.length - refused.length, refused };
 };
 
-export const useDeleteDeadTasks = () => useChange(deleteInBatches);
+/** Deletes a few dead tasks. */
+export const useDeleteDeadTasks = () => useChange(deleteEach);

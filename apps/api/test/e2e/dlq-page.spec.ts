@@ -182,6 +182,8 @@ describe('the DLQ, task by task', () => {
     await page.getByRole('heading', { name: 'Nothing matches' }).waitFor();
     for (const id of ids) {
       await expect(stage.client.tasks.get(id)).rejects.toMatchObject({ code: 'task_not_found' });
+      const { items } = await stage.client.audit.list({ target: `task:${id}` });
+      expect(items).toMatchObject([{ action: 'dead-task.delete', actor: { name: 'admin' } }]);
     }
   });
 
