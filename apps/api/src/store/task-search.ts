@@ -4,6 +4,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { searchBudgetMs } from './dead-task-search.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
 import { readLanesWithFuture } from './lanes.js';
+import { listQueues } from './queues.js';
 import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
@@ -79,6 +80,14 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
   return parts;
 };
 
+/** The queues to search. The ready index begins with the queue, so a search for a phase names those that can have it. */
+const queuesOf = async (sql: Sql, { queueIds, phase }: TaskSelection): Promise<TaskSelection['queueIds']> => {
+  if (queueIds !== null || phase === undefined) return queueIds;
+  return (await listQueues(sql))
+    .filter(({ isPaused }) => isPaused === (phase === 'paused'))
+    .map(({ id }) => id);
+};
+
 /** Finds tasks in every table, newest first. `states` selects several states in place of the selection's one. */
 export const searchTasks = async (
   sql: Sql,
@@ -87,7 +96,8 @@ export const searchTasks = async (
 ): Promise<FoundTasks> => {
   const { rows } = selection;
   const parts: SearchedRows[] = [];
-  for (const state of states) parts.push(...(await searchParts(sql, { ...selection, state })));
+  const queueIds = await queuesOf(sql, selection);
+  for (const state of states) parts.push(...(await searchParts(sql, { ...selection, queueIds, state })));
   const searchedDownTo = sortedIds(parts.flatMap((part) => part.searchedDownTo ?? [])).at(-1) ?? null;
   const newest = parts
     .flatMap(({ found }) => found)

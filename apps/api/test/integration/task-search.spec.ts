@@ -101,6 +101,17 @@ describe('A list of tasks', () => {
     }
   });
 
+  it('finds a phase of all queues by the ready index, in one call', async () => {
+    const [task] = await store.database.read((sql) =>
+      sql.rows<{ id: string }>('SELECT id FROM tasks WHERE ready_at > NOW(3) ORDER BY id LIMIT 1'),
+    );
+    await store.byHand('DELETE FROM leases WHERE task_id = ?', [task?.id]);
+    await store.byHand('UPDATE tasks SET attempt = 1 WHERE id = ?', [task?.id]);
+    const everywhere = { queueIds: null, threadKeys: null, belowId: null, rows: 100, budgetMs: 0 };
+    const found = await store.database.read((sql) => searchTasks(sql, { ...everywhere, phase: 'backoff' }));
+    expect([idsOf(found.rows), found.searchedDownTo]).toEqual([[task?.id], null]);
+  });
+
   it('finds every task without an index, in windows', async () => {
     const wanted: TaskSelection = {
       queueIds: null,
