@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { ErrorNotice, StaleNotice } from '../components/error-notice.js';
-import { formatCount, formatCounted } from '../format.js';
+import { formatCounted } from '../format.js';
 import { pageSize, type LiveList } from '../live/live-list.js';
 import { DataTable, RowSkeletons, type DataTableProps } from './data-table.js';
 import { Scroller, useHover } from './scroller.js';
@@ -34,7 +34,7 @@ const ListLine = <Row,>({ list }: { readonly list: LiveList<Row> }) => {
   return (
     <div className="list-line">
       <span className="faint">
-        {hasMore && `${formatCount(rows.length)} rows and more`}
+        {hasMore && `${formatCounted(rows.length, 'row')} so far`}
         {!hasMore && rows.length > 0 && formatCounted(rows.length - removed.size, 'row')}
       </span>
       {(newCount > 0 || isReordered) && (
@@ -110,7 +110,7 @@ const LoadedRows = <Row,>(props: LiveTableProps<Row> & { readonly isHovered: boo
   if (list.hasMore)
     return (
       <EmptyNotice title="No match so far">
-        The list has not been searched to its end.{noMatchHint}
+        The search has reached its limit of time or rows. “Load more” continues it.{noMatchHint}
       </EmptyNotice>
     );
   return isFiltered ? (
