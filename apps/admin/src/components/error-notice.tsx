@@ -62,6 +62,22 @@ export const StaleNotice = ({ error, onRetry, since }: ErrorNoticeProps & { read
   );
 };
 
+interface FilterIssuesProps {
+  readonly messages: readonly string[];
+  readonly children?: ReactNode;
+}
+
+/** Replaces a list whose filter is wrong. */
+export const FilterIssues = ({ messages, children }: FilterIssuesProps) => (
+  <div className="notice" role="alert">
+    <h2>Correct the filter</h2>
+    {messages.map((message, index) => (
+      <p key={index}>{message}</p>
+    ))}
+    {children}
+  </div>
+);
+
 const skeletonFacts = 8;
 
 /** The placeholder of a page about one thing. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { auditFilterOf, parseSearch, stringifySearch } from './search.js';
+import { auditFilterOf, auditIssuesOf, parseSearch, stringifySearch } from './search.js';
 
 describe('search parameters', () => {
   it.each(['42', 'true', 'null', '"quoted"', 'a&b=c', 'a/b %2F*', '.', 'Köln 🚚', '{"a":1}'])(
@@ -30,8 +30,9 @@ describe('the filter of the audit log', () => {
     });
   });
 
-  it('leaves out empty and invalid values', () => {
-    const filter = auditFilterOf({ actor: ' ', action: 'task.conjure', target: '', from: 'soon' });
-    expect(Object.values(filter).filter((value) => value !== undefined)).toEqual([]);
+  it('leaves out empty values, and names invalid ones', () => {
+    const search = { actor: ' ', action: 'task.conjure', target: '', from: 'soon', to: '' };
+    expect(Object.values(auditFilterOf(search)).filter((value) => value !== undefined)).toEqual([]);
+    expect(auditIssuesOf(search)).toEqual(['“task.conjure” is not an action.', '“soon” is not a time.']);
   });
 });

@@ -74,8 +74,8 @@ const deadTaskSearch = z.object({
   to: text,
 });
 
-/** The DLQ, by error or by task; `open` is the id in the panel. */
-export const dlqSearch = deadTaskSearch.extend({ view: choice(['tasks']), open: text });
+/** The DLQ, by error or by task; `open` is the id in the panel, `tab` its tab. */
+export const dlqSearch = deadTaskSearch.extend({ ...taskSearch.shape, view: choice(['tasks']), open: text });
 export type DlqSearch = z.output<typeof dlqSearch>;
 
 /** The filter of dead tasks in an address, without the state of its page. */
@@ -128,7 +128,7 @@ const isoTime = (value: string | undefined): string | undefined =>
 
 const taskIdPattern = /^[0-9]{1,19}$/;
 
-/** Converts the search of the audit log to the filter of the API. A number alone is the id of a task. */
+/** Converts the search of the audit log to the filter of the API, without its issues. A number alone is a task's id. */
 export const auditFilterOf = ({ actor, action, target, from, to }: AuditSearch): AuditFilter => {
   const targetText = trimmed(target);
   return {
@@ -138,4 +138,14 @@ export const auditFilterOf = ({ actor, action, target, from, to }: AuditSearch):
     from: isoTime(from),
     to: isoTime(to),
   };
+};
+
+/** A sentence for each value in the search of the audit log that is no filter. */
+export const auditIssuesOf = (search: AuditSearch): string[] => {
+  const filter = auditFilterOf(search);
+  return (['action', 'from', 'to'] as const).flatMap((name) => {
+    const value = trimmed(search[name]);
+    if (value === undefined || filter[name] !== undefined) return [];
+    return `“${value}” is not ${name === 'action' ? 'an action' : 'a time'}.`;
+  });
 };

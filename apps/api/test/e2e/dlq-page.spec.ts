@@ -199,9 +199,11 @@ describe('the DLQ, task by task', () => {
     await page.getByRole('link', { name: id }).click();
 
     await panel(page, id).getByText(error.stack).waitFor();
+    await panel(page, id).getByRole('tab', { name: 'Payload' }).click();
+    await page.waitForURL(/tab=payload/);
     await page.reload();
 
-    await panel(page, id).getByText(error.stack).waitFor();
+    await panel(page, id).getByText('order', { exact: true }).waitFor();
     await page.keyboard.press('Escape');
     await expectHidden(panel(page, id));
     expect(new URL(page.url()).searchParams.has('open')).toBe(false);

@@ -1,8 +1,9 @@
 import { auditAction, type AuditEntry } from '@spool/contracts';
-import { getRouteApi } from '@tanstack/react-router';
+import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { readAuditPage, useAudit, type AuditFilter } from '../../api/audit.js';
 import { ActionButton } from '../../components/buttons.js';
+import { ErrorNotice, FactSkeletons, FilterIssues } from '../../components/error-notice.js';
 import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../components/filters.js';
 import { QueueLink } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
@@ -12,7 +13,8 @@ import { Dash, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, MinuteTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCounted } from '../../format.js';
-import { auditFilterOf, type AuditSearch } from '../../routes/search.js';
+import type { LiveList } from '../../live/live-list.js';
+import { auditFilterOf, auditIssuesOf, type AuditSearch } from '../../routes/search.js';
 import type { Column } from '../../table/column.js';
 import { DataTable } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
@@ -58,22 +60,29 @@ const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
 
 interface EntryPanelProps {
   readonly id: string;
-  readonly entry: AuditEntry | undefined;
+  readonly list: LiveList<AuditEntry>;
   readonly onClose: () => void;
 }
 
-const EntryPanel = ({ id, entry, onClose }: EntryPanelProps) => (
-  <SidePanel label={`Audit entry ${id}`} title={entry?.action ?? `Audit entry ${id}`} onClose={onClose}>
-    {entry === undefined ? (
-      <div className="notice">
-        <h2>Not in this list</h2>
-        <p>The entry is further down in the list, or the filter excludes it.</p>
-      </div>
-    ) : (
-      <EntryDetails entry={entry} />
-    )}
-  </SidePanel>
-);
+const MissingEntry = ({ list: { isLoading, loadError, retry } }: Pick<EntryPanelProps, 'list'>) => {
+  if (isLoading) return <FactSkeletons />;
+  if (loadError !== null) return <ErrorNotice error={loadError} onRetry={retry} />;
+  return (
+    <div className="notice">
+      <h2>Not in this list</h2>
+      <p>The entry is further down in the list, or the filter excludes it.</p>
+    </div>
+  );
+};
+
+const EntryPanel = ({ id, list, onClose }: EntryPanelProps) => {
+  const entry = list.rows.find((row) => row.id === id);
+  return (
+    <SidePanel label={`Audit entry ${id}`} title={entry?.action ?? `Audit entry ${id}`} onClose={onClose}>
+      {entry === undefined ? <MissingEntry list={list} /> : <EntryDetails entry={entry} />}
+    </SidePanel>
+  );
+};
 
 /** Actions of services that the audit log does not record. */
 const unrecordedActions: readonly string[] = [
@@ -143,6 +152,7 @@ export const AuditPage = () => {
   const { actor, action, target, from, to, open } = search;
   const navigate = route.useNavigate();
   const filter = auditFilterOf(search);
+  const issues = auditIssuesOf(search);
   const list = useAudit(filter);
   const show = (change: Partial<AuditSearch>, replace: boolean) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace });
@@ -150,15 +160,11 @@ export const AuditPage = () => {
   return (
     <Page
       title="Audit"
-      aside={<ExportActions filter={filter} />}
+      aside={issues.length === 0 && <ExportActions filter={filter} />}
       isFullHeight
       panel={
         open !== undefined && (
-          <EntryPanel
-            id={open}
-            entry={list.rows.find(({ id }) => id === open)}
-            onClose={() => show({ open: undefined }, false)}
-          />
+          <EntryPanel id={open} list={list} onClose={() => show({ open: undefined }, false)} />
         )
       }
     >
@@ -180,16 +186,22 @@ export const AuditPage = () => {
         <TimeFilter label="From" value={from} onChange={(value) => filterBy({ from: value })} />
         <TimeFilter label="Until" value={to} onChange={(value) => filterBy({ to: value })} />
       </search>
-      <LiveTable
-        isFullHeight
-        label="Audit entries"
-        columns={columns}
-        list={list}
-        isFiltered={[actor, action, target, from, to].some((value) => value !== undefined)}
-        emptyText="Every action of an operator and every administrative call is listed here."
-        openKey={open}
-        onOpen={({ id }) => show({ open: id }, open !== undefined)}
-      />
+      {issues.length > 0 ? (
+        <FilterIssues messages={issues}>
+          <Link to="/audit">Remove the filter</Link>
+        </FilterIssues>
+      ) : (
+        <LiveTable
+          isFullHeight
+          label="Audit entries"
+          columns={columns}
+          list={list}
+          isFiltered={[actor, action, target, from, to].some((value) => value !== undefined)}
+          emptyText="Every action of an operator and every administrative call is listed here."
+          openKey={open}
+          onOpen={({ id }) => show({ open: id }, open !== undefined)}
+        />
+      )}
     </Page>
   );
 };

@@ -1,6 +1,6 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
-import { useMemo, useState, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useDeadTasks, useDeleteDeadTasks, useErrorGroup } from '../../api/dead-tasks.js';
 import { useRestartTasks } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
@@ -14,7 +14,7 @@ import { Dash, ErrorSummary, UntrustedText } from '../../components/text.js';
 import { showFailure, showRefusals, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
-import { deadTaskFilterOf, type DlqSearch, isNarrowed, type TaskTab } from '../../routes/search.js';
+import { deadTaskFilterOf, type DlqSearch, isNarrowed } from '../../routes/search.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/column.js';
 import { useSelection, type Selection } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
@@ -182,11 +182,10 @@ const Filters = ({ search, onChange }: Pick<DeadTaskListProps, 'search' | 'onCha
 
 /** Dead tasks, newest first, with a panel and a selection. */
 export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskListProps) => {
-  const { queue, thread, type, tag, error, group, from, to, open } = search;
+  const { queue, thread, type, tag, error, group, from, to, open, tab } = search;
   const selection = useSelection();
   const { setAll } = selection;
   const columns = useMemo(() => deadTaskColumns((id) => setAll([id], false)), [setAll]);
-  const [tab, setTab] = useState<TaskTab>();
   const list = useDeadTasks({ queue, threadId: thread, type, tag, errorType: error, group, from, to });
   const filterBy = (change: Partial<DlqSearch>) => {
     selection.clear();
@@ -199,8 +198,12 @@ export const DeadTaskList = ({ search, onChange, aside, children }: DeadTaskList
       aside={aside}
       panel={
         open !== undefined && (
-          <TaskPanel id={open} label={`Dead task ${open}`} onClose={() => onChange({ open: undefined })}>
-            {(task) => <TaskView task={task} tab={tab} onTab={setTab} />}
+          <TaskPanel
+            id={open}
+            label={`Dead task ${open}`}
+            onClose={() => onChange({ open: undefined, tab: undefined })}
+          >
+            {(task) => <TaskView task={task} tab={tab} onTab={(next) => onChange({ tab: next })} />}
           </TaskPanel>
         )
       }

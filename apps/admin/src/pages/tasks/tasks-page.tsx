@@ -1,17 +1,11 @@
-import {
-  compileFilter,
-  type FilterIssue,
-  filterStates,
-  formatFilter,
-  parseFilter,
-  type TaskSummary,
-} from '@spool/contracts';
+import { compileFilter, filterStates, formatFilter, parseFilter, type TaskSummary } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { useQueueNames } from '../../api/queues.js';
 import { useSuggestions, useTasks } from '../../api/search.js';
 import { useWorkerIds } from '../../api/workers.js';
 import { TaskBulkMenu } from '../../components/bulk-actions.js';
+import { FilterIssues } from '../../components/error-notice.js';
 import { FilterBar, type FilterField } from '../../components/filter-bar.js';
 import { QueueLink, threadColumn } from '../../components/links.js';
 import { Page } from '../../components/page.js';
@@ -54,15 +48,6 @@ const columns: readonly Column<TaskSummary>[] = [
   timeColumn('Scheduled', ({ scheduledAt }) => scheduledAt, { showsOnPhone: false }),
   timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt),
 ];
-
-const FilterIssues = ({ issues }: { readonly issues: readonly FilterIssue[] }) => (
-  <div className="notice" role="alert">
-    <h2>Correct the filter</h2>
-    {issues.map(({ index, message }) => (
-      <p key={index}>{message}</p>
-    ))}
-  </div>
-);
 
 /** Links to the same filter with the threads that its first thread or word may mean. */
 const MeantThreads = ({ q }: { readonly q: string }) => {
@@ -162,7 +147,7 @@ export const TasksPage = () => {
         <ViewsMenu filter={q} onSelect={(filter) => show({ q: filter }, false)} />
       </div>
       {issues.length > 0 ? (
-        <FilterIssues issues={issues} />
+        <FilterIssues messages={issues.map(({ message }) => message)} />
       ) : (
         <LiveTable
           isFullHeight
