@@ -5,9 +5,11 @@ import { useState } from 'react';
 import { useErrorGroup, useErrorGroupList, useSetGroupStatus } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
+import { PartResult } from '../../components/error-notice.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
 import { QueueFilter } from '../../components/filters.js';
 import { QueueLink } from '../../components/links.js';
+import { PageActions } from '../../components/page-actions.js';
 import { ErrorSummary, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
@@ -133,7 +135,7 @@ const GroupActions = ({ group, search }: GroupProps & { readonly search: DlqSear
   const open = (action: 'restart' | 'delete') =>
     void navigate({ to: '/dlq/plan', search: { action, ...deadTaskFilterOf(search), queue: group.queue } });
   return (
-    <div className="group-actions">
+    <PageActions>
       <ActionButton
         label={isNarrowed(search) ? 'Restart matching…' : `Restart all ${formatCount(group.count)}…`}
         variant="filled"
@@ -147,17 +149,14 @@ const GroupActions = ({ group, search }: GroupProps & { readonly search: DlqSear
         onClick={() => open('delete')}
       />
       <StatusAction group={group} />
-    </div>
+    </PageActions>
   );
 };
 
-/** One error: its counts, its times, and the actions on those of its tasks that the filter selects. */
-export const ErrorGroupHeader = ({ search }: { readonly search: DlqSearch }) => {
-  const group = useErrorGroup(search.group, search.queue).data;
-  if (group === undefined || group === null) return null;
+const GroupSummary = ({ group, search }: GroupProps & { readonly search: DlqSearch }) => {
   const { errorType, message, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
   return (
-    <section className="group-head" aria-label="Error">
+    <>
       <p className="group-error">
         {errorType !== null && <UntrustedText text={errorType} />} <bdi>{message}</bdi>
       </p>
@@ -173,6 +172,23 @@ export const ErrorGroupHeader = ({ search }: { readonly search: DlqSearch }) => 
         {note !== null && <bdi className="faint">“{note}”</bdi>}
       </p>
       <GroupActions group={group} search={search} />
-    </section>
+    </>
   );
 };
+
+/** One error: its counts, its times, and the actions on those of its tasks that the filter selects. */
+export const ErrorGroupHeader = ({ search }: { readonly search: DlqSearch }) => (
+  <section className="group-head" aria-label="Error">
+    <PartResult name="Error" query={useErrorGroup(search.group, search.queue)}>
+      {(group) =>
+        group === null ? (
+          <p className="faint section-text">
+            This error is not among the most frequent errors of dead tasks.
+          </p>
+        ) : (
+          <GroupSummary group={group} search={search} />
+        )
+      }
+    </PartResult>
+  </section>
+);
