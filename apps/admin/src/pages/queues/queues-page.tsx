@@ -53,7 +53,7 @@ const nameColumn: Column<Queue> = {
   cell: ({ name, paused, pauseReason, breakerStatus }) => (
     <span className="member">
       <QueueLink queue={name} />
-      {breakerStatus?.state === 'open' && <span className="faint">breaker open</span>}
+      {breakerStatus?.state === 'open' && <StatusBadge status="paused" label="breaker open" />}
       {paused && <StatusBadge status="paused" />}
       {pauseReason !== null && (
         <bdi className="faint" title={pauseReason}>

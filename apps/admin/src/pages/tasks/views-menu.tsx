@@ -9,12 +9,12 @@ import { showFailure, showSuccess, showUndoable } from '../../components/toasts.
 
 const builtInViews = [
   { name: 'Running', filter: 'state:running' },
-  { name: 'Running for over an hour', filter: 'state:running age:>1h' },
+  { name: 'Running, enqueued over an hour ago', filter: 'state:running age:>1h' },
   { name: 'Dead', filter: 'state:dead' },
-  { name: 'Dead, enqueued today', filter: 'state:dead age:<24h' },
+  { name: 'Dead, enqueued in the last 24 hours', filter: 'state:dead age:<24h' },
   { name: 'Waiting for another attempt', filter: 'state:backoff' },
   { name: 'Waiting in a thread', filter: 'state:waiting' },
-  { name: 'Ready for over ten minutes', filter: 'state:ready age:>10m' },
+  { name: 'Ready, enqueued over ten minutes ago', filter: 'state:ready age:>10m' },
 ];
 
 const SaveForm = ({ filter }: { readonly filter: string }) => {

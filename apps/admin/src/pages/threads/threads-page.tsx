@@ -8,6 +8,7 @@ import { QueueFilter, TextFilter } from '../../components/filters.js';
 import { Member, threadColumn, visibleTask } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
+import { StatusBadge } from '../../components/task-status.js';
 import { Dash, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import type { ThreadsSearch } from '../../routes/search.js';
@@ -36,12 +37,14 @@ const columns: readonly Column<ThreadSummary>[] = [
     name: 'In progress',
     width: 190,
     showsOnPhone: false,
-    cell: ({ inProgress, hold }) =>
-      inProgress === null ? (
-        <span className="faint">{hold === null ? 'none' : 'none: held'}</span>
+    cell: ({ inProgress, hold }) => {
+      if (inProgress !== null) return <Member member={inProgress} />;
+      return hold === null ? (
+        <span className="faint">none</span>
       ) : (
-        <Member member={inProgress} />
-      ),
+        <StatusBadge status="paused" label="held" />
+      );
+    },
   },
   { name: 'Head', width: 260, showsOnPhone: false, cell: (thread) => <Head thread={thread} /> },
   {

@@ -1,5 +1,6 @@
 import { formatFilterPart, type Worker } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import { useProblems } from '../../api/problems.js';
 import { useWorkerList } from '../../api/workers.js';
 import { QueueLink } from '../../components/links.js';
 import { Page } from '../../components/page.js';
@@ -10,13 +11,17 @@ import type { Column } from '../../table/column.js';
 import { DataTable } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 
-/** A worker that holds tasks is listed for longer than that, and may be gone. */
-const silentAfterMs = 300_000;
+/** The service reports no shorter silence, so the problems are not read for it. */
+const shortestSilenceMs = 60_000;
 
-/** When a worker was last heard: highlighted when it holds tasks and has been silent for long. */
-const LastHeard = ({ worker: { leases, lastCallAt } }: { readonly worker: Worker }) => {
-  const nowMs = useNow();
-  const isSilent = leases > 0 && nowMs - Date.parse(lastCallAt) > silentAfterMs;
+interface WorkerProps {
+  readonly worker: Worker;
+}
+
+/** The time of a worker's last call, highlighted while the service reports the worker as silent. */
+const LongUnheard = ({ worker: { workerId, lastCallAt } }: WorkerProps) => {
+  const problems = useProblems().data?.items ?? [];
+  const isSilent = problems.some(({ kind, subject }) => kind === 'silent-worker' && subject.id === workerId);
   return (
     <span
       className={isSilent ? 'silent' : undefined}
@@ -25,6 +30,15 @@ const LastHeard = ({ worker: { leases, lastCallAt } }: { readonly worker: Worker
       <RelativeTime at={lastCallAt} />
       {isSilent && <span className="screen-reader-only"> silent</span>}
     </span>
+  );
+};
+
+const LastHeard = ({ worker }: WorkerProps) => {
+  const unheardMs = useNow() - Date.parse(worker.lastCallAt);
+  return worker.leases > 0 && unheardMs > shortestSilenceMs ? (
+    <LongUnheard worker={worker} />
+  ) : (
+    <RelativeTime at={worker.lastCallAt} />
   );
 };
 
