@@ -4,7 +4,7 @@ import { formatCount } from '../format.js';
 import { countColumn, timeColumn, type Column } from '../table/column.js';
 import { DataTable } from '../table/data-table.js';
 import { StatusBadge, type TaskStatus } from './task-status.js';
-import { UntrustedText } from './text.js';
+import { IsolatedText, UntrustedText } from './text.js';
 import './charts.css';
 
 const widthPx = 84;
@@ -63,7 +63,7 @@ const columns: readonly Column<DeadTaskGroup>[] = [
     name: 'Error',
     cell: ({ errorType, message, queue, group }) => (
       <Link to="/dlq" search={{ queue, group }} title={message}>
-        <UntrustedText text={errorType ?? 'Error'} /> <bdi className="faint">{message}</bdi>
+        <UntrustedText text={errorType ?? 'Error'} /> <IsolatedText className="faint" text={message} />
       </Link>
     ),
   },

@@ -8,6 +8,7 @@ import {
 } from '@spool/contracts';
 import { IconFilter } from '@tabler/icons-react';
 import { useState, type KeyboardEvent } from 'react';
+import { IsolatedText } from './text.js';
 import './filters.css';
 
 interface DraftFieldProps {
@@ -113,7 +114,7 @@ const Chip = ({ part, issue, onRemove }: ChipProps) => (
     }}
   >
     {part.key !== '' && <span className="filter-key">{part.key}:</span>}
-    <bdi>{part.value}</bdi>
+    <IsolatedText text={part.value} />
   </Pill>
 );
 

@@ -1,5 +1,6 @@
 import { useEffect, type ReactNode } from 'react';
 import { Scroller } from '../table/scroller.js';
+import { IsolatedText } from './text.js';
 import './page.css';
 
 interface PageProps {
@@ -32,7 +33,7 @@ export const Page = ({ title, aside, parent, panel, isFullHeight = false, childr
         {parent !== undefined && <div className="page-parent">{parent}</div>}
         <div className="page-heading">
           <h1>
-            <bdi>{title}</bdi>
+            <IsolatedText text={title} />
           </h1>
           {aside}
         </div>

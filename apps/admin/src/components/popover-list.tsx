@@ -1,6 +1,7 @@
 import { Popover, UnstyledButton } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { ReactElement, ReactNode } from 'react';
+import { IsolatedText } from './text.js';
 import './popover-list.css';
 
 interface PopoverListProps {
@@ -29,6 +30,6 @@ interface PopoverActionProps {
 export const PopoverAction = ({ icon, onSelect, children }: PopoverActionProps) => (
   <UnstyledButton className="popover-action" onClick={onSelect}>
     {icon}
-    <bdi>{children}</bdi>
+    <IsolatedText text={children} />
   </UnstyledButton>
 );

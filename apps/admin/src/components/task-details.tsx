@@ -11,7 +11,7 @@ import { Facts } from './page.js';
 import { SidePanel } from './side-panel.js';
 import { TaskActions } from './task-actions.js';
 import { StatusBadge, statusOf } from './task-status.js';
-import { UntrustedText } from './text.js';
+import { IsolatedText, UntrustedText } from './text.js';
 import { AbsoluteTime, RelativeTime } from './time.js';
 
 /** A time to the millisecond, and how long ago that is. */
@@ -98,7 +98,7 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
   },
   {
     name: 'Error',
-    cell: ({ error }) => error !== undefined && <bdi title={error.message}>{error.message}</bdi>,
+    cell: ({ error }) => error !== undefined && <IsolatedText title={error.message} text={error.message} />,
   },
   { name: 'Took', width: 80, align: 'end', showsOnPhone: false, cell: attemptDuration },
   timeColumn('Started', ({ startedAt }) => startedAt),

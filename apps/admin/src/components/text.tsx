@@ -31,6 +31,19 @@ export const VisibleText = ({ text }: { readonly text: string }) =>
     ),
   );
 
+interface IsolatedTextProps {
+  readonly text: string;
+  readonly className?: string;
+  readonly title?: string;
+}
+
+/** A sentence or a name from outside, with visible direction marks and without an effect on its surroundings. */
+export const IsolatedText = ({ text, ...attributes }: IsolatedTextProps) => (
+  <bdi {...attributes}>
+    <VisibleText text={text} />
+  </bdi>
+);
+
 /** Ids longer than this are cut in the middle where they do not fit: their ends tell them apart. */
 const maxWholeCharacters = 24;
 const endCharacters = 10;
@@ -46,9 +59,7 @@ export const UntrustedText = ({ text }: { readonly text: string }) =>
       <span>{text.slice(-endCharacters)}</span>
     </bdi>
   ) : (
-    <bdi className="untrusted" title={text}>
-      <VisibleText text={text} />
-    </bdi>
+    <IsolatedText className="untrusted" title={text} text={text} />
   );
 
 /** A long text from outside with its line breaks. `label` names the block for screen readers. */
@@ -74,9 +85,7 @@ export const ErrorSummary = ({ type, message }: ErrorSummaryProps) => (
         <UntrustedText text={type} />{' '}
       </>
     )}
-    <bdi className="faint" title={message}>
-      <VisibleText text={message} />
-    </bdi>
+    <IsolatedText className="faint" title={message} text={message} />
   </>
 );
 
@@ -88,8 +97,6 @@ export const ErrorText = ({ error: { type, message } }: { readonly error: TaskEr
         <UntrustedText text={type} />{' '}
       </>
     )}
-    <bdi className="error-message">
-      <VisibleText text={message} />
-    </bdi>
+    <IsolatedText className="error-message" text={message} />
   </p>
 );

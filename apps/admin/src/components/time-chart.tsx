@@ -1,5 +1,6 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import { formatCount, formatPreciseDuration } from '../format.js';
+import { IsolatedText } from './text.js';
 import {
   formatDurationTick,
   formatMinute,
@@ -153,11 +154,9 @@ const ChartTooltip = ({ kind, series, steps, index, x, mark, events = [] }: Tool
           </div>
         );
       })}
-      {mark !== undefined && <bdi className="chart-tooltip-mark">{mark.label}</bdi>}
+      {mark !== undefined && <IsolatedText className="chart-tooltip-mark" text={mark.label} />}
       {ofStep.map(({ id, label }) => (
-        <bdi className="chart-tooltip-event" key={id}>
-          {label}
-        </bdi>
+        <IsolatedText className="chart-tooltip-event" key={id} text={label} />
       ))}
     </div>
   );

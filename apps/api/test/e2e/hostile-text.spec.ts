@@ -66,12 +66,14 @@ describe('untrusted text (T41)', () => {
 
   it('shows the marks that turn its direction', async () => {
     await stage.client.queues.put('turned', {});
-    const id = await enqueue(stage.client, 'turned', { payload: 1, type: 'invoice\u202Efdp.exe' });
-    const { page } = await stage.open(`/tasks/${id}`);
+    const task = { payload: 1, type: 'invoice\u202Efdp.exe' };
+    const id = await makeDeadTask(stage.client, 'turned', task, { message: 'No \u202Eelif' });
+    const { page } = await stage.open(`/tasks/${id}?tab=attempts`);
 
-    await page.getByText('U+202E').waitFor();
+    await page.getByRole('table', { name: 'Attempts' }).getByText('U+202E').waitFor();
 
     expect(await page.getByText('invoice').innerText()).toBe('invoiceU+202Efdp.exe');
+    expect(await page.getByRole('main').innerText()).not.toContain('\u202E');
   });
 
   it('is shown as text in dialogs and in toasts', async () => {

@@ -1,7 +1,7 @@
 import type { AuditActor, AuditEntry, AuditTarget } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { QueueLink, TaskLink } from '../../components/links.js';
-import { Dash, UntrustedText } from '../../components/text.js';
+import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import type { Column } from '../../table/column.js';
 import { describeChange, diffStates } from './audit-changes.js';
@@ -10,7 +10,7 @@ import { describeChange, diffStates } from './audit-changes.js';
 export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor }) => (
   <span>
     {type === 'api-key' && 'key '}
-    <bdi title={name}>{name}</bdi>
+    <IsolatedText title={name} text={name} />
   </span>
 );
 

@@ -9,7 +9,7 @@ import { QueueLink } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { SidePanel } from '../../components/side-panel.js';
-import { Dash, UntrustedText } from '../../components/text.js';
+import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, MinuteTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCounted } from '../../format.js';
@@ -23,7 +23,7 @@ import { Actor, auditColumns, Target } from './audit-columns.js';
 import { formatCsv, formatJsonLines, readEntries } from './audit-export.js';
 
 const Value = ({ text }: { readonly text: string | null }) =>
-  text === null ? <Dash /> : <bdi className="untrusted">{text}</bdi>;
+  text === null ? <Dash /> : <IsolatedText className="untrusted" text={text} />;
 
 const changeColumns: readonly Column<Change>[] = [
   { name: 'Field', cell: ({ path }) => <UntrustedText text={path} /> },
@@ -42,7 +42,7 @@ const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
           Actor: <Actor actor={actor} />,
           Target: <Target target={target} />,
           Queue: queue !== null && <QueueLink queue={queue} />,
-          Reason: reason !== null && <bdi>{reason}</bdi>,
+          Reason: reason !== null && <IsolatedText text={reason} />,
           Address: address !== null && <span className="untrusted">{address}</span>,
           Request: requestId !== null && <span className="untrusted">{requestId}</span>,
         }}

@@ -10,7 +10,7 @@ import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups
 import { QueueFilter } from '../../components/filters.js';
 import { QueueLink } from '../../components/links.js';
 import { PageActions } from '../../components/page-actions.js';
-import { ErrorSummary, UntrustedText } from '../../components/text.js';
+import { ErrorSummary, IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
@@ -158,7 +158,7 @@ const GroupSummary = ({ group, search }: GroupProps & { readonly search: DlqSear
   return (
     <>
       <p className="group-error">
-        {errorType !== null && <UntrustedText text={errorType} />} <bdi>{message}</bdi>
+        {errorType !== null && <UntrustedText text={errorType} />} <IsolatedText text={message} />
       </p>
       <p className="group-facts">
         <GroupStatusBadge status={status} />
@@ -169,7 +169,7 @@ const GroupSummary = ({ group, search }: GroupProps & { readonly search: DlqSear
           first <RelativeTime at={firstSeenAt} />, last <RelativeTime at={lastSeenAt} />
         </span>
         <DeathsSparkline group={group} />
-        {note !== null && <bdi className="faint">“{note}”</bdi>}
+        {note !== null && <IsolatedText className="faint" text={`“${note}”`} />}
       </p>
       <GroupActions group={group} search={search} />
     </>

@@ -24,7 +24,7 @@ import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
-import { Dash, ErrorSummary } from '../../components/text.js';
+import { Dash, ErrorSummary, IsolatedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
@@ -153,8 +153,8 @@ const OperationFacts = ({ operation }: OperationProps) => {
           'New queue': toQueue !== undefined && <QueueLink queue={toQueue} />,
           Until: until !== undefined && <AbsoluteTime at={until} />,
           Queues: hasOtherQueues && <QueueLinks names={queues} />,
-          Reason: reason !== null && <bdi>{reason}</bdi>,
-          By: <bdi>{createdBy}</bdi>,
+          Reason: reason !== null && <IsolatedText text={reason} />,
+          By: <IsolatedText text={createdBy} />,
           Started: <RelativeTime at={createdAt} />,
           Finished: finishedAt !== null && <RelativeTime at={finishedAt} />,
           Verified: verifiedAt !== null && <RelativeTime at={verifiedAt} />,

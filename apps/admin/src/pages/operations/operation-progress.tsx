@@ -10,7 +10,7 @@ import { actionWords } from '../../action-words.js';
 import { useErrorGroup } from '../../api/dead-tasks.js';
 import { QueueLink, ThreadLink } from '../../components/links.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
-import { UntrustedText } from '../../components/text.js';
+import { IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
 import { awaitsEnds, operationStatus, type OperationStatus, pendingCount } from './operation-status.js';
@@ -162,7 +162,8 @@ const GroupLink = ({ group, queue }: { readonly group: string; readonly queue: s
         <UntrustedText text={group} />
       ) : (
         <>
-          {found.errorType !== null && <UntrustedText text={found.errorType} />} <bdi>{found.message}</bdi>
+          {found.errorType !== null && <UntrustedText text={found.errorType} />}{' '}
+          <IsolatedText text={found.message} />
         </>
       )}
     </Link>

@@ -2,7 +2,7 @@ import type { Operation } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
 import { Page } from '../../components/page.js';
-import { Dash } from '../../components/text.js';
+import { Dash, IsolatedText } from '../../components/text.js';
 import { countColumn, timeColumn, type Column } from '../../table/column.js';
 import { LiveTable } from '../../table/live-table.js';
 import { OperationBadge, OperationLink, ProgressBar } from './operation-progress.js';
@@ -25,13 +25,13 @@ const columns: readonly Column<Operation>[] = [
   {
     name: 'Reason',
     showsOnPhone: false,
-    cell: ({ reason }) => (reason === null ? <Dash /> : <bdi title={reason}>{reason}</bdi>),
+    cell: ({ reason }) => (reason === null ? <Dash /> : <IsolatedText title={reason} text={reason} />),
   },
   {
     name: 'By',
     width: 110,
     showsOnPhone: false,
-    cell: ({ createdBy }) => <bdi title={createdBy}>{createdBy}</bdi>,
+    cell: ({ createdBy }) => <IsolatedText title={createdBy} text={createdBy} />,
   },
   timeColumn('Started', ({ createdAt }) => createdAt),
 ];

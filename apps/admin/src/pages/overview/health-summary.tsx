@@ -6,17 +6,13 @@ import { useState } from 'react';
 import { PartResult } from '../../components/error-notice.js';
 import { TaskLink } from '../../components/links.js';
 import { StatusIcon } from '../../components/task-status.js';
-import { VisibleText } from '../../components/text.js';
+import { IsolatedText } from '../../components/text.js';
 import { formatCounted } from '../../format.js';
 import './overview.css';
 
 /** The sentence of a problem, as a link to what has it. */
 const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly problem: HealthProblem }) => {
-  const sentence = (
-    <bdi>
-      <VisibleText text={message} />
-    </bdi>
-  );
+  const sentence = <IsolatedText text={message} />;
   if (kind === 'held-threads')
     return (
       <Link to="/threads" search={{ queue, show: 'held' }}>

@@ -19,7 +19,7 @@ import { FactSkeletons, PartResult, QueryResult } from '../../components/error-n
 import { Member, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
 import { StatisticsSection } from '../../components/statistics-section.js';
-import { UntrustedBlock } from '../../components/text.js';
+import { IsolatedText, UntrustedBlock } from '../../components/text.js';
 import { TaskCountTiles } from '../../components/tiles.js';
 import { formatCount } from '../../format.js';
 import { countColumn, timeColumn, type Column } from '../../table/column.js';
@@ -94,9 +94,9 @@ const operationColumns: readonly Column<Operation>[] = [
     cell: (operation) => (
       <>
         <OperationLink operation={operation} />{' '}
-        <bdi className="faint" title={operation.reason ?? undefined}>
-          {operation.reason}
-        </bdi>
+        {operation.reason !== null && (
+          <IsolatedText className="faint" title={operation.reason} text={operation.reason} />
+        )}
       </>
     ),
   },

@@ -2,6 +2,7 @@ import type { Queue, QueueBreaker } from '@spool/contracts';
 import { useSetBreaker } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ConfirmedAction } from '../../components/buttons.js';
+import { IsolatedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
@@ -34,7 +35,7 @@ export const BreakerBanner = ({ queue: { breaker, breakerStatus } }: QueueProps)
         <strong>The breaker is open.</strong> It opened <RelativeTime at={since} />
         {reason !== null && (
           <>
-            : <bdi>{reason}</bdi>
+            : <IsolatedText text={reason} />
           </>
         )}
         . Workers get only probes until one completes

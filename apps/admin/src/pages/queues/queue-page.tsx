@@ -27,6 +27,7 @@ import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { QueueStatistics } from '../../components/statistics-section.js';
 import { StatusBadge } from '../../components/task-status.js';
+import { IsolatedText } from '../../components/text.js';
 import { TaskCountTiles } from '../../components/tiles.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess, showUndoable } from '../../components/toasts.js';
@@ -168,7 +169,7 @@ interface HeadingProps extends QueueProps {
 const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
   <>
     {queue.paused && <StatusBadge status="paused" />}
-    {queue.pauseReason !== null && <bdi className="faint">{queue.pauseReason}</bdi>}
+    {queue.pauseReason !== null && <IsolatedText className="faint" text={queue.pauseReason} />}
     <PageActions>
       <ActionButton label="Enqueue" disabledReason={useMissingPermission('enqueue')} onClick={onEnqueue} />
       <LookAheadAction queue={queue.name} />
@@ -282,7 +283,8 @@ const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
               : busiestKeys.map((key, index) => (
                   <span key={key.limitKey}>
                     {index > 0 && ', '}
-                    <bdi>{key.limitKey}</bdi> ({describeSlots(key.inProgress, perKey.maxInProgress)})
+                    <IsolatedText text={key.limitKey} /> (
+                    {describeSlots(key.inProgress, perKey.maxInProgress)})
                   </span>
                 ))),
         }}
@@ -306,7 +308,7 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
       <BreakerBanner queue={queue} />
       {queue.description !== '' && (
         <p className="page-text">
-          <bdi>{queue.description}</bdi>
+          <IsolatedText text={queue.description} />
         </p>
       )}
       <TaskCountTiles

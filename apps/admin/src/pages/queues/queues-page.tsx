@@ -10,7 +10,7 @@ import { Page } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { DepthSparkline } from '../../components/statistics-section.js';
-import { Count, Dash } from '../../components/text.js';
+import { Count, Dash, IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/column.js';
 import { LiveTable } from '../../table/live-table.js';
@@ -55,11 +55,7 @@ const nameColumn: Column<Queue> = {
       <QueueLink queue={name} />
       {breakerStatus?.state === 'open' && <StatusBadge status="paused" label="breaker open" />}
       {paused && <StatusBadge status="paused" />}
-      {pauseReason !== null && (
-        <bdi className="faint" title={pauseReason}>
-          {pauseReason}
-        </bdi>
-      )}
+      {pauseReason !== null && <IsolatedText className="faint" title={pauseReason} text={pauseReason} />}
     </span>
   ),
 };

@@ -5,7 +5,7 @@ import { QueryResult } from '../../components/error-notice.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { Dash, UntrustedText } from '../../components/text.js';
+import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime, useZone, zoneName } from '../../components/time.js';
 import { formatExactDuration, formatTime } from '../../format.js';
 import { timeColumn, type Column } from '../../table/column.js';
@@ -136,7 +136,7 @@ export const SchedulePage = () => {
         schedule !== undefined && (
           <>
             {schedule.paused && <StatusBadge status="paused" />}
-            {schedule.note !== null && <bdi className="faint">{schedule.note}</bdi>}
+            {schedule.note !== null && <IsolatedText className="faint" text={schedule.note} />}
             <ScheduleActions schedule={schedule} />
           </>
         )

@@ -4,7 +4,7 @@ import { useScheduleList } from '../../api/schedules.js';
 import { QueueLink } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { UntrustedText } from '../../components/text.js';
+import { IsolatedText, UntrustedText } from '../../components/text.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/column.js';
 import { LiveTable } from '../../table/live-table.js';
 import { SchedulePauseControl } from './schedule-actions.js';
@@ -31,11 +31,7 @@ const scheduleColumns: readonly Column<Schedule>[] = [
           <bdi>{name}</bdi>
         </Link>
         {paused && <StatusBadge status="paused" />}
-        {note !== null && (
-          <bdi className="faint" title={note}>
-            {note}
-          </bdi>
-        )}
+        {note !== null && <IsolatedText className="faint" title={note} text={note} />}
       </span>
     ),
   },

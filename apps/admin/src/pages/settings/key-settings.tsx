@@ -7,6 +7,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { CreateSecretPanel, SecretDialog, useSchemaForm } from '../../components/form-panel.js';
 import { Section } from '../../components/page.js';
+import { IsolatedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/column.js';
@@ -162,7 +163,7 @@ const RotateAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => 
 };
 
 const columns: readonly Column<ApiKey>[] = [
-  { name: 'Name', cell: ({ name }) => <bdi title={name}>{name}</bdi> },
+  { name: 'Name', cell: ({ name }) => <IsolatedText title={name} text={name} /> },
   { name: 'Id', width: 112, cell: ({ id }) => <span className="untrusted">{id}</span> },
   {
     name: 'Permissions',

@@ -14,7 +14,7 @@ import { Page, Section } from '../../components/page.js';
 import { TaskActions } from '../../components/task-actions.js';
 import { AttemptTable, lastErrorOf, TaskFacts } from '../../components/task-details.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
-import { ErrorText, UntrustedBlock } from '../../components/text.js';
+import { ErrorText, IsolatedText, UntrustedBlock } from '../../components/text.js';
 import { useNow } from '../../components/time.js';
 import { formatCurl, formatPreciseDuration } from '../../format.js';
 import type { TaskTab } from '../../routes/search.js';
@@ -31,17 +31,12 @@ interface TaskProps {
 const ExplanationText = ({ id }: { readonly id: string }) => {
   const { data, error } = useExplanation(id);
   const context = { taskId: id, nowMs: useNow() };
+  const unknown = error === null ? '\u00A0' : `The reason is unknown: ${describeError(error)}`;
+  const next = data?.state === 'ENQUEUED' ? ` ${describeNextStep(data.next, context)}` : '';
   return (
     <section className="explanation" aria-label="Explanation">
       <IconHelpCircle size={16} stroke={1.5} aria-hidden />
-      <bdi>
-        {data === undefined
-          ? error === null
-            ? '\u00A0'
-            : `The reason is unknown: ${describeError(error)}`
-          : describeExplanation(data, context)}
-        {data?.state === 'ENQUEUED' && ` ${describeNextStep(data.next, context)}`}
-      </bdi>
+      <IsolatedText text={data === undefined ? unknown : describeExplanation(data, context) + next} />
     </section>
   );
 };

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useDeleteView, useSaveView, useViews } from '../../api/search.js';
 import { describeError, PartResult } from '../../components/error-notice.js';
 import { PopoverAction, PopoverList } from '../../components/popover-list.js';
+import { IsolatedText } from '../../components/text.js';
 import { showFailure, showSuccess, showUndoable } from '../../components/toasts.js';
 
 const builtInViews = [
@@ -73,7 +74,7 @@ const ViewRow = ({ view, onSelect }: Pick<ViewsMenuProps, 'onSelect'> & { readon
   return (
     <div className="view-row" title={filter}>
       <PopoverAction onSelect={() => onSelect(filter)}>{name}</PopoverAction>
-      {shared && <bdi className="faint view-owner">{own ? 'shared' : `by ${owner}`}</bdi>}
+      {shared && <IsolatedText className="faint view-owner" text={own ? 'shared' : `by ${owner}`} />}
       {deletable && (
         <ActionIcon variant="subtle" color="gray" aria-label={`Delete ${name}`} onClick={remove}>
           <IconTrash size={14} aria-hidden />

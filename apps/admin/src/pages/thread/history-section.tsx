@@ -15,7 +15,7 @@ import { type ThreadKey, useThreadRuns } from '../../api/threads.js';
 import { ErrorNotice } from '../../components/error-notice.js';
 import { TaskLink } from '../../components/links.js';
 import { Section } from '../../components/page.js';
-import { UntrustedText } from '../../components/text.js';
+import { IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../components/time.js';
 import { formatCount, formatTime } from '../../format.js';
 import {
@@ -375,7 +375,7 @@ const RunFacts = ({ run }: { readonly run: ThreadRun }) => {
       </span>
       {error !== undefined && (
         <span className="run-error">
-          {error.type !== null && <UntrustedText text={error.type} />} <bdi>{error.message}</bdi>
+          {error.type !== null && <UntrustedText text={error.type} />} <IsolatedText text={error.message} />
         </span>
       )}
     </p>

@@ -7,6 +7,7 @@ import { ConfirmedAction, DialogAction, DialogButtons } from '../../components/b
 import { PartUnknown } from '../../components/error-notice.js';
 import { Forecast } from '../../components/forecast.js';
 import { TaskLink } from '../../components/links.js';
+import { IsolatedText } from '../../components/text.js';
 import { RelativeTime, zoneName } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 
@@ -109,13 +110,13 @@ export const HoldBanner = ({ thread, hold }: HoldProps) => (
   <section className="hold-banner" aria-label="Hold">
     <p>
       <strong>
-        Held: <bdi>{hold.reason}</bdi>
+        Held: <IsolatedText text={hold.reason} />
       </strong>
       <br />
       <RelativeTime at={hold.heldAt} />,{' '}
       {hold.deadTaskId === undefined ? (
         <>
-          by <bdi>{hold.heldBy}</bdi>
+          by <IsolatedText text={hold.heldBy} />
         </>
       ) : (
         <>

@@ -9,7 +9,7 @@ import { Member, threadColumn, visibleTask } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { Dash, UntrustedText } from '../../components/text.js';
+import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import type { ThreadsSearch } from '../../routes/search.js';
 import { countColumn, timeColumn, type Column } from '../../table/column.js';
@@ -60,7 +60,7 @@ const holdColumns: readonly Column<HeldThread>[] = [
   { name: 'Reason', cell: ({ reason }) => <UntrustedText text={reason} /> },
   countColumn('Members', ({ size }) => size),
   timeColumn('Held since', ({ heldAt }) => heldAt),
-  { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <bdi>{heldBy}</bdi> },
+  { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
   {
     name: 'Ends',
     width: 120,
