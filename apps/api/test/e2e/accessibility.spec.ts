@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Page } from 'playwright-core';
-import { findBarriers, setUpConsole, takePicture } from '../support/console.js';
+import { setUpConsole } from '../support/console.js';
 import { noteBusyHour } from '../support/filled-tables.js';
 import { fillForPicture } from '../support/picture.js';
+import { expectNoBarrier, expectSoundPage, expectSteadyPage, picturesOf, untilShown } from './page-checks.js';
 
 const stage = setUpConsole(async ({ client, spool }) => {
   await fillForPicture(client);
@@ -15,9 +15,6 @@ const stage = setUpConsole(async ({ client, spool }) => {
   await noteBusyHour(spool.database);
 });
 
-const phone = { width: 390, height: 844 };
-const colorSchemes = ['light', 'dark'] as const;
-
 /** Each page: its name, its address, and a text that it shows, on a phone too, when it is complete. */
 const pages = [
   ['overview', '/', 'problem'],
@@ -26,6 +23,7 @@ const pages = [
   ['queue', '/queues/orders', 'Maximum run time'],
   ['enqueue', '/queues/orders?enqueue=yes', 'Dedup key'],
   ['tasks', '/tasks', 'ready'],
+  ['task', '/tasks/1?tab=payload', 'Copy as curl'],
   ['dlq', '/dlq', 'HTTP_503'],
   ['dead-tasks', '/dlq?view=tasks', 'HTTP_503'],
   ['threads', '/threads', 'customer-'],
@@ -41,64 +39,20 @@ const pages = [
   ['api-keys', '/settings?part=keys', 'first key'],
   ['create-key', '/settings?part=keys&create=yes', 'dequeue and settle tasks'],
 ] as const;
-const pictured: readonly string[] = [
-  'overview',
-  'queues',
-  'tasks',
-  'dlq',
-  'audit-entry',
-  'operator',
-  'api-keys',
-];
-const picturedInDark: readonly string[] = ['overview', 'dlq'];
+const pictured: readonly string[] = ['queues', 'tasks', 'audit-entry', 'operator', 'api-keys'];
+const picturedInBoth: readonly string[] = ['overview', 'dlq'];
 
-/** Buttons that their cell cuts off, and facts that overlap the next one. */
-const partsCutOff = `[
-  ...[...document.querySelectorAll('.cell button')].filter(
-    (button) => button.getBoundingClientRect().right > button.closest('.cell').getBoundingClientRect().right,
-  ),
-  ...[...document.querySelectorAll('.facts dd')].filter((fact) => fact.scrollWidth > fact.clientWidth),
-].map((part) => part.textContent)`;
-
-/** How far parts of the page moved while it loaded: 1 is all of the page by its whole height. */
-const layoutShift = `(() => {
-  const observer = new PerformanceObserver(() => {});
-  observer.observe({ type: 'layout-shift', buffered: true });
-  return observer.takeRecords().reduce((sum, { value, hadRecentInput }) => sum + (hadRecentInput ? 0 : value), 0);
-})()`;
-const maxLayoutShift = 0.02;
-
-const untilShown = (page: Page, text: string): Promise<void> =>
-  page.getByText(text).filter({ visible: true }).first().waitFor();
-
-const choose = async (page: Page, colorScheme: (typeof colorSchemes)[number]): Promise<void> => {
-  await page.emulateMedia({ colorScheme });
-  await page.locator(`html[data-mantine-color-scheme="${colorScheme}"]`).waitFor();
-};
-
-const expectNoBarrier = async (page: Page): Promise<void> => {
-  for (const colorScheme of colorSchemes) {
-    await choose(page, colorScheme);
-    expect([colorScheme, ...(await findBarriers(page))]).toEqual([colorScheme]);
-  }
+const picturesOfPage = (name: string) => {
+  if (picturedInBoth.includes(name)) return picturesOf(name);
+  return pictured.includes(name) ? { light: `console-${name}-light` } : {};
 };
 
 describe('a page without barriers in light and in dark, on a desk and on a phone', () => {
   it.each(pages)('%s', async (name, path, text) => {
     const { page, faults } = await stage.open(path);
-    await untilShown(page, text);
-    expect(await page.evaluate(layoutShift)).toBeLessThan(maxLayoutShift);
-    if (pictured.includes(name)) await takePicture(page, `console-${name}-light`);
-    await expectNoBarrier(page);
-    if (picturedInDark.includes(name)) await takePicture(page, `console-${name}-dark`);
 
-    await page.setViewportSize(phone);
-    await untilShown(page, text);
+    await expectSoundPage(page, text, picturesOfPage(name));
 
-    expect(await findBarriers(page)).toEqual([]);
-    const overflow = await page.evaluate('document.documentElement.scrollWidth - window.innerWidth');
-    expect(overflow).toBeLessThanOrEqual(0);
-    expect(await page.evaluate(partsCutOff)).toEqual([]);
     expect(faults).toEqual([]);
   });
 
@@ -107,13 +61,9 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
     await page.getByRole('table', { name: 'Tasks' }).locator('.table-row').nth(2).click();
     await page.getByText('It is dead').waitFor();
     await page.getByText('at deliver').waitFor();
-    await takePicture(page, 'console-task-light');
-    await expectNoBarrier(page);
 
-    await page.getByRole('tab', { name: 'Payload' }).click();
-    await page.getByText('order', { exact: true }).waitFor();
+    await expectNoBarrier(page, { light: 'console-task-light' });
 
-    await expectNoBarrier(page);
     expect(faults).toEqual([]);
   });
 
@@ -154,7 +104,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
     const { page, faults } = await stage.openSignedOut('/sign-in');
     await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
 
-    await expectNoBarrier(page);
+    await expectSteadyPage(page);
 
     expect(faults).toEqual([]);
   });

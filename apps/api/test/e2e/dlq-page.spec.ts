@@ -4,11 +4,9 @@ import type { Page } from 'playwright-core';
 import {
   expectHidden,
   expectShown,
-  findBarriers,
   movePointerAway,
   rowWith,
   setUpConsole,
-  takePicture,
   toast,
   untilRowCount,
 } from '../support/console.js';
@@ -16,6 +14,7 @@ import { makeDead } from '../support/operation-calls.js';
 import { makeDeadBatch, makeDeadTask, makeDeadThreads } from '../support/picture.js';
 import { freshName } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
+import { expectSoundPage, picturesOf } from './page-checks.js';
 
 /** The height of a line of a heading. */
 const lineHeightPx = 32;
@@ -272,24 +271,16 @@ describe('the DLQ while other operators act (T42)', () => {
 });
 
 describe('the DLQ in both schemes, on a desk and on a phone', () => {
-  it.each(['light', 'dark'] as const)('has no barrier and nothing cut off in %s', async (colorScheme) => {
-    const desk = await stage.open('/dlq', { colorScheme });
-    const errors = desk.page.getByRole('table', { name: 'Errors' });
-    await errors.getByRole('row').filter({ hasText: 'TimeoutError' }).waitFor();
-    expect(await findBarriers(desk.page)).toEqual([]);
-    await errors.getByRole('row').filter({ hasText: 'TimeoutError' }).click();
-    await desk.page.getByRole('button', { name: 'Restart all 70…' }).waitFor();
-    expect(await findBarriers(desk.page)).toEqual([]);
-    await desk.page.getByRole('button', { name: 'Restart all 70…' }).click();
-    await desk.page.getByRole('table', { name: 'Affected threads' }).waitFor();
-    await takePicture(desk.page, `console-bulk-action-${colorScheme}`);
-    expect(await findBarriers(desk.page)).toEqual([]);
-    const phone = { colorScheme, viewport: { width: 390, height: 844 } };
-    const { page } = await stage.open('/dlq', phone);
-    await expectShown(page.getByRole('row').filter({ hasText: 'TimeoutError' }));
-    expect(
-      await page.evaluate('document.documentElement.scrollWidth - window.innerWidth'),
-    ).toBeLessThanOrEqual(0);
+  it('has no barrier and nothing cut off in an error and in the plan of its restart', async () => {
+    const { items } = await stage.client.deadTasks.groups({ queue: 'grouped' });
+    const search = `queue=grouped&group=${items[0]?.group ?? ''}`;
+    const { page } = await stage.open(`/dlq?${search}`);
+    await expectSoundPage(page, 'Restart all 70…');
+    await page.close();
+
+    const plan = await stage.open(`/dlq/plan?${search}`);
+    await expectSoundPage(plan.page, 'Affected threads', picturesOf('bulk-action'));
+    expect(plan.faults).toEqual([]);
   });
 });
 

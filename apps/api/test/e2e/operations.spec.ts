@@ -1,15 +1,9 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import {
-  expectHidden,
-  expectShown,
-  findBarriers,
-  rowWith,
-  setUpConsole,
-  takePicture,
-} from '../support/console.js';
+import { expectHidden, expectShown, rowWith, setUpConsole } from '../support/console.js';
 import { makeDead, OperationCalls } from '../support/operation-calls.js';
 import { repeat, TaskCalls } from '../support/task-calls.js';
+import { expectSoundPage, expectSteadyPage, picturesOf } from './page-checks.js';
 
 jest.setTimeout(180_000);
 
@@ -153,32 +147,20 @@ describe('an operator with a keyboard', () => {
     expect(faults).toEqual([]);
 
     const { pathname, search } = new URL(page.url());
-    const phone = { viewport: { width: 390, height: 844 } };
-    const colleague = await stage.open(pathname + search, phone);
-    await status(colleague.page).getByText('1,608 are back in the DLQ').waitFor();
-    const overflow = 'document.documentElement.scrollWidth - window.innerWidth';
-    expect(await colleague.page.evaluate(overflow)).toBeLessThanOrEqual(0);
-    await takePicture(colleague.page, 'console-operation-phone');
-    expect(await findBarriers(colleague.page)).toEqual([]);
+    await page.close();
+    const colleague = await stage.open(pathname + search);
+    await expectSoundPage(colleague.page, '1,608 are back in the DLQ', {
+      ...picturesOf('operation'),
+      'phone-light': 'console-operation-phone',
+    });
   });
 
-  it.each(['light', 'dark'] as const)(
-    'opens the pages of the operation, which have no barrier in %s',
-    async (colorScheme) => {
-      const [latest] = (await operations.list('?limit=1')).items;
-      const id = latest?.id ?? '';
-      const { page } = await stage.open(`/operations/${id}`, {
-        colorScheme,
-      });
-      await page.getByRole('table', { name: 'Tasks of the operation' }).getByRole('row').nth(5).waitFor();
-      await takePicture(page, `console-operation-${colorScheme}`);
-      expect(await findBarriers(page)).toEqual([]);
-      await page.getByRole('link', { name: 'Operations' }).last().click();
-      await page.getByRole('link', { name: `Restart ${id}` }).waitFor();
-      await takePicture(page, `console-operations-${colorScheme}`);
-      expect(await findBarriers(page)).toEqual([]);
-    },
-  );
+  it('opens the list of operations, which has no barrier', async () => {
+    const [latest] = (await operations.list('?limit=1')).items;
+    const { page, faults } = await stage.open('/operations');
+    await expectSoundPage(page, `Restart ${latest?.id ?? ''}`, picturesOf('operations'));
+    expect(faults).toEqual([]);
+  });
 });
 
 describe('an operation on live tasks', () => {
@@ -189,10 +171,12 @@ describe('an operation on live tasks', () => {
     const { page, faults } = await stage.open(`/tasks?q=queue:${queue}+type:charge-card`);
     await action(page, 'Change all').click();
     await page.getByRole('menuitem', { name: 'Move enqueued tasks' }).click();
+    await page.waitForURL(/asOf=/);
+    await page.reload();
     await action(page, 'Move 3 tasks').click();
     await page.getByText('Choose the new value.').waitFor();
     await page.getByLabel('New queue').selectOption(toQueue);
-    expect(await findBarriers(page)).toEqual([]);
+    await expectSteadyPage(page);
     await action(page, 'Move 3 tasks').click();
     await status(page).getByText('3 tasks are moved.').waitFor();
     await action(page, 'Undo').click();

@@ -3,13 +3,13 @@ import type { Page } from 'playwright-core';
 import {
   expectHidden,
   expectShown,
-  findBarriers,
   rowWith,
   setUpConsole,
   takePicture,
   untilCounted,
 } from '../support/console.js';
 import { enqueue, makeBusyThread, makeDeadTask, type BusyThread } from '../support/picture.js';
+import { expectNoBarrier, expectSoundPage, expectSteadyPage, picturesOf } from './page-checks.js';
 
 let story: BusyThread;
 
@@ -20,29 +20,8 @@ const stage = setUpConsole(async ({ client }) => {
 const part = (page: Page, name: string) => page.getByRole('region', { name });
 const pathOf = (threadId: string): string => `/threads/line?threadId=${encodeURIComponent(threadId)}`;
 
-describe('a thread in both schemes, on a desk and on a phone', () => {
-  it.each(['light', 'dark'] as const)('has no barrier and nothing cut off in %s', async (colorScheme) => {
-    const desk = await stage.open(pathOf(story.threadId), {
-      colorScheme,
-    });
-    await rowWith(desk.page, 'Tasks of the thread', story.deadId).waitFor();
-    await part(desk.page, 'History').getByText('overlap.').waitFor();
-    await takePicture(desk.page, `console-thread-${colorScheme}`);
-    expect(await findBarriers(desk.page)).toEqual([]);
-    const phone = { colorScheme, viewport: { width: 390, height: 844 } };
-    const { page } = await stage.open(pathOf(story.threadId), phone);
-    await rowWith(page, 'Tasks of the thread', story.deadId).waitFor();
-
-    const overflow = await page.evaluate('document.documentElement.scrollWidth - window.innerWidth');
-
-    expect(overflow).toBeLessThanOrEqual(0);
-    expect(await findBarriers(page)).toEqual([]);
-    await takePicture(page, `console-thread-phone-${colorScheme}`);
-  });
-});
-
 describe('a thread', () => {
-  it('shows the running task, the reason for the head, and the next step', async () => {
+  it('shows the running task, the reason for the head and the next step, without barriers', async () => {
     const { page, faults } = await stage.open(pathOf(story.threadId));
     const [head = '', second = ''] = story.waitingIds;
 
@@ -58,6 +37,11 @@ describe('a thread', () => {
       part(page, 'Next').getByText(`When ${story.runningId} finishes, ${head} runs at once.`),
     );
     await expectShown(part(page, 'Next').getByText('If it fails, its attempt 2 of 5 is due at about'));
+    await expectSoundPage(page, 'overlap.', {
+      ...picturesOf('thread'),
+      'phone-light': 'console-thread-phone-light',
+      'phone-dark': 'console-thread-phone-dark',
+    });
     expect(faults).toEqual([]);
   });
 
@@ -136,9 +120,13 @@ describe('a ledger whose task died', () => {
       await expectHidden(dialog);
     };
     await page.getByRole('link', { name: 'ledger has 1 held thread' }).click();
-    await rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`).getByRole('link').click();
+    const held = rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`);
+    await held.waitFor();
+    await expectSteadyPage(page);
+    await held.getByRole('link').click();
     await rowWith(page, 'Tasks of the thread', next).waitFor();
-    expect(await findBarriers(page)).toEqual([]);
+    await expectNoBarrier(page);
+    await page.emulateMedia({ colorScheme: 'light' });
     await part(page, 'Hold').getByRole('button', { name: 'Retry in front' }).click();
     await expectShown(dialog.getByText(`Afterwards it runs ${dead}, ${next}.`));
     await takePicture(page, 'console-held-thread');
