@@ -7,6 +7,9 @@ const stage = setUpConsole();
 
 const longAgo = (): string => new Date(Date.now() - 3_600_000).toISOString();
 
+const amber = 'rgb(146, 64, 14)';
+const colorOf = (selector: string): string => `getComputedStyle(document.querySelector('${selector}')).color`;
+
 describe('the overview', () => {
   it('shows the calls that create the first queue and task', async () => {
     const { page, faults } = await stage.open('/');
@@ -19,7 +22,7 @@ describe('the overview', () => {
     expect(faults).toEqual([]);
   });
 
-  it('reports the problems: no worker, a blocked thread, a rising error, dead tasks', async () => {
+  it('reports the problems: no worker, a silent one, a blocked thread, a rising error, dead tasks', async () => {
     const { client, spool } = stage;
     await client.queues.put('unserved', {});
     await enqueue(client, 'unserved', { payload: 1, scheduledAt: longAgo() });
@@ -30,6 +33,18 @@ describe('the overview', () => {
     await spool.database.write((sql) =>
       sql.change('UPDATE leases SET started_at = started_at - INTERVAL 1 HOUR, heard_at = NOW(3)', []),
     );
+    await client.queues.put('quiet', { keepaliveTimeoutMs: 240_000 });
+    const unheard = await enqueue(client, 'quiet', { payload: 1 });
+    await takeOne(client, 'quiet', 'worker-silent');
+    await client.workers.list();
+    await spool.database.write(async (sql) => {
+      await sql.change("DELETE FROM workers WHERE worker_id = 'worker-silent'", []);
+      await sql.change(
+        `UPDATE leases SET started_at = started_at - INTERVAL 130 SECOND, expires_at = expires_at - INTERVAL 130 SECOND
+         WHERE task_id = ?`,
+        [unheard],
+      );
+    });
     await client.queues.put('failing', {});
     for (const number of [1, 2, 3]) {
       await makeDeadTask(
@@ -42,7 +57,7 @@ describe('the overview', () => {
     const { page, faults } = await stage.open('/');
 
     const health = page.getByRole('region', { name: 'Health' });
-    await health.getByText('4 problems').waitFor();
+    await health.getByText('5 problems').waitFor();
 
     const text = await health.innerText();
     expect(text).toContain('Critical\nunserved has 1 ready task and no worker');
@@ -50,6 +65,10 @@ describe('the overview', () => {
     expect(text).toContain('HTTP_503 is rising in failing');
     await health.getByText(`Thread customer-42 is blocked by task ${holder} on worker-hung`).click();
     await expectShown(page.getByRole('heading', { name: 'customer-42' }));
+    await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Workers' }).click();
+    await expectShown(rowWith(page, 'Workers', 'worker-silent').locator('.silent'));
+    expect(await page.locator('.silent').count()).toBe(1);
+    expect(await page.evaluate(colorOf('.silent time'))).toBe(amber);
     expect(faults).toEqual([]);
   });
 
@@ -151,7 +170,7 @@ describe('the layout', () => {
     await expectShown(page.getByTitle(/ America\/New_York$/).first());
   });
 
-  it('pauses the live updates and shows it', async () => {
+  it('pauses the live updates and shows it, and shows data as not current after 5 s', async () => {
     await stage.client.queues.put('resting', {});
     const { page } = await stage.open('/queues/resting');
     await page.getByRole('button', { name: 'Pause live updates' }).click();
@@ -165,6 +184,15 @@ describe('the layout', () => {
     await expectShown(page.getByRole('link', { name: 'Ready 1' }));
     await expectShown(page.getByRole('status', { name: 'Live data' }).getByText('Live'));
     expect(answers.length).toBeGreaterThan(0);
+
+    // The service responds no more, and the clock of the page stops 5 s later.
+    await page.getByRole('button', { name: 'Pause live updates' }).click();
+    await page.route('**/v1/**', () => undefined);
+    await page.getByRole('button', { name: 'Resume live updates' }).click();
+    await page.evaluate(`void (Date.now = () => ${Date.now() + 5_000})`);
+
+    await expectShown(page.getByRole('status', { name: 'Live data' }).getByText(/^Not current, data/));
+    expect(await page.evaluate(colorOf('.live-badge output'))).toBe(amber);
   });
 
   it('reports a page that cannot be loaded, and loads it once the service responds', async () => {
