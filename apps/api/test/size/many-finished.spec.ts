@@ -1,7 +1,10 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
+import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/queue-stats.js';
+import { listQueues } from '../../src/store/queues.js';
 import { howMany } from '../support/console.js';
 import { fillDead, fillFinished } from '../support/filled-tables.js';
+import { OperationCalls } from '../support/operation-calls.js';
 import { setUpSpool } from '../support/spool.js';
 import { CallTimes, drainTiming, enqueueMany, TaskCalls } from '../support/task-calls.js';
 
@@ -11,13 +14,62 @@ const finished = 3_000_000;
 const dead = 100_000;
 const live = 1_000_000;
 const livingThreads = 20_000;
+const crowdedMembers = 10_000;
+const leases = 10_000;
+const holds = 1_000;
+const auditEntries = 500_000;
 const budgetMs = 300;
+const callsPerLook = 10;
 const dayMs = 86_400_000;
 const queue = 'old';
 const busyQueue = 'busy';
 
 const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);
+const operations = new OperationCalls(spool.call);
+
+/** An error group of {@link fillDead}. */
+const group = '0000000000000001';
+const takenAtOnce = 100;
+
+/** Leases for a day, of which the first go into backoff instead. */
+const takeLeases = async (): Promise<void> => {
+  for (let taken = 0; taken < howMany(leases); taken += takenAtOnce) {
+    const request = { max: takenAtOnce, workerId: `worker-${taken}`, keepaliveTimeoutMs: dayMs };
+    const held = await calls.dequeue('deep', request);
+    if (taken === 0) await calls.fail(held.slice(0, takenAtOnce / 2));
+  }
+};
+
+/** A thread with many members and a history, and held threads. */
+const fillThreads = async (): Promise<void> => {
+  await calls.putQueue('crowded');
+  await enqueueMany(calls, 'crowded', { count: howMany(crowdedMembers) + 1, threadOf: () => 'crowded' });
+  for (let run = 0; run < howMany(crowdedMembers / 50); run += 1)
+    await calls.complete([await calls.takeOne('crowded')]);
+  for (let index = 0; index < howMany(holds); index += 1)
+    await calls.command(`thread-${index}`, 'hold', { reason: 'An audit' });
+};
+
+const statisticsStepMs = 300_000;
+
+/** Eight days of statistics for every queue, and an audit log. */
+const fillPast = (): Promise<void> =>
+  spool.database.write(async (sql) => {
+    const counts = { enqueued: 100, completed: 100, failed: 1, died: 0 };
+    const durations = emptyHistogram().map(() => 5);
+    const row = { counts, wait: durations, run: durations, depth: 0, inProgress: 0, dead: 0 };
+    const queueIds = [everyQueueId, ...(await listQueues(sql)).map(({ id }) => id)];
+    const rows = queueIds.map((queueId) => ({ queueId, ...row }));
+    for (let step = 1; step <= howMany((8 * dayMs) / statisticsStepMs); step += 1)
+      await addStatistics(sql, rows, Date.now() - step * statisticsStepMs);
+    await sql.change(
+      `INSERT INTO audit_log (at, actor, actor_type, actor_name, action, target)
+       SELECT NOW(3) - INTERVAL id SECOND, CONCAT('operator:', id % 20), 'operator', id % 20, 'task.reschedule',
+         CONCAT('task:', id) FROM finished_tasks ORDER BY id LIMIT ?`,
+      [howMany(auditEntries)],
+    );
+  });
 
 beforeAll(async () => {
   await calls.putQueue(queue, { retention: { completedMs: 30 * dayMs } });
@@ -32,44 +84,60 @@ beforeAll(async () => {
     count: howMany(livingThreads),
     threadOf: (index) => `thread-${index}`,
   });
-  await calls.putQueue('deep');
+  await calls.putQueue('deep', { backoff: { type: 'fixed', initialMs: dayMs, maxMs: dayMs } });
   await enqueueMany(calls, 'deep', {
     count: howMany(live),
     threadOf: (index) => (index % 2 === 0 ? null : `customer-${Math.floor(index / 10)}`),
   });
+  await takeLeases();
+  await fillThreads();
+  await fillPast();
+  await operations.create({ action: 'restart', filter: { group }, canary: 1 });
 });
 
-/** The requests of the console's overview and lists. */
+const daysAgo = (days: number): string => new Date(Date.now() - days * dayMs).toISOString();
+
+/** The filters of the console's list of tasks. */
+const filters = [
+  '',
+  ...['ready', 'running', 'waiting', 'scheduled', 'backoff', 'paused', 'done', 'dead', 'restarted'].map(
+    (state) => `state:${state}`,
+  ),
+  ...['deep', queue, 'quiet'].map((name) => `queue:${name}`),
+  'queue:deep state:scheduled',
+  `queue:${queue} state:done`,
+  'state:running worker:worker-0',
+  'type:rare',
+  'type:nothing',
+  'tag:nothing',
+  'thread:lonely',
+  'worker:nobody',
+  'age:>365d',
+  'nothing',
+  'payload:nothing',
+];
+
+/** The requests of the console's pages, and the lists of the API. */
 const looks = [
   '/v1/queues',
   `/v1/queues/${queue}`,
-  '/v1/statistics',
-  '/v1/dead-tasks/groups',
-  '/v1/workers',
-  '/v1/problems',
   '/v1/queues/deep',
   '/v1/queues/deep/next',
-  '/v1/tasks?queue=deep',
-  '/v1/tasks?state=IN_PROGRESS',
-  '/v1/tasks?phase=waiting',
-  '/v1/tasks?phase=backoff',
-  '/v1/tasks?queue=deep&phase=scheduled',
-  '/v1/tasks?tag=nothing',
+  '/v1/statistics',
+  '/v1/statistics/queues',
+  `/v1/statistics?queue=deep&from=${daysAgo(8)}&step=7200s`,
+  '/v1/workers',
+  '/v1/workers?queue=deep',
+  '/v1/problems',
+  ...filters.map((filter) => `/v1/search?limit=100&q=${encodeURIComponent(filter)}`),
   '/v1/tasks',
-  `/v1/tasks?queue=${queue}`,
-  '/v1/tasks?queue=quiet',
-  '/v1/tasks?state=COMPLETED',
-  `/v1/tasks?queue=${queue}&state=COMPLETED`,
-  '/v1/tasks?state=RESTARTED',
-  '/v1/tasks?type=rare',
-  '/v1/tasks?type=nothing',
-  '/v1/tasks?threadId=lonely',
   '/v1/tasks?workerId=nobody',
   '/v1/tasks?to=2020-01-01T00:00:00Z',
-  '/v1/search?q=nothing',
-  '/v1/search?q=payload:nothing',
   '/v1/search/suggestions?text=thraed-1',
+  '/v1/dead-tasks/groups',
   '/v1/dead-tasks',
+  `/v1/dead-tasks?group=${group}`,
+  `/v1/dead-tasks?from=${daysAgo(1)}&to=${daysAgo(0.5)}`,
   '/v1/dead-tasks?type=copied',
   '/v1/dead-tasks?errorType=Refused',
   '/v1/threads',
@@ -81,6 +149,19 @@ const looks = [
   '/v1/threads?prefix=customer',
   '/v1/threads?prefix=thread-1',
   '/v1/threads?prefix=thread&sort=size',
+  '/v1/threads/crowded',
+  '/v1/threads/crowded/members',
+  '/v1/threads/crowded/history',
+  '/v1/threads/lonely/history',
+  '/v1/thread-holds',
+  '/v1/audit',
+  '/v1/audit?actor=operator:7',
+  '/v1/audit?action=queue.put',
+  '/v1/audit?target=task:2000',
+  `/v1/audit?from=${daysAgo(2)}&to=${daysAgo(1)}`,
+  '/v1/operations',
+  '/v1/operations/1',
+  '/v1/operations/1/tasks',
 ];
 
 const timeouts = async (): Promise<number> => {
@@ -96,15 +177,32 @@ const completedIn = async (): Promise<number> => {
   return body.counts.completed;
 };
 
+/** The durations of calls, in order. The first one finds no cache filled, so it counts like the others. */
+const timeCalls = async (look: string): Promise<number[]> => {
+  const timesMs: number[] = [];
+  for (let turn = 0; turn < callsPerLook; turn += 1) {
+    const startedMs = performance.now();
+    const { status } = await spool.call('GET', look);
+    timesMs.push(Math.round(performance.now() - startedMs));
+    expect([look, status]).toEqual([look, 200]);
+  }
+  return timesMs;
+};
+
+const formatRow = (cells: readonly (number | string | undefined)[], look: string): string =>
+  `${cells.map((cell) => String(cell).padStart(8)).join('')}  ${decodeURIComponent(look)}\n`;
+
 it('T54: with 3 million finished and 1 million live tasks every list and the overview respond fast', async () => {
   const slow: (readonly [string, number])[] = [];
+  let report = formatRow(['first', 'median', 'slowest'], 'ms');
   for (const look of looks) {
-    await spool.call('GET', look);
-    const times = new CallTimes();
-    for (let turn = 0; turn < 10; turn += 1)
-      expect((await times.of(() => spool.call('GET', look))).status).toBe(200);
-    if (times.p95Ms > budgetMs) slow.push([look, Math.round(times.p95Ms)]);
+    const timesMs = await timeCalls(look);
+    const slowestMs = Math.max(...timesMs);
+    const medianMs = timesMs.toSorted((left, right) => left - right)[callsPerLook / 2];
+    report += formatRow([timesMs[0], medianMs, slowestMs], look);
+    if (slowestMs > budgetMs) slow.push([look, slowestMs]);
   }
+  process.stdout.write(report);
   expect(slow).toEqual([]);
 });
 
