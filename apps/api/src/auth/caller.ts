@@ -40,7 +40,7 @@ const patternMatches = (pattern: string, name: string): boolean => {
 
 /** Whether a caller covers a queue. A queue that it does not cover does not exist for it. */
 export const coversQueue = (caller: Caller, queueName: string): boolean =>
-  caller.queuePatterns.some((pattern) => patternMatches(pattern, queueName));
+  coversEveryQueue(caller) || caller.queuePatterns.some((pattern) => patternMatches(pattern, queueName));
 
 /** Whether a caller covers every queue, so that no filter is needed. */
 export const coversEveryQueue = (caller: Caller): boolean => caller.queuePatterns.includes('*');

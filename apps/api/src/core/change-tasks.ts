@@ -211,13 +211,14 @@ const batchesOf = (
   holds: readonly HoldRecord[],
 ): ThreadBatch[] => {
   const heldKeys = new Set(holds.map(({ key }) => key));
-  return [...groupBy(changes, ({ task }) => task.threadKey)].flatMap(([key, ofThread]) => {
-    const thread = key === null ? undefined : threads.get(key);
-    if (thread === undefined) return [];
-    return [
-      { thread, changes: ofThread.map(threadChangeOf), isHeld: thread.isHeld || heldKeys.has(thread.key) },
-    ];
-  });
+  const batches: ThreadBatch[] = [];
+  for (const [key, ofThread] of groupBy(changes, ({ task }) => task.threadKey)) {
+    const thread = threads.get(key ?? '');
+    if (thread === undefined) continue;
+    const isHeld = thread.isHeld || heldKeys.has(thread.key);
+    batches.push({ thread, changes: ofThread.map(threadChangeOf), isHeld });
+  }
+  return batches;
 };
 
 const threadChangeOf = (change: Change): ThreadChange => {
@@ -545,24 +546,22 @@ const promotionsOf = async (
   { transaction, locked, threadPlans }: Work,
   returned: ReadonlyMap<string, TaskUpdate>,
 ): Promise<Promotions> => {
-  const promoted = [...threadPlans.plans].flatMap(([key, plan]) =>
-    plan.promoted?.kind === 'member' && !returned.has(plan.promoted.id)
-      ? [{ key, member: memberOf(threadPlans, plan.promoted.id) }]
-      : [],
-  );
+  const members = new Map<string, PlannedMember>();
+  for (const [key, { promoted }] of threadPlans.plans)
+    if (promoted?.kind === 'member' && !returned.has(promoted.id))
+      members.set(key, memberOf(threadPlans, promoted.id));
   const otherQueues = await readQueues(
     transaction.sql,
-    promoted.map(({ member }) => member.queueId).filter((id) => !locked.queues.has(id)),
+    [...members.values()].map(({ queueId }) => queueId).filter((id) => !locked.queues.has(id)),
   );
-  return new Map(
-    promoted.map(({ key, member }) => {
-      const queue = locked.queues.get(member.queueId) ?? otherQueues.get(member.queueId);
-      if (queue === undefined) throw new Error(`Queue ${member.queueId} has live tasks but no row.`);
-      const { ordering } = queue.configuration;
-      const eligibleAtMs = decideEligibleAtMs(ordering, member.scheduledAtMs, locked.nowMs);
-      return [key, { member, queue, eligibleAtMs }];
-    }),
-  );
+  const promotions = new Map<string, Promotion>();
+  for (const [key, member] of members) {
+    const queue = locked.queues.get(member.queueId) ?? otherQueues.get(member.queueId);
+    if (queue === undefined) throw new Error(`Queue ${member.queueId} has live tasks but no row.`);
+    const eligibleAtMs = decideEligibleAtMs(queue.configuration.ordering, member.scheduledAtMs, locked.nowMs);
+    promotions.set(key, { member, queue, eligibleAtMs });
+  }
+  return promotions;
 };
 
 const writePromotions = ({ transaction, threadPlans, claimPromoted }: Work, promotions: Promotions): void => {

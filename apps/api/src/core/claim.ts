@@ -3,7 +3,7 @@ import type { AuditContext } from '../auth/caller.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { TaskStep } from '../monitoring/tracing.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
-import { insertLeases, leaseKeyOf, type NewLease } from '../store/leases.js';
+import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../store/leases.js';
 import { findQueue, type QueueNow, type QueueRecord } from '../store/queues.js';
 import { markClaimed, type ReadyTask } from '../store/ready-index.js';
 import { idsOf } from '../store/sql.js';
@@ -24,8 +24,23 @@ export interface ClaimRequest {
   readonly audit?: AuditContext;
 }
 
+type ShownToWorker =
+  | 'id'
+  | 'threadId'
+  | 'type'
+  | 'payload'
+  | 'attempt'
+  | 'maxAttempts'
+  | 'priority'
+  | 'scheduledAtMs'
+  | 'enqueuedAtMs'
+  | 'traceparent'
+  | 'schedule'
+  | 'limitKey'
+  | 'tags';
+
 /** A task with the lease that its worker got. */
-export interface ClaimedTask extends ReadyTask {
+export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly leaseToken: string;
   readonly leaseExpiresAtMs: number;
 }
@@ -109,31 +124,44 @@ const leaseTasks = async (
   const leases = requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow));
   // The successors of an exchange were never eligible: their promotion has counted the attempt.
   markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
-  const tokensOf = await insertLeases(sql, leases);
+  const leasesByTask = await insertLeases(sql, leases);
   remembered.noteLocations(tasks);
   for (const [index, { audit, workerId }] of requests.entries()) {
-    const ids = (shares[index] ?? []).map(({ id }) => id);
-    if (audit !== undefined)
-      recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
+    if (audit === undefined) continue;
+    const ids = idsOf(shares[index] ?? []);
+    recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
   }
   counters.add(queue.id, 'inProgress', tasks.length);
   for (const task of tasks) {
     stats.addDuration(queue.id, 'wait', nowMs - task.scheduledAtMs);
     steps.push(...waitStepsOf(queue, task, nowMs));
   }
-  const leaseOfTask = new Map(leases.map((lease) => [lease.taskId, lease]));
-  const claimedOf = (task: ReadyTask, tokens: ReadonlyMap<string, string>): ClaimedTask => {
-    const lease = leaseOfTask.get(task.id);
-    const leaseToken = lease === undefined ? undefined : tokens.get(lease.key);
-    if (lease === undefined || leaseToken === undefined)
-      throw new Error(`Task ${task.id} was claimed without a lease.`);
-    return { leaseToken, leaseExpiresAtMs: lease.expiresAtMs, ...task, attempt: task.attempt + 1 };
-  };
   const sharesOf = async (): Promise<ClaimShares> => {
-    const tokens = await tokensOf();
-    return shares.map((share) => share.map((task) => claimedOf(task, tokens)));
+    const inserted = await leasesByTask();
+    return shares.map((share) => share.map((task) => claimedOf(task, inserted.get(task.id))));
   };
   return { queue, shares: sharesOf, isUnfinished: false };
+};
+
+const claimedOf = (task: ReadyTask, lease: Lease | undefined): ClaimedTask => {
+  if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
+  return {
+    id: task.id,
+    threadId: task.threadId,
+    type: task.type,
+    payload: task.payload,
+    attempt: task.attempt + 1,
+    maxAttempts: task.maxAttempts,
+    priority: task.priority,
+    scheduledAtMs: task.scheduledAtMs,
+    enqueuedAtMs: task.enqueuedAtMs,
+    traceparent: task.traceparent,
+    schedule: task.schedule,
+    limitKey: task.limitKey,
+    tags: task.tags,
+    leaseToken: lease.token,
+    leaseExpiresAtMs: lease.expiresAtMs,
+  };
 };
 
 const noTasks = (queue: QueueRecord | null, requests: readonly ClaimRequest[]): Claim => ({

@@ -12,7 +12,7 @@ import {
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import type { QueueRecord } from '../store/queues.js';
-import { groupBy, readClock } from '../store/sql.js';
+import { indexBy, readClock } from '../store/sql.js';
 import { type InsertedIds, insertTaskRows, type TaskInsert, updateTasks } from '../store/tasks.js';
 import { deleteHolds } from '../store/thread-holds.js';
 import {
@@ -108,9 +108,8 @@ export const insertTasks = async (
 const nothingLocked = { tasks: new Map(), leases: new Map(), earliestOthers: new Map() };
 
 const lockThreadsOf = async (sql: Sql, inserts: readonly ThreadInsert[]): Promise<ThreadsWithCurrent> => {
-  const identities = new Map(
-    inserts.flatMap(({ thread }) => (thread === null ? [] : [[thread.key, thread]])),
-  );
+  const threads = inserts.map(({ thread }) => thread).filter((thread) => thread !== null);
+  const identities = indexBy(threads, ({ key }) => key);
   if (identities.size === 0) return { threads: new Map(), currentMembers: new Map() };
   lockOrCreateThreads(sql, [...identities.values()]);
   const locked = await readThreadsWithCurrent(sql, identities.keys());
@@ -157,19 +156,22 @@ const batchesOf = (
   threads: ReadonlyMap<string, ThreadRecord>,
   { scheduledAtMs, nowMs }: Schedule,
 ): ThreadBatch[] => {
-  const arrivals = inserts.map((insert, arrival) => ({
-    key: insert.thread?.key,
-    arrival,
-    isPinned: endsHold(insert, threads),
-  }));
-  return [...groupBy(arrivals, ({ key }) => key)].flatMap(([key, ofThread]) => {
-    const thread = key === undefined ? undefined : threads.get(key);
-    if (thread === undefined) return [];
-    const changes = ofThread.map(({ arrival, isPinned }): ThreadChange => {
-      return { kind: 'arrives', arrival, scheduledAtMs: scheduledAtMs[arrival] ?? nowMs, isPinned };
+  const batches = new Map<string, { thread: ThreadRecord; changes: ThreadChange[]; isHeld: boolean }>();
+  for (const [arrival, insert] of inserts.entries()) {
+    const thread = threads.get(insert.thread?.key ?? '');
+    if (thread === undefined) continue;
+    const batch = batches.get(thread.key) ?? { thread, changes: [], isHeld: thread.isHeld };
+    const isPinned = endsHold(insert, threads);
+    batch.changes.push({
+      kind: 'arrives',
+      arrival,
+      scheduledAtMs: scheduledAtMs[arrival] ?? nowMs,
+      isPinned,
     });
-    return [{ thread, changes, isHeld: thread.isHeld && !ofThread.some(({ isPinned }) => isPinned) }];
-  });
+    if (isPinned) batch.isHeld = false;
+    batches.set(thread.key, batch);
+  }
+  return [...batches.values()];
 };
 
 const placementOf = (

@@ -1,12 +1,13 @@
 import { TransactionConflict } from '../database/database-error.js';
 import { type Lease, leaseKeyOf, lockLeases } from '../store/leases.js';
 import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../store/queues.js';
-import { groupBy, idsOf, sortedIds } from '../store/sql.js';
+import { groupBy, idsOf } from '../store/sql.js';
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../store/tasks.js';
 import {
   type EarliestSearch,
   lockEarliestOthers,
   lockThreads,
+  type MemberExclusion,
   type ThreadMember,
   type ThreadRecord,
 } from '../store/threads.js';
@@ -145,9 +146,9 @@ export const lockLocated = async <Other extends ThreadMember>(
 ): Promise<LockedTasks<Other>> => {
   const { sql, remembered } = transaction;
   const queueIds = locations.map(({ queueId }) => queueId);
-  const exclusions = [...groupBy(locations, ({ threadKey }) => threadKey)].flatMap(([threadKey, members]) =>
-    threadKey === null ? [] : [{ threadKey, excludedIds: idsOf(members) }],
-  );
+  const exclusions: MemberExclusion[] = [];
+  for (const [threadKey, members] of groupBy(locations, (location) => location.threadKey))
+    if (threadKey !== null) exclusions.push({ threadKey, excludedIds: idsOf(members) });
   const threadKeys = exclusions.map(({ threadKey }) => threadKey);
   const leaseKeys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
   const [threads, tasks, earliestOthers, leases, { queues, nowMs }] = await Promise.all([
@@ -171,27 +172,32 @@ export const lockLocated = async <Other extends ThreadMember>(
   };
 };
 
-/** Tasks by id, each with its lease if one of these leases is its own. */
+/** Adds to each task its lease, if one of these leases is its own. A copy of each task would cost more than its read. */
 export const withLeases = (
   tasks: ReadonlyMap<string, LiveTask>,
   leases: ReadonlyMap<string, Lease>,
-): Map<string, LockedTask> =>
-  new Map(
-    [...tasks].map(([id, task]) => {
-      const lease = leases.get(leaseKeyOf(id, task.threadKey)) ?? null;
-      return [id, { lease: lease?.taskId === id ? lease : null, ...task }];
-    }),
-  );
+): Map<string, LockedTask> => {
+  const locked = new Map<string, LockedTask>();
+  for (const task of tasks.values()) {
+    const lease = leases.get(leaseKeyOf(task.id, task.threadKey));
+    locked.set(task.id, Object.assign(task, { lease: lease?.taskId === task.id ? lease : null }));
+  }
+  return locked;
+};
 
 /** Where live tasks belong. The tasks that this replica handed out need no read. */
 const locateOrRemember = async (
   { sql, remembered }: TaskTransaction,
   ids: readonly string[],
 ): Promise<TaskLocation[]> => {
-  const distinct = sortedIds(ids);
-  const known = distinct.flatMap((id) => remembered.locationOf(id) ?? []);
-  const unknown = distinct.filter((id) => remembered.locationOf(id) === undefined);
-  return [...known, ...(await locateTasks(sql, unknown))];
+  const known: TaskLocation[] = [];
+  const unknownIds: string[] = [];
+  for (const id of new Set(ids)) {
+    const location = remembered.locationOf(id);
+    if (location === undefined) unknownIds.push(id);
+    else known.push(location);
+  }
+  return known.concat(await locateTasks(sql, unknownIds));
 };
 
 /** A task that was moved, or an id that names another task since a backup was restored, leads to rows that were not locked. */

@@ -8,6 +8,7 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { type Lease, lockLeases } from '../store/leases.js';
+import { idsOf } from '../store/sql.js';
 import { lockTasks } from '../store/tasks.js';
 import {
   lockEarliestOthers,
@@ -57,22 +58,19 @@ export const planThreads = async (
 ): Promise<ThreadPlans> => {
   const unlockedIds = currentIdsOf(batches).filter((id) => !locked.tasks.has(id));
   const currentMembers = locked.currentMembers ?? (await readMembers(sql, unlockedIds));
-  const known = new Map<string, PlannedMember>([...currentMembers, ...locked.tasks]);
+  const known = new Map<string, PlannedMember>(currentMembers);
+  for (const task of locked.tasks.values()) known.set(task.id, task);
   const others = await loadEarliestOthers(sql, batches, known, locked);
-  const decide = (batch: ThreadBatch, leases: ReadonlyMap<string, Lease>): ThreadPlan =>
-    decideThread(
-      {
-        earliestOther: others.get(batch.thread.key) ?? (others.has(batch.thread.key) ? null : 'not-loaded'),
-        size: batch.thread.size,
-        isHeld: batch.thread.isHeld,
-        isPinned: batch.thread.isPinned,
-        ...currentOf(batch, known, leases),
-      },
-      batch.changes,
-      batch.isHeld,
-    );
+  const plans = new Map<string, ThreadPlan>();
+  const decide = (batch: ThreadBatch, leases: ReadonlyMap<string, Lease>): void => {
+    const { key, size, isHeld, isPinned } = batch.thread;
+    const { inProgress, head } = currentOf(batch, known, leases);
+    const earliestOther = others.get(key) ?? (others.has(key) ? null : 'not-loaded');
+    const snapshot = { inProgress, head, earliestOther, size, isHeld, isPinned } as const;
+    plans.set(key, decideThread(snapshot, batch.changes, batch.isHeld));
+  };
 
-  const plans = new Map(batches.map((batch) => [batch.thread.key, decide(batch, locked.leases)]));
+  for (const batch of batches) decide(batch, locked.leases);
   const uncertain = batches.filter(({ thread: { key, currentId } }) => {
     const plan = plans.get(key);
     const staysAsItIs =
@@ -83,7 +81,7 @@ export const planThreads = async (
     await lockTasks(sql, currentIdsOf(uncertain));
     const keys = uncertain.map(({ thread }) => thread.key);
     const leases = await lockLeases(sql, keys);
-    for (const batch of uncertain) plans.set(batch.thread.key, decide(batch, leases));
+    for (const batch of uncertain) decide(batch, leases);
   }
   for (const other of others.values()) if (other !== null) known.set(other.id, other);
   return { plans, members: known };
@@ -98,9 +96,10 @@ export const memberOf = ({ members }: ThreadPlans, id: string): PlannedMember =>
 
 /** The heads that the plans displace or hold: they wait again (R3, R22). */
 export const demotedMembers = (threadPlans: ThreadPlans): PlannedMember[] =>
-  [...threadPlans.plans.values()].flatMap(({ demotedId }) =>
-    demotedId === null ? [] : [memberOf(threadPlans, demotedId)],
-  );
+  [...threadPlans.plans.values()]
+    .map(({ demotedId }) => demotedId)
+    .filter((id) => id !== null)
+    .map((id) => memberOf(threadPlans, id));
 
 /** Writes the pins that the plans change. Threads without a pinned member cost no statement. */
 export const writePins = (
@@ -117,7 +116,7 @@ export const writePins = (
 };
 
 const currentIdsOf = (batches: readonly ThreadBatch[]): string[] =>
-  batches.flatMap(({ thread }) => thread.currentId ?? []);
+  batches.map(({ thread }) => thread.currentId).filter((id) => id !== null);
 
 const currentOf = (
   { thread }: ThreadBatch,
@@ -140,7 +139,7 @@ const loadEarliestOthers = async (
   const needed = batches
     .filter((batch) => needsEarliestOther(currentOf(batch, known, locked.leases), batch.changes))
     .map(({ thread, changes }): MemberExclusion => {
-      const excludedIds = changes.flatMap((change) => (change.kind === 'arrives' ? [] : [change.id]));
+      const excludedIds = idsOf(changes.filter((change) => change.kind !== 'arrives'));
       return { threadKey: thread.key, excludedIds };
     });
   const lockedPerThread = new Map<string | null, number>();
@@ -152,12 +151,11 @@ const loadEarliestOthers = async (
     locked.earliestOthers.has(threadKey) &&
     lockedPerThread.get(threadKey) === excludedIds.length &&
     excludedIds.every((id) => locked.tasks.has(id));
-  const unknown = needed.filter((exclusion) => !isKnown(exclusion));
-  const found = await lockEarliestOthers(sql, unknown);
-  return new Map(
-    needed.map((exclusion) => {
-      const source = isKnown(exclusion) ? locked.earliestOthers : found;
-      return [exclusion.threadKey, source.get(exclusion.threadKey) ?? null];
-    }),
+  const found = await lockEarliestOthers(
+    sql,
+    needed.filter((exclusion) => !isKnown(exclusion)),
   );
+  for (const { threadKey } of needed)
+    if (!found.has(threadKey)) found.set(threadKey, locked.earliestOthers.get(threadKey) ?? null);
+  return found;
 };

@@ -55,12 +55,13 @@ interface QueuedStatement {
 
 /** Servers accept packets of 16 MiB by default; in a statement, a byte may become two. */
 const packetBytes = 1024 * 1024;
-const bytesOfNumberOrDate = 30;
+/** Of a number, a time or a key. */
+const bytesOfShortValue = 30;
 
 const bytesOf = (parameter: unknown): number => {
   if (typeof parameter === 'string') return Buffer.byteLength(parameter);
-  if (typeof parameter !== 'object' || parameter === null) return bytesOfNumberOrDate;
-  if (!Array.isArray(parameter)) return Buffer.isBuffer(parameter) ? parameter.length : bytesOfNumberOrDate;
+  if (!Array.isArray(parameter))
+    return parameter instanceof Uint8Array ? parameter.length : bytesOfShortValue;
   let bytes = 0;
   for (const one of parameter) bytes += bytesOf(one);
   return bytes;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { statementText } from './statement-text.js';
+import { HexBytes, statementText } from './statement-text.js';
 
 describe('The text of a statement', () => {
   it.each<[string, unknown, string]>([
@@ -14,6 +14,7 @@ describe('The text of a statement', () => {
     ['a question mark', 'why?', "'why?'"],
     ['a double quote', '"', `'"'`],
     ['bytes', Buffer.from([0, 255]), "X'00ff'"],
+    ['bytes as digits', new HexBytes('00ff'), "X'00ff'"],
     ['a time', new Date('2026-11-30T10:20:30.456Z'), "'2026-11-30 10:20:30.456'"],
     ['a list', [1n, 2n], '1, 2'],
     [
@@ -28,6 +29,10 @@ describe('The text of a statement', () => {
     ['a long text with quotes', "'".repeat(2_000), `_utf8mb4 X'${'27'.repeat(2_000)}'`],
   ])('writes %s', (_, value, expected) => {
     expect(statementText('SELECT ?', [value])).toBe(`SELECT ${expected}`);
+  });
+
+  it.each(["00' OR '1'='1", '0', '00\n\n', 'zz'])('refuses %j as the digits of bytes', (digits) => {
+    expect(() => new HexBytes(digits)).toThrow(TypeError);
   });
 
   it('puts each parameter in its place', () => {

@@ -3,6 +3,17 @@ import { sqlTime } from '../time-text.js';
 /** From this length on, hexadecimal digits cost less than escaping. */
 const longTextCharacters = 1_024;
 
+const hexadecimalForm = /^[0-9a-f]*$/;
+
+/** Bytes that the service has as hexadecimal digits, as a parameter. A Buffer would be decoded and encoded again. */
+export class HexBytes {
+  /** Throws a TypeError for anything but pairs of lower-case digits, because a statement contains them as they are. */
+  constructor(readonly digits: string) {
+    if (digits.length % 2 !== 0 || !hexadecimalForm.test(digits))
+      throw new TypeError('A statement has a key that is not hexadecimal.');
+  }
+}
+
 const escaped = (text: string): string => text.replaceAll(/[\\']/g, String.raw`\$&`);
 
 const isPlain = (text: string): boolean => !text.includes('\\') && !text.includes("'");
@@ -14,8 +25,14 @@ const textLiteral = (text: string): string => {
 };
 
 /** A list, or rows of a list: the elements in a row are in parentheses. */
-const listLiteral = (values: readonly unknown[]): string =>
-  values.map((value) => (Array.isArray(value) ? `(${listLiteral(value)})` : literal(value))).join(', ');
+const listLiteral = (values: readonly unknown[]): string => {
+  let text = '';
+  for (const value of values) {
+    if (text !== '') text += ', ';
+    text += Array.isArray(value) ? `(${listLiteral(value)})` : literal(value);
+  }
+  return text;
+};
 
 const literal = (value: unknown): string => {
   if (value === null || value === undefined) return 'NULL';
@@ -31,6 +48,7 @@ const literal = (value: unknown): string => {
     default:
       break;
   }
+  if (value instanceof HexBytes) return `X'${value.digits}'`;
   if (Buffer.isBuffer(value)) return `X'${value.toString('hex')}'`;
   if (value instanceof Date) return `'${sqlTime(value.getTime())}'`;
   if (Array.isArray(value)) return listLiteral(value);

@@ -177,10 +177,10 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   enqueuedAt: isoTime(task.enqueuedAtMs),
   leaseToken: task.leaseToken,
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
-  ...optional('traceparent', task.traceparent),
-  ...optional('schedule', scheduledByOf(task)),
-  ...optional('limitKey', task.limitKey),
-  ...optional('tags', parseTags(task.tags)),
+  traceparent: task.traceparent ?? undefined,
+  schedule: scheduledByOf(task) ?? undefined,
+  limitKey: task.limitKey ?? undefined,
+  tags: parseTags(task.tags) ?? undefined,
 });
 
 /** The refusal of an item as the error of a call on one task. */

@@ -1,14 +1,14 @@
 import type { Sql } from '../database/pipelined-session.js';
+import { HexBytes } from '../database/statement-text.js';
 import { sqlTime } from '../time-text.js';
 import {
-  bytesOrNull,
   deletionByKey,
   idValues,
+  indexBy,
   insertGeneratingAtEnd,
   keyValues,
   deferRows,
   rowTable,
-  textOrNull,
 } from './sql.js';
 
 const keyBytes = 16;
@@ -87,22 +87,17 @@ const selectLapsed = `
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
   ORDER BY l.expires_at, l.slot LIMIT ?`;
 
-const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> =>
-  new Map(
-    rows.map((row) => {
-      const key = row.slot.toString('hex');
-      const lease = {
-        key,
-        token: row.token,
-        taskId: row.task_id,
-        queueId: row.queue_id,
-        workerId: textOrNull(row.worker_id) ?? '',
-        startedAtMs: row.started_at.getTime(),
-        expiresAtMs: row.expires_at.getTime(),
-      };
-      return [key, lease];
-    }),
-  );
+const leaseOf = (row: LeaseRow): Lease => ({
+  key: row.slot.toString('hex'),
+  token: row.token,
+  taskId: row.task_id,
+  queueId: row.queue_id,
+  workerId: row.worker_id.toString('utf8'),
+  startedAtMs: row.started_at.getTime(),
+  expiresAtMs: row.expires_at.getTime(),
+});
+
+const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> => indexBy(rows.map(leaseOf), ({ key }) => key);
 
 /** Locks leases in the order of their keys. */
 export const lockLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
@@ -113,27 +108,28 @@ export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(selectByKey, [keyValues(keys)]));
 
 /**
- * Inserts leases; returns a function that resolves to their tokens by key once the transaction has ended. The primary key
+ * Inserts leases; returns a function that resolves to them by task id once the transaction has ended. The primary key
  * refuses a second lease of a thread or a task (R1).
  */
 export const insertLeases = async (
   sql: Sql,
   leases: readonly NewLease[],
-): Promise<() => Promise<Map<string, string>>> => {
+): Promise<() => Promise<Map<string, Lease>>> => {
   const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
   const rows = sorted.map((lease) => [
-    Buffer.from(lease.key, 'hex'),
+    new HexBytes(lease.key),
     lease.taskId,
     lease.queueId,
-    Buffer.from(lease.workerId, 'utf8'),
-    new Date(lease.startedAtMs),
-    new Date(lease.expiresAtMs),
-    bytesOrNull(lease.limitKey),
+    lease.workerId,
+    sqlTime(lease.startedAtMs),
+    sqlTime(lease.expiresAtMs),
+    lease.limitKey,
   ]);
   const tokens = await insertGeneratingAtEnd(sql, insertRows, rows);
   return async () => {
     const generated = await tokens();
-    return new Map(sorted.map(({ key }, index) => [key, generated[index] ?? '']));
+    const inserted = sorted.map((lease, index) => ({ token: generated[index] ?? '', ...lease }));
+    return indexBy(inserted, ({ taskId }) => taskId);
   };
 };
 

@@ -2,6 +2,7 @@ import { compareTaskIds } from '@spool/thread-engine';
 import { batchesWithin } from '../batches.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { HexBytes } from '../database/statement-text.js';
 
 /** Milliseconds since 1970 of a DATETIME(3) that may be absent. */
 export const msOrNull = (time: Date | null): number | null => (time === null ? null : time.getTime());
@@ -112,8 +113,8 @@ export const keyList = (keys: Iterable<string>): string => JSON.stringify([...ne
 export const idValues = (ids: Iterable<string>): bigint[] => sortedIds(ids).map(BigInt);
 
 /** Thread keys or lease keys for `IN (?)`, each once. */
-export const keyValues = (keys: Iterable<string>): Buffer[] =>
-  [...new Set(keys)].sort().map((key) => Buffer.from(key, 'hex'));
+export const keyValues = (keys: Iterable<string>): HexBytes[] =>
+  [...new Set(keys)].sort().map((key) => new HexBytes(key));
 
 /** A statement with its parameters, to be spread into a call of `Sql`. */
 export type Prepared = readonly [statement: string, parameters: readonly unknown[]];
@@ -266,6 +267,13 @@ export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) =>
     else group.push(item);
   }
   return groups;
+};
+
+/** Items by a key that each has alone. */
+export const indexBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item> => {
+  const index = new Map<Key, Item>();
+  for (const item of items) index.set(keyOf(item), item);
+  return index;
 };
 
 /** The names that rows store as numbers, by number. */

@@ -2,15 +2,16 @@ import type { Backoff } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { HexBytes } from '../database/statement-text.js';
 import { sqlTime, sqlTimeOrNull } from '../time-text.js';
 import {
-  bytesOrNull,
   deferRows,
   deletionById,
   hexOrNull,
   idList,
   idTable,
   idValues,
+  indexBy,
   insertGenerating,
   insertGeneratingAtEnd,
   msOrNull,
@@ -175,7 +176,7 @@ export const locateTasks = async (sql: Sql, ids: readonly string[]): Promise<Tas
 export const lockTasks = async (sql: Sql, ids: readonly string[]): Promise<Map<string, LiveTask>> => {
   if (ids.length === 0) return new Map();
   const rows = await sql.rows<LiveTaskRow>(lockTasksById, [idValues(ids)]);
-  return new Map(rows.map((row) => [row.id, liveTaskOf(row)]));
+  return indexBy(rows.map(liveTaskOf), ({ id }) => id);
 };
 
 /** Updates the rows of live tasks. Each returns to its own priority and to the main lane. */
@@ -266,15 +267,15 @@ const statementRows = 1_000;
 
 const valuesOf = (task: TaskInsert): unknown[] => [
   task.queueId,
-  task.eligibleAtMs === null ? null : new Date(task.eligibleAtMs),
-  task.threadKey === null ? null : Buffer.from(task.threadKey, 'hex'),
-  bytesOrNull(task.threadId),
-  bytesOrNull(task.type),
+  sqlTimeOrNull(task.eligibleAtMs),
+  task.threadKey === null ? null : new HexBytes(task.threadKey),
+  task.threadId,
+  task.type,
   task.attempt,
   task.maxAttempts,
   task.backoff,
-  new Date(task.scheduledAtMs),
-  new Date(task.enqueuedAtMs),
+  sqlTime(task.scheduledAtMs),
+  sqlTime(task.enqueuedAtMs),
   task.payload,
   task.payloadBytes,
   task.traceparent,
@@ -283,9 +284,9 @@ const valuesOf = (task: TaskInsert): unknown[] => [
   task.schedule,
   task.priority,
   task.priority,
-  bytesOrNull(task.limitKey),
+  task.limitKey,
   task.tags,
-  task.isParked ? bytesOrNull(task.limitKey) : '',
+  task.isParked ? task.limitKey : '',
 ];
 
 const bytesOf = ({ payloadBytes, deadLetter, tags }: TaskInsert): number =>

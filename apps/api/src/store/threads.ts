@@ -1,11 +1,13 @@
 import { hash } from 'node:crypto';
 import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { HexBytes } from '../database/statement-text.js';
 import { sqlTimeOrNull } from '../time-text.js';
 import {
   deletionByKey,
   hexOrNull,
   idValues,
+  indexBy,
   insertedAt,
   keyValues,
   msOrNull,
@@ -76,13 +78,13 @@ const fromThreads = `
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
 export const lockThreadsByKey = `SELECT ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
-  SELECT ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.thread_key AS member_key
+  SELECT ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority
   ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
 const selectThreadsByKey = `SELECT ${columns} ${byKeys}`;
 const upsertThreads = (count: number): string => `
   INSERT INTO threads (thread_key, thread_id, scope_queue_id, front_task_id, size, created_at)
-  VALUES ${Array.from({ length: count }, () => '(?, ?, ?, 0, 0, NOW(3))').join(', ')}
+  VALUES ${Array<string>(count).fill('(?, ?, ?, 0, 0, NOW(3))').join(', ')}
   ON DUPLICATE KEY UPDATE size = size`;
 /**
  * A lock does not reach the other nodes of a Galera cluster, and a row that stays the same is in no write-set. Each
@@ -116,7 +118,7 @@ const findThreads = async (
 ): Promise<Map<string, ThreadRecord>> => {
   const values = keyValues(keys);
   const rows = values.length === 0 ? [] : await sql.rows<ThreadRow>(statement, [values]);
-  return new Map(rows.map(recordOf).map((record) => [record.key, record]));
+  return indexBy(rows.map(recordOf), ({ key }) => key);
 };
 
 /** Locks threads in the order of their keys. A thread that is not returned does not exist for this transaction. */
@@ -127,10 +129,12 @@ export const lockThreads = (sql: Sql, keys: Iterable<string>): Promise<Map<strin
 export const readThreads = (sql: Sql, keys: Iterable<string>): Promise<Map<string, ThreadRecord>> =>
   findThreads(sql, selectThreadsByKey, keys);
 
+type CurrentMember = Omit<ThreadMember, 'threadKey'>;
+
 /** Threads by key, and their current members by id. */
 export interface ThreadsWithCurrent {
   readonly threads: ReadonlyMap<string, ThreadRecord>;
-  readonly currentMembers: ReadonlyMap<string, ThreadMember>;
+  readonly currentMembers: ReadonlyMap<string, CurrentMember>;
 }
 
 /** Reads threads that this transaction has locked, and their current members without a lock. */
@@ -139,24 +143,24 @@ export const readThreadsWithCurrent = async (
   keys: Iterable<string>,
 ): Promise<ThreadsWithCurrent> => {
   const rows = await sql.rows<ThreadRow & CurrentMemberRow>(selectThreadsWithCurrent, [keyValues(keys)]);
-  const threads = rows.map(recordOf);
-  const members = rows.flatMap((row) =>
-    row.member_id === null ? [] : [memberOf({ id: row.member_id, ...row, thread_key: row.member_key })],
-  );
-  return {
-    threads: new Map(threads.map((record) => [record.key, record])),
-    currentMembers: new Map(members.map((member) => [member.id, member])),
-  };
+  const threads = new Map<string, ThreadRecord>();
+  const currentMembers = new Map<string, CurrentMember>();
+  for (const row of rows) {
+    const thread = recordOf(row);
+    threads.set(thread.key, thread);
+    const { member_id: id, queue_id: queueId, attempt, priority } = row;
+    if (id !== null)
+      currentMembers.set(id, { id, scheduledAtMs: row.scheduled_at.getTime(), queueId, attempt, priority });
+  }
+  return { threads, currentMembers };
 };
 
 /** Locks threads that get new members, and creates those that do not exist yet (R10). */
 export const lockOrCreateThreads = (sql: Sql, threads: readonly ThreadIdentity[]): void => {
   const sorted = threads.toSorted((left, right) => (left.key < right.key ? -1 : 1));
-  const values = sorted.flatMap(({ key, threadId, scopeQueueId }) => [
-    Buffer.from(key, 'hex'),
-    Buffer.from(threadId, 'utf8'),
-    scopeQueueId,
-  ]);
+  const values: unknown[] = [];
+  for (const { key, threadId, scopeQueueId } of sorted)
+    values.push(new HexBytes(key), threadId, scopeQueueId);
   sql.defer(upsertThreads(sorted.length), values);
 };
 
@@ -165,11 +169,12 @@ export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void 
   if (updates.length === 0) return;
   const rows = updates
     .toSorted((left, right) => (left.key < right.key ? -1 : 1))
-    .map((update) => ({
-      hex: update.key,
-      ...('id' in update.current ? { front: update.current.id } : { place: update.current.insertedAt }),
-      size: update.size,
-      arrival: sqlTimeOrNull(update.lastArrivalMs),
+    .map(({ key, current, size, lastArrivalMs }) => ({
+      hex: key,
+      front: 'id' in current ? current.id : undefined,
+      place: 'id' in current ? undefined : current.insertedAt,
+      size,
+      arrival: sqlTimeOrNull(lastArrivalMs),
     }));
   sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
 };
@@ -204,7 +209,6 @@ interface CurrentMemberRow {
   queue_id: number;
   attempt: number;
   priority: number;
-  member_key: Buffer | null;
 }
 
 interface MemberRow {
@@ -250,7 +254,7 @@ const memberOf = (row: MemberRow): ThreadMember => ({
 export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map<string, ThreadMember>> => {
   if (ids.length === 0) return new Map();
   const rows = await sql.rows<MemberRow>(selectMembers, [idValues(ids)]);
-  return new Map(rows.map((row) => [row.id, memberOf(row)]));
+  return indexBy(rows.map(memberOf), ({ id }) => id);
 };
 
 const findEarliest = async <Row>(
@@ -266,11 +270,7 @@ const findEarliest = async <Row>(
   const [first] = given;
   if (first === undefined) return [];
   return given.length === 1
-    ? await sql.rows(earliestOfOne(selected, lock), [
-        ...values,
-        Buffer.from(first.hex, 'hex'),
-        first.excluded,
-      ])
+    ? await sql.rows(earliestOfOne(selected, lock), [...values, new HexBytes(first.hex), first.excluded])
     : await sql.rows(earliestOfMany(selected, lock), [...values, JSON.stringify(given)]);
 };
 
@@ -278,8 +278,8 @@ const byThread = <Other extends ThreadMember>(
   exclusions: readonly MemberExclusion[],
   members: readonly Other[],
 ): Map<string, Other | null> => {
-  const found = new Map<string, Other | null>(exclusions.map(({ threadKey }) => [threadKey, null]));
-  for (const member of members) found.set(member.threadKey, member);
+  const found: Map<string, Other | null> = indexBy(members, ({ threadKey }) => threadKey);
+  for (const { threadKey } of exclusions) if (!found.has(threadKey)) found.set(threadKey, null);
   return found;
 };
 

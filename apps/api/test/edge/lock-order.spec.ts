@@ -22,6 +22,7 @@ import { RefusedLeases, repair } from '../../src/core/repair.js';
 import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
 import { Database, transactionKinds, type TransactionPurpose } from '../../src/database/database.js';
 import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
+import { HexBytes } from '../../src/database/statement-text.js';
 import { DeadTasksService } from '../../src/dead-tasks/dead-tasks.service.js';
 import { ErrorGroupsService } from '../../src/dead-tasks/error-groups.service.js';
 import { Cursors } from '../../src/http/cursor.js';
@@ -89,6 +90,7 @@ interface RecordedStatement {
 
 const keysOf = (parameter: unknown): string[] => {
   if (Array.isArray(parameter)) return parameter.flatMap(keysOf);
+  if (parameter instanceof HexBytes) return [parameter.digits];
   if (Buffer.isBuffer(parameter)) return [parameter.toString('hex')];
   return String(parameter).match(/\b\w+\b(?!":)/g) ?? [];
 };

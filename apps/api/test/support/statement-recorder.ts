@@ -3,6 +3,7 @@ import { appendFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { DataSource, Logger } from 'typeorm';
 import type { Database } from '../../src/database/database.js';
+import { HexBytes } from '../../src/database/statement-text.js';
 
 /** A statement and the parameters with which it was sent. */
 export interface RecordedStatement {
@@ -30,6 +31,7 @@ const shapeOf = (text: string): string =>
     .replaceAll(/(\(?SELECT .+?)(?: UNION ALL ?\1)+/g, '$1');
 
 const encode = (value: unknown): unknown => {
+  if (value instanceof HexBytes) return { bytes: value.digits };
   if (Buffer.isBuffer(value)) return { bytes: value.toString('hex') };
   if (value instanceof Date) return { time: value.getTime() };
   if (typeof value === 'bigint') return value.toString();
@@ -44,6 +46,7 @@ const decode = (value: unknown): unknown => {
 };
 
 const byHand = new AsyncLocalStorage<true>();
+const seenPackets = new Set<string>();
 const seen = new Set<string>();
 
 /** Appends each new statement that the service sends to a file of the folder that the test run names. */
@@ -54,7 +57,8 @@ export const recordStatements = (dataSource: DataSource): void => {
   const file = path.join(directory, `${process.pid}.jsonl`);
   const logger: Logger = {
     logQuery: (packet, parameters) => {
-      if (byHand.getStore() === true) return;
+      if (seenPackets.has(packet) || byHand.getStore() === true) return;
+      seenPackets.add(packet);
       for (const { text, parameters: own } of splitPacket(
         packet,
         Array.isArray(parameters) ? parameters : [],
