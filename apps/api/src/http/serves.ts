@@ -104,6 +104,15 @@ export interface Call<Called extends Route> {
 
 const empty = z.strictObject({}).optional();
 
+const compiledBodies = new Map<Route, z.ZodType>();
+
+/** The schema of a route's body, compiled at its first call. Zod leaves invalid input to the usual parser. */
+const bodySchemaOf = (route: Route): z.ZodType => {
+  const schema = compiledBodies.get(route) ?? z.compile(route.body ?? empty);
+  compiledBodies.set(route, schema);
+  return schema;
+};
+
 /** A request, parsed as a call of its route. A class, because V8 is slow to make an object literal with getters. */
 class ParsedCall implements Record<keyof Call<Route>, unknown> {
   readonly params: unknown;
@@ -119,7 +128,7 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
   ) {
     this.params = route.params === undefined ? undefined : validate(route.params, request.params);
     this.query = validate(route.query ?? empty, request.query);
-    this.body = route.method === 'GET' ? undefined : validate(route.body ?? empty, request.body);
+    this.body = route.method === 'GET' ? undefined : validate(bodySchemaOf(route), request.body);
     this.headers = request.headers;
   }
 
