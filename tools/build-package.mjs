@@ -43,7 +43,7 @@ function readDeclarations(folder, target) {
 }
 
 function writeDeclarations() {
-  // The target `types` checks them.
+  // The linter checks the types.
   const options = ['-p', 'tsconfig.build.json', '--emitDeclarationOnly', '--noCheck'];
   execFileSync(path.join(packages, '.bin', 'tsc'), options, { stdio: 'inherit' });
   const declarations = [

@@ -90,8 +90,7 @@ export function prepareProject(root, project, { signal, hasOwnPackages }) {
  */
 export async function formatDocument(root, document, signal) {
   if (signal.aborted || !existsSync(path.join(root, document))) return;
-  const prettier = path.join(root, 'node_modules', '.bin', 'prettier');
-  await runQuietly(prettier, ['--write', document], { cwd: root, signal });
+  await runQuietly(path.join(root, 'node_modules', '.bin', 'oxfmt'), [document], { cwd: root, signal });
 }
 
 /**

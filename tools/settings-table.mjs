@@ -5,7 +5,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { format, resolveConfig } from 'prettier';
 
 const root = new URL('../', import.meta.url);
 const page = fileURLToPath(new URL('docs/operations.md', root));
@@ -14,4 +13,4 @@ const program =
 const table = execFileSync(process.execPath, ['-e', program], { cwd: root, encoding: 'utf8' });
 const text = await readFile(page, 'utf8');
 const updated = text.replace(/(?<=<!-- settings -->\n)[^]*?(?=<!-- \/settings -->)/, () => `\n${table}\n\n`);
-await writeFile(page, await format(updated, { ...(await resolveConfig(page)), parser: 'markdown' }));
+await writeFile(page, updated);

@@ -127,8 +127,8 @@ function describeCoverage(servers) {
  */
 async function runChecks(context) {
   return await Promise.all([
-    runCheck('lint, types and build', ['nx', 'run-many', '-t', 'lint', 'types', 'build'], context),
-    runCheck('format', ['prettier', '--check', '.'], context),
+    runCheck('lint, types and build', ['nx', 'run-many', '-t', 'lint', 'build'], context),
+    runCheck('format', ['oxfmt', '--check'], context),
   ]);
 }
 

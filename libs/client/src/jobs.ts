@@ -50,7 +50,8 @@ type JobHandler<Job> = (
 /** Handlers for some or all of the jobs. */
 export type JobHandlers<Definitions> = {
   readonly [Type in keyof Definitions]?:
-    JobHandler<Definitions[Type]> | (HandlerLimits & { readonly handle: JobHandler<Definitions[Type]> });
+    | JobHandler<Definitions[Type]>
+    | (HandlerLimits & { readonly handle: JobHandler<Definitions[Type]> });
 };
 
 interface Defined {

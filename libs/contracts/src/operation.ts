@@ -44,7 +44,12 @@ export type OperationAction = z.infer<typeof operationAction>;
 
 /** The things that the filter of an operation selects. A failed thread is one that a death holds (R23). */
 export type OperationSubject =
-  'dead task' | 'enqueued task' | 'cancelled task' | 'thread' | 'held thread' | 'failed thread';
+  | 'dead task'
+  | 'enqueued task'
+  | 'cancelled task'
+  | 'thread'
+  | 'held thread'
+  | 'failed thread';
 
 const parameters = z.object({
   scheduledAt: timestampIn.optional().meta({ description: 'The new time, for `reschedule`.' }),

@@ -33,7 +33,14 @@ export interface Queue {
 
 /** The state of a task. Deleted and discarded tasks stay in the model. */
 export type TaskState =
-  'ENQUEUED' | 'IN_PROGRESS' | 'COMPLETED' | 'DEAD' | 'RESTARTED' | 'FORWARDED' | 'DELETED' | 'DISCARDED';
+  | 'ENQUEUED'
+  | 'IN_PROGRESS'
+  | 'COMPLETED'
+  | 'DEAD'
+  | 'RESTARTED'
+  | 'FORWARDED'
+  | 'DELETED'
+  | 'DISCARDED';
 
 /** A worker's exclusive right to run a task, until it lapses. */
 export interface Lease {

@@ -31,7 +31,8 @@ export interface FailedAttempt {
 
 /** How a failed attempt ends. */
 export type FailureOutcome =
-  { readonly outcome: 'retrying'; readonly scheduledAtMs: number } | { readonly outcome: 'dead' };
+  | { readonly outcome: 'retrying'; readonly scheduledAtMs: number }
+  | { readonly outcome: 'dead' };
 
 /** Decides between another attempt (R5) and death (R6). Retries are left while `attempt < maxAttempts` (R11). */
 export const decideFailure = (failed: FailedAttempt): FailureOutcome => {

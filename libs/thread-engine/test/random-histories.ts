@@ -84,9 +84,10 @@ const newTask = fc
     ...(attempts === null ? {} : { maxAttempts: attempts }),
   }));
 
-const enqueue = fc
-  .array(newTask, { minLength: 1, maxLength: 4 })
-  .map((tasks): CommandIn => (world) => ({ kind: 'enqueue', tasks: tasks.map((task) => task(world)) }));
+const enqueue = fc.array(newTask, { minLength: 1, maxLength: 4 }).map((tasks): CommandIn => (world) => ({
+  kind: 'enqueue',
+  tasks: tasks.map((task) => task(world)),
+}));
 
 const dequeue = fc
   .record({ queue: queueName, max: fc.integer({ min: 1, max: 4 }) })

@@ -233,10 +233,7 @@ const returnCauseOf = ({ kind, task }: Change): ReturnCause => {
   return task.lease === null ? 'reschedule' : 'release';
 };
 
-const targetOf = (
-  { forwardTargets }: LockedTasks,
-  { configuration }: QueueRecord,
-): QueueRecord | undefined =>
+const targetOf = ({ forwardTargets }: LockedTasks, { configuration }: QueueRecord): QueueRecord | undefined =>
   configuration.deadLetter.queue === undefined
     ? undefined
     : forwardTargets.get(configuration.deadLetter.queue);

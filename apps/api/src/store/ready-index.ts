@@ -238,7 +238,8 @@ export const lockStep = async (
       ];
   const rows = await sql.rows<
     { entry_id: string; entry_priority: number; entry_at: Date; entry_bytes: number } & (
-      ReadyRow | { id: null }
+      | ReadyRow
+      | { id: null }
     )
   >(...statement);
   const entries = rows.map((row) => ({

@@ -50,7 +50,8 @@ export type Handlers = Handler | HandlersByType;
 
 /** The connection of a worker: a client, or an address and a key with the scope `work`. */
 export type WorkerConnection =
-  { readonly client: SpoolClient } | { readonly url: string; readonly apiKey?: string | undefined };
+  | { readonly client: SpoolClient }
+  | { readonly url: string; readonly apiKey?: string | undefined };
 
 /** Wraps a run: calls `run` once and returns its result. */
 export type AroundRun = (task: WorkerTask, run: () => Promise<unknown>) => Promise<unknown>;
@@ -96,7 +97,12 @@ export type WorkerOptions = WorkerConnection & WorkerBehaviour;
 
 /** The activity of a worker during which an error happened. */
 export type WorkerActivity =
-  'reading the queue' | 'taking' | 'settling' | 'keeping alive' | 'logging' | 'listening';
+  | 'reading the queue'
+  | 'taking'
+  | 'settling'
+  | 'keeping alive'
+  | 'logging'
+  | 'listening';
 
 /** The events of a worker by name. */
 export interface WorkerEvents {
