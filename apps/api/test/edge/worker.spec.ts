@@ -286,10 +286,11 @@ describe('A lease', () => {
     const { worker, record } = startWorker(queue, async ({ signal }) => await once(signal, 'abort'), {
       client: cutOff,
     });
+    // A later stop would let this worker claim the task again.
+    worker.on('leaseLost', () => void worker.stop({ graceMs: 0 }));
     const taken = await eventually('the task', () => record.taken[0]?.tasks[0] ?? null);
 
     const lost = await eventually('the loss', () => record.leaseLost[0] ?? null);
-    void worker.stop({ graceMs: 0 });
     const again = await eventually('the second lease', async () => (await here.dequeue(queue))[0] ?? null);
     const [late] = await here.complete([taken]);
 

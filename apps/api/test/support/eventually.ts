@@ -7,21 +7,19 @@ import { PruneFinished, PruneHousekeeping } from '../../src/jobs/prune.js';
 import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
 
 const timeoutMs = 60_000;
-/** The pause between looks grows with the wait, because a look costs the processor time that the awaited work needs. */
-const pauseAfter = (waitedMs: number): number => Math.min(250, 20 + waitedMs / 10);
+const lookEveryMs = 20;
 
 /** Calls `look` until it returns a value; throws after the timeout, with the name of the awaited thing. */
 export const eventually = async <Found>(
   awaited: string,
   look: () => Promise<Found | null> | Found | null,
 ): Promise<Found> => {
-  const startedAtMs = performance.now();
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
     const found = await look();
     if (found !== null) return found;
-    const waitedMs = performance.now() - startedAtMs;
-    if (waitedMs > timeoutMs) throw new Error(`Not reached within ${timeoutMs} ms: ${awaited}.`);
-    await pause(pauseAfter(waitedMs));
+    if (performance.now() > deadline) throw new Error(`Not reached within ${timeoutMs} ms: ${awaited}.`);
+    await pause(lookEveryMs);
   }
 };
 
