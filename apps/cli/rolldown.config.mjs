@@ -9,7 +9,7 @@ const licenceOf = (name) =>
 export default defineConfig({
   input: 'src/main.ts',
   platform: 'node',
-  external: ['commander', 'string-width'],
+  external: ['commander', 'fast-string-width'],
   resolve: { conditionNames: ['@spool/source', 'node', 'import', 'default'] },
   output: { dir: 'dist', cleanDir: true, banner: ['yaml', 'zod'].map(licenceOf).join('\n') },
 });

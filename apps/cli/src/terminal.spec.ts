@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import stringWidth from 'string-width';
+import stringWidth from 'fast-string-width';
 import { barLine, type Column, escapedJson, escapeText, tableLines } from './terminal.js';
 
 const hostile = 'a\u001b[2J\u009b1m\u0007\r\nb\tc\u202ed\u2066é👩‍🚀';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline/promises';
 import { styleText } from 'node:util';
-import stringWidth from 'string-width';
+import stringWidth from 'fast-string-width';
 import { CommandError, exitCodes, usageError } from './errors.js';
 
 /** Control characters, and characters that change the direction of writing. */
@@ -56,7 +56,6 @@ export const formatDuration = (ms: number): string => {
   return `${ms / unitMs}${unit}`;
 };
 
-const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 const ellipsis = '…';
 
 /** Truncates a text to a number of terminal columns, with an ellipsis. */
@@ -64,7 +63,7 @@ export const truncate = (text: string, columns: number): string => {
   if (stringWidth(text) <= columns) return text;
   let kept = '';
   let width = 0;
-  for (const { segment } of graphemes.segment(text)) {
+  for (const { segment } of new Intl.Segmenter().segment(text)) {
     width += stringWidth(segment);
     if (width > columns - 1) break;
     kept += segment;

@@ -9,7 +9,7 @@ const readyText = 'Spool is ready at ';
 const maxStarts = 5;
 
 /** Options of Node for a process that ends before optimised code pays off. They halve the cost of its start. */
-export const shortLivedNodeOptions = ['--no-opt', '--min-semi-space-size=16'];
+export const shortLivedNodeOptions = ['--no-opt', '--liftoff-only', '--min-semi-space-size=16'];
 
 /** How to start a replica. */
 export interface ReplicaOptions {

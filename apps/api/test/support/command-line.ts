@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 
@@ -43,7 +44,7 @@ export const commandLine = (
   directory = '/nowhere',
 ): CommandLine => {
   const start = (...given: string[]): Run => {
-    const child = spawn(process.execPath, [program, ...given], {
+    const child = spawn(process.execPath, [...shortLivedNodeOptions, program, ...given], {
       env: {
         PATH: process.env['PATH'],
         SPOOL_DATA_DIR: directory,
