@@ -76,7 +76,14 @@ interface ActionCallbacks<Data, Variables> extends MutateOptions<Data, Error, Va
   readonly notifyFailure?: (error: Error) => void;
 }
 
-interface Action<Data, Variables> extends Omit<
+/** A pause with its reason, or the end of a pause. */
+export interface PauseChange {
+  readonly isPaused: boolean;
+  readonly reason?: string;
+}
+
+/** A mutation and its state. */
+export interface Action<Data, Variables> extends Omit<
   UseMutationResult<Data, Error, Variables>,
   'mutate' | 'mutateAsync'
 > {

@@ -5,7 +5,7 @@ import { client } from './client.js';
 /** Many problems begin by the passing of time, without an event. */
 const maxIntervalMs = 4_000;
 
-/** What needs an operator in all queues, as the service finds it. Reading it costs the service more than a list. */
+/** The problems of all queues. Reading them costs the service more than a list. */
 export const useProblems = () =>
   useQuery({
     queryKey: ['problems'],

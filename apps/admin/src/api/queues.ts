@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useLiveList } from '../live/live-list.js';
 import { pollIntervalMs } from '../live/live-updates.js';
 import { isUnreachable, type LiveScope } from '../live/screen.js';
-import { client, useChange, useRead } from './client.js';
+import { client, type PauseChange, useChange, useRead } from './client.js';
 
 const nameOf = ({ name }: Queue): string => name;
 
@@ -62,8 +62,10 @@ export const useDeleteQueue = (queue: string) => useChange(() => client.queues.d
 
 /** Pauses or resumes a queue. */
 export const useSetPaused = (queue: string) =>
-  useChange(({ paused, reason }: { readonly paused: boolean; readonly reason?: string }) =>
-    paused ? client.queues.pause(queue, reason === undefined ? {} : { reason }) : client.queues.resume(queue),
+  useChange(({ isPaused, reason }: PauseChange) =>
+    isPaused
+      ? client.queues.pause(queue, reason === undefined ? {} : { reason })
+      : client.queues.resume(queue),
   );
 
 /** Opens or closes the breaker of a queue. */
@@ -109,7 +111,7 @@ export const useQueueActivity = (): ReadonlyMap<string, QueueActivity> | undefin
   return useMemo(() => data && new Map(data.items.map((activity) => [activity.queue, activity])), [data]);
 };
 
-/** What a queue hands out next, and what it does not yet. */
+/** The next tasks of a queue, and those that it holds back. */
 export const useNextTasks = (queue: string) =>
   useRead(['queues', 'next', queue], (options) => client.queues.next(queue, { limit: 20 }, options), {
     changes: ['tasks', 'queues'],

@@ -2,7 +2,7 @@ import type { Schedule } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
 import type { LiveScope } from '../live/screen.js';
-import { client, useAction, useChange, useRead } from './client.js';
+import { client, type PauseChange, useAction, useChange, useRead } from './client.js';
 
 const nameOf = ({ name }: Schedule): string => name;
 
@@ -37,8 +37,10 @@ export const useNextTimes = ({ name, version, specs, startAt, endAt, nextAt }: S
 
 /** Pauses a schedule with a note, or resumes it. */
 export const useSetSchedulePaused = (name: string) =>
-  useChange(({ paused, note }: { readonly paused: boolean; readonly note?: string }) =>
-    paused ? client.schedules.pause(name, note === undefined ? {} : { note }) : client.schedules.resume(name),
+  useChange(({ isPaused, reason: note }: PauseChange) =>
+    isPaused
+      ? client.schedules.pause(name, note === undefined ? {} : { note })
+      : client.schedules.resume(name),
   );
 
 /** Enqueues the schedule's task now. */

@@ -103,7 +103,7 @@ export const PartUnknown = ({ name, error }: { readonly name: string; readonly e
 const skeletonRows = 3;
 
 interface PartResultProps<Data> {
-  /** What the part shows, for its placeholder. */
+  /** The name of the part's contents, for its placeholder. */
   readonly name: string;
   readonly query: UseQueryResult<Data>;
   readonly children: (data: Data) => ReactNode;

@@ -28,7 +28,7 @@ const ranges = {
 export type RangeName = keyof typeof ranges;
 const rangeNames = Object.keys(ranges) as RangeName[];
 
-/** What the charts show: a range up to now, or a span that the operator has selected. */
+/** The time of the charts: a range up to now, or a span that the operator has selected. */
 export interface ShownRange {
   readonly range?: RangeName | undefined;
   readonly from?: string | undefined;

@@ -20,7 +20,7 @@ interface HeldTask {
   readonly lease: Lease;
 }
 
-/** What happens to the task, and which task runs next. */
+/** The effect on the task, and the task that runs next. */
 const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: TakeBackResult }) => {
   const { outcome, promoted, scheduledAt } = result;
   return (

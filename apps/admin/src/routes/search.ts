@@ -61,7 +61,6 @@ export type ThreadsSearch = z.output<typeof threadsSearch>;
 
 /** One thread; `runs` is the span of its history that is shown, in milliseconds since 1970. */
 export const threadSearch = z.object({ threadId: z.string().catch(''), queue: text, runs: text });
-export type ThreadSearch = z.output<typeof threadSearch>;
 
 const deadTaskSearch = z.object({
   queue: text,

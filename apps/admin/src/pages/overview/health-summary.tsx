@@ -77,8 +77,8 @@ const HealthItem = ({ problem }: { readonly problem: HealthProblem }) => (
 
 const initialCount = 12;
 
-/** What needs an operator, and what is so on purpose. */
-const Verdict = ({ problems: { items, more, complete } }: { readonly problems: HealthProblems }) => {
+/** The problems that need an operator, and the notices of deliberate states such as a pause. */
+const Findings = ({ problems: { items, more, complete } }: { readonly problems: HealthProblems }) => {
   const [isExpanded, setExpanded] = useState(false);
   const urgent = items.filter(({ severity }) => severity !== 'info');
   const intended = items.filter(({ severity }) => severity === 'info');
@@ -116,9 +116,9 @@ const Verdict = ({ problems: { items, more, complete } }: { readonly problems: H
   );
 };
 
-/** The verdict of the service about the installation; unknown until it has been read. */
+/** The health of the installation; unknown until it has been read. */
 export const HealthSummary = ({ query }: { readonly query: UseQueryResult<HealthProblems> }) => (
   <PartResult query={query} name="Health">
-    {(problems) => <Verdict problems={problems} />}
+    {(problems) => <Findings problems={problems} />}
   </PartResult>
 );

@@ -200,7 +200,7 @@ const fieldErrorsOf = (error: Error) =>
       }))
     : [];
 
-/** What the queue would hand out under the limits of the form, once they are changed and valid. */
+/** The tasks that the queue would hand out under the limits of the form, once they are changed and valid. */
 const LimitsForecast = ({ queue }: { readonly queue: string }) => {
   const { control, formState } = useFormContext<ConfigurationValues>();
   const limits = configurationForm.safeParse(useWatch({ control })).data?.limits;

@@ -1,5 +1,4 @@
-import { Button, type ButtonProps, Modal, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import type { ButtonProps } from '@mantine/core';
 import {
   limits,
   taskId,
@@ -12,25 +11,25 @@ import {
 } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useDeleteQueue, useQueue, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useAllWorkers } from '../../api/workers.js';
 import { PurgeAction } from '../../components/bulk-actions.js';
-import { ActionButton, ConfirmedAction, DialogButtons } from '../../components/buttons.js';
+import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { ErrorGroupTable } from '../../components/error-groups.js';
 import { PartResult, QueryResult } from '../../components/error-notice.js';
 import { LookAheadAction } from '../../components/forecast.js';
 import { QueueLink } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
 import { PageActions } from '../../components/page-actions.js';
+import { PauseButton } from '../../components/pause-button.js';
 import { QueueStatistics } from '../../components/statistics-section.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { IsolatedText } from '../../components/text.js';
 import { TaskCountTiles } from '../../components/tiles.js';
 import { RelativeTime } from '../../components/time.js';
-import { showFailure, showSuccess, showUndoable } from '../../components/toasts.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
 import type { QueueSearch } from '../../routes/search.js';
 import { WorkerTable } from '../workers/workers-page.js';
@@ -38,88 +37,30 @@ import { BreakerBanner, BreakerControl, describeBreaker } from './breaker.js';
 import { EnqueuePanel } from './enqueue-panel.js';
 import { ConfigurePanel } from './queue-form.js';
 
-interface PauseFormProps {
-  readonly queue: string;
-  readonly isBusy: boolean;
-  readonly onPause: (reason: string) => void;
-  readonly onClose: () => void;
-}
-
-const PauseForm = ({ queue, isBusy, onPause, onClose }: PauseFormProps) => {
-  const [reason, setReason] = useState('');
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        onPause(reason.trim());
-      }}
-    >
-      <p className="dialog-text">
-        Workers get no tasks of <bdi>{queue}</bdi> until it is resumed. Running tasks continue.
-      </p>
-      <TextInput
-        label="Reason"
-        description="Shown to every operator; optional"
-        data-autofocus
-        maxLength={limits.reasonCharacters}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-      />
-      <DialogButtons onCancel={onClose}>
-        <Button type="submit" loading={isBusy}>
-          Pause queue
-        </Button>
-      </DialogButtons>
-    </form>
-  );
-};
-
-const pauseWith = (reason: string | null) => ({ paused: true, ...(reason ? { reason } : {}) });
-
 interface PauseControlProps extends Pick<ButtonProps, 'variant' | 'size'> {
   readonly queue: Queue;
 }
 
 /** Pauses a queue, with a reason, or resumes it. */
-export const PauseControl = ({ queue, variant = 'subtle', size = 'compact-xs' }: PauseControlProps) => {
-  const { name, paused, pauseReason } = queue;
-  const [isOpen, dialog] = useDisclosure(false);
-  const { run, runAsync, isPending } = useSetPaused(name);
-  const notifyFailure = (error: Error) => showFailure(`${name} was not changed`, error);
-  const showChange = (message: string, undoneMessage: string, change: Parameters<typeof run>[0]) => () =>
-    showUndoable({ message, undo: () => runAsync(change).then(() => undoneMessage) });
-  const resume = () =>
-    run(
-      { paused: false },
-      {
-        notifyFailure,
-        notify: showChange(`Resumed ${name}`, `Paused ${name} again`, pauseWith(pauseReason)),
-      },
-    );
-  const pause = (reason: string) =>
-    run(pauseWith(reason), {
-      onSuccess: dialog.close,
-      notifyFailure,
-      notify: showChange(`Paused ${name}`, `Resumed ${name}`, { paused: false }),
-    });
-  const label = paused ? 'Resume' : 'Pause';
-  return (
-    <>
-      <ActionButton
-        label={label}
-        name={`${label} ${name}`}
-        variant={variant}
-        size={size}
-        disabledReason={useMissingPermission('operate')}
-        isBusy={isPending && !isOpen}
-        onClick={paused ? resume : dialog.open}
-      />
-      <Modal opened={isOpen} onClose={dialog.close} title={`Pause ${name}`}>
-        <PauseForm queue={name} isBusy={isPending} onPause={pause} onClose={dialog.close} />
-      </Modal>
-    </>
-  );
-};
+export const PauseControl = ({ queue: { name, paused, pauseReason }, ...look }: PauseControlProps) => (
+  <PauseButton
+    name={name}
+    isPaused={paused}
+    reason={pauseReason}
+    action={useSetPaused(name)}
+    texts={{
+      effect: (
+        <>
+          Workers get no tasks of <bdi>{name}</bdi> until it is resumed. Running tasks continue.
+        </>
+      ),
+      reasonLabel: 'Reason',
+      reasonCharacters: limits.reasonCharacters,
+      submitLabel: 'Pause queue',
+    }}
+    {...look}
+  />
+);
 
 const route = getRouteApi('/console/queues/$queue');
 

@@ -22,7 +22,7 @@ const route = getRouteApi('/console/queues');
 const countWidth = 66;
 const rateWidth = 54;
 
-/** What is known about queues beside their counts. */
+/** The facts about queues beside their counts. */
 interface Surroundings {
   readonly activity: ReadonlyMap<string, QueueActivity> | undefined;
   readonly workers: readonly Worker[] | undefined;

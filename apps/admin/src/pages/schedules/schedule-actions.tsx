@@ -1,5 +1,4 @@
-import { Button, type ButtonProps, Modal, TextInput } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
+import { Button, type ButtonProps, TextInput } from '@mantine/core';
 import { limits, type Schedule, type ScheduleRun } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -15,48 +14,12 @@ import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction, DialogAction, DialogButtons } from '../../components/buttons.js';
 import { describeError } from '../../components/error-notice.js';
 import { TaskLink } from '../../components/links.js';
+import { PauseButton } from '../../components/pause-button.js';
 import { AbsoluteTime, useZone, zoneName } from '../../components/time.js';
-import { showFailure, showSuccess, showUndoable } from '../../components/toasts.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCounted, fromDateField } from '../../format.js';
 import '../../components/form-panel.css';
 import './schedules.css';
-
-const pauseWith = (note: string | null) => ({ paused: true, ...(note ? { note } : {}) });
-
-interface PauseFormProps {
-  readonly isBusy: boolean;
-  readonly onPause: (note: string) => void;
-  readonly onClose: () => void;
-}
-
-const PauseForm = ({ isBusy, onPause, onClose }: PauseFormProps) => {
-  const [note, setNote] = useState('');
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        onPause(note.trim());
-      }}
-    >
-      <p className="dialog-text">
-        The times of the pause have no runs, and are not made up for when the schedule is resumed.
-      </p>
-      <TextInput
-        label="Note"
-        description="Shown to every operator; optional"
-        data-autofocus
-        maxLength={limits.noteCharacters}
-        value={note}
-        onChange={(event) => setNote(event.currentTarget.value)}
-      />
-      <DialogButtons onCancel={onClose}>
-        <Button type="submit" loading={isBusy}>
-          Pause schedule
-        </Button>
-      </DialogButtons>
-    </form>
-  );
-};
 
 interface ScheduleProps {
   readonly schedule: Schedule;
@@ -65,43 +28,22 @@ interface ScheduleProps {
 /** Pauses a schedule, with a note, or resumes it. */
 export const SchedulePauseControl = ({
   schedule: { name, paused, note },
-  variant = 'subtle',
-  size = 'compact-xs',
-}: ScheduleProps & Pick<ButtonProps, 'variant' | 'size'>) => {
-  const [isOpen, dialog] = useDisclosure(false);
-  const { run, runAsync, isPending } = useSetSchedulePaused(name);
-  const notifyFailure = (error: Error) => showFailure(`${name} was not changed`, error);
-  const showChange = (message: string, undoneMessage: string, change: Parameters<typeof run>[0]) => () =>
-    showUndoable({ message, undo: () => runAsync(change).then(() => undoneMessage) });
-  const resume = () =>
-    run(
-      { paused: false },
-      { notifyFailure, notify: showChange(`Resumed ${name}`, `Paused ${name} again`, pauseWith(note)) },
-    );
-  const pause = (given: string) =>
-    run(pauseWith(given), {
-      onSuccess: dialog.close,
-      notifyFailure,
-      notify: showChange(`Paused ${name}`, `Resumed ${name}`, { paused: false }),
-    });
-  const label = paused ? 'Resume' : 'Pause';
-  return (
-    <>
-      <ActionButton
-        label={label}
-        name={`${label} ${name}`}
-        variant={variant}
-        size={size}
-        disabledReason={useMissingPermission('operate')}
-        isBusy={isPending && !isOpen}
-        onClick={paused ? resume : dialog.open}
-      />
-      <Modal opened={isOpen} onClose={dialog.close} title={`Pause ${name}`}>
-        <PauseForm isBusy={isPending} onPause={pause} onClose={dialog.close} />
-      </Modal>
-    </>
-  );
-};
+  ...look
+}: ScheduleProps & Pick<ButtonProps, 'variant' | 'size'>) => (
+  <PauseButton
+    name={name}
+    isPaused={paused}
+    reason={note}
+    action={useSetSchedulePaused(name)}
+    texts={{
+      effect: 'The times of the pause have no runs, and are not made up for when the schedule is resumed.',
+      reasonLabel: 'Note',
+      reasonCharacters: limits.noteCharacters,
+      submitLabel: 'Pause schedule',
+    }}
+    {...look}
+  />
+);
 
 interface BackfillPlanProps {
   readonly runs: readonly ScheduleRun[];

@@ -198,7 +198,7 @@ export const TaskView = ({ task, tab, onTab }: TaskViewProps) => {
   );
 };
 
-/** What the audit log has about a task that is not there: who deleted it, and when. */
+/** The audit entries of a missing task: they show who deleted it, and when. */
 const MissingTaskAudit = ({ id, error }: { readonly id: string; readonly error: Error | null }) => {
   const mayRead = useMissingPermission('admin') === null;
   if (!mayRead || !(error instanceof SpoolProblem) || error.code !== 'task_not_found') return null;

@@ -27,7 +27,7 @@ import { HistorySection } from './history-section.js';
 import type { TimeSpan } from './run-bars.js';
 import { HoldAction, HoldBanner, HoldOfEnded } from './thread-hold.js';
 import {
-  compareMembers,
+  describeOrder,
   describeCompletion,
   describeFailure,
   describeHeadStep,
@@ -239,7 +239,7 @@ const memberAfterHead = (head: TaskSummary, members: readonly ThreadMember[]): V
 
 const HeadComparison = ({ head, other }: { readonly head: TaskSummary; readonly other: TaskSummary }) => {
   const zone = zoneName(useZone());
-  const { headTime, otherTime, decidedBy, reason } = compareMembers(head, other, zone);
+  const { headTime, otherTime, decidedBy, reason } = describeOrder(head, other, zone);
   return (
     <p className="comparison" data-decided-by={decidedBy} title={`Times in ${zone}`}>
       <span className="comparison-member">

@@ -38,7 +38,7 @@ interface Comparison {
 }
 
 /** Compares a head with the member after it (R2): the earlier time is first, and at the same time the smaller id. */
-export const compareMembers = (head: TaskSummary, other: TaskSummary, zone: string): Comparison => {
+export const describeOrder = (head: TaskSummary, other: TaskSummary, zone: string): Comparison => {
   const isSameDay = dateOf(head.scheduledAt, zone) === dateOf(other.scheduledAt, zone);
   const timeOf = ({ scheduledAt }: TaskSummary): string =>
     isSameDay ? formatTimeOfDay(scheduledAt, zone) : formatTime(scheduledAt, zone).slice(0, 23);

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Cause, DeadTask, TaskSummary, ThreadRun } from '@spool/contracts';
 import { buildBars, moveSpan, positionOf, revealBar, ticksOf, wholeSpan, zoomSpan } from './run-bars.js';
 import {
-  compareMembers,
+  describeOrder,
   describeCompletion,
   describeFailure,
   describeHeadStep,
@@ -29,7 +29,7 @@ const taskWith = (change: Partial<TaskSummary>): TaskSummary => ({
 });
 
 const sentence = (head: TaskSummary, other: TaskSummary): string => {
-  const { headTime, otherTime, reason } = compareMembers(head, other, 'UTC');
+  const { headTime, otherTime, reason } = describeOrder(head, other, 'UTC');
   return `${headTime}, id ${head.id} comes before ${otherTime}, id ${other.id}: ${reason}`;
 };
 
