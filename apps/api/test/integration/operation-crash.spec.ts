@@ -22,8 +22,8 @@ afterAll(async () => {
 });
 
 const total = 5_000;
-const threads = 20;
-/** Every second task has no thread, the others are in twenty threads. */
+const threads = 100;
+/** Every second task has no thread, the others are in a hundred threads. */
 const threadOf = (index: number): string | null =>
   index % 2 === 0 ? null : `thread-${Math.floor(index / 2) % threads}`;
 
