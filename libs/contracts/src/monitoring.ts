@@ -53,12 +53,12 @@ export const deploy = z.object({
 export type Deploy = z.infer<typeof deploy>;
 
 /** A pause of a queue, which charts mark. */
-export const queuePause = z.object({
+export const pauseSpan = z.object({
   from: timestampOut,
   to: timestampOut.nullable().meta({ description: 'Null while it lasts.' }),
   reason: z.string().nullable(),
 });
-export type QueuePause = z.infer<typeof queuePause>;
+export type PauseSpan = z.infer<typeof pauseSpan>;
 
 /** Rates, latencies and queue depth over time. */
 export const statistics = z.object({
@@ -71,7 +71,7 @@ export const statistics = z.object({
     .max(limits.statisticsDeploys)
     .meta({ description: 'The latest deploys of the range, newest first.' }),
   pauses: z
-    .array(queuePause)
+    .array(pauseSpan)
     .meta({ description: 'The latest pauses of the range, oldest first; empty without a `queue`.' }),
 });
 export type Statistics = z.infer<typeof statistics>;

@@ -5,7 +5,7 @@ import {
   type NewDeploy,
   type Page,
   type QueueActivity,
-  type QueuePause,
+  type PauseSpan,
   type Statistics,
   type StatisticsPoint,
   type StatisticsQuery,
@@ -105,13 +105,13 @@ const toDeployResponse = ({ id, atMs, note, queue }: DeployRecord): Deploy => ({
 const searchedAuditEntries = 200;
 
 /** The pauses of a queue that reach into a time span, from its latest audit entries. */
-const readPauses = async (sql: Sql, queue: string, { fromMs, toMs }: Steps): Promise<QueuePause[]> => {
+const readPauses = async (sql: Sql, queue: string, { fromMs, toMs }: Steps): Promise<PauseSpan[]> => {
   const entries = await selectAudit(sql, {
     target: `queue:${queue}`,
     before: null,
     rows: searchedAuditEntries,
   });
-  let pauses: QueuePause[] = [];
+  let pauses: PauseSpan[] = [];
   for (const { action, atMs, reason } of entries.toReversed()) {
     const last = pauses.at(-1);
     const isPaused = last?.to === null;
