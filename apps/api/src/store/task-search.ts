@@ -6,7 +6,7 @@ import { finishedState, type FinishedState } from './finished-tasks.js';
 import { readLanesWithFuture } from './lanes.js';
 import { listQueues } from './queues.js';
 import { inMainLane, isDue } from './ready-index.js';
-import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
+import { type Condition, idsOf, sortedIds, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
 import { textCondition } from './text-search.js';
@@ -72,6 +72,10 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
       parts.push({ found: await read(sql, source, below, rows), searchedDownTo: null });
       continue;
     }
+    if (tagged === null && selectsLeased(selection)) {
+      parts.push(await readLeased(sql, source, selection));
+      continue;
+    }
     const candidates = tagged ?? (await findCandidates(sql, source.table, selection));
     if (candidates === null) unindexed.push(source);
     else parts.push(await readCandidates(sql, source, candidates, selection));
@@ -80,11 +84,15 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
   return parts;
 };
 
-/** The queues to search. The ready index begins with the queue, so a search for a phase names those that can have it. */
-const queuesOf = async (sql: Sql, { queueIds, phase }: TaskSelection): Promise<TaskSelection['queueIds']> => {
-  if (queueIds !== null || phase === undefined) return queueIds;
+/** The queues to search. The indexes of phases and of rare states begin with the queue, so a search for one names them. */
+const queuesOf = async (
+  sql: Sql,
+  { queueIds, phase, state }: TaskSelection,
+): Promise<TaskSelection['queueIds']> => {
+  const isRareState = isFinishedState(state) && !denseStates.has(state);
+  if (queueIds !== null || (phase === undefined && !isRareState)) return queueIds;
   return (await listQueues(sql))
-    .filter(({ isPaused }) => isPaused === (phase === 'paused'))
+    .filter(({ isPaused }) => phase === undefined || isPaused === (phase === 'paused'))
     .map(({ id }) => id);
 };
 
@@ -96,8 +104,10 @@ export const searchTasks = async (
 ): Promise<FoundTasks> => {
   const { rows } = selection;
   const parts: SearchedRows[] = [];
-  const queueIds = await queuesOf(sql, selection);
-  for (const state of states) parts.push(...(await searchParts(sql, { ...selection, queueIds, state })));
+  for (const state of states) {
+    const queueIds = await queuesOf(sql, { ...selection, state });
+    parts.push(...(await searchParts(sql, { ...selection, queueIds, state })));
+  }
   const searchedDownTo = sortedIds(parts.flatMap((part) => part.searchedDownTo ?? [])).at(-1) ?? null;
   const newest = parts
     .flatMap(({ found }) => found)
@@ -246,12 +256,8 @@ const queueIndexes = {
 const indexOf = async (
   sql: Sql,
   table: TaskTable,
-  { queueIds, threadKeys, state, phase, workerId }: TaskSelection,
-): Promise<{ readonly from: string; readonly ranges: readonly Condition[]; readonly id?: string } | null> => {
-  if (table === 'tasks' && (state === 'IN_PROGRESS' || workerId !== undefined)) {
-    const unexpired: Condition = ['expires_at > ?', new Date(0)];
-    return { from: 'leases FORCE INDEX (leases_by_expiry)', ranges: [unexpired], id: 'task_id' };
-  }
+  { queueIds, threadKeys, state, phase }: TaskSelection,
+): Promise<{ readonly from: string; readonly ranges: readonly Condition[] } | null> => {
   const threadIndex = threadIndexes[table];
   if (threadKeys !== null && threadIndex !== null) {
     const ofThread: Condition = ['thread_key IN (?)', bytesOf(threadKeys)];
@@ -261,7 +267,8 @@ const indexOf = async (
   const ranges: Condition[] = [['queue_id IN (?)', queueIds]];
   if (table === 'tasks' && phase !== undefined) ranges.push([await rangesOfPhase(sql, phase)]);
   if (table === 'finished_tasks' && isFinishedState(state)) ranges.push(['state = ?', finishedState[state]]);
-  return { from: `${table} FORCE INDEX (${queueIndexes[table]})`, ranges };
+  // With FORCE, MySQL estimates the ranges by averages, and scans the whole index where one queue has most rows.
+  return { from: `${table} USE INDEX (${queueIndexes[table]})`, ranges };
 };
 
 /**
@@ -275,11 +282,11 @@ const findCandidates = async (
 ): Promise<readonly string[] | null> => {
   const index = await indexOf(sql, table, selection);
   if (index === null) return null;
-  const { from, ranges, id = 'id' } = index;
-  const rows = await sql.rows<{ id: string }>(
-    `SELECT ${id} AS id FROM ${from} WHERE ${whereOf(ranges)} LIMIT ?`,
-    [...valuesOf(ranges), maxCandidates + 1],
-  );
+  const { from, ranges } = index;
+  const rows = await sql.rows<{ id: string }>(`SELECT id FROM ${from} WHERE ${whereOf(ranges)} LIMIT ?`, [
+    ...valuesOf(ranges),
+    maxCandidates + 1,
+  ]);
   return rows.length > maxCandidates ? null : rows.map((row) => row.id);
 };
 
@@ -303,6 +310,27 @@ const readCandidates = async (
     found.push(...(await read(sql, source, [chunk], rows)));
   }
   return { found, searchedDownTo: null };
+};
+
+const selectsLeased = ({ state, workerId }: TaskSelection): boolean =>
+  state === 'IN_PROGRESS' || workerId !== undefined;
+
+/** Reads tasks in progress through their leases. They are the oldest of a backlog, so a walk would reach them last. */
+const readLeased = async (sql: Sql, source: TaskSource, selection: TaskSelection): Promise<SearchedRows> => {
+  const { queueIds, state, workerId, texts = [], belowId } = selection;
+  const conditions = liveConditions({ workerId });
+  for (const text of texts)
+    if (text.field === 'worker' && state === 'IN_PROGRESS')
+      conditions.push(textCondition('tasks', text, state));
+  if (queueIds !== null) conditions.push(['l.queue_id IN (?)', queueIds]);
+  if (belowId !== null) conditions.push(['l.task_id < ?', belowId]);
+  const leases = await sql.rows<{ id: string }>(
+    `SELECT /* scan: one row for each task in progress */ l.task_id AS id FROM leases l
+     WHERE ${whereOf(conditions)} ORDER BY l.task_id DESC LIMIT ?`,
+    [...valuesOf(conditions), maxCandidates],
+  );
+  const { found, searchedDownTo } = await readCandidates(sql, source, idsOf(leases), selection);
+  return { found, searchedDownTo: searchedDownTo ?? leases[maxCandidates - 1]?.id ?? null };
 };
 
 const highestId = async (

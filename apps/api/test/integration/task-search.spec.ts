@@ -112,6 +112,20 @@ describe('A list of tasks', () => {
     expect([idsOf(found.rows), found.searchedDownTo]).toEqual([[task?.id], null]);
   });
 
+  it('finds tasks in progress by their leases, however many newer tasks there are', async () => {
+    await store.byHand("UPDATE leases SET worker_id = 'first' WHERE task_id = 3");
+    await store.byHand("UPDATE tasks SET limit_key = 'oldest' WHERE id = 3");
+    const running = { queueIds: null, threadKeys: null, state: 'IN_PROGRESS', rows: 9, budgetMs: 0 } as const;
+    const search = (more: Partial<TaskSelection>) =>
+      store.database.read((sql) => searchTasks(sql, { ...running, belowId: null, ...more }));
+    const ofWorker = await search({ workerId: 'first' });
+    expect([idsOf(ofWorker.rows), ofWorker.searchedDownTo]).toEqual([['3'], null]);
+    const pages = [await search({ limitKey: 'oldest' })];
+    for (const { searchedDownTo: belowId } of pages)
+      if (belowId !== null) pages.push(await search({ limitKey: 'oldest', belowId }));
+    expect(pages.map(({ rows }) => idsOf(rows))).toEqual([[], [], [], ['3']]);
+  });
+
   it('finds every task without an index, in windows', async () => {
     const wanted: TaskSelection = {
       queueIds: null,

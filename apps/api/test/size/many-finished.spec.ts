@@ -1,7 +1,9 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
+import type { Call } from '@spool/test-bed/caller.js';
 import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
 import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/queue-stats.js';
 import { listQueues } from '../../src/store/queues.js';
+import { callerForQueues } from '../support/callers.js';
 import { howMany } from '../support/console.js';
 import { fillDead, fillFinished } from '../support/filled-tables.js';
 import { OperationCalls } from '../support/operation-calls.js';
@@ -178,11 +180,11 @@ const completedIn = async (): Promise<number> => {
 };
 
 /** The durations of calls, in order. The first one finds no cache filled, so it counts like the others. */
-const timeCalls = async (look: string): Promise<number[]> => {
+const timeCalls = async (call: Call, look: string): Promise<number[]> => {
   const timesMs: number[] = [];
   for (let turn = 0; turn < callsPerLook; turn += 1) {
     const startedMs = performance.now();
-    const { status } = await spool.call('GET', look);
+    const { status } = await call('GET', look);
     timesMs.push(Math.round(performance.now() - startedMs));
     expect([look, status]).toEqual([look, 200]);
   }
@@ -192,19 +194,43 @@ const timeCalls = async (look: string): Promise<number[]> => {
 const formatRow = (cells: readonly (number | string | undefined)[], look: string): string =>
   `${cells.map((cell) => String(cell).padStart(8)).join('')}  ${decodeURIComponent(look)}\n`;
 
-it('T54: with 3 million finished and 1 million live tasks every list and the overview respond fast', async () => {
+/** Prints the times of the looks, and returns those that exceed the budget. */
+const findSlow = async (call: Call, timed: readonly string[]): Promise<(readonly [string, number])[]> => {
   const slow: (readonly [string, number])[] = [];
   let report = formatRow(['first', 'median', 'slowest'], 'ms');
-  for (const look of looks) {
-    const timesMs = await timeCalls(look);
+  for (const look of timed) {
+    const timesMs = await timeCalls(call, look);
     const slowestMs = Math.max(...timesMs);
     const medianMs = timesMs.toSorted((left, right) => left - right)[callsPerLook / 2];
     report += formatRow([timesMs[0], medianMs, slowestMs], look);
     if (slowestMs > budgetMs) slow.push([look, slowestMs]);
   }
   process.stdout.write(report);
-  expect(slow).toEqual([]);
+  return slow;
+};
+
+it('T54: with 3 million finished and 1 million live tasks every list and the overview respond fast', async () => {
+  expect(await findSlow(spool.call, looks)).toEqual([]);
 });
+
+it('they respond as fast to a caller that covers only small queues', async () => {
+  const ofOthers = new RegExp(`deep|busy|\\b${queue}\\b|operations/|audit`);
+  const call = await callerForQueues(spool, ['quiet', 'crowded']);
+  expect(
+    await findSlow(
+      call,
+      looks.filter((look) => !ofOthers.test(decodeURIComponent(look))),
+    ),
+  ).toEqual([]);
+});
+
+it.each(['state:running', 'state:running worker:worker-0', 'state:backoff'])(
+  'the first response to %s has a full page of the oldest tasks of the backlog',
+  async (filter) => {
+    const { body } = await spool.call('GET', `/v1/search?limit=20&q=${encodeURIComponent(filter)}`);
+    expect(body['items']).toHaveLength(20);
+  },
+);
 
 it('T54: pruning 1 million of them during load causes no lock timeout', async () => {
   const before = await completedIn();
