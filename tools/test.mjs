@@ -127,7 +127,9 @@ function describeCoverage(servers) {
  */
 async function runChecks(context) {
   return await Promise.all([
-    runCheck('lint, types and build', ['nx', 'run-many', '-t', 'lint', 'build'], context),
+    runCheck('build', ['nx', 'run-many', '-t', 'build'], context),
+    // One run for all projects reads the types of shared packages once.
+    runCheck('lint and types', ['oxlint'], context),
     runCheck('format', ['oxfmt', '--check'], context),
   ]);
 }
