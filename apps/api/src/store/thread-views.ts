@@ -218,9 +218,10 @@ const selectWithMember = `
 /** Walks the threads of all queues for a bounded time, and keeps those with a member in the selected queues. */
 const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundThreads> => {
   const { sort, queueIds, rows } = selection;
+  const startedAtMs = performance.now();
   const unread = await selectRows(sql, { ...selection, queueIds: null, rows: maxWalkedThreads });
-  // The sort by size has taken most of the time.
-  const deadlineMs = performance.now() + searchBudgetMs / (sort === 'size' ? 3 : 1);
+  // A sort by size or a frequent prefix may have used up the budget.
+  const deadlineMs = Math.max(startedAtMs + searchBudgetMs, performance.now() + searchBudgetMs / 3);
   const reachesEnd = unread.length < maxWalkedThreads;
   const found: ListedRow[] = [];
   let last: ListedRow | undefined;
