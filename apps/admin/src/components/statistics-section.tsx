@@ -1,5 +1,6 @@
 import type { Statistics, StatisticsPoint } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
+import { useEffect, useRef } from 'react';
 import { useStatistics, type StatisticsSpan } from '../api/queues.js';
 import { formatCount } from '../format.js';
 import { PartResult } from './error-notice.js';
@@ -231,13 +232,20 @@ const RangeChoice = ({ shown, onChange }: RangeChoiceProps) => {
 
 interface QueueStatisticsProps extends RangeChoiceProps {
   readonly queue: string;
+  readonly isPaused: boolean;
 }
 
 /** Charts of one queue over a range, with its pauses and deploys. Selecting a span in a chart zooms all of them. */
-export const QueueStatistics = ({ queue, shown, onChange }: QueueStatisticsProps) => {
+export const QueueStatistics = ({ queue, isPaused, shown, onChange }: QueueStatisticsProps) => {
   const span = spanOf(shown);
   const query = useStatistics(span, queue);
-  const { data } = query;
+  const { data, refetch } = query;
+  // Statistics are polled rarely, and they contain the pauses.
+  const wasPaused = useRef(isPaused);
+  useEffect(() => {
+    if (wasPaused.current !== isPaused) void refetch();
+    wasPaused.current = isPaused;
+  }, [isPaused, refetch]);
   const { points, steps } = shownSteps(data, span);
   return (
     <Section

@@ -115,6 +115,11 @@ describe('a queue', () => {
     expect(Number(to) - Number(from)).toBe(90 * 60_000);
     await page.mouse.move(x + width - 1, y + height / 2);
     await expectShown(plot.getByText('running'));
+
+    // A selected span is not polled.
+    const readAgain = page.waitForResponse(/\/v1\/statistics\?/);
+    await stage.client.queues.resume('charted');
+    expect((await readAgain).ok()).toBe(true);
     expect(faults).toEqual([]);
   });
 

@@ -259,7 +259,7 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
         queue={name}
       />
       <Limits queue={queue} />
-      <QueueStatistics queue={name} shown={search} onChange={onSearch} />
+      <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
       <div className="section-columns">
         <Section title="Workers">
           <Workers query={workers} />
