@@ -119,6 +119,26 @@ describe('A queue', () => {
   });
 });
 
+describe('A retry that blocks its thread', () => {
+  it.each([
+    ['briefly', 4 * minuteMs, {}, []],
+    ['for minutes', 6 * minuteMs, {}, ['blocked-thread warning']],
+    ['for an hour', hourMs, {}, ['blocked-thread critical']],
+    ['in a paused queue', hourMs, { pausedSinceMs: nowMs }, []],
+  ])('%s', (_, waitMs, given, expected) => {
+    const thread = { id: 'customer-42', scopeQueueId: 0, waiting: 3 };
+    const retry = {
+      queueId: 1,
+      taskId: '7',
+      dueAtMs: nowMs + hourMs,
+      thread,
+      waitingSinceMs: nowMs - waitMs,
+    };
+    const kinds = kindsOf({ queues: [queueWith(given)], retries: [retry] });
+    expect(kinds.filter((kind) => kind.startsWith('blocked-thread'))).toEqual(expected);
+  });
+});
+
 describe('An error', () => {
   it.each([
     ['rises', errorWith({}, 4, 9), ['rising-error critical']],

@@ -114,7 +114,15 @@ describe('A list of tasks', () => {
 
   it('finds tasks in progress by their leases, however many newer tasks there are', async () => {
     await store.byHand("UPDATE leases SET worker_id = 'first' WHERE task_id = 3");
-    await store.byHand("UPDATE tasks SET limit_key = 'oldest' WHERE id = 3");
+    const aroundStep = idsOf(
+      await store.database.read((sql) =>
+        sql.rows<{ id: string }>(
+          'SELECT task_id AS id FROM leases ORDER BY task_id DESC LIMIT 2 OFFSET 4999',
+        ),
+      ),
+    );
+    const marked = [...aroundStep, '3'];
+    await store.byHand("UPDATE tasks SET limit_key = 'oldest', thread_key = NULL WHERE id IN (?)", [marked]);
     const running = { queueIds: null, threadKeys: null, state: 'IN_PROGRESS', rows: 9, budgetMs: 0 } as const;
     const search = (more: Partial<TaskSelection>) =>
       store.database.read((sql) => searchTasks(sql, { ...running, belowId: null, ...more }));
@@ -123,7 +131,7 @@ describe('A list of tasks', () => {
     const pages = [await search({ limitKey: 'oldest' })];
     for (const { searchedDownTo: belowId } of pages)
       if (belowId !== null) pages.push(await search({ limitKey: 'oldest', belowId }));
-    expect(pages.map(({ rows }) => idsOf(rows))).toEqual([[], [], [], ['3']]);
+    expect(pages.map(({ rows }) => idsOf(rows))).toEqual([[marked[0]], [marked[1]], [], ['3']]);
   });
 
   it('finds every task without an index, in windows', async () => {
