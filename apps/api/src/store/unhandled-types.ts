@@ -17,13 +17,19 @@ const selectTypesAskedFor = `
     SELECT types FROM workers FORCE INDEX (workers_by_queue)
     WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin} ORDER BY last_call_at LIMIT ?) w
   GROUP BY SHA2(w.types, 256)`;
+const selectRunningTypes = `
+  SELECT DISTINCT t.type FROM (SELECT task_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?) l
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id`;
 const countReadyByType = `
   SELECT r.type, COUNT(*) AS ready FROM (
     (SELECT type ${fromFirstReady})
     UNION ALL (SELECT type ${fromParked} LIMIT ?)) r
   GROUP BY r.type`;
 
-/** The types that workers asked for in the last five minutes; `all` also if more workers called than are read. */
+/**
+ * The types that workers asked for in the last five minutes; `all` also if more workers called than are read. The types
+ * of tasks in progress count too, because a worker that is busy with a long task does not dequeue.
+ */
 export const readTypesAskedFor = async (sql: Sql, queueId: number): Promise<TypesAskedFor> => {
   const rows = await sql.rows<{ types: string | null; workers: number | string }>(selectTypesAskedFor, [
     queueId,
@@ -33,7 +39,9 @@ export const readTypesAskedFor = async (sql: Sql, queueId: number): Promise<Type
   const workers = rows.reduce((sum, row) => sum + Number(row.workers), 0);
   if (workers >= mostWorkers || rows.some(({ types }) => types === null)) return 'all';
   // The contract checked the lists when the workers called.
-  return new Set(rows.flatMap(({ types }) => JSON.parse(types ?? '[]') as (string | null)[]));
+  const listed = rows.flatMap(({ types }) => JSON.parse(types ?? '[]') as (string | null)[]);
+  const running = await sql.rows<{ type: Buffer | null }>(selectRunningTypes, [queueId, mostTasks]);
+  return new Set([...listed, ...running.map(({ type }) => textOrNull(type))]);
 };
 
 /**

@@ -243,6 +243,12 @@ describe('Types that no worker asks for', () => {
     expect((await here.queue(queue)).unhandledTypes).toEqual([{ type: null, ready: 1 }]);
     expect((await here.explain(id)).causes).toEqual([]);
 
+    // A worker that is busy with a long task does not dequeue.
+    await spool.database.write((sql) =>
+      sql.change("UPDATE workers SET last_call_at = NOW(3) - INTERVAL 1 HOUR WHERE worker_id = 'worker-2'"),
+    );
+    expect((await here.queue(queue)).unhandledTypes).toEqual([{ type: null, ready: 1 }]);
+
     // The same worker asks for every type from now on.
     await here.dequeue(queue, { workerId: 'worker-2' });
     await flush();
