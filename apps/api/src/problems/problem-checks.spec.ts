@@ -91,6 +91,22 @@ describe('A queue', () => {
       [],
     ],
     [
+      'gets many members that are due much later',
+      {
+        tasks: { ...queueWith({}).tasks, ready: 1, waiting: 8_500 },
+        flow: { enqueued: 20_000, finished: 90, waitP95Ms: 9 },
+      },
+      [],
+    ],
+    [
+      'falls behind in one thread',
+      {
+        tasks: { ...queueWith({}).tasks, ready: 1, waiting: 8_500 },
+        flow: { enqueued: 20_000, finished: 90, waitP95Ms: 2 * minuteMs },
+      },
+      ['falling-behind warning'],
+    ],
+    [
       'waits in its threads',
       { oldestReadyAgeMs: 0, flow: { enqueued: 9, finished: 9, waitP95Ms: 6 * minuteMs } },
       ['long-wait warning'],
@@ -117,6 +133,12 @@ describe('A queue', () => {
   ])('that %s has the problems %j', (_what, given, kinds) => {
     expect(kindsOf({ queues: [queueWith(given)] })).toEqual(kinds);
   });
+});
+
+it('A long wait names only the time that its histogram proves', () => {
+  const queues = [queueWith({ flow: { enqueued: 9, finished: 9, waitP95Ms: 14 * minuteMs } })];
+  const facts = { nowMs, queues, leases: [], retries: [], errors: [], lateSchedules: [], isComplete: true };
+  expect(findProblems(facts)[0]?.message).toContain('waited for more than 5 min.');
 });
 
 describe('A retry that blocks its thread', () => {

@@ -11,6 +11,7 @@ import type {
   ProblemFacts,
   QueueFacts,
 } from '../store/problem-facts.js';
+import { lowerBoundOf } from '../store/queue-stats.js';
 import { groupBy } from '../store/sql.js';
 import { isoTime } from '../time-text.js';
 
@@ -77,7 +78,9 @@ const counted = (count: number, one: string, many = `${one}s`): string =>
 const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
 
-const backlogOf = ({ tasks }: QueueFacts): number => tasks.ready + tasks.waiting;
+/** Members that wait in their threads may be scheduled for much later. They count where dequeued tasks had to wait. */
+const backlogOf = ({ tasks, flow }: QueueFacts): number =>
+  tasks.ready + ((flow.waitP95Ms ?? 0) >= leastBacklogWaitMs ? tasks.waiting : 0);
 
 const ofQueue = (
   { name }: QueueFacts,
@@ -187,7 +190,7 @@ const waitsLong = (queue: QueueFacts): boolean =>
 const waitText = ({ oldestReadyAgeMs, flow }: QueueFacts): string =>
   oldestReadyAgeMs > longWaitMs
     ? `the oldest ready task has waited for ${inWords(oldestReadyAgeMs)}`
-    : `one task in twenty waited for ${inWords(flow.waitP95Ms ?? 0)} or longer`;
+    : `one task in twenty waited for more than ${inWords(lowerBoundOf(flow.waitP95Ms ?? 0))}`;
 
 const findLongWaits: Check = ({ queues, nowMs }) =>
   queues.filter(waitsLong).map((queue) =>

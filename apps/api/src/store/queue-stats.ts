@@ -21,6 +21,9 @@ export const bucketOf = (ms: number): number => {
   return bucket < 0 ? upperBoundsMs.length : bucket;
 };
 
+/** The duration that an estimated quantile certainly exceeds: the lower bound of its bucket, in milliseconds. */
+export const lowerBoundOf = (ms: number): number => upperBoundsMs[bucketOf(ms) - 1] ?? 0;
+
 /**
  * A quantile (`part` is 0 to 1) in milliseconds, as if the durations were spread evenly in their bucket; null for an
  * empty histogram.
