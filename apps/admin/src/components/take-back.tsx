@@ -8,7 +8,7 @@ import { PartResult } from './error-notice.js';
 import { TaskLink } from './links.js';
 import { restoreFocus } from './page.js';
 import { UntrustedText } from './text.js';
-import { RelativeTime } from './time.js';
+import { RelativeTime, useNow } from './time.js';
 import { showFailure, showSuccess } from './toasts.js';
 
 type Lease = NonNullable<TaskSummary['lease']>;
@@ -23,6 +23,7 @@ interface HeldTask {
 /** The effect on the task, and the task that runs next. */
 const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: TakeBackResult }) => {
   const { outcome, promoted, scheduledAt } = result;
+  const isDue = Date.parse(scheduledAt ?? '') - useNow() < 1_000;
   return (
     <ul className="dialog-text" aria-label="Effect">
       <li>
@@ -32,7 +33,8 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
       {outcome === 'dead' && <li>It was the last attempt: the task dies.</li>}
       {outcome === 'retrying' && (
         <li>
-          Attempt {task.attempt + 1} of {task.maxAttempts} is due <RelativeTime at={scheduledAt} />.
+          Attempt {task.attempt + 1} of {task.maxAttempts} is due{' '}
+          {isDue ? 'at once' : <RelativeTime at={scheduledAt} />}.
         </li>
       )}
       {outcome === 'returned' && <li>The task may be dequeued again at once, as attempt {task.attempt}.</li>}

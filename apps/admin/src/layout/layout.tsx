@@ -125,7 +125,7 @@ const LazyPalette = lazy(async () => {
 /** Counts the openings of the palette. Its code is loaded at the first one. */
 const openCount = observable(0);
 const openPalette = (): void => {
-  if (openCount.get() === 0) keepEarlyKeys();
+  if (document.activeElement?.id !== 'palette') keepEarlyKeys();
   openCount.set(openCount.get() + 1);
 };
 

@@ -189,6 +189,8 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
       query={query}
       onQueryChange={setQuery}
       shortcut={null}
+      transitionProps={{ duration: 0 }}
+      onSpotlightClose={takeEarlyKeys}
       onExitTransitionEnd={restoreFocus}
       limit={maxActions}
       scrollable
@@ -198,6 +200,7 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
         leftSection: <IconSearch size={16} />,
         placeholder: 'A task id, a thread, a queue, or a command',
         'aria-label': 'Go to any id, thread or command',
+        id: 'palette',
         onFocus: () => {
           const early = takeEarlyKeys();
           if (early !== '') setQuery(early);

@@ -114,8 +114,11 @@ describe('the layout', () => {
     await page.getByRole('heading', { name: `Task ${id}` }).waitFor();
     await expectShown(page.locator('main:focus'));
 
+    // Keys that follow the shortcut at once are kept at every opening.
     await page.keyboard.press('ControlOrMeta+k');
-    await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill('dark');
+    await page.keyboard.type('dark');
+    const field = page.getByPlaceholder('A task id, a thread, a queue, or a command');
+    await until('the palette has the text', async () => (await field.inputValue()) === 'dark');
     await page.keyboard.press('Enter');
 
     await expectShown(page.locator('html[data-mantine-color-scheme="dark"]'));

@@ -46,8 +46,9 @@ export const Target = ({ target: { type, id } }: { readonly target: AuditTarget 
   );
 };
 
-const Changes = ({ entry: { before, after } }: { readonly entry: AuditEntry }) => {
-  const text = diffStates(before, after).map(describeChange).join('; ');
+const Changes = ({ entry: { reason, before, after } }: { readonly entry: AuditEntry }) => {
+  const changes = diffStates(before, after).map(describeChange);
+  const text = (reason === null ? changes : [`“${reason}”`, ...changes]).join('; ');
   return text === '' ? <Dash /> : <UntrustedText text={text} />;
 };
 

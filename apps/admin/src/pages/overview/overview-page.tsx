@@ -60,7 +60,7 @@ const noCounts: QueueCounts = {
   dead: 0,
   completed: 0,
 };
-const shownCounts = ['ready', 'inProgress', 'waiting', 'backoff', 'dead'] as const;
+const shownCounts = ['ready', 'inProgress', 'waiting', 'scheduled', 'backoff', 'dead'] as const;
 
 const totalCounts = (queues: readonly Queue[]): QueueCounts => {
   const totals = { ...noCounts };

@@ -51,7 +51,7 @@ const rateColumn = (
 const nameColumn: Column<Queue> = {
   name: 'Queue',
   cell: ({ name, paused, pauseReason, breakerStatus }) => (
-    <span className="member">
+    <span className="member queue-name" title={name}>
       <QueueLink queue={name} />
       {breakerStatus?.state === 'open' && <StatusBadge status="paused" label="breaker open" />}
       {paused && <StatusBadge status="paused" />}
