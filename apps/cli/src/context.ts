@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { SpoolClient, SpoolConnectionError } from '@spool/client';
-import type { Command } from 'commander';
-import { CommandError, exitCodes, interruption, messageOf, usageError } from './errors.js';
+import { Command } from 'commander';
+import { CommandError, exitCodes, messageOf, usageError } from './errors.js';
 import { profileNamed, readProfiles } from './profiles.js';
-import { Output } from './terminal.js';
+import { Output, type Terminal } from './terminal.js';
 
 /** The options that every command takes. */
 export interface GlobalOptions {
@@ -14,7 +14,18 @@ export interface GlobalOptions {
   readonly json?: true;
 }
 
-type Environment = Readonly<Record<string, string | undefined>>;
+/** The root of all commands, for one run. */
+export class Program extends Command {
+  constructor(readonly terminal: Terminal) {
+    super('spool');
+  }
+}
+
+const terminalOf = (command: Command): Terminal => {
+  if (command instanceof Program) return command.terminal;
+  if (command.parent === null) throw new Error(`${command.name()} is no command of the program.`);
+  return terminalOf(command.parent);
+};
 
 interface Credentials {
   readonly url: string;
@@ -39,7 +50,7 @@ const isCredentials = (value: unknown): value is Credentials =>
   typeof value.apiKey === 'string';
 
 /** The credentials that the first start wrote into the data directory; null if there are none. */
-const readFirstCredentials = async (environment: Environment): Promise<Credentials | null> => {
+const readFirstCredentials = async ({ environment }: Terminal): Promise<Credentials | null> => {
   const file = path.join(environment['SPOOL_DATA_DIR'] ?? '.data', 'first-credentials.json');
   try {
     const parsed: unknown = JSON.parse(await readFile(file, 'utf8'));
@@ -61,12 +72,13 @@ export const checkUrl = (url: string): string => {
  * Finds the address and the key: from options, a named profile, the environment, the default profile, or the first
  * credentials, in this order. A stored key is sent to its own address only.
  */
-export const readSettings = async (options: GlobalOptions, environment: Environment) => {
-  const profiles = await readProfiles();
+export const readSettings = async (options: GlobalOptions, terminal: Terminal) => {
+  const { environment } = terminal;
+  const profiles = await readProfiles(terminal);
   const name = options.profile ?? environment['SPOOL_PROFILE'];
   const named = name === undefined ? undefined : profileNamed(profiles, name);
   const byDefault = profiles.find(({ isDefault }) => isDefault === true);
-  const first = (await readFirstCredentials(environment)) ?? undefined;
+  const first = (await readFirstCredentials(terminal)) ?? undefined;
   const url = checkUrl(
     options.url ?? named?.url ?? environment['SPOOL_URL'] ?? byDefault?.url ?? first?.url ?? defaultUrl,
   );
@@ -98,12 +110,13 @@ export const withContext =
     // Commander passes the arguments, the options and, last, the command.
     const command = given.at(-1) as Command;
     const options = command.optsWithGlobals<GlobalOptions>();
-    const { url, apiKey } = await readSettings(options, process.env);
+    const terminal = terminalOf(command);
+    const { url, apiKey } = await readSettings(options, terminal);
     // A person waits for the command: an enqueue gives up as early as a read.
     const client = new SpoolClient({ url, apiKey, retry: { retries: 4 } });
-    const output = new Output(options.json === true);
+    const output = new Output(terminal, options.json === true);
     try {
-      const context = { client, url, output, signal: interruption.signal };
+      const context = { client, url, output, signal: terminal.signal };
       // To TypeScript, a slice of a tuple is an array.
       const values: readonly unknown[] = given.slice(0, -1);
       await run(context, ...(values as Given));

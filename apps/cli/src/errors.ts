@@ -31,6 +31,15 @@ export class CommandError extends Error {
   }
 }
 
+/** The failure of another program, which has printed its own message. */
+export class ReportedError extends Error {
+  override readonly name = 'ReportedError';
+
+  constructor(readonly exitCode: number) {
+    super(`The program ended with ${exitCode}.`);
+  }
+}
+
 /** The error of an invalid command line. */
 export const usageError = (message: string): CommandError => new CommandError(message, exitCodes.usage);
 
@@ -76,19 +85,4 @@ export const errorReportOf = (error: unknown): ErrorReport | null => {
   if (error instanceof SpoolConnectionError || error instanceof SpoolTimeoutError)
     return { message: error.message, exitCode: exitCodes.unreachable };
   return null;
-};
-
-const controller = new AbortController();
-
-/** Ctrl-C. The first one fires the signal, and the command ends by itself; the second one ends the program. */
-export const interruption = {
-  signal: controller.signal,
-  listen(): void {
-    for (const name of ['SIGINT', 'SIGTERM'] as const) {
-      process.on(name, () => {
-        if (controller.signal.aborted) process.exit(exitCodes.interrupted);
-        controller.abort(new Error('Interrupted.'));
-      });
-    }
-  },
 };

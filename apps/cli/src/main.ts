@@ -1,141 +1,27 @@
-import { readFileSync } from 'node:fs';
-import { Command, CommanderError } from 'commander';
-import { addAudit, addKeys, addOperators } from './commands/access.js';
-import { addBulk } from './commands/bulk.js';
-import { addCompletion } from './commands/completion.js';
-import { addDead } from './commands/dead.js';
-import { addEnqueue } from './commands/enqueue.js';
-import { addForecast } from './commands/forecast.js';
-import { addInstallation, addProblems, addWorkers } from './commands/installation.js';
-import { addOperations } from './commands/operations.js';
-import { addProfiles } from './commands/profiles.js';
-import { addQueues } from './commands/queues.js';
-import { addSchedules } from './commands/schedules.js';
-import { addTail } from './commands/tail.js';
-import { addTasks } from './commands/tasks.js';
-import { addThreads } from './commands/threads.js';
-import { addWork } from './commands/work.js';
-import { errorReportOf, exitCodes, interruption, type ErrorReport, type ExitCode } from './errors.js';
-import { escapedJson, escapeText, styled } from './terminal.js';
-
-const helpFooter = `
-Environment:
-  SPOOL_URL       the address of Spool, instead of --url
-  SPOOL_API_KEY   the API key, instead of --api-key-file
-  SPOOL_PROFILE   a profile, instead of --profile
-  NO_COLOR        no colours
-  DATABASE_URL    the database, for check and migrate
-In the directory of npm start, .data/first-credentials.json has the address and the key.
-Times are in UTC.
-
-Exit codes:
-  ${exitCodes.done} done, ${exitCodes.refused} refused, ${exitCodes.usage} invalid usage, ${exitCodes.unreachable} no response, ${exitCodes.notAllowed} not allowed, ${exitCodes.interrupted} interrupted
-
-Examples:
-  spool queues
-  spool enqueue orders '{"step":"charge"}' --thread customer-42
-  spool tail orders
-  spool dead restart --queue orders --error-type HTTP_503 --canary 5`;
-
-const manifest = new URL('../package.json', import.meta.url);
-const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { readonly version: string };
-
-/** Whether the command line asks for JSON. An invalid one may not have been parsed as far as that option. */
-const isJsonRequested = (): boolean => {
-  const given = process.argv.slice(2);
-  const end = given.indexOf('--');
-  return given.slice(0, end === -1 ? undefined : end).includes('--json');
-};
-
-const makeProgram = (isJson: boolean): Command => {
-  const program = new Command('spool')
-    .description('Spool’s command line, for operators and scripts.')
-    .version(version)
-    .option('--url <url>', 'the address of Spool (default: that of npm start here, or http://127.0.0.1:3000)')
-    .option('--api-key-file <file>', 'a file with the API key')
-    .option('--profile <profile>', 'the address and the key of a profile')
-    .option('--json', 'JSON for scripts instead of tables')
-    .configureHelp({ showGlobalOptions: true })
-    .showHelpAfterError('(see spool --help, or --help after any command)')
-    .exitOverride()
-    // With --json, printError prints the errors of the command line.
-    .configureOutput(isJson ? { writeErr: () => undefined } : {})
-    .addHelpText('after', helpFooter);
-  for (const add of [
-    addQueues,
-    addEnqueue,
-    addWork,
-    addTail,
-    addTasks,
-    addThreads,
-    addForecast,
-    addDead,
-    addBulk,
-    addOperations,
-    addProblems,
-    addSchedules,
-    addWorkers,
-    addKeys,
-    addOperators,
-    addAudit,
-    addInstallation,
-    addProfiles,
-    addCompletion,
-  ])
-    add(program);
-  return program;
-};
-
-const printErrorLines = (text: string): void => {
-  for (const line of text.split('\n'))
-    process.stderr.write(`${styled(process.stderr, 'red', 'spool:')} ${escapeText(line)}\n`);
-};
-
-const printJsonError = ({ message, code, requestId, errors = [] }: Omit<ErrorReport, 'exitCode'>): void =>
-  void process.stderr.write(`${escapedJson({ error: { message, code, requestId, errors } })}\n`);
-
-/** Commander throws also for help and version, with exit code 0. It has printed all but the errors of --json. */
-const printCommanderError = ({ exitCode, code, message }: CommanderError, isJson: boolean): ExitCode => {
-  if (exitCode === 0) return exitCodes.done;
-  const isHelp = code === 'commander.help';
-  if (isJson)
-    printJsonError({
-      message: isHelp ? 'A command is missing: see spool --help.' : message.replace(/^error: /, ''),
-    });
-  return exitCodes.usage;
-};
-
-/** Prints an error to standard error and returns the exit code. */
-const printError = (error: unknown, isJson: boolean): ExitCode => {
-  if (error instanceof CommanderError) return printCommanderError(error, isJson);
-  if (interruption.signal.aborted && error === interruption.signal.reason) return exitCodes.interrupted;
-  const report = errorReportOf(error);
-  if (report === null) {
-    const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    if (isJson) printJsonError({ message: text });
-    else printErrorLines(text);
-    return exitCodes.refused;
-  }
-  const { message, exitCode, code, requestId, errors = [] } = report;
-  if (isJson) {
-    printJsonError(report);
-    return exitCode;
-  }
-  printErrorLines(message);
-  for (const issue of errors) printErrorLines(`  ${issue.path}: ${issue.message}`);
-  const request = requestId === undefined || requestId === null ? '' : `, request ${requestId}`;
-  if (code !== undefined) printErrorLines(`  (${code}${request})`);
-  return exitCode;
-};
+import { exitCodes } from './errors.js';
+import { runProgram } from './program.js';
 
 // A reader that closes the pipe, such as head, is no error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit(error.code === 'EPIPE' ? exitCodes.done : exitCodes.refused);
 });
-interruption.listen();
-const isJson = isJsonRequested();
-try {
-  await makeProgram(isJson).parseAsync();
-} catch (error) {
-  process.exitCode = printError(error, isJson);
+
+// The first Ctrl-C fires the signal, and the command ends by itself. The second one ends the program.
+const interruption = new AbortController();
+for (const name of ['SIGINT', 'SIGTERM'] as const) {
+  process.on(name, () => {
+    if (interruption.signal.aborted) process.exit(exitCodes.interrupted);
+    interruption.abort(new Error('Interrupted.'));
+  });
 }
+
+process.exitCode = await runProgram(process.argv.slice(2), {
+  // Node opens standard input at its first use, and few commands read it.
+  get stdin() {
+    return process.stdin;
+  },
+  stdout: process.stdout,
+  stderr: process.stderr,
+  environment: process.env,
+  signal: interruption.signal,
+});

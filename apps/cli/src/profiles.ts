@@ -3,6 +3,7 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { messageOf, usageError } from './errors.js';
+import type { Terminal } from './terminal.js';
 
 /** An installation by name. It names the file of its key, so that no copy of a secret is made. */
 export interface Profile {
@@ -13,8 +14,8 @@ export interface Profile {
   readonly isDefault?: boolean | undefined;
 }
 
-const profilesFile = (): string =>
-  path.join(process.env['XDG_CONFIG_HOME'] || path.join(homedir(), '.config'), 'spool', 'profiles.json');
+const profilesFile = ({ environment }: Terminal): string =>
+  path.join(environment['XDG_CONFIG_HOME'] || path.join(homedir(), '.config'), 'spool', 'profiles.json');
 
 const isProfile = (value: unknown): value is Profile =>
   typeof value === 'object' &&
@@ -23,8 +24,8 @@ const isProfile = (value: unknown): value is Profile =>
   (!('apiKeyFile' in value) || typeof value.apiKeyFile === 'string');
 
 /** The user's profiles. Throws a usage error for a corrupt file. */
-export const readProfiles = async (): Promise<Profile[]> => {
-  const file = profilesFile();
+export const readProfiles = async (terminal: Terminal): Promise<Profile[]> => {
+  const file = profilesFile(terminal);
   if (!existsSync(file)) return [];
   try {
     const parsed: unknown = JSON.parse(await readFile(file, 'utf8'));
@@ -36,8 +37,8 @@ export const readProfiles = async (): Promise<Profile[]> => {
 };
 
 /** Replaces the user's profiles, whole or not at all. */
-export const writeProfiles = async (profiles: readonly Profile[]): Promise<void> => {
-  const file = profilesFile();
+export const writeProfiles = async (terminal: Terminal, profiles: readonly Profile[]): Promise<void> => {
+  const file = profilesFile(terminal);
   const draft = `${file}.${process.pid}`;
   await mkdir(path.dirname(file), { recursive: true });
   await writeFile(draft, `${JSON.stringify(profiles, null, 2)}\n`, { mode: 0o600 });

@@ -1,8 +1,22 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline/promises';
+import type { Readable, Writable } from 'node:stream';
 import { styleText } from 'node:util';
 import stringWidth from 'fast-string-width';
 import { CommandError, exitCodes, usageError } from './errors.js';
+
+/** An output stream, with its width if it is a terminal. */
+export type OutputStream = Writable & { readonly isTTY?: boolean; readonly columns?: number };
+
+/** The surroundings of one run of the program. */
+export interface Terminal {
+  readonly stdin: Readable & { readonly isTTY?: boolean };
+  readonly stdout: OutputStream;
+  readonly stderr: OutputStream;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  /** Fires on Ctrl-C. */
+  readonly signal: AbortSignal;
+}
 
 /** Control characters, and characters that change the direction of writing. */
 const unsafeCharacters = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
@@ -28,11 +42,11 @@ export const escapedJson = (value: unknown, indent?: number): string =>
 export type Style = Parameters<typeof styleText>[0];
 
 /** Whether a stream shows colours: a terminal, without NO_COLOR (no-color.org). */
-const hasColours = (stream: NodeJS.WriteStream): boolean =>
-  stream.isTTY && (process.env['NO_COLOR'] ?? '') === '' && process.env['TERM'] !== 'dumb';
+const hasColours = (stream: OutputStream): boolean =>
+  stream.isTTY === true && (process.env['NO_COLOR'] ?? '') === '' && process.env['TERM'] !== 'dumb';
 
 /** Styles a text if the stream shows colours. */
-export const styled = (stream: NodeJS.WriteStream, style: Style, text: string): string =>
+export const styled = (stream: OutputStream, style: Style, text: string): string =>
   hasColours(stream) ? styleText(style, text, { validateStream: false }) : text;
 
 /** A time for people, in UTC: `2026-11-30 01:02:03`. */
@@ -124,20 +138,28 @@ export const tableLines = <Row>(
 /** A named value of a detail view. */
 export type Detail = readonly [name: string, value: string | number | null | undefined];
 
+/** The option of commands that ask for confirmation. */
+export interface ConfirmOptions {
+  readonly yes?: true;
+}
+
 const documentIndent = 2;
 
 /** Prints the results of commands: JSON for scripts, tables and sentences for people. */
 export class Output {
-  constructor(readonly isJson: boolean) {}
+  constructor(
+    readonly terminal: Terminal,
+    readonly isJson: boolean,
+  ) {}
 
   /** The width of the terminal in columns; null without a terminal. */
   get columns(): number | null {
-    return process.stdout.isTTY ? process.stdout.columns : null;
+    return this.terminal.stdout.columns ?? null;
   }
 
   /** Writes to standard output, with backpressure. */
   async write(text: string): Promise<void> {
-    if (!process.stdout.write(text)) await once(process.stdout, 'drain');
+    if (!this.terminal.stdout.write(text)) await once(this.terminal.stdout, 'drain');
   }
 
   async line(text: string): Promise<void> {
@@ -162,7 +184,7 @@ export class Output {
   /** Prints a table. */
   async table<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): Promise<void> {
     const [titles = '', ...lines] = tableLines(columns, rows, this.columns);
-    await this.line([styled(process.stdout, 'bold', titles), ...lines].join('\n'));
+    await this.line([styled(this.terminal.stdout, 'bold', titles), ...lines].join('\n'));
   }
 
   /** Prints one line per value; null, undefined and empty values are left out. */
@@ -170,18 +192,35 @@ export class Output {
     const shown = details.filter(([, value]) => value !== null && value !== undefined && value !== '');
     const width = Math.max(...shown.map(([name]) => name.length));
     for (const [name, value] of shown)
-      await this.line(`${styled(process.stdout, 'bold', name.padEnd(width))}  ${escapeText(String(value))}`);
+      await this.line(
+        `${styled(this.terminal.stdout, 'bold', name.padEnd(width))}  ${escapeText(String(value))}`,
+      );
   }
 
   /** Prints a note for people to standard error. */
   note(text: string): void {
-    if (!this.isJson) process.stderr.write(`${escapeText(text)}\n`);
+    if (!this.isJson) this.terminal.stderr.write(`${escapeText(text)}\n`);
   }
 
   /** Prints a problem that does not end the command to standard error. */
   problem(message: string): void {
-    if (this.isJson) process.stderr.write(`${escapedJson({ error: { message } })}\n`);
+    if (this.isJson) this.terminal.stderr.write(`${escapedJson({ error: { message } })}\n`);
     else this.note(message);
+  }
+
+  /** Asks for confirmation. Throws a CommandError for a no, and without a terminal. */
+  async confirm(question: string, { yes }: ConfirmOptions): Promise<void> {
+    if (yes === true) return;
+    const { stdin, stderr, signal } = this.terminal;
+    if (stdin.isTTY !== true || stderr.isTTY !== true)
+      throw usageError(`${question} There is no terminal to confirm on: use --yes.`);
+    const prompt = createInterface({ input: stdin, output: stderr });
+    try {
+      const answer = await prompt.question(`${escapeText(question)} [y/N] `, { signal });
+      if (!/^y(es)?$/i.test(answer.trim())) throw new CommandError('Nothing was changed.', exitCodes.refused);
+    } finally {
+      prompt.close();
+    }
   }
 }
 
@@ -211,15 +250,16 @@ export class ProgressBar {
   private drawnAtMs = -drawIntervalMs;
   private isShown = false;
 
-  constructor(private readonly stream: NodeJS.WriteStream = process.stderr) {}
+  constructor(private readonly stream: OutputStream) {}
 
   /** Draws the bar, at most ten times a second. */
   show(progress: Progress): void {
     const nowMs = performance.now();
-    if (!this.stream.isTTY || nowMs - this.drawnAtMs < drawIntervalMs) return;
+    const { columns } = this.stream;
+    if (columns === undefined || nowMs - this.drawnAtMs < drawIntervalMs) return;
     this.drawnAtMs = nowMs;
     this.isShown = true;
-    this.stream.write(`\r\u001b[K${truncate(barLine(progress), this.stream.columns - 1)}`);
+    this.stream.write(`\r\u001b[K${truncate(barLine(progress), columns - 1)}`);
   }
 
   /** Removes the bar. */
@@ -229,26 +269,3 @@ export class ProgressBar {
     this.drawnAtMs = -drawIntervalMs;
   }
 }
-
-/** The option of commands that ask for confirmation. */
-export interface ConfirmOptions {
-  readonly yes?: true;
-}
-
-/** Asks for confirmation. Throws a CommandError for a no, and without a terminal. */
-export const confirm = async (
-  signal: AbortSignal,
-  question: string,
-  { yes }: ConfirmOptions,
-): Promise<void> => {
-  if (yes === true) return;
-  if (!process.stdin.isTTY || !process.stderr.isTTY)
-    throw usageError(`${question} There is no terminal to confirm on: use --yes.`);
-  const prompt = createInterface({ input: process.stdin, output: process.stderr });
-  try {
-    const answer = await prompt.question(`${escapeText(question)} [y/N] `, { signal });
-    if (!/^y(es)?$/i.test(answer.trim())) throw new CommandError('Nothing was changed.', exitCodes.refused);
-  } finally {
-    prompt.close();
-  }
-};

@@ -21,7 +21,7 @@ import {
 } from '../arguments.js';
 import { readTextFile, withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
-import { confirm, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 
 const keyColumns: readonly Column<ApiKey>[] = [
   { title: 'ID', value: ({ id }) => id },
@@ -89,8 +89,8 @@ export const addKeys = (program: Command): void => {
   subcommand(keys, 'revoke <id>', 'Revoke an API key; it ends within a second on every replica')
     .option('-y, --yes', 'do not ask')
     .action(
-      withContext(async ({ client, output, signal }, id: string, options: ConfirmOptions) => {
-        await confirm(signal, `Revoke the key ${id}? Its calls are refused from then on.`, options);
+      withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
+        await output.confirm(`Revoke the key ${id}? Its calls are refused from then on.`, options);
         await client.apiKeys.delete(id);
         await output.result({ id, revoked: true }, `The key ${id} is revoked.`);
       }),
@@ -200,7 +200,7 @@ export const addOperators = (program: Command): void => {
     .action(
       withContext(async (context, username: string, options: ConfirmOptions) => {
         const { id } = await findByName(context, username);
-        await confirm(context.signal, `Delete the operator ${username}?`, options);
+        await context.output.confirm(`Delete the operator ${username}?`, options);
         await context.client.operators.delete(id);
         await context.output.result({ id, username, deleted: true }, `${username} is deleted.`);
       }),

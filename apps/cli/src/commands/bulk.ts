@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { subcommand, timeArgument, wholeNumberArgument } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
-import { confirm, formatCount, type ConfirmOptions } from '../terminal.js';
+import { formatCount, type ConfirmOptions } from '../terminal.js';
 import { followOperation, printOutcome, type FollowOptions } from './operations.js';
 
 /** The options of a command that starts an operation. */
@@ -52,7 +52,7 @@ export const runOperation = async (
   if (options.dryRun === true) return await output.result(preview, `This would ${action} ${subjects}.`);
   if (eligible === 0) return await output.result(preview, 'There are none.');
   const verb = action.charAt(0).toUpperCase() + action.slice(1);
-  await confirm(context.signal, `${verb}${isFinal === true ? ' for good' : ''} ${subjects}?`, options);
+  await context.output.confirm(`${verb}${isFinal === true ? ' for good' : ''} ${subjects}?`, options);
   const operation = await client.operations.create({
     ...request,
     filter: { to: takenAt, ...filter },

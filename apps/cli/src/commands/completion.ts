@@ -2,8 +2,9 @@ import { SpoolClient } from '@spool/client';
 import { queueName } from '@spool/contracts';
 import { Argument, type Command, type Option } from 'commander';
 import { pagesOf, subcommand } from '../arguments.js';
-import { readSettings, type GlobalOptions } from '../context.js';
+import { readSettings, type GlobalOptions, type Program } from '../context.js';
 import { readProfiles } from '../profiles.js';
+import type { Terminal } from '../terminal.js';
 
 const bashScript = `_spool() {
   COMPREPLY=($(spool __complete -- "\${COMP_WORDS[@]:1:$((COMP_CWORD - 1))}" "\${COMP_WORDS[COMP_CWORD]}" 2>/dev/null))
@@ -30,8 +31,8 @@ In ~/.config/fish/config.fish:   spool completion fish | source`;
 /** A shell waits for its completions. */
 const timeoutMs = 10_000;
 
-const readQueueNames = async (options: GlobalOptions): Promise<string[]> => {
-  const client = new SpoolClient({ ...(await readSettings(options, process.env)), retry: false });
+const readQueueNames = async (options: GlobalOptions, terminal: Terminal): Promise<string[]> => {
+  const client = new SpoolClient({ ...(await readSettings(options, terminal)), retry: false });
   const signal = AbortSignal.timeout(timeoutMs);
   const names: string[] = [];
   for await (const { items } of pagesOf((paging) => client.queues.list(paging, { signal }), {
@@ -44,9 +45,13 @@ const readQueueNames = async (options: GlobalOptions): Promise<string[]> => {
 };
 
 /** The values of an argument or an option, by the name of its placeholder. */
-const valuesOf = async (placeholder: string | undefined, options: GlobalOptions): Promise<string[]> => {
-  if (placeholder === 'queue') return await readQueueNames(options).catch(() => []);
-  return placeholder === 'profile' ? (await readProfiles()).map(({ name }) => name) : [];
+const valuesOf = async (
+  placeholder: string | undefined,
+  options: GlobalOptions,
+  terminal: Terminal,
+): Promise<string[]> => {
+  if (placeholder === 'queue') return await readQueueNames(options, terminal).catch(() => []);
+  return placeholder === 'profile' ? (await readProfiles(terminal)).map(({ name }) => name) : [];
 };
 
 const namesOf = (command: Command): string[] => [command.name(), ...command.aliases()];
@@ -81,18 +86,23 @@ const positionAfter = (program: Command, words: readonly string[]) => {
 };
 
 const candidatesOf = async (
-  program: Command,
+  program: Program,
   before: readonly string[],
   begun: string,
 ): Promise<string[]> => {
   const { command, count, pending, values } = positionAfter(program, before);
   if (pending !== undefined)
-    return pending.argChoices ?? (await valuesOf(/<(\w+)/.exec(pending.flags)?.[1], values));
+    return (
+      pending.argChoices ?? (await valuesOf(/<(\w+)/.exec(pending.flags)?.[1], values, program.terminal))
+    );
   if (begun.startsWith('-'))
     return [...optionsOf(program, command).flatMap(({ long }) => long ?? []), '--help'];
   const commands = count === 0 ? command.createHelp().visibleCommands(command).flatMap(namesOf) : [];
   const argument = orDefault(command).registeredArguments[count];
-  return [...commands, ...(argument?.argChoices ?? (await valuesOf(argument?.name(), values)))];
+  return [
+    ...commands,
+    ...(argument?.argChoices ?? (await valuesOf(argument?.name(), values, program.terminal))),
+  ];
 };
 
 /** Undoes the splitting of bash at `:` and `=`, as in `--url=http://host:3000`. */
@@ -104,15 +114,16 @@ const rejoined = (words: readonly string[]): string[] =>
     .split('\n');
 
 /** Adds `spool completion`, and the hidden command that its scripts call with the words up to the cursor. */
-export const addCompletion = (program: Command): void => {
+export const addCompletion = (program: Program): void => {
+  const { stdout } = program.terminal;
   subcommand(program, 'completion', 'Print the script that completes commands, options and queue names')
     .addArgument(new Argument('[shell]', 'the shell').choices(Object.keys(scripts)).default('bash'))
     .addHelpText('after', help)
-    .action((shell: keyof typeof scripts) => void process.stdout.write(`${scripts[shell]}\n`));
+    .action((shell: keyof typeof scripts) => void stdout.write(`${scripts[shell]}\n`));
   program.command('__complete [words...]', { hidden: true }).action(async (given: string[]) => {
     const words = rejoined(given);
     const begun = words.pop() ?? '';
     for (const word of await candidatesOf(program, words, begun))
-      if (word.startsWith(begun)) process.stdout.write(`${word}\n`);
+      if (word.startsWith(begun)) stdout.write(`${word}\n`);
   });
 };

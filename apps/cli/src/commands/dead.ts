@@ -10,7 +10,7 @@ import {
 } from '../arguments.js';
 import { withContext } from '../context.js';
 import { usageError } from '../errors.js';
-import { confirm, formatCount, formatTime, type Column } from '../terminal.js';
+import { formatCount, formatTime, type Column } from '../terminal.js';
 import { runOperation, type RunOptions, withRunOptions, withVerifyOptions } from './bulk.js';
 import { printResults, showTask } from './tasks.js';
 
@@ -151,7 +151,7 @@ const addDelete = (dead: Command): void => {
       if (ids.length === 0)
         return await runOperation(context, { action: 'delete', filter: filterOf(options) }, options);
       if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
-      await confirm(context.signal, `Delete ${formatCount(ids.length, 'dead task')} for good?`, options);
+      await context.output.confirm(`Delete ${formatCount(ids.length, 'dead task')} for good?`, options);
       const { results } = await context.client.deadTasks.delete(ids);
       await printResults(context, results, 'deleted');
     }),

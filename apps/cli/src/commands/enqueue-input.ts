@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
 import { isObject, issueMessage, newTask, type NewTaskInput } from '@spool/contracts';
 import { messageOf, usageError } from '../errors.js';
+import type { Terminal } from '../terminal.js';
 
 /** An input and the number of its bytes that were read. */
 export interface Source {
@@ -27,8 +28,8 @@ const sourceOf = (input: AsyncIterable<Uint8Array>, size: number | null): Source
  * Opens a file, or standard input for `-`. Reading ends with an error when the signal fires. Throws a usage error if the
  * file cannot be read.
  */
-export const openSource = async (file: string, signal: AbortSignal): Promise<Source> => {
-  if (file === '-') return sourceOf(addAbortSignal(signal, process.stdin), null);
+export const openSource = async (file: string, { stdin, signal }: Terminal): Promise<Source> => {
+  if (file === '-') return sourceOf(addAbortSignal(signal, stdin), null);
   const found = await stat(file).catch((error: unknown) => {
     throw usageError(`${file} cannot be read: ${messageOf(error)}`);
   });

@@ -11,7 +11,7 @@ import {
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, errorReportOf, exitCodes, isOutcomeUnknown, usageError } from '../errors.js';
-import { formatCount, ProgressBar } from '../terminal.js';
+import { formatCount, ProgressBar, type Terminal } from '../terminal.js';
 import {
   InputError,
   openSource,
@@ -71,7 +71,7 @@ class BulkEnqueue {
   #lastAccepted: number;
   #batch: { readonly number: number; readonly task: NewTaskInput }[] = [];
   #batchBytes = 0;
-  readonly #bar = new ProgressBar();
+  readonly #bar: ProgressBar;
 
   constructor(
     private readonly context: CommandContext,
@@ -80,6 +80,7 @@ class BulkEnqueue {
     private readonly options: EnqueueOptions,
   ) {
     this.#lastAccepted = options.skip;
+    this.#bar = new ProgressBar(context.output.terminal.stderr);
   }
 
   async run(): Promise<void> {
@@ -225,7 +226,7 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
 const openInput = async (
   payloads: readonly string[],
   options: EnqueueOptions,
-  signal: AbortSignal,
+  terminal: Terminal,
 ): Promise<Input> => {
   const format = formatOf(payloads, options);
   if (payloads.length > 0) {
@@ -233,9 +234,9 @@ const openInput = async (
     const items = payloads.map((text, index) => ({ number: index + 1, text }));
     return { items, noun: 'argument', source: null, format };
   }
-  if (options.file === undefined && process.stdin.isTTY)
+  if (options.file === undefined && terminal.stdin.isTTY === true)
     throw usageError('Give a payload, --file, or something on standard input.');
-  const source = await openSource(options.file ?? '-', signal);
+  const source = await openSource(options.file ?? '-', terminal);
   return options.array === true
     ? { items: readElements(source.bytes), noun: 'element', source, format }
     : { items: readLines(source.bytes), noun: 'line', source, format };
@@ -316,7 +317,7 @@ export const addEnqueue = (program: Command): void => {
       withContext(async (context, queue: string, payloads: readonly string[], options: EnqueueOptions) => {
         if (options.batch < 1 || options.batch > limits.batchItems)
           throw usageError(`--batch is 1 to ${limits.batchItems}.`);
-        const input = await openInput(payloads, options, context.signal);
+        const input = await openInput(payloads, options, context.output.terminal);
         if (options.dryRun === true) return await checkAll(context, input);
         const enqueue = new BulkEnqueue(context, queue, input, options);
         await enqueue.run();

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { HealthProblem, Worker } from '@spool/contracts';
 import type { Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
-import { withContext } from '../context.js';
-import { exitCodes, interruption, usageError } from '../errors.js';
-import { confirm, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { withContext, type Program } from '../context.js';
+import { exitCodes, ReportedError, usageError } from '../errors.js';
+import { formatTime, Output, type Column, type ConfirmOptions, type Terminal } from '../terminal.js';
 
 const workerColumns: readonly Column<Worker>[] = [
   { title: 'WORKER', value: ({ workerId }) => workerId },
@@ -66,19 +67,16 @@ const programOf = (name: string): string => {
 };
 
 /** Runs a program of the service on this terminal, and ends with its exit code. */
-const run = (name: string, options: readonly string[]): Promise<void> =>
-  new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [programOf(name), ...options], { stdio: 'inherit' });
-    interruption.signal.addEventListener('abort', () => child.kill('SIGTERM'), { once: true });
-    child.once('error', reject);
-    child.once('exit', (code) => {
-      process.exitCode = code ?? exitCodes.interrupted;
-      resolve();
-    });
-  });
+const run = async ({ signal }: Terminal, name: string, options: readonly string[]): Promise<void> => {
+  const child = spawn(process.execPath, [programOf(name), ...options], { stdio: 'inherit' });
+  signal.addEventListener('abort', () => child.kill('SIGTERM'), { once: true });
+  await once(child, 'exit');
+  if (child.exitCode !== exitCodes.done) throw new ReportedError(child.exitCode ?? exitCodes.interrupted);
+};
 
 /** `spool health`, `spool check`, `spool migrate` */
-export const addInstallation = (program: Command): void => {
+export const addInstallation = (program: Program): void => {
+  const { terminal } = program;
   subcommand(program, 'health', 'Print whether Spool is ready; exits with 3 if it is not').action(
     withContext(async ({ client, output, url }) => {
       const { status, checks } = await client.health.ready();
@@ -88,7 +86,7 @@ export const addInstallation = (program: Command): void => {
   subcommand(program, 'check', 'Check the consistency of every row of the database of DATABASE_URL')
     .addHelpText('after', '\nExits with 0 without inconsistencies, 1 with some, 2 if it could not check.')
     .action((_options: unknown, command: Command) =>
-      run('check', command.optsWithGlobals<{ json?: true }>().json === true ? ['--json'] : []),
+      run(terminal, 'check', command.optsWithGlobals<{ json?: true }>().json === true ? ['--json'] : []),
     );
   subcommand(
     program,
@@ -100,11 +98,10 @@ export const addInstallation = (program: Command): void => {
     .option('-y, --yes', 'down: do not ask')
     .action(async (step: string, options: MigrateOptions) => {
       if (step === 'down' && options.dryRun !== true)
-        await confirm(
-          interruption.signal,
+        await new Output(terminal, false).confirm(
           'Revert the newest migration, with the data of its tables and columns?',
           options,
         );
-      await run('migrate', [step, ...(options.dryRun === true ? ['--dry-run'] : [])]);
+      await run(terminal, 'migrate', [step, ...(options.dryRun === true ? ['--dry-run'] : [])]);
     });
 };

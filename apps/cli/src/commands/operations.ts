@@ -17,14 +17,7 @@ import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
-import {
-  confirm,
-  formatCount,
-  formatTime,
-  ProgressBar,
-  type Column,
-  type ConfirmOptions,
-} from '../terminal.js';
+import { formatCount, formatTime, ProgressBar, type Column, type ConfirmOptions } from '../terminal.js';
 
 /** Describes a filter: `queue=orders errorType=HTTP_503`. */
 const describeFilter = (filter: Operation['filter']): string =>
@@ -135,11 +128,11 @@ const progressOf = ({ action, state, total, done, failed, undone, verified }: Op
  * stop the operation, and if the operation is paused.
  */
 export const followOperation = async (
-  { client, signal }: CommandContext,
+  { client, output, signal }: CommandContext,
   id: string,
   options: FollowOptions = {},
 ): Promise<OperationDetail> => {
-  const bar = new ProgressBar();
+  const bar = new ProgressBar(output.terminal.stderr);
   try {
     for (;;) {
       const operation = await client.operations.get(id, { signal });
@@ -223,8 +216,8 @@ const addControlCommands = (operations: Command): void => {
   subcommand(operations, 'cancel <id>', 'Cancel an operation; processed tasks stay processed')
     .option('-y, --yes', 'do not ask')
     .action(
-      withContext(async ({ client, output, signal }, id: string, options: ConfirmOptions) => {
-        await confirm(signal, `Cancel operation ${id}? Processed tasks stay processed.`, options);
+      withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
+        await output.confirm(`Cancel operation ${id}? Processed tasks stay processed.`, options);
         await output.result(await client.operations.cancel(id), `Operation ${id} is cancelled.`);
       }),
     );
@@ -233,7 +226,7 @@ const addControlCommands = (operations: Command): void => {
     .action(
       withContext(async (context, id: string, options: ConfirmOptions) => {
         const question = `Cancel operation ${id} and revert what it did, as far as possible?`;
-        await confirm(context.signal, question, options);
+        await context.output.confirm(question, options);
         await context.client.operations.undo(id);
         await showOperation(context, await followOperation(context, id));
       }),

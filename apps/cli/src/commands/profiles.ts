@@ -1,7 +1,6 @@
 import path from 'node:path';
-import type { Command } from 'commander';
 import { subcommand } from '../arguments.js';
-import { checkUrl, readTextFile, type GlobalOptions } from '../context.js';
+import { checkUrl, readTextFile, type GlobalOptions, type Program } from '../context.js';
 import { usageError } from '../errors.js';
 import { profileNamed, readProfiles, writeProfiles, type Profile } from '../profiles.js';
 import { Output, type Column } from '../terminal.js';
@@ -35,16 +34,20 @@ const remove: Change = (profiles, name) =>
   profiles.toSpliced(profiles.indexOf(profileNamed(profiles, name)), 1);
 
 /** Adds `spool profiles`. Its commands need no service. */
-export const addProfiles = (program: Command): void => {
+export const addProfiles = (program: Program): void => {
+  const { terminal } = program;
   const print = async (): Promise<void> => {
-    const output = new Output(program.opts<GlobalOptions>().json === true);
-    const items = await readProfiles();
+    const output = new Output(terminal, program.opts<GlobalOptions>().json === true);
+    const items = await readProfiles(terminal);
     if (output.isJson) await output.document({ items });
     else if (items.length === 0) output.note('There are none.');
     else await output.table(columns, items);
   };
   const changing = (change: Change) => async (name: string) => {
-    await writeProfiles(await change(await readProfiles(), name, program.opts<GlobalOptions>()));
+    await writeProfiles(
+      terminal,
+      await change(await readProfiles(terminal), name, program.opts<GlobalOptions>()),
+    );
     await print();
   };
   const profiles = subcommand(program, 'profiles', 'Name installations, for --profile').alias('profile');

@@ -19,7 +19,7 @@ import {
 } from '../arguments.js';
 import { readTextFile, withContext, type CommandContext } from '../context.js';
 import { messageOf, usageError } from '../errors.js';
-import { confirm, formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addPurge } from './bulk.js';
 import { addBreaker, describeBreaker, describeBreakerStatus } from './breaker.js';
 
@@ -306,8 +306,8 @@ const addControlCommands = (queues: Command): void => {
   subcommand(queues, 'delete <queue>', 'Delete a queue without live and dead tasks')
     .option('-y, --yes', 'do not ask')
     .action(
-      withContext(async ({ client, output, signal }, name: string, options: ConfirmOptions) => {
-        await confirm(signal, `Delete the queue ${name} and its configuration?`, options);
+      withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
+        await output.confirm(`Delete the queue ${name} and its configuration?`, options);
         await client.queues.delete(name);
         await output.result({ queue: name, deleted: true }, `${name} is deleted.`);
       }),

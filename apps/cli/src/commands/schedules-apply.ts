@@ -12,7 +12,7 @@ import { parse, YAMLParseError } from 'yaml';
 import { pagesOf, subcommand } from '../arguments.js';
 import { readTextFile, withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
-import { confirm, formatCount, type ConfirmOptions } from '../terminal.js';
+import { formatCount, type ConfirmOptions } from '../terminal.js';
 
 /** A schedule of the file with its defaults. A pause that the file does not mention stays as it is. */
 interface WantedSchedule {
@@ -154,7 +154,7 @@ const applyOne = async (
 };
 
 const apply = async (context: CommandContext, file: string, options: ApplyOptions): Promise<void> => {
-  const { client, output, signal } = context;
+  const { client, output } = context;
   const wanted = readSchedules(await readTextFile(file), file);
   const current: Schedule[] = [];
   for await (const { items } of pagesOf((paging) => client.schedules.list(paging), { limit: 0, all: true }))
@@ -163,7 +163,7 @@ const apply = async (context: CommandContext, file: string, options: ApplyOption
   const isDryRun = options.dryRun === true;
   if (!output.isJson) for (const line of changes.flatMap(linesOf)) output.note(line);
   if (changes.length > 0 && !isDryRun) {
-    await confirm(signal, `Apply ${formatCount(changes.length, 'change')}?`, options);
+    await output.confirm(`Apply ${formatCount(changes.length, 'change')}?`, options);
     for (const { name } of changes) await applyOne(context, name, { wanted, current });
   }
   const verb = isDryRun ? 'would be applied' : 'applied';

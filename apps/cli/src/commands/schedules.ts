@@ -3,14 +3,7 @@ import type { Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
-import {
-  confirm,
-  formatCount,
-  formatDuration,
-  formatTime,
-  type Column,
-  type ConfirmOptions,
-} from '../terminal.js';
+import { formatCount, formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addApply } from './schedules-apply.js';
 
 const describeSpec = (spec: Schedule['specs'][number]): string =>
@@ -116,7 +109,7 @@ const fresh = (runs: readonly ScheduleRun[]): readonly ScheduleRun[] =>
   runs.filter(({ taskId }) => taskId === null);
 
 const backfill = async (context: CommandContext, name: string, options: BackfillOptions): Promise<void> => {
-  const { client, output, signal } = context;
+  const { client, output } = context;
   const range = rangeOf(options);
   const call = (dryRun: BackfillRequest['dryRun']) => client.schedules.backfill(name, { ...range, dryRun });
   const planned = await call(true);
@@ -126,7 +119,7 @@ const backfill = async (context: CommandContext, name: string, options: Backfill
     if (planned.runs.length > 0) await output.table(runColumns, planned.runs);
     return output.note(`${count} would be enqueued.`);
   }
-  await confirm(signal, `Enqueue ${count} of ${name}?`, options);
+  await output.confirm(`Enqueue ${count} of ${name}?`, options);
   await output.result(await call(false), `${count} enqueued.`);
 };
 
@@ -160,8 +153,8 @@ const addControlCommands = (schedules: Command): void => {
   subcommand(schedules, 'delete <schedule>', 'Delete a schedule and its runs; its tasks stay')
     .option('-y, --yes', 'do not ask')
     .action(
-      withContext(async ({ client, output, signal }, name: string, options: ConfirmOptions) => {
-        await confirm(signal, `Delete the schedule ${name} and its runs?`, options);
+      withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
+        await output.confirm(`Delete the schedule ${name} and its runs?`, options);
         await client.schedules.delete(name);
         await output.result({ schedule: name, deleted: true }, `${name} is deleted.`);
       }),

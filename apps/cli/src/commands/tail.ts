@@ -2,7 +2,7 @@ import { compareTaskIds, limits, type DeadTask, type TaskSummary } from '@spool/
 import { Option, type Command } from 'commander';
 import { subcommand } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
-import { escapeText, styled, truncate, type Style } from '../terminal.js';
+import { escapeText, styled, truncate, type Style, type Output } from '../terminal.js';
 
 const tailEventKinds = [
   'enqueued',
@@ -107,7 +107,7 @@ const styles: Readonly<Partial<Record<TailEventKind, Style>>> = {
 };
 const kindWidth = Math.max(...tailEventKinds.map(({ length }) => length));
 
-const lineOf = ({ at, what, task }: TailEvent, columns: number | null): string => {
+const lineOf = ({ at, what, task }: TailEvent, { columns, terminal }: Output): string => {
   const { id, queue, threadId, type, lease, error } = task;
   const parts = [
     `task ${id} of ${queue}`,
@@ -119,7 +119,7 @@ const lineOf = ({ at, what, task }: TailEvent, columns: number | null): string =
   const head = `${at.slice(11, 23)}  ${what.padEnd(kindWidth)}  `;
   const rest = escapeText(parts.join(', '));
   const cut = columns === null ? rest : truncate(rest, Math.max(1, columns - head.length));
-  return `${styled(process.stdout, styles[what] ?? 'reset', head)}${cut}`;
+  return `${styled(terminal.stdout, styles[what] ?? 'reset', head)}${cut}`;
 };
 
 const follow = async (
@@ -140,7 +140,7 @@ const follow = async (
     for (const change of changes) {
       if (options.only?.includes(change.what) === false) continue;
       if (output.isJson) await output.jsonLine(change);
-      else await output.line(lineOf(change, output.columns));
+      else await output.line(lineOf(change, output));
     }
   }
 };

@@ -22,7 +22,6 @@ import {
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
 import {
-  confirm,
   escapedJson,
   escapeText,
   formatCount,
@@ -309,7 +308,7 @@ const addRemovalCommands = (tasks: Command): void => {
     .action(
       withContext(async (context, ids: readonly string[], options: TakeBackOptions) => {
         const { keepAttempt = false, dryRun = false, reason } = options;
-        if (!dryRun) await confirm(context.signal, `Take ${formatCount(ids.length, 'task')} back?`, options);
+        if (!dryRun) await context.output.confirm(`Take ${formatCount(ids.length, 'task')} back?`, options);
         const { results } = await context.client.tasks.takeBackBatch({
           items: ids.map((id) => ({ id })),
           countsAttempt: !keepAttempt,
@@ -327,7 +326,7 @@ const addRemovalCommands = (tasks: Command): void => {
     .option('-y, --yes', 'do not ask')
     .action(
       withContext(async (context, ids: readonly string[], options: ConfirmOptions) => {
-        await confirm(context.signal, `Delete ${formatCount(ids.length, 'task')} for good?`, options);
+        await context.output.confirm(`Delete ${formatCount(ids.length, 'task')} for good?`, options);
         const { results } = await context.client.tasks.deleteBatch(ids);
         await printResults(context, results, 'deleted');
       }),
