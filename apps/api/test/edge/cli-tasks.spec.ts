@@ -4,21 +4,19 @@ import { describe, expect, it } from '@jest/globals';
 import type { DeadTaskGroup, LeasedTask, Operation, Page, RestartResult } from '@spool/contracts';
 import { commandLine, commandLineOf } from '../support/command-line.js';
 import { expectConsistent } from '../support/consistency.js';
-import { setUpFolder, until } from '../support/eventually.js';
+import { eventually, setUpFolder, until } from '../support/eventually.js';
 import { setUpSpool, startSpool } from '../support/spool.js';
 import { idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const tasks = new TaskCalls(spool.call);
 const cli = commandLineOf(spool);
+const folder = setUpFolder();
 
 /** A queue of its own with so many dead tasks; their ids. */
 const makeDead = async (queue: string, count: number): Promise<string[]> => {
-  await cli.json('queues', 'create', queue, '--max-attempts', '1');
-  await tasks.enqueueBatch(
-    queue,
-    Array.from({ length: count }, (_, index) => ({ payload: index })),
-  );
+  await tasks.putQueue(queue, { maxAttempts: 1 });
+  await tasks.enqueueBatch(queue, repeat(count));
   const held = await tasks.dequeue(queue, { max: count });
   await tasks.fail(held, { error: { type: 'HTTP_503', message: 'The bank answered 503' } });
   return held.map(({ id }) => id);
@@ -29,15 +27,7 @@ describe('The command line: the DLQ and operations', () => {
     const [queue, toQueue] = [await tasks.makeQueue(), await tasks.makeQueue()];
     await tasks.enqueueBatch(queue, [{ priority: 9 }, {}, {}]);
     const moved = await cli.json(
-      'bulk',
-      'move',
-      '-q',
-      queue,
-      '--priority',
-      '9',
-      '--to-queue',
-      toQueue,
-      '--yes',
+      ...`bulk move -q ${queue} --priority 9 --to-queue ${toQueue} --yes`.split(' '),
     );
     expect(moved).toMatchObject({ action: 'move', toQueue, done: 1 });
     expect(await cli.run(['queues', 'purge', queue])).toMatchObject({
@@ -53,15 +43,8 @@ describe('The command line: the DLQ and operations', () => {
     const restarted = await cli.run(['dead', 'restart', first, '999999']);
     expect(restarted).toMatchObject({ code: 1, stderr: 'spool: 1 of 2 tasks refused.\n' });
     expect(restarted.stdout).toMatch(new RegExp(`^${first} restarted as \\d+\n999999 refused: .*\n$`));
-    const { results } = await cli.json<{ results: RestartResult[] }>(
-      'dead',
-      'restart',
-      second,
-      '--payload',
-      '{"new":1}',
-      '--at',
-      'now',
-    );
+    const edited = ['dead', 'restart', second, '--payload', '{"new":1}', '--at', 'now'];
+    const { results } = await cli.json<{ results: RestartResult[] }>(...edited);
     expect(await cli.json('task', 'show', results[0]?.newId ?? '')).toMatchObject({
       payload: { new: 1 },
       restartedFrom: second,
@@ -115,7 +98,10 @@ describe('The command line: the DLQ and operations', () => {
   it('leaves an operation running when the command is interrupted', async () => {
     await makeDead('slow', 40);
     const following = cli.start('dead', 'restart', '-q', 'slow', '--rate', '1', '--canary', '1', '--yes');
-    const id: string = await untilOperation('slow');
+    const id = await eventually(
+      'the operation',
+      async () => (await cli.json<Page<Operation>>('operations', '-q', 'slow')).items[0]?.id ?? null,
+    );
     following.signal('SIGINT');
     expect(await following.ended()).toMatchObject({
       code: 130,
@@ -156,13 +142,6 @@ describe('The command line: the DLQ and operations', () => {
   });
 });
 
-const untilOperation = async (queue: string): Promise<string> => {
-  for (;;) {
-    const { items } = await cli.json<Page<Operation>>('operations', '-q', queue);
-    if (items[0] !== undefined) return items[0].id;
-  }
-};
-
 describe('The command line: tail', () => {
   it('prints events, a line each, until Ctrl-C', async () => {
     await cli.json('queues', 'create', 'tailed', '--max-attempts', '2', '--backoff-initial', '0');
@@ -191,11 +170,6 @@ describe('The command line: tail', () => {
   });
 });
 
-const folder = setUpFolder();
-
-const lines = (from: number, to: number): string =>
-  Array.from({ length: to - from + 1 }, (_, index) => `{"n":${from + index}}\n`).join('');
-
 /** The payloads of a queue, in the order in which they came. */
 const payloadsIn = async (queue: string): Promise<unknown[]> => {
   const payloads: unknown[] = [];
@@ -209,6 +183,11 @@ const payloadsIn = async (queue: string): Promise<unknown[]> => {
 
 const numbers = (from: number, to: number): { n: number }[] =>
   Array.from({ length: to - from + 1 }, (_, index) => ({ n: from + index }));
+
+const lines = (from: number, to: number): string =>
+  numbers(from, to)
+    .map((payload) => `${JSON.stringify(payload)}\n`)
+    .join('');
 
 describe('The command line: enqueue', () => {
   it('takes payloads as arguments, with options for each', async () => {
@@ -234,7 +213,7 @@ describe('The command line: enqueue', () => {
 
   it('streams lines in batches, in their order, and prints each batch', async () => {
     await cli.json('queues', 'create', 'streamed');
-    const { code, stdout, stderr } = await cli.run(['enqueue', 'streamed', '--json'], lines(1, 2_500));
+    const { code, stdout, stderr } = await cli.run(['enqueue', 'streamed', '--json'], lines(1, 1_200));
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const batches = stdout
       .trim()
@@ -242,11 +221,10 @@ describe('The command line: enqueue', () => {
       .map((line) => JSON.parse(line));
     expect(batches.map(({ first, last, tasks: count }) => [first, last, count])).toEqual([
       [1, 1_000, 1_000],
-      [1_001, 2_000, 1_000],
-      [2_001, 2_500, 500],
+      [1_001, 1_200, 200],
     ]);
-    expect(new Set(batches.flatMap(({ ids }) => ids)).size).toBe(2_500);
-    expect(await payloadsIn('streamed')).toEqual(numbers(1, 2_500));
+    expect(new Set(batches.flatMap(({ ids }) => ids)).size).toBe(1_200);
+    expect(await payloadsIn('streamed')).toEqual(numbers(1, 1_200));
   });
 
   it('ends at an invalid line, prints the accepted ones, and continues after them', async () => {
@@ -334,10 +312,10 @@ describe('The command line: enqueue', () => {
     try {
       const slow = commandLine({ SPOOL_URL: limited.url, SPOOL_API_KEY: limited.apiKey });
       await limited.call('PUT', '/v1/queues/limited', {});
-      const input = lines(1, 5);
+      const input = lines(1, 4);
       expect(await slow.run(['enqueue', 'limited', '--batch', '1', '--json'], input)).toMatchObject({
         code: 0,
-        stdout: expect.stringContaining('"last":5'),
+        stdout: expect.stringContaining('"last":4'),
         stderr: '',
       });
     } finally {

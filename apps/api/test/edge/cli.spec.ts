@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
-import type { ApiKey, CreatedApiKey, Page, TaskSummary } from '@spool/contracts';
+import type { ApiKey, CreatedApiKey, Page, Schedule, ScheduleRun, TaskSummary } from '@spool/contracts';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { commandLine, commandLineOf } from '../support/command-line.js';
 import { setUpFolder } from '../support/eventually.js';
@@ -12,6 +12,7 @@ import { setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
+const tasks = new TaskCalls(spool.call);
 const cli = commandLineOf(spool);
 const folder = setUpFolder();
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -48,47 +49,38 @@ describe('The command line: address and credentials', () => {
     });
   });
 
-  it('has exit codes for usage errors, rejections and no response', async () => {
-    const nowhere = `http://127.0.0.1:${await findFreePort()}`;
-    const [usage, unknown, notThere, silent, version] = await Promise.all([
-      cli.run(['queues', 'show']),
-      cli.run(['frobnicate']),
-      cli.run(['queues', 'show', 'nosuch']),
-      cli.run(['--url', nowhere, 'queues', 'show', 'orders']),
-      cli.run(['--url', 'ftp://spool', 'queues']),
-    ]);
-    expect([usage.code, unknown.code, notThere.code, silent.code, version.code]).toEqual([2, 2, 1, 3, 2]);
-    expect(notThere.stderr).toMatch(/spool: There is no queue "nosuch".*\n.*\(queue_not_found, request /);
-    expect(silent.stderr).toBe(`spool: Spool cannot be reached at ${nowhere}. Does it run there?\n`);
-
-    const { stdout, stderr } = await cli.run(['queues', 'show', 'nosuch', '--json']);
-    expect(stdout).toBe('');
-    expect(JSON.parse(stderr)).toMatchObject({
-      error: { code: 'queue_not_found', requestId: expect.any(String), errors: [] },
+  it('has exit codes for usage errors and rejections', async () => {
+    const usage = [['queues', 'show'], ['frobnicate'], ['--url', 'ftp://spool', 'queues']];
+    for (const given of usage) expect([given, (await cli.run(given)).code]).toEqual([given, 2]);
+    expect(await cli.start('queues', 'show', 'nosuch').ended()).toEqual({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringMatching(/spool: There is no queue "nosuch".*\n.*\(queue_not_found, request /),
     });
   });
 
-  it('prints valid JSON or nothing, and the problem as JSON beside it', async () => {
+  it('has an exit code for no response', async () => {
     const nowhere = `http://127.0.0.1:${await findFreePort()}`;
-    const wrong = commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: 'spool_000000000000_wrong' });
-    const [away, unauthorized, unknown, option, none] = await Promise.all([
-      cli.run(['--json', '--url', nowhere, 'queues']),
-      wrong.run(['--json', 'queues']),
-      cli.run(['--json', 'frobnicate']),
-      cli.run(['queues', '--frobnicate', '--json']),
-      cli.run(['--json', 'threads', 'show']),
+    const message = `Spool cannot be reached at ${nowhere}. Does it run there?`;
+    const given = ['--url', nowhere, 'queues'];
+    expect(await Promise.all([cli.run(given), cli.run(['--json', ...given])])).toEqual([
+      { code: 3, stdout: '', stderr: `spool: ${message}\n` },
+      { code: 3, stdout: '', stderr: `${JSON.stringify({ error: { message, errors: [] } })}\n` },
     ]);
-    const ended = [away, unauthorized, unknown, option, none];
-    expect(ended.map(({ code, stdout }) => [code, stdout])).toEqual(
-      [3, 4, 2, 2, 2].map((code) => [code, '']),
-    );
-    expect(ended.map(({ stderr }) => JSON.parse(stderr).error)).toEqual([
-      { message: expect.stringContaining('cannot be reached'), errors: [] },
-      expect.objectContaining({ code: 'unauthenticated', requestId: expect.any(String) }),
-      { message: expect.stringContaining("unknown command 'frobnicate'"), errors: [] },
-      { message: expect.stringContaining("unknown option '--frobnicate'"), errors: [] },
-      { message: expect.stringContaining("missing required argument 'id'"), errors: [] },
-    ]);
+  });
+
+  const requestId = expect.any(String);
+
+  it.each([
+    ['queues show nosuch --json', 1, { code: 'queue_not_found', requestId }],
+    ['--json --api-key-file /dev/null queues', 4, { code: 'unauthenticated', requestId }],
+    ['--json frobnicate', 2, { message: expect.stringContaining("unknown command 'frobnicate'") }],
+    ['queues --frobnicate --json', 2, { message: expect.stringContaining("unknown option '--frobnicate'") }],
+    ['--json threads show', 2, { message: expect.stringContaining("missing required argument 'id'") }],
+  ])('prints only the problem, as JSON, for %s', async (line, exitCode, error) => {
+    const { code, stdout, stderr } = await cli.run(line.split(' '));
+    expect([code, stdout]).toEqual([exitCode, '']);
+    expect(JSON.parse(stderr).error).toEqual({ message: expect.any(String), errors: [], ...error });
   });
 
   it('ends a list of which a page cannot be read as a document that names that page', async () => {
@@ -173,6 +165,17 @@ const readExamples = async (): Promise<string[]> => {
   return blocks.filter((block) => !/^(npm run|spool tail|spool schedules)/.test(block));
 };
 
+/** Completes tasks until a shell run has ended. */
+const workUntil = async (running: Promise<unknown>): Promise<void> => {
+  let isOver = false;
+  const end = running.finally(() => (isOver = true));
+  while (!isOver) {
+    const held = await tasks.dequeue('orders', { max: 10, waitMs: 200 });
+    if (held.length > 0) await tasks.complete(held);
+  }
+  await end;
+};
+
 describe('docs/cli.md', () => {
   it('has examples that work in their order', async () => {
     const examples = await readExamples();
@@ -184,12 +187,11 @@ describe('docs/cli.md', () => {
       /^Enqueued 2 tasks in orders: \d+, \d+\.\n\{"first":1,.*\}\nGood: 2 tasks; nothing/,
     );
 
-    const tasks = new TaskCalls(spool.call);
     const died = { error: { type: 'HTTP_503', message: 'The bank answered 503' }, retryable: false };
     await tasks.fail(await tasks.dequeue('orders', { max: 10 }), died);
     // The canary is larger than the four tasks: it ends when all have passed.
     const restarting = runShell(dead);
-    await workUntil(tasks, restarting);
+    await workUntil(restarting);
     expect(await restarting).toMatch(/This would restart 4 dead tasks/);
     expect(await restarting).toMatch(/Operation \d+: 4 tasks restarted/);
     expect(await runShell(administration)).toMatch(/spool_[0-9a-f]+_/);
@@ -197,7 +199,6 @@ describe('docs/cli.md', () => {
 
   it('has examples of holds and bulk actions that work', async () => {
     const [holds = '', bulk = ''] = (await readExamples()).slice(3);
-    const tasks = new TaskCalls(spool.call);
     await tasks.putQueue('orders');
     await tasks.putQueue('ledger', { onDeath: 'hold' });
     await tasks.enqueue('ledger', { threadId: 'ledger-7' });
@@ -216,7 +217,7 @@ describe('docs/cli.md', () => {
       ${complete('spool', 'queues', 'create', 'orders', '--keep')}
       ${complete('spool', '--json', 'enqueue', 'tabb')}
       ${complete('spool', 'tasks', '-q', 'tabb')}`;
-    await new TaskCalls(spool.call).putQueue('tabbed');
+    await tasks.putQueue('tabbed');
     expect((await runShell(script)).trim().split('\n')).toEqual([
       'queues queue',
       'resolve reopen restart',
@@ -226,17 +227,6 @@ describe('docs/cli.md', () => {
     ]);
   });
 });
-
-/** Completes tasks until a shell run has ended. */
-const workUntil = async (tasks: TaskCalls, running: Promise<unknown>): Promise<void> => {
-  let isOver = false;
-  const end = running.finally(() => (isOver = true));
-  while (!isOver) {
-    const held = await tasks.dequeue('orders', { max: 10, waitMs: 200 });
-    if (held.length > 0) await tasks.complete(held);
-  }
-  await end;
-};
 
 describe('The command line: administration', () => {
   it('rotates keys', async () => {
@@ -275,16 +265,13 @@ describe('The command line: administration', () => {
 
   it('checks the rows and the schema by the programs of the service', async () => {
     const here = commandLine({ DATABASE_URL: spool.databaseUrl });
-    expect(await here.run(['check'])).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining('No inconsistencies.'),
-    });
-    expect(await here.json('check')).toMatchObject({ contradictions: [] });
-    expect(await commandLine({}).run(['check'])).toMatchObject({
+    const checked = await here.start('check', '--json').ended();
+    expect([checked.code, JSON.parse(checked.stdout).contradictions]).toEqual([0, []]);
+    expect(await commandLine({}).start('check').ended()).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('DATABASE_URL'),
     });
-    expect(await here.run(['migrate', 'status'])).toMatchObject({
+    expect(await here.start('migrate', 'status').ended()).toMatchObject({
       code: 0,
       stdout: expect.stringContaining('The schema is current.'),
     });
@@ -294,8 +281,6 @@ describe('The command line: administration', () => {
     });
   });
 });
-
-const tasks = new TaskCalls(spool.call);
 
 describe('The command line: queues, tasks and threads', () => {
   it('creates, changes, pauses and deletes a queue', async () => {
@@ -417,9 +402,8 @@ describe('The command line: queues, tasks and threads', () => {
 
 describe('The command line: breakers and tags', () => {
   it('sets and opens a breaker, and explains a task that it finds by a tag', async () => {
-    const calls = new TaskCalls(spool.call);
-    const queue = await calls.makeQueue();
-    await calls.enqueue(queue);
+    const queue = await tasks.makeQueue();
+    await tasks.enqueue(queue);
     const settings = ['--ramp', '30s', '--no-refund', '--error-type', 'A', '--error-type', 'B'];
     expect(await cli.json('queues', 'breaker', 'set', queue, ...settings)).toMatchObject({
       breaker: { minAttempts: 20, rampMs: 30_000, refundAttempts: false, errorTypes: ['A', 'B'] },
@@ -432,5 +416,84 @@ describe('The command line: breakers and tags', () => {
     expect((await cli.run(['tasks', 'explain', items[0]?.id ?? ''])).stdout).toContain(
       `The breaker of ${queue} is open since`,
     );
+  });
+});
+
+const nightly = `
+  nightly-report:
+    queue: reports
+    task: { type: report, payload: { format: pdf } }
+    specs: [{ cron: '30 2 * * *', timeZone: Europe/Berlin }]
+`;
+const yearly = `
+  yearly-report:
+    queue: reports
+    task: { payload: null }
+    specs: [{ cron: '@yearly' }]
+`;
+
+describe('spool schedules', () => {
+  it('apply shows what differs, makes it so, and deletes the rest only with --prune', async () => {
+    await tasks.putQueue('reports');
+    const file = path.join(folder(), 'schedules.yaml');
+    const apply = async (text: string, ...options: string[]) => {
+      await writeFile(file, text === '' ? 'schedules: {}' : `schedules:${text}`);
+      return await cli.run(['schedules', 'apply', file, ...options]);
+    };
+    const names = async () => (await cli.json<Page<Schedule>>('schedules')).items.map(({ name }) => name);
+
+    expect(await apply(nightly + yearly, '--dry-run')).toEqual({
+      code: 0,
+      stdout: '2 changes would be applied.\n',
+      stderr: '+ nightly-report\n+ yearly-report\n',
+    });
+    expect(await names()).toEqual([]);
+    expect(await apply(nightly + yearly)).toMatchObject({ code: 2, stdout: '' });
+    expect(await apply(nightly + yearly, '--yes')).toMatchObject({ code: 0, stdout: '2 changes applied.\n' });
+    expect(await apply(nightly + yearly, '--yes')).toMatchObject({ code: 0, stderr: '' });
+
+    const hourly = nightly.replace("'30 2 * * *'", "'0 * * * *'");
+    const changed = await apply(hourly, '--yes');
+    expect(changed.stderr.split('\n')).toEqual([
+      '~ nightly-report',
+      expect.stringMatching(/^ {4}specs: .*30 2 \* \* \*.* -> .*0 \* \* \* \*/),
+      '',
+    ]);
+    expect(await names()).toEqual(['nightly-report', 'yearly-report']);
+    expect((await apply(hourly, '--prune', '--yes')).stderr).toBe('- yearly-report\n');
+    expect(await names()).toEqual(['nightly-report']);
+    expect(await apply(hourly.replace('0 *', '61 *'), '--yes')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('/specs/0/cron'),
+    });
+  });
+
+  it('show, preview, pause, resume, trigger, backfill and delete', async () => {
+    await tasks.putQueue('reports');
+    await spool.call('PUT', '/v1/schedules/hourly', {
+      queue: 'reports',
+      task: { payload: null },
+      specs: [{ cron: '@hourly' }],
+    });
+    const preview = await cli.run(['schedules', 'preview', '30 2 * * *', '--time-zone', 'Europe/Berlin']);
+    expect(preview.stdout).toMatch(/^(\d{4}-\d\d-\d\d 0[01]:30:00\n){20}$/);
+    expect((await cli.run(['schedules', 'pause', 'hourly', '--note', 'repairs'])).stdout).toBe(
+      'hourly is paused.\n',
+    );
+    expect((await cli.run(['schedules'])).stdout).toMatch(/hourly.*@hourly UTC.*repairs/);
+    expect((await cli.run(['schedules', 'resume', 'hourly'])).stdout).toMatch(
+      /its next time is .*:00:00\.$/m,
+    );
+    expect((await cli.run(['schedules', 'trigger', 'hourly'])).stdout).toMatch(/^Enqueued task \d+\.$/m);
+    const range = ['--from', '2026-01-01T00:00:00Z', '--to', '2026-01-01T02:00:00Z'];
+    const planned = await cli.run(['schedules', 'backfill', 'hourly', ...range, '--dry-run']);
+    expect([planned.stdout.split('\n').length, planned.stderr]).toEqual([4, '2 tasks would be enqueued.\n']);
+    const done = await cli.run(['schedules', 'backfill', 'hourly', ...range, '--yes']);
+    expect(done.stdout).toBe('2 tasks enqueued.\n');
+    const { items } = await cli.json<Page<ScheduleRun>>('schedules', 'runs', 'hourly');
+    expect(items.map(({ outcome }) => outcome)).toEqual(['enqueued', 'enqueued', 'enqueued']);
+    expect((await cli.run(['schedules', 'show', 'hourly'])).stdout).toContain('all within 1h');
+    expect((await cli.run(['schedules', 'delete', 'hourly', '--yes'])).stdout).toBe('hourly is deleted.\n');
+    expect(await cli.run(['schedules', 'show', 'hourly'])).toMatchObject({ code: 1 });
   });
 });

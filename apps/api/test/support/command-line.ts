@@ -1,6 +1,10 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { PassThrough, type Readable } from 'node:stream';
+import { text as readText } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { shortLivedNodeOptions } from '@spool/test-bed/replica.js';
+import { runProgram } from '../../../cli/src/program.js';
 import { until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 
@@ -14,7 +18,7 @@ export interface RunResult {
   readonly stderr: string;
 }
 
-/** A run of the command line. */
+/** The command line as a process. */
 export interface Run {
   /** Writes to its standard input. */
   write(text: string): void;
@@ -24,66 +28,70 @@ export interface Run {
   closeOutput(): void;
   signal(name: NodeJS.Signals): void;
   /** Waits until it has printed a text on either stream. */
-  untilPrinted(text: string): Promise<void>;
+  untilPrinted(text: string): Promise<true>;
   ended(): Promise<RunResult>;
 }
 
 /** The command line with an environment. */
 export interface CommandLine {
-  /** Starts `spool` with these arguments. */
+  /** Starts the built program as a process, for signals, pipes and the programs that it starts. */
   start(...given: string[]): Run;
-  /** Runs it to its end with a text on standard input. */
+  /** Runs a command in this process, with a text on standard input. */
   run(given: readonly string[], input?: string): Promise<RunResult>;
-  /** Runs it to its end and reads the JSON document that it prints. */
+  /** Runs a command in this process and reads the JSON document that it prints. */
   json<Printed = Record<string, unknown>>(...given: string[]): Promise<Printed>;
 }
 
-/** The command line as a process with these environment variables. Build first. */
-export const commandLine = (
-  environment: Readonly<Record<string, string>>,
-  directory = '/nowhere',
-): CommandLine => {
-  const start = (...given: string[]): Run => {
-    const child = spawn(process.execPath, [...shortLivedNodeOptions, program, ...given], {
-      env: {
-        PATH: process.env['PATH'],
-        SPOOL_DATA_DIR: directory,
-        XDG_CONFIG_HOME: directory,
-        ...environment,
-      },
-      stdio: ['pipe', 'pipe', 'pipe'],
-    });
-    let stdout = '';
-    let stderr = '';
-    child.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString('utf8')));
-    child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString('utf8')));
-    // The process can end before it has read its input.
-    child.stdin.on('error', () => undefined);
-    const ended = new Promise<RunResult>((resolve) =>
-      child.once('close', (code) => resolve({ code, stdout, stderr })),
-    );
-    return {
-      write: (text) => void child.stdin.write(text),
-      end: () => void child.stdin.end(),
-      closeOutput: () => void child.stdout.destroy(),
-      signal: (name) => void child.kill(name),
-      untilPrinted: async (text) => {
-        await until(`"${text}"`, () => `${stdout}${stderr}`.includes(text));
-      },
-      ended: () => ended,
-    };
-  };
-  const run = (given: readonly string[], input = ''): Promise<RunResult> => {
-    const running = start(...given);
-    running.write(input);
-    running.end();
-    return running.ended();
-  };
+type Environment = Readonly<Record<string, string>>;
+
+/** Collects the text of a stream; returns its getter. */
+const collect = (stream: Readable): (() => string) => {
+  let text = '';
+  stream.setEncoding('utf8').on('data', (part: string) => (text += part));
+  return () => text;
+};
+
+const startProcess = (given: readonly string[], environment: Environment): Run => {
+  const child = spawn(process.execPath, [...shortLivedNodeOptions, program, ...given], {
+    env: { PATH: process.env['PATH'], ...environment },
+  });
+  const [stdout, stderr] = [collect(child.stdout), collect(child.stderr)];
+  // The process can end before it has read its input.
+  child.stdin.on('error', () => undefined);
+  const closed = once(child, 'close');
   return {
-    start,
-    run,
+    write: (text) => void child.stdin.write(text),
+    end: () => void child.stdin.end(),
+    closeOutput: () => void child.stdout.destroy(),
+    signal: (name) => void child.kill(name),
+    untilPrinted: (text) => until(`"${text}"`, () => `${stdout()}${stderr()}`.includes(text)),
+    ended: () => closed.then(() => ({ code: child.exitCode, stdout: stdout(), stderr: stderr() })),
+  };
+};
+
+const runHere = async (
+  given: readonly string[],
+  environment: Environment,
+  input = '',
+): Promise<RunResult> => {
+  const [stdin, stdout, stderr] = [new PassThrough().end(input), new PassThrough(), new PassThrough()];
+  const printed = Promise.all([readText(stdout), readText(stderr)]);
+  const { signal } = new AbortController();
+  const code = await runProgram(given, { stdin, stdout, stderr, environment, signal });
+  stdout.end();
+  stderr.end();
+  const [output, errors] = await printed;
+  return { code, stdout: output, stderr: errors };
+};
+
+/** The command line with these environment variables, and a directory for its data and its profiles. */
+export const commandLine = (variables: Environment, directory = '/nowhere'): CommandLine => {
+  const environment = () => ({ SPOOL_DATA_DIR: directory, XDG_CONFIG_HOME: directory, ...variables });
+  return {
+    start: (...given) => startProcess(given, environment()),
+    run: (given, input) => runHere(given, environment(), input),
     json: async (...given) => {
-      const { code, stdout, stderr } = await run([...given, '--json']);
+      const { code, stdout, stderr } = await runHere([...given, '--json'], environment());
       if (code !== 0) throw new Error(`spool ${given.join(' ')} ended with ${code}: ${stderr}`);
       return JSON.parse(stdout);
     },
