@@ -18,7 +18,7 @@ import {
   IconX,
 } from '@tabler/icons-react';
 import { Link, Outlet, useNavigate } from '@tanstack/react-router';
-import { lazy, Suspense, useId } from 'react';
+import { lazy, Suspense, useEffect, useId } from 'react';
 import { z } from 'zod';
 import { useSession, useSignOut } from '../api/session.js';
 import { PopoverAction, PopoverList } from '../components/popover-list.js';
@@ -132,6 +132,8 @@ const openPalette = (): void => {
 const PaletteHost = () => {
   const count = useObservable(openCount);
   useHotkeys([['mod+K', openPalette]], []);
+  // Else the palette opens by itself after the next sign-in.
+  useEffect(() => () => openCount.set(0), []);
   if (count === 0) return null;
   return (
     <Suspense fallback={null}>
