@@ -8,6 +8,7 @@
 import './node-version.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { bundlePrograms } from './bundle-programs.mjs';
 import { findBrowser } from './find-program.mjs';
 import { preparePackages } from './prepare.mjs';
 import {
@@ -81,6 +82,7 @@ async function startDatabase(server, { directory, templates, browser }) {
     SPOOL_TEST_DATABASE_URL: database.rootUrl,
     // Each server explains the statements that were sent to either.
     SPOOL_TEST_STATEMENTS: path.join(directory, 'statements'),
+    SPOOL_TEST_PROGRAMS: path.join(directory, 'programs'),
     // Servers that the tests start are of the same kind.
     SPOOL_MYSQLD: server.baseDirectory === undefined ? server.binary : '',
     CHROME_PATH: browser,
@@ -148,6 +150,7 @@ async function runTests({ parts, patterns }, context) {
       .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
+  if (projects.length > 0) await bundlePrograms(root, path.join(context.directory, 'programs'));
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
   const tests = await runJest(projects, patterns, { ...context, isSequential: parts.has('size') });

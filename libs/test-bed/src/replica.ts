@@ -1,15 +1,23 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { callerOf, type Call } from './caller.js';
 
-const builtApi = fileURLToPath(new URL('../../../apps/api/dist/main.js', import.meta.url));
 const readyText = 'Spool is ready at ';
 const maxStarts = 5;
 
 /** Options of Node for a process that ends before optimised code pays off. They halve the cost of its start. */
 export const shortLivedNodeOptions = ['--no-opt', '--liftoff-only', '--min-semi-space-size=16'];
+
+/** The file of a built program of the API. A test run has bundles of the programs, which start faster. */
+export const programOf = (name: string): string => {
+  const bundles = process.env['SPOOL_TEST_PROGRAMS'];
+  return bundles === undefined
+    ? fileURLToPath(new URL(`../../../apps/api/dist/${name}.js`, import.meta.url))
+    : path.join(bundles, `${name}.mjs`);
+};
 
 /** How to start a replica. */
 export interface ReplicaOptions {
@@ -67,7 +75,7 @@ const untilReady = (child: ChildProcess, output: () => string): Promise<void> =>
 const startOn = async (port: number, options: ReplicaOptions): Promise<Replica> => {
   const child = spawn(
     process.execPath,
-    [...(options.nodeOptions ?? shortLivedNodeOptions), options.program ?? builtApi],
+    [...(options.nodeOptions ?? shortLivedNodeOptions), options.program ?? programOf('main')],
     {
       env: {
         PATH: process.env['PATH'],

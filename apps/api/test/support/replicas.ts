@@ -10,7 +10,6 @@ import {
 } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { jest } from '@jest/globals';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
@@ -18,6 +17,7 @@ import { StatementProxy } from '@spool/test-bed/database-proxies.js';
 import { haproxyConfiguration, startHaproxy } from '@spool/test-bed/haproxy.js';
 import {
   findFreePort,
+  programOf,
   type Replica,
   type ReplicaOptions,
   startReplica,
@@ -236,8 +236,7 @@ export const runProgram = async (
   databaseUrl: string,
   environment: Readonly<Record<string, string>> = {},
 ): Promise<{ code: unknown; lines: string[] }> => {
-  const program = fileURLToPath(new URL(`../../dist/${name}.js`, import.meta.url));
-  const child = spawn(process.execPath, [...shortLivedNodeOptions, program, ...options], {
+  const child = spawn(process.execPath, [...shortLivedNodeOptions, programOf(name), ...options], {
     env: { DATABASE_URL: databaseUrl, ...environment },
   });
   let text = '';
