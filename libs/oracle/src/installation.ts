@@ -22,7 +22,7 @@ export interface Queue {
   retryOrder: 'compete' | 'block';
   onDeath: 'advance' | 'hold';
   threadScope: 'installation' | 'queue';
-  /** The most tasks in progress (L1, L3). Rates leave the service a choice: `limit.ts` judges them. */
+  /** The most tasks in progress (L1, L3). Rates leave the service a choice: `timing.ts` judges them. */
   limits: { maxInProgress?: number; perKey?: { maxInProgress: number } };
   inheritPriority: boolean;
   /** With 0 no key is deduplicated. */
@@ -190,6 +190,7 @@ export function retentionEndMs(installation: Installation, task: Task): number |
 type Phase = 'paused' | 'waiting' | 'backoff' | 'scheduled' | 'ready';
 
 function byPlaceInThread(left: Task, right: Task): number {
+  if (left.state !== right.state) return left.state === 'IN_PROGRESS' ? -1 : 1;
   if (left.isPinned !== right.isPinned) return left.isPinned ? -1 : 1;
   return left.scheduledAtMs - right.scheduledAtMs || left.id - right.id;
 }
@@ -205,18 +206,14 @@ export function isLive(task: Task): boolean {
 
 /** The names of all threads with members (R10). */
 export function liveThreads(installation: Installation): string[] {
-  const names = installation.tasks
-    .filter(isLive)
-    .flatMap((task) => (task.thread === null ? [] : [task.thread]));
-  return [...new Set(names)].sort();
+  const names = new Set<string>();
+  for (const task of installation.tasks) if (task.thread !== null && isLive(task)) names.add(task.thread);
+  return [...names].sort();
 }
 
 /** The members of a thread in running order: the IN_PROGRESS or pinned one first, then by `(scheduledAt, id)`. */
 export function membersOf(installation: Installation, thread: string): Task[] {
-  const members = installation.tasks.filter((task) => isLive(task) && task.thread === thread);
-  const running = members.filter((member) => member.state === 'IN_PROGRESS');
-  const enqueued = members.filter((member) => member.state === 'ENQUEUED').sort(byPlaceInThread);
-  return [...running, ...enqueued];
+  return installation.tasks.filter((task) => task.thread === thread && isLive(task)).sort(byPlaceInThread);
 }
 
 /** The member that runs next, after the IN_PROGRESS one if there is one. */
@@ -228,7 +225,10 @@ export function headOf(installation: Installation, thread: string): Task | undef
 export function isEligible(installation: Installation, task: Task): boolean {
   if (task.state !== 'ENQUEUED') return false;
   if (installation.holds.some(({ thread }) => thread === task.thread)) return false;
-  return task.thread === null || membersOf(installation, task.thread)[0] === task;
+  if (task.thread === null) return true;
+  return !installation.tasks.some(
+    (other) => other.thread === task.thread && isLive(other) && byPlaceInThread(other, task) < 0,
+  );
 }
 
 /**

@@ -1,9 +1,9 @@
 import {
-  type Installation,
   isEligible,
   isLive,
   liveThreads,
   membersOf,
+  type Installation,
   type TaskState,
 } from './installation.js';
 import type { Command, ItemResult } from './model.js';
@@ -63,22 +63,23 @@ function observeLive(installation: Installation): LiveTask[] {
 }
 
 function observeThreads(installation: Installation): LiveThread[] {
-  return liveThreads(installation).flatMap((thread) => {
+  return liveThreads(installation).map((thread) => {
     const members = membersOf(installation, thread);
     const last = installation.lastArrivals.find((arrival) => arrival.thread === thread);
-    return members.slice(0, 1).map((current) => ({
+    return {
       thread,
-      currentId: current.id,
+      currentId: members[0]?.id ?? 0,
       size: members.length,
       lastArrivalMs: last?.atMs ?? null,
-    }));
+    };
   });
 }
 
 function observeEnded(installation: Installation): EndedTask[] {
-  return installation.tasks.flatMap(({ id, state, replacedBy }) =>
-    state === 'ENQUEUED' || state === 'IN_PROGRESS' ? [] : [{ id, state, replacedBy }],
-  );
+  const ended: EndedTask[] = [];
+  for (const { id, state, replacedBy } of installation.tasks)
+    if (state !== 'ENQUEUED' && state !== 'IN_PROGRESS') ended.push({ id, state, replacedBy });
+  return ended;
 }
 
 /** The visible state of the model, sorted by ids and names. */
@@ -98,7 +99,7 @@ function inThread(seen: Observation, thread: string): LiveTask[] {
 }
 
 function threadsOfTasks(seen: Observation): string[] {
-  return [...new Set(seen.live.flatMap((task) => (task.thread === null ? [] : [task.thread])))];
+  return [...new Set(seen.live.map((task) => task.thread))].filter((thread) => thread !== null);
 }
 
 function isBefore(left: LiveTask, right: LiveTask): boolean {
@@ -188,7 +189,7 @@ const tasksAreInOnePlace: StateRule = (seen) => {
 
 const replacementsAreUnique: StateRule = (seen) => {
   const known = new Set([...seen.live, ...seen.ended].map((task) => task.id));
-  const replacements = seen.ended.flatMap((task) => (task.replacedBy === null ? [] : [task.replacedBy]));
+  const replacements = seen.ended.map((task) => task.replacedBy);
   return seen.ended.flatMap((task) => {
     const mustBeReplaced = task.state === 'RESTARTED' || task.state === 'FORWARDED';
     if (task.replacedBy === null)
@@ -230,16 +231,16 @@ export interface Step {
 
 type StepRule = (step: Step) => string[];
 
-function liveById(seen: Observation): Map<number, LiveTask> {
-  return new Map(seen.live.map((task) => [task.id, task]));
+function byId<Row extends { id: number }>(rows: readonly Row[], id: number): Row | undefined {
+  return rows.find((row) => row.id === id);
 }
 
 const dequeuesTakeReadyTasks: StepRule = ({ before, command, nowMs, results }) => {
   if (command.kind !== 'dequeue') return [];
-  const liveBefore = liveById(before);
+
   return results.flatMap(({ id }) => {
     if (before.pausedQueues.includes(command.queue)) return [`R14: task ${id} was taken from a paused queue`];
-    const fromMs = liveBefore.get(id)?.eligibleAtMs ?? null;
+    const fromMs = byId(before.live, id)?.eligibleAtMs ?? null;
     return fromMs !== null && fromMs <= nowMs ? [] : [`R2: task ${id} was dequeued and was not ready`];
   });
 };
@@ -253,10 +254,9 @@ const tokensGrow: StepRule = ({ before, command, results }) => {
 };
 
 const runningTasksAreNotInterrupted: StepRule = ({ before, command, results, after }) => {
-  const now = liveById(after);
   const ended = results.filter((result) => result.status === 'ok').map((result) => result.id);
   return before.live
-    .filter((task) => task.state === 'IN_PROGRESS' && now.get(task.id)?.token !== task.token)
+    .filter((task) => task.state === 'IN_PROGRESS' && byId(after.live, task.id)?.token !== task.token)
     .filter((task) => !ended.includes(task.id))
     .map((task) => `R3: ${command.kind} took task ${task.id} from its worker`);
 };
@@ -268,17 +268,16 @@ const refusalsChangeNothing: StepRule = ({ before, command, results, after }) =>
 };
 
 const noTaskIsLost: StepRule = ({ before, command, after }) => {
-  const known = new Set([...after.live, ...after.ended].map((task) => task.id));
   return [...before.live, ...before.ended]
-    .filter((task) => !known.has(task.id))
+    .filter(({ id }) => (byId(after.live, id) ?? byId(after.ended, id)) === undefined)
     .map((task) => `R13: task ${task.id} vanished at ${command.kind}`);
 };
 
 const endedTasksStayEnded: StepRule = ({ before, command, after }) => {
   if (command.kind === 'revert') return [];
-  const now = new Map(after.ended.map((task) => [task.id, task]));
+
   return before.ended.flatMap((task) => {
-    const later = now.get(task.id);
+    const later = byId(after.ended, task.id);
     if (later === undefined) return [`R13: ended task ${task.id} is live again after ${command.kind}`];
     const isRepeated = task.replacedBy !== null && later.replacedBy !== task.replacedBy;
     return isRepeated ? [`R9: task ${task.id} was replaced a second time`] : [];
@@ -287,10 +286,10 @@ const endedTasksStayEnded: StepRule = ({ before, command, after }) => {
 
 const restartsAreNewArrivals: StepRule = ({ command, results, nowMs, after }) => {
   if (command.kind !== 'restart') return [];
-  const now = liveById(after);
+
   return results.flatMap((result) => {
     if (result.status !== 'ok' || result.newId === undefined) return [];
-    const restarted = now.get(result.newId);
+    const restarted = byId(after.live, result.newId);
     const isNew = restarted?.attempt === 0 && restarted.scheduledAtMs >= nowMs;
     return isNew ? [] : [`R9: restarted task ${result.newId} is not a new arrival`];
   });

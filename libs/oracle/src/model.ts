@@ -1,18 +1,18 @@
 import {
-  type Backoff,
   hasSlot,
   headOf,
-  type Installation,
   isEligible,
-  type Lease,
-  liveThreads,
-  type Queue,
+  isLive,
   queueNamed,
   readyTasks,
   retentionEndMs,
+  visibleTask,
+  type Backoff,
+  type Installation,
+  type Lease,
+  type Queue,
   type Settlement,
   type Task,
-  visibleTask,
 } from './installation.js';
 
 /** A task as a producer sends it. Without `scheduledAtMs` it is scheduled at its arrival (R4). */
@@ -153,14 +153,6 @@ export function perform(installation: Installation, command: Command, nowMs: num
   }
 }
 
-function eligibleTasks(installation: Installation): Task[] {
-  return installation.tasks.filter((task) => isEligible(installation, task));
-}
-
-function isWaiting(installation: Installation, task: Task): boolean {
-  return task.state === 'ENQUEUED' && !isEligible(installation, task);
-}
-
 /** The time by which a newly eligible task is ordered in its queue: now at the earliest if the queue is fair. */
 function eligibleTime(installation: Installation, task: Task, nowMs: number): number {
   const isFair = queueNamed(installation, task.queue).ordering === 'fair';
@@ -172,19 +164,25 @@ function eligibleTime(installation: Installation, task: Task, nowMs: number): nu
  * a thread without members ends (R10). Returns the threads in which a waiting member was promoted.
  */
 function applyChange(installation: Installation, nowMs: number, change: () => void): ReadonlySet<string> {
-  const waitedBefore = new Set(installation.tasks.filter((task) => isWaiting(installation, task)));
-  const eligibleBefore = eligibleTasks(installation);
-  const timesBefore = new Map(eligibleBefore.map((task) => [task, task.scheduledAtMs]));
+  // The time of each ENQUEUED task that is eligible; null for one that waits.
+  const timesBefore = new Map<Task, number | null>();
+  for (const task of installation.tasks)
+    if (task.state === 'ENQUEUED')
+      timesBefore.set(task, isEligible(installation, task) ? task.scheduledAtMs : null);
+
   change();
-  const eligible = eligibleTasks(installation);
-  for (const task of eligible) {
-    if (timesBefore.get(task) !== task.scheduledAtMs)
-      task.eligibleAtMs = eligibleTime(installation, task, nowMs);
+
+  const promotedIn = new Set<string>();
+  for (const task of installation.tasks) {
+    if (!isEligible(installation, task)) continue;
+    const timeBefore = timesBefore.get(task);
+    if (timeBefore !== task.scheduledAtMs) task.eligibleAtMs = eligibleTime(installation, task, nowMs);
+    if (timeBefore === null && task.thread !== null) promotedIn.add(task.thread);
   }
-  const threads = liveThreads(installation);
-  installation.lastArrivals = installation.lastArrivals.filter(({ thread }) => threads.includes(thread));
-  const promoted = eligible.filter((task) => waitedBefore.has(task));
-  return new Set(promoted.flatMap((task) => (task.thread === null ? [] : [task.thread])));
+  installation.lastArrivals = installation.lastArrivals.filter(({ thread }) =>
+    installation.tasks.some((task) => task.thread === thread && isLive(task)),
+  );
+  return promotedIn;
 }
 
 /**
@@ -205,7 +203,7 @@ function applyItems<Item extends { id: number }>(
     const thread = installation.tasks.find((task) => task.id === result.id)?.thread ?? null;
     if (result.status === 'error' || thread === null || !promotedIn.has(thread)) return result;
     const head = headOf(installation, thread);
-    return head === undefined ? result : { ...result, promoted: head.id };
+    return head === undefined ? result : { promoted: head.id, ...result };
   });
 }
 

@@ -87,9 +87,20 @@ class Tables {
     const id = this.nextId;
     this.nextId += 1;
     const { queue, thread, maxAttempts, backoff } = task;
-    const place = { id, queue, thread, state: 'ENQUEUED', attempt: 0, maxAttempts, scheduledAtMs } as const;
-    const lease = { token: null, leaseExpiresAtMs: null, eligibleAtMs, backoff, leaseStartedAtMs: null };
-    this.tasks.set(id, { ...place, ...lease });
+    this.tasks.set(id, {
+      id,
+      queue,
+      thread,
+      state: 'ENQUEUED',
+      attempt: 0,
+      maxAttempts,
+      backoff,
+      scheduledAtMs,
+      eligibleAtMs,
+      token: null,
+      leaseStartedAtMs: null,
+      leaseExpiresAtMs: null,
+    });
     return id;
   }
 
@@ -101,7 +112,7 @@ class Tables {
     const token = this.nextToken;
     this.nextToken += 1;
     const lease = { state: 'IN_PROGRESS', token, leaseExpiresAtMs, leaseStartedAtMs: nowMs } as const;
-    this.updateTask(task.id, { ...lease, attempt: task.attempt + 1, eligibleAtMs: null });
+    this.updateTask(task.id, { attempt: task.attempt + 1, eligibleAtMs: null, ...lease });
     return token;
   }
 
@@ -202,7 +213,8 @@ class Transaction {
     const lastArrivalMs = locked?.lastArrivalMs ?? null;
     const scheduled = this.engine.scheduleArrival({ requestedAtMs, nowMs: this.nowMs, lastArrivalMs });
     const { scheduledAtMs } = scheduled;
-    const arrival = this.#arrivals.push({ ...task, scheduledAtMs }) - 1;
+    const { queue, thread, maxAttempts, backoff } = task;
+    const arrival = this.#arrivals.push({ queue, thread, maxAttempts, backoff, scheduledAtMs }) - 1;
     if (locked !== undefined) {
       locked.lastArrivalMs = scheduled.lastArrivalMs;
       locked.changes.push({ kind: 'arrives', arrival, scheduledAtMs });
@@ -247,7 +259,7 @@ class Transaction {
   commit(): { arrivedIds: readonly number[]; promoted: ReadonlyMap<string, number> } {
     const changed = [...this.#locked].filter(([, { changes }]) => changes.length > 0);
     const plans = changed.map(([thread, locked]) => {
-      const snapshot = { ...locked.snapshot, earliestOther: this.#earliestOther(thread, locked) };
+      const snapshot = { earliestOther: this.#earliestOther(thread, locked), ...locked.snapshot };
       return { thread, plan: this.engine.decideThread(snapshot, locked.changes) };
     });
     const arrivedIds = this.#arrivals.map((row) => {
@@ -277,7 +289,7 @@ class Transaction {
     return results.map((result) => {
       const promotedId = promoted.get(threads.get(result.id) ?? '');
       const isNamed = result.status === 'ok' && promotedId !== undefined && promotedId !== result.id;
-      return isNamed ? { ...result, promoted: promotedId } : result;
+      return isNamed ? { promoted: promotedId, ...result } : result;
     });
   }
 
@@ -337,7 +349,7 @@ class Transaction {
     this.end(task, state);
     if (policy.mode === 'forward' && state === 'FORWARDED') {
       const { name: queue, maxAttempts, backoff } = this.tables.queueNamed(policy.queue);
-      this.arrive({ queue, thread: null, maxAttempts, backoff: { ...backoff, jitter: 0 } }, null);
+      this.arrive({ queue, thread: null, maxAttempts, backoff: { jitter: 0, ...backoff } }, null);
     }
     return state;
   }
@@ -350,8 +362,8 @@ function enqueue(transaction: Transaction, tasks: readonly NewTask[]): ItemResul
     const queue = transaction.tables.queueNamed(task.queue);
     const scope = queue.threadScope === 'queue' ? task.queue : '';
     const thread = task.threadId === null ? null : `${scope}/${task.threadId}`;
-    const { maxAttempts, backoff } = { ...queue, ...task };
-    return { queue: task.queue, thread, maxAttempts, backoff: { ...backoff, jitter: 0 } };
+    const { maxAttempts = queue.maxAttempts, backoff = queue.backoff } = task;
+    return { queue: task.queue, thread, maxAttempts, backoff: { jitter: 0, ...backoff } };
   });
   for (const { thread } of inserts) transaction.lock(thread);
   const times = inserts.map((insert, index) =>
@@ -387,7 +399,7 @@ function release(
 ): ItemResult[] {
   const { engine, nowMs } = transaction;
   return transaction.endLeases(items, (task, { delayMs = null }) => {
-    const { attempt, scheduledAtMs } = engine.decideRelease({ ...task, delayMs, nowMs });
+    const { attempt, scheduledAtMs } = engine.decideRelease({ delayMs, nowMs, ...task });
     transaction.reenqueue(task, attempt, scheduledAtMs);
     return { scheduledAtMs };
   });
@@ -543,19 +555,20 @@ export class MemoryStore {
   /** The phase of every ENQUEUED task, as `id phase`. */
   phases(nowMs: number): string[] {
     const enqueued = [...this.tables.tasks.values()].filter(({ token }) => token === null);
-    return enqueued.sort(byId).map((task) => {
-      const isQueuePaused = this.tables.queueNamed(task.queue).paused;
-      return `${task.id} ${this.engine.phaseOf({ ...task, isQueuePaused, nowMs })}`;
+    return enqueued.sort(byId).map(({ id, queue, eligibleAtMs, attempt }) => {
+      const isQueuePaused = this.tables.queueNamed(queue).paused;
+      return `${id} ${this.engine.phaseOf({ isQueuePaused, eligibleAtMs, attempt, nowMs })}`;
     });
   }
 
+  /** The visible state. Its rows have further columns, which no comparison reads. */
   observe(): Observation {
     const { queues, tasks, threads, ended } = this.tables;
     return {
       pausedQueues: queues.filter((queue) => queue.paused).map((queue) => queue.name),
-      live: [...tasks.values()].map(({ backoff: _b, leaseStartedAtMs: _s, ...task }) => task).sort(byId),
+      live: [...tasks.values()].sort(byId),
       threads: [...threads.values()].sort((left, right) => (left.thread < right.thread ? -1 : 1)),
-      ended: [...ended.values()].map(({ task: _task, ...row }) => row).sort(byId),
+      ended: [...ended.values()].sort(byId),
     };
   }
 }

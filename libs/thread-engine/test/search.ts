@@ -1,21 +1,20 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   copyInstallation,
-  type Installation,
   isLive,
   newInstallation,
+  type Installation,
   type QueueSettings,
   type Task,
 } from '@spool/oracle/installation.js';
 import {
   brokenByStep,
   brokenInvariants,
+  observe,
   type LiveTask,
   type Observation,
-  observe,
 } from '@spool/oracle/invariants.js';
-import { type Command, type ItemResult, type LeaseProof, perform } from '@spool/oracle/model.js';
-import { type Engine, MemoryStore } from './memory-store.js';
+import { perform, type Command, type ItemResult, type LeaseProof } from '@spool/oracle/model.js';
+import { MemoryStore, type Engine } from './memory-store.js';
 
 /** Ids grow from one digit to two early, so that a comparison of ids as text shows. */
 const firstId = 8;
@@ -45,10 +44,6 @@ function copyWorld(world: World): World {
   return { ...world, installation: copyInstallation(world.installation), store: world.store.copy() };
 }
 
-function show(value: unknown): string {
-  return JSON.stringify(value);
-}
-
 function performOnStore(world: World, command: Command, nowMs: number): ItemResult[] | Error {
   try {
     return world.store.perform(command, nowMs);
@@ -69,19 +64,22 @@ function isSameTable<Row extends object>(expected: readonly Row[], actual: reado
   return expected.length === actual.length && expected.every((row, index) => isSameRow(row, actual[index]));
 }
 
+function describeDifference(name: string, expected: unknown, actual: unknown): string {
+  return `${name}: the model has ${JSON.stringify(expected)}, the engine ${JSON.stringify(actual)}`;
+}
+
 function compareTable<Row extends object>(
   name: string,
   expected: readonly Row[],
   actual: readonly Row[],
 ): string[] {
-  if (isSameTable(expected, actual)) return [];
-  return [`${name}: the model has ${show(expected)}, the engine ${show(actual)}`];
+  return isSameTable(expected, actual) ? [] : [describeDifference(name, expected, actual)];
 }
 
 function compareViews(expected: Observation, actual: Observation): string[] {
   const isSameList = expected.pausedQueues.join() === actual.pausedQueues.join();
   return [
-    ...(isSameList ? [] : [`paused: the model has ${show(expected.pausedQueues)}`]),
+    ...(isSameList ? [] : [describeDifference('paused', expected.pausedQueues, actual.pausedQueues)]),
     ...compareTable('live', expected.live, actual.live),
     ...compareTable('threads', expected.threads, actual.threads),
     ...compareTable('ended', expected.ended, actual.ended),
@@ -93,19 +91,27 @@ export function step(world: World, command: Command, nowMs: number): StepResult 
   const before = world.observed;
   const results = perform(world.installation, command, nowMs);
   const after = observe(world.installation);
-  const claimed = results.flatMap((result) =>
-    result.status === 'ok' && result.token !== undefined ? [{ id: result.id, token: result.token }] : [],
-  );
-  const next: World = { ...world, observed: after, nowMs, leases: [...world.leases, ...claimed] };
+  const leases = [...world.leases];
+  for (const result of results)
+    if (result.status === 'ok' && result.token !== undefined)
+      leases.push({ id: result.id, token: result.token });
+  const next: World = {
+    installation: world.installation,
+    store: world.store,
+    observed: after,
+    nowMs,
+    leases,
+  };
+
   const actual = performOnStore(world, command, nowMs);
   if (actual instanceof Error) return { world: next, differences: [`the engine threw: ${actual.message}`] };
-  const actuallyAfter = world.store.observe();
   const differences = [
-    ...(isDeepStrictEqual(results, actual)
-      ? []
-      : [`results: the model has ${show(results)}, the engine ${show(actual)}`]),
-    ...compareViews(after, actuallyAfter),
-    ...brokenByStep({ before, command, nowMs, results: actual, after: actuallyAfter }),
+    // Only results have optional columns, so only they are compared in both directions.
+    ...(isSameTable(actual, results)
+      ? compareTable('results', results, actual)
+      : [describeDifference('results', results, actual)]),
+    ...compareViews(after, world.store.observe()),
+    ...brokenByStep({ before, command, nowMs, results, after }),
   ];
   return { world: next, differences };
 }
@@ -142,8 +148,8 @@ function arrivals(world: World, { threadIds, tasksPerThread }: SearchSpace): Com
     const room = tasksPerThread - live - dead.length;
     if (room < 1) return [];
     const now = { queue: 'q', threadId };
-    const early = { ...now, scheduledAtMs: earliestMs };
-    const late = { ...now, scheduledAtMs: world.nowMs + 1 };
+    const early = { scheduledAtMs: earliestMs, ...now };
+    const late = { scheduledAtMs: world.nowMs + 1, ...now };
     const single: Command[] = [now, early, late].map((task) => ({ kind: 'enqueue', tasks: [task] }));
     return room < 2 ? single : [...single, { kind: 'enqueue', tasks: [now, early] }];
   });
@@ -160,10 +166,10 @@ function workerMoves(world: World, workers: number): Command[] {
   const each = held.flatMap((proof): Command[] => [
     { kind: 'complete', items: [proof] },
     { kind: 'fail', items: [proof] },
-    { kind: 'fail', items: [{ ...proof, retryAfterMs: 0 }] },
-    { kind: 'fail', items: [{ ...proof, retryable: false }] },
+    { kind: 'fail', items: [{ retryAfterMs: 0, ...proof }] },
+    { kind: 'fail', items: [{ retryable: false, ...proof }] },
     { kind: 'release', items: [proof] },
-    { kind: 'release', items: [{ ...proof, delayMs: 1 }] },
+    { kind: 'release', items: [{ delayMs: 1, ...proof }] },
     { kind: 'keepalive', items: [proof] },
   ]);
   const all: Command[] =
@@ -233,13 +239,11 @@ function movesFrom(world: World, space: SearchSpace): Move[] {
  * Names times by what future moves can distinguish: past times by their rank, future times by their distance. The
  * only past time in a move is `earliestMs`.
  */
-function timeNames(world: World, tasks: readonly Task[]): (timeMs: number) => string {
-  const past = tasks
-    .flatMap((task) => [task.scheduledAtMs, task.eligibleAtMs])
-    .filter((timeMs) => timeMs < world.nowMs);
-  const ranked = [...new Set([earliestMs, ...past])].sort((left, right) => left - right);
-  const ranks = new Map(ranked.map((timeMs, rank) => [timeMs, `p${rank}`]));
-  return (timeMs) => (timeMs >= world.nowMs ? `+${timeMs - world.nowMs}` : (ranks.get(timeMs) ?? ''));
+function timeNames({ nowMs }: World, live: readonly Task[]): (timeMs: number) => string {
+  const times = new Set([earliestMs]);
+  for (const task of live) times.add(task.scheduledAtMs).add(task.eligibleAtMs);
+  const ranked = [...times].sort((left, right) => left - right);
+  return (timeMs) => (timeMs >= nowMs ? `+${timeMs - nowMs}` : `p${ranked.indexOf(timeMs)}`);
 }
 
 function leaseName(world: World, task: Task): string {
@@ -251,20 +255,18 @@ function leaseName(world: World, task: Task): string {
  * interchangeable.
  */
 function canonicalForm(world: World): string {
-  const known = world.installation.tasks.filter((task) => isLive(task) || task.state === 'DEAD');
-  const nameOf = timeNames(world, known.filter(isLive));
-  const described = known.map((task) => {
-    if (task.state === 'DEAD') return { thread: task.thread, text: 'dead' };
+  const live = world.installation.tasks.filter(isLive);
+  const dead = world.installation.tasks.filter((task) => task.state === 'DEAD');
+  const nameOf = timeNames(world, live);
+  // The thread of the oldest live task is `x`. Without a live task it is the thread with more dead tasks.
+  const deadInA = dead.filter((task) => task.thread === '/A').length;
+  const first = live[0]?.thread ?? (deadInA * 2 >= dead.length ? '/A' : '/B');
+  let form = `${world.observed.pausedQueues.length}|${first === '/A' ? deadInA : dead.length - deadInA}/${dead.length}`;
+  for (const task of live) {
     const times = `${nameOf(task.scheduledAtMs)},${nameOf(task.eligibleAtMs)}`;
-    return { thread: task.thread, text: `${times},${task.attempt}${leaseName(world, task)}` };
-  });
-  const form = (first: string): string => {
-    const texts = described.map(({ thread, text }) => `${thread === first ? 'x' : 'y'}${text}`);
-    const dead = texts.filter((text) => text.endsWith('dead')).sort();
-    return [...texts.filter((text) => !text.endsWith('dead')), ...dead].join(';');
-  };
-  const forms = [form('/A'), form('/B')].sort();
-  return `${world.observed.pausedQueues.length}|${forms[0]}`;
+    form += `${task.thread === first ? 'x' : 'y'}${times},${task.attempt}${leaseName(world, task)}`;
+  }
+  return form;
 }
 
 /** A shortest sequence of moves to a difference between model and engine. */
