@@ -77,7 +77,7 @@ const sidesOf = (planned: readonly PlannedWorkload[]): SideName[] => [
   ...new Set(planned.flatMap((one) => one.sides)),
 ];
 
-const readOrTitle = (file: string): string => {
+const readDocument = (file: string): string => {
   try {
     return readFileSync(file, 'utf8');
   } catch {
@@ -108,7 +108,7 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
   const folder = fileURLToPath(new URL(isComplete(options) ? '../../docs/' : '../.data/', import.meta.url));
   mkdirSync(path.join(folder, 'images'), { recursive: true });
   const file = path.join(folder, 'performance.md');
-  writeFileSync(file, placeResults(readOrTitle(file), text));
+  writeFileSync(file, placeResults(readDocument(file), text));
   for (const [name, chart] of charts) writeFileSync(path.join(folder, 'images', name), chart);
   return file;
 };

@@ -1,4 +1,4 @@
-import { type OpenSpan, probesIn, violationOfProbes } from '@spool/oracle/breaker.js';
+import { type OpenSpan, probesIn, violationOfProbes } from '@spool/oracle/timing.js';
 import { ApiReader, RecordingClient } from './clients.js';
 import { emptyRequest, type Item } from './history.js';
 import type { Installation } from './installation.js';

@@ -344,7 +344,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a restart at an earlier time jumps the line',
-    layers: wrongEngine('schedule.js', 'Math.max(requestedAtMs ?? nowMs, nowMs)', 'requestedAtMs ?? nowMs'),
+    layers: wrongEngine('ordering.js', 'Math.max(requestedAtMs ?? nowMs, nowMs)', 'requestedAtMs ?? nowMs'),
     reason: /^order: /,
     trouble: 'none',
   },

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { violationOfRate } from '@spool/oracle/limit.js';
+import { violationOfRate } from '@spool/oracle/timing.js';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { ApiReader, RecordingClient } from './clients.js';
 import { emptyRequest, type Item } from './history.js';

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { type IntervalSchedule, violationsOfSchedule } from '@spool/oracle/schedule.js';
+import { type IntervalSchedule, violationsOfSchedule } from '@spool/oracle/timing.js';
 import { ApiReader } from './clients.js';
 import type { Installation } from './installation.js';
 import type { Finding } from './stage.js';

@@ -28,12 +28,12 @@ const rules = [
     rule: 'the order of ids',
     pattern:
       /\.length - [\w.]+\.length \|\||return [\w.]+\.length - [\w.]+\.length;\s+if|(?:BigInt|Number)\([\w.]*[iI]d\) (?:[<>]=?|-) (?:BigInt|Number)\(/,
-    files: ['libs/contracts/src/scalars.ts', 'libs/thread-engine/src/schedule.ts'],
+    files: ['libs/contracts/src/scalars.ts', 'libs/thread-engine/src/ordering.ts'],
   },
   {
     rule: 'the phase of a task',
     pattern: /attempt \S+ [01] \? '(?:backoff' : ')?(?:scheduled|not_due)'/,
-    files: ['libs/thread-engine/src/schedule.ts'],
+    files: ['libs/thread-engine/src/ordering.ts'],
   },
   {
     rule: 'the key of a lease',

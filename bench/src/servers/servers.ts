@@ -45,7 +45,7 @@ const findRedis = (): string | null => {
   return status === 0 ? (/v=(\S+)/.exec(stdout)?.[1] ?? null) : null;
 };
 
-/** Starts an empty Redis, as shipped or with an fsync before each answer. */
+/** Starts an empty Redis, as shipped or with an fsync before each response. */
 const startRedis = async (directory: string, isDurable: boolean) => {
   const port = await findFreePort();
   const durability = isDurable ? ['--appendonly', 'yes', '--appendfsync', 'always'] : [];

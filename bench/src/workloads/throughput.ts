@@ -1,11 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { startDatabaseTraffic } from '../database-traffic.js';
 import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
-import { startProcessorTime } from '../processor-time.js';
 import type { Endpoint } from '../sides/catalogue.js';
 import type { Side } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
+import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
 import { TaskGenerator, type BenchTask, type Outcome } from '../task.js';
 import {
   Drain,

@@ -41,7 +41,7 @@ export class Operations {
   /** Creates an operation over everything that matches the filter now. The service carries it out. */
   async create(operation: NewOperation, options?: CallOptions): Promise<Operation> {
     const response = await this.transport.call(routes.createOperation, { body: operation }, options);
-    if ('threads' in response) throw new Error('The server answered an operation with a preview.');
+    if ('threads' in response) throw new Error('Spool returned a preview instead of an operation.');
     return response;
   }
 
@@ -53,7 +53,7 @@ export class Operations {
   ): Promise<OperationPreview> {
     const body = { ...operation, dryRun: true };
     const response = await this.transport.call(routes.createOperation, { query, body }, options);
-    if (!('threads' in response)) throw new Error('The server answered a dry run with an operation.');
+    if (!('threads' in response)) throw new Error('Spool returned an operation instead of a preview.');
     return response;
   }
 

@@ -147,7 +147,7 @@ export const problemFrom = (response: Response, text: string): SpoolProblem => {
     code: 'unexpected_answer',
     status: response.status,
     title: response.statusText,
-    detail: `The server answered ${response.status} without a problem document.`,
+    detail: `The server responded with ${response.status} without a problem document.`,
     requestId: response.headers.get('x-request-id'),
     errors: [],
     retryAfterMs,

@@ -35,15 +35,15 @@ interface DelayGrowth {
 
 /**
  * The delay after a number of failures in a row (from 1), in milliseconds: exponential, capped, and with `random` (0 to
- * 1) scaled to between half and all of it. A `Retry-After` of the server (`askedMs`) is added.
+ * 1) scaled to between half and all of it. A `Retry-After` of the server (`retryAfterMs`) is added.
  */
 export const jitteredDelayMs = (
   failures: number,
   { initialMs, maxMs }: DelayGrowth,
-  { random, askedMs = null }: { readonly random: number; readonly askedMs?: number | null },
+  { random, retryAfterMs = null }: { readonly random: number; readonly retryAfterMs?: number | null },
 ): number => {
   const fullMs = Math.min(maxMs, initialMs * 2 ** (failures - 1));
-  return Math.round((askedMs ?? 0) + (fullMs * (1 + random)) / 2);
+  return Math.round((retryAfterMs ?? 0) + (fullMs * (1 + random)) / 2);
 };
 
 /** Waits for the delay, or until the signal fires. */
@@ -132,7 +132,7 @@ export const retryPolicyOf = (options: RetryOptions | false | undefined): RetryP
     const maxRetries = retries ?? (isEnqueue(call.route) ? Number.POSITIVE_INFINITY : 4);
     const isSafe = isIdempotent(call) || (isEnqueue(call.route) && hadNoEffect(error));
     if (failures > maxRetries || !isTransient(error) || !isSafe) return null;
-    const askedMs = error instanceof SpoolProblem ? error.retryAfterMs : null;
-    return jitteredDelayMs(failures, growth, { random: Math.random(), askedMs });
+    const retryAfterMs = error instanceof SpoolProblem ? error.retryAfterMs : null;
+    return jitteredDelayMs(failures, growth, { random: Math.random(), retryAfterMs });
   };
 };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { z } from 'zod';
 import { defineJobs, JobValidationError, Worker, type Handlers } from '../src/index.js';
-import { MemorySpool } from '../src/testing/index.js';
+import { MemorySpool } from '../src/testing/memory-spool.js';
 
 jest.setTimeout(120_000);
 

@@ -32,7 +32,7 @@ const refuse = (status: number, code = 'unavailable', headers: Record<string, st
 const succeed = json(200, { items: [], nextCursor: null, results: [] });
 
 /** Responds with each reply in turn, and then always with the last one. */
-const answerInTurn = (...replies: [Reply, ...Reply[]]): void => {
+const respondInTurn = (...replies: [Reply, ...Reply[]]): void => {
   let asked = 0;
   server.respondWith((response, request) => {
     const reply = replies[asked] ?? replies.at(-1);
@@ -77,7 +77,7 @@ const notIdempotent: Record<string, () => Promise<unknown>> = {
 
 describe('An idempotent call', () => {
   it.each(Object.entries(idempotent))('(%s) is retried after a lost connection', async (_, call) => {
-    answerInTurn(hangUp, succeed);
+    respondInTurn(hangUp, succeed);
     await call();
     expect(server.requests).toHaveLength(2);
     expect(server.requests[1]).toMatchObject({
@@ -87,32 +87,32 @@ describe('An idempotent call', () => {
   });
 
   it('is retried after an incomplete response', async () => {
-    answerInTurn(hangUpHalfway, succeed);
+    respondInTurn(hangUpHalfway, succeed);
     await client.queues.list();
     expect(server.requests).toHaveLength(2);
   });
 
   it.each([408, 429, 502, 503, 504])('is retried after a %p', async (status) => {
-    answerInTurn(refuse(status), refuse(status), succeed);
+    respondInTurn(refuse(status), refuse(status), succeed);
     await client.queues.list();
     expect(server.requests).toHaveLength(3);
   });
 
   it.each([400, 401, 403, 404, 409, 500])('is not retried after a %p', async (status) => {
-    answerInTurn(refuse(status), succeed);
+    respondInTurn(refuse(status), succeed);
     await expect(client.queues.list()).rejects.toBeInstanceOf(SpoolProblem);
     expect(server.requests).toHaveLength(1);
   });
 
   it('waits as long as Retry-After asks', async () => {
-    answerInTurn(refuse(503, 'unavailable', { 'retry-after': '1' }), succeed);
+    respondInTurn(refuse(503, 'unavailable', { 'retry-after': '1' }), succeed);
     const startedMs = performance.now();
     await client.queues.list();
     expect(performance.now() - startedMs).toBeGreaterThanOrEqual(999);
   });
 
   it('does not wait beyond its timeout', async () => {
-    answerInTurn(refuse(503, 'unavailable', { 'retry-after': '60' }), succeed);
+    respondInTurn(refuse(503, 'unavailable', { 'retry-after': '60' }), succeed);
     await expect(client.queues.list({}, { timeoutMs: 5_000 })).rejects.toMatchObject({
       code: 'unavailable',
       retryAfterMs: 60_000,
@@ -121,21 +121,21 @@ describe('An idempotent call', () => {
   });
 
   it('fails with the last error after its retries', async () => {
-    answerInTurn(hangUp);
+    respondInTurn(hangUp);
     const limited = new SpoolClient({ url: server.url, retry: { ...quick, retries: 2 } });
     await expect(limited.queues.list()).rejects.toBeInstanceOf(SpoolConnectionError);
     expect(server.requests).toHaveLength(3);
   });
 
   it('ends at its timeout, retries included', async () => {
-    answerInTurn(hangUp, () => undefined);
+    respondInTurn(hangUp, () => undefined);
     await expect(client.queues.list({}, { timeoutMs: 2_000 })).rejects.toBeInstanceOf(SpoolTimeoutError);
     expect(server.requests).toHaveLength(2);
   });
 
   it('ends with the signal’s reason while it waits for a retry', async () => {
     const controller = new AbortController();
-    answerInTurn((response) => {
+    respondInTurn((response) => {
       response.on('close', () => controller.abort(new Error('The program ends.')));
       response.destroy();
     });
@@ -145,7 +145,7 @@ describe('An idempotent call', () => {
   });
 
   it('is sent once when retries are off', async () => {
-    answerInTurn(hangUp, succeed);
+    respondInTurn(hangUp, succeed);
     const withoutRetries = new SpoolClient({ url: server.url, retry: false });
     await expect(withoutRetries.queues.list()).rejects.toBeInstanceOf(SpoolConnectionError);
     expect(server.requests).toHaveLength(1);
@@ -154,7 +154,7 @@ describe('An idempotent call', () => {
 
 describe('A call that is not idempotent', () => {
   it.each(Object.entries(notIdempotent))('(%s) is sent once', async (_, call) => {
-    answerInTurn(hangUp, succeed);
+    respondInTurn(hangUp, succeed);
     await expect(call()).rejects.toBeInstanceOf(SpoolConnectionError);
     expect(server.requests).toHaveLength(1);
   });
@@ -162,7 +162,7 @@ describe('A call that is not idempotent', () => {
 
 describe('An enqueue', () => {
   it('gets one generated key for all its attempts, on request and where it needs one', async () => {
-    answerInTurn(hangUp, refuse(503), succeed);
+    respondInTurn(hangUp, refuse(503), succeed);
     const { tasks } = client.child({ retry: { ...quick, idempotencyKeys: true } });
     await tasks.enqueue('orders', { payload: 1 });
     await tasks.enqueue('orders', { payload: 1 });
@@ -176,7 +176,7 @@ describe('An enqueue', () => {
   it('is retried for as long as its timeout allows, also without a key while no connection is made', async () => {
     const gone = await startRecordingServer();
     await gone.stop();
-    answerInTurn(succeed);
+    respondInTurn(succeed);
     let attempts = 0;
     const returning = client.child({
       fetch: (address, init) => fetch((attempts += 1) <= 8 ? gone.url : address, init),
@@ -218,6 +218,6 @@ describe('A jittered delay', () => {
   });
 
   it('is added to the delay that the server asked for', () => {
-    expect(jitteredDelayMs(1, growth, { random: 0, askedMs: 2_000 })).toBe(2_050);
+    expect(jitteredDelayMs(1, growth, { random: 0, retryAfterMs: 2_000 })).toBe(2_050);
   });
 });

@@ -13,8 +13,7 @@ import {
   timestampOut,
 } from './scalars.js';
 import { cause, taskIds, taskSummary } from './task.js';
-import { resolution } from './thread-hold.js';
-import { threadSummary } from './thread.js';
+import { resolution, threadSummary } from './thread.js';
 
 /** A task that may not be dequeued yet, with the nearest reason. */
 export const laterTask = z.object({

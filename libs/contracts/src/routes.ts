@@ -2,20 +2,16 @@ import { apiKeyRoutes } from './api-key.js';
 import { auditRoutes } from './audit.js';
 import { deadTaskRoutes } from './dead-task.js';
 import { forecastRoutes } from './forecast.js';
-import { healthProblemRoutes } from './health-problem.js';
 import { leaseRoutes } from './lease.js';
-import { monitoringRoutes } from './monitoring.js';
+import { healthProblemRoutes, monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
 import { queueRoutes } from './queue.js';
-import { savedViewRoutes } from './saved-view.js';
 import { scheduleRoutes } from './schedule.js';
-import { searchRoutes } from './search.js';
+import { savedViewRoutes, searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
-import { taskLogRoutes } from './task-log.js';
-import { taskRoutes } from './task.js';
-import { threadHoldRoutes } from './thread-hold.js';
-import { threadRoutes } from './thread.js';
+import { taskLogRoutes, taskRoutes } from './task.js';
+import { threadHoldRoutes, threadRoutes } from './thread.js';
 
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */
 export const routes = {

@@ -6,6 +6,7 @@ import {
   dedupKey,
   delayMs,
   jsonText,
+  leaseToken,
   limitKey,
   limits,
   pageOf,
@@ -18,9 +19,9 @@ import {
   taskId,
   taskType,
   threadId,
+  timeRange,
   timestampIn,
   timestampOut,
-  timeRange,
   traceparent,
   wholeNumber,
   wholeNumberText,
@@ -418,5 +419,55 @@ export const taskRoutes = {
     query: noMembers,
     body: taskIds,
     responses: { 200: resultsOf(deleteResult) },
+  }),
+};
+
+/** The severity of a line in a task's log. */
+export const logLevel = z.enum(['debug', 'info', 'warn', 'error']);
+export type LogLevel = z.infer<typeof logLevel>;
+
+/** A line that a worker adds to the log of its task. */
+export const newLogLine = z.strictObject({
+  message: z.string().meta({ description: `Truncated to ${limits.logLineBytes} bytes, never refused.` }),
+  level: logLevel.default('info'),
+});
+export type NewLogLine = z.output<typeof newLogLine>;
+
+/** Lines for the log of a leased task (R12). */
+export const newLogLines = z.strictObject({
+  leaseToken,
+  lines: z.array(newLogLine).min(1).max(limits.logLinesPerCall),
+});
+export type NewLogLines = z.output<typeof newLogLines>;
+
+/** A line of a task's log; `at` is the time of its arrival. */
+export const logLine = z.object({ at: timestampOut, attempt: z.int(), level: logLevel, message: z.string() });
+export type LogLine = z.infer<typeof logLine>;
+
+/** The latest lines of all attempts of a task, oldest first. */
+export const taskLog = z.object({
+  lines: z.array(logLine),
+  dropped: z.int().meta({ description: 'The number of earlier lines that are no longer kept.' }),
+});
+export type TaskLog = z.infer<typeof taskLog>;
+
+/** The routes of the logs of tasks. */
+export const taskLogRoutes = {
+  appendTaskLog: route('POST', '/v1/tasks/:id/logs', {
+    permission: ['work'],
+    action: 'task.log',
+    summary: 'Add lines to the log of a leased task',
+    params: taskParams,
+    query: noMembers,
+    body: newLogLines,
+    bodyBytes: limits.itemBodyBytes,
+    responses: { 204: null },
+  }),
+  getTaskLog: route('GET', '/v1/tasks/:id/logs', {
+    permission: ['read'],
+    summary: 'The log of a task in any state',
+    params: taskParams,
+    query: noMembers,
+    responses: { 200: taskLog },
   }),
 };

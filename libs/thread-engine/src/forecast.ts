@@ -1,16 +1,16 @@
 import {
   compareMembers,
   compareTaskIds,
-  type Member,
   scheduleRestart,
   scheduleRetryInFront,
-} from './schedule.js';
+  type Member,
+} from './ordering.js';
 import {
   compareReferences,
   decideThread,
-  type MemberReference,
   referTo,
   referToChanged,
+  type MemberReference,
   type ThreadChange,
 } from './thread.js';
 

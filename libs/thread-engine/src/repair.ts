@@ -1,5 +1,5 @@
 import { decideRelease } from './lease.js';
-import type { Member } from './schedule.js';
+import type { Member } from './ordering.js';
 import { decideThread, type ThreadChange } from './thread.js';
 
 /** The kinds of inconsistency that a repair corrects: each is a change from outside, or a fault. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Member } from './schedule.js';
+import type { Member } from './ordering.js';
 import {
   decideThread,
   eligibleAtMsAfter,

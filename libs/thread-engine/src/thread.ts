@@ -1,4 +1,4 @@
-import { compareMembers, decideEligibleAtMs, type Member, type Ordering } from './schedule.js';
+import { compareMembers, decideEligibleAtMs, type Member, type Ordering } from './ordering.js';
 
 /**
  * The part of a thread that a decision depends on. Its size is fixed, so a thread of a million members costs the

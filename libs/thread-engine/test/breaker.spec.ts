@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { allowedStates, type Ending, violationOfProbes } from '@spool/oracle/breaker.js';
+import { allowedStates, type Ending, violationOfProbes } from '@spool/oracle/timing.js';
 import * as fc from 'fast-check';
 import {
   type Breaker,

@@ -1,16 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import { violationOfRate } from '@spool/oracle/limit.js';
+import { violationOfRate } from '@spool/oracle/timing.js';
 import * as fc from 'fast-check';
 import {
   admitByKey,
   allowanceOf,
+  rateFreeAtMs,
+  takeTokens,
   type Bucket,
   type Limit,
   type Rate,
-  rateFreeAtMs,
-  takeTokens,
 } from '../src/limit.js';
-import { comparePositions, inheritedPriority, rankOf, splitRank } from '../src/schedule.js';
+import { comparePositions, inheritedPriority, rankOf, splitRank } from '../src/ordering.js';
 
 const rate: Rate = { tasks: 10, perMs: 1_000, burst: 4 };
 const empty: Bucket = { missingTokens: 4, atMs: 5_000 };

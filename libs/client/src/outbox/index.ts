@@ -6,6 +6,5 @@ export {
   type Dialect,
   type OutboxDriver,
 } from './drivers.js';
-export { Outbox, type OutboxOptions } from './outbox.js';
-export type { OutboxRelay, RelayOptions } from './relay.js';
+export { Outbox, type OutboxOptions, type OutboxRelay, type RelayOptions } from './outbox.js';
 export type { OutboxStatus, RefusedTask } from './table.js';

@@ -37,7 +37,7 @@ const limitsOf = ({ queue, fields: { limitKey = null } }: TaskRecord): Map<strin
   return limitKey === null ? all : all.set(limitKey, perKey);
 };
 
-/** The tasks that a dequeue may take, in their order (R2, R14, R20, L1 to L3). Each counts once it is leased. */
+/** The tasks that a dequeue may claim, in their order (R2, R14, R20, L1 to L3). Each counts once it is leased. */
 export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRecord, void, undefined> {
   if (queue.pause !== null) return;
   const tasks = store.list(queue);
@@ -91,17 +91,17 @@ const dequeue = async (
   request: DequeueRequest,
   signal: AbortSignal | null,
 ) => {
-  const taken: LeasedTask[] = [];
-  const take = (): boolean => {
+  const claimed: LeasedTask[] = [];
+  const claimReady = (): boolean => {
     for (const task of readyTasks(store, queue)) {
       if (request.types?.includes(task.fields.type ?? null) !== false)
-        taken.push(claim(store, task, request));
-      if (taken.length === request.max) break;
+        claimed.push(claim(store, task, request));
+      if (claimed.length === request.max) break;
     }
-    return taken.length > 0;
+    return claimed.length > 0;
   };
-  await store.until(take, request.waitMs, signal);
-  return taken;
+  await store.until(claimReady, request.waitMs, signal);
+  return claimed;
 };
 
 interface Held {

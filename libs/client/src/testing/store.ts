@@ -139,7 +139,7 @@ export class Store {
     );
   }
 
-  /** Applies the arrival, return or leaving of a task. Returns the other member that it makes eligible. */
+  /** Applies the arrival, return or departure of a task. Returns the other member that it makes eligible. */
   move(task: TaskRecord, change: ThreadChange, hold?: ThreadHold | null): { promoted?: string } {
     const { thread } = task;
     const promoted = thread === null ? task : this.#plan(thread, { task, change }, hold);

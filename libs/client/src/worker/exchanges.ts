@@ -4,7 +4,41 @@ import { jitteredDelayMs } from '../retry.js';
 import type { BodyOf } from '../transport.js';
 import { HeldTask, leaseEndAfterWaitMs, type HeldTasks, type Leases } from './leases.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
-import type { Startup } from './startup.js';
+
+/** A wrong name, key or address: repeating the request does not help. */
+const permanentStatuses: ReadonlySet<number> = new Set([400, 401, 403, 404, 405]);
+
+/** The start of a worker. It lasts until Spool accepts the first dequeue, which does not wait for tasks. */
+export class Startup {
+  #settle: { resolve(): void; reject(error: Error): void } | null = null;
+  readonly ended = new Promise<void>((resolve, reject) => (this.#settle = { resolve, reject }));
+
+  constructor(
+    private readonly waitForQueue: boolean,
+    private readonly onFailure: () => void,
+  ) {}
+
+  get isPending(): boolean {
+    return this.#settle !== null;
+  }
+
+  /** Resolves {@link ended}. Later refusals are reported and retried, so a worker survives the repair of a key. */
+  end(): void {
+    this.#settle?.resolve();
+    this.#settle = null;
+  }
+
+  /** Rejects {@link ended} if the error is permanent; returns whether it did. */
+  failsWith(error: unknown): boolean {
+    if (this.#settle === null || !(error instanceof SpoolProblem) || !permanentStatuses.has(error.status))
+      return false;
+    if (this.waitForQueue && error.code === 'queue_not_found') return false;
+    this.#settle.reject(error);
+    this.#settle = null;
+    this.onFailure();
+    return true;
+  }
+}
 
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
 export class Backoff {
@@ -23,9 +57,9 @@ export class Backoff {
   recordFailure(error: unknown): void {
     if (this.#timer !== null) return;
     this.#failures += 1;
-    const askedMs = error instanceof SpoolProblem ? error.retryAfterMs : null;
+    const retryAfterMs = error instanceof SpoolProblem ? error.retryAfterMs : null;
     const growth = { initialMs: 100, maxMs: 5_000 };
-    const delayMs = jitteredDelayMs(this.#failures, growth, { random: Math.random(), askedMs });
+    const delayMs = jitteredDelayMs(this.#failures, growth, { random: Math.random(), retryAfterMs });
     this.#timer = setTimeout(() => {
       this.#timer = null;
       this.onEnd();
@@ -69,7 +103,7 @@ export interface WorkerState {
  * The next request: `settle` sends the first `count` results and dequeues up to `max` tasks in the same round trip,
  * `poll` waits for tasks, `none` waits for the requests in flight.
  */
-export type NextRequest =
+type NextRequest =
   | { readonly kind: 'settle'; readonly count: number; readonly max: number }
   | { readonly kind: 'poll'; readonly max: number }
   | { readonly kind: 'none' };
@@ -328,5 +362,56 @@ export class Exchanges {
   #recordFailure(error: unknown, during: 'taking' | 'settling'): void {
     this.parts.backoff.recordFailure(error);
     this.parts.events.reportError(error, during);
+  }
+}
+
+/**
+ * Dequeues the types that have a concurrency of their own. Each has its own poll for its free slots, so the worker holds
+ * no backlog of such a type in front of the others. A worker with `*` cannot leave a type out, and has no such polls.
+ */
+export class LimitedTypes {
+  readonly #polls: { readonly type: string; readonly concurrency: number; readonly exchanges: Exchanges }[];
+
+  constructor(private readonly parts: ExchangeParts) {
+    const { settings } = parts;
+    this.#polls = (settings.types === null ? [] : [...settings.concurrencyByType]).map(
+      ([type, concurrency]) => ({
+        type,
+        concurrency: Math.min(concurrency, settings.concurrency),
+        exchanges: new Exchanges({ ...parts, settings: { ...settings, types: [type] } }),
+      }),
+    );
+  }
+
+  /** The number of tasks of these types that run or wait. */
+  get held(): number {
+    return this.#polls.reduce((sum, { type }) => sum + this.#heldOf(type), 0);
+  }
+
+  get isPolling(): boolean {
+    return this.#polls.some(({ exchanges }) => exchanges.isPolling);
+  }
+
+  /** Whether the last dequeue of each type returned no task. */
+  get isQueueEmpty(): boolean {
+    return this.#polls.every(({ exchanges }) => exchanges.isQueueEmpty);
+  }
+
+  /** Starts a poll for each type that has free slots and none. */
+  poll(keepaliveTimeoutMs: number): void {
+    for (const { type, concurrency, exchanges } of this.#polls) {
+      const free = exchanges.isPolling ? 0 : concurrency - this.#heldOf(type);
+      if (free > 0) void exchanges.poll(Math.min(free, limits.dequeueTasks), keepaliveTimeoutMs);
+    }
+  }
+
+  /** Aborts the polls. */
+  end(): void {
+    for (const { exchanges } of this.#polls) exchanges.end();
+  }
+
+  #heldOf(type: string): number {
+    const { held } = this.parts;
+    return [...held.in('waiting'), ...held.in('running')].filter(({ task }) => task.type === type).length;
   }
 }

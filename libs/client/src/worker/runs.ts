@@ -1,4 +1,4 @@
-import { jsonText, limits, type LeasedTask } from '@spool/contracts';
+import { jsonText, limits, type LeasedTask, type LogLevel, type NewLogLine } from '@spool/contracts';
 import { assertSerializable } from '../json.js';
 import { silentLogger, type Logger } from '../logger.js';
 import {
@@ -14,7 +14,59 @@ import {
 } from './errors.js';
 import type { HeldTask, HeldTasks, Settlement } from './leases.js';
 import { taskLogger, type WorkerEmitter, type WorkerSettings, type WorkerTask } from './options.js';
-import { RunLog } from './run-log.js';
+
+const gatherMs = 500;
+/** The settlement of a task waits for its last lines, but not for long. */
+const sendTimeoutMs = 5_000;
+
+/** Sends the lines of one run to the log of its task, in order. Lines that cannot be sent are dropped. */
+class RunLog {
+  readonly #lines: NewLogLine[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #sending: Promise<void> | null = null;
+  #isClosed = false;
+
+  constructor(
+    private readonly held: HeldTask,
+    private readonly parts: { readonly settings: WorkerSettings; readonly events: WorkerEmitter },
+  ) {}
+
+  /** Adds a line. No more is held than Spool would keep. */
+  add(message: string, level: LogLevel = 'info'): void {
+    if (this.#isClosed) return;
+    this.#lines.push({ message: message.slice(0, limits.logLineBytes), level });
+    if (this.#lines.length > limits.logLines) this.#lines.shift();
+    this.#timer ??= setTimeout(() => this.#startSending(), gatherMs);
+  }
+
+  /** Takes no further lines. Returns the sending of the last ones, which never rejects; null where there is none. */
+  close(): Promise<void> | null {
+    this.#isClosed = true;
+    this.#startSending();
+    return this.#sending;
+  }
+
+  #startSending(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#lines.length > 0) this.#sending = this.#sendAfter(this.#sending);
+  }
+
+  async #sendAfter(earlier: Promise<void> | null): Promise<void> {
+    await earlier;
+    const { settings, events } = this.parts;
+    const { id, leaseToken } = this.held.task;
+    const unsent = this.#lines.splice(0);
+    try {
+      while (unsent.length > 0 && !this.held.isLost) {
+        const lines = unsent.splice(0, limits.logLinesPerCall);
+        await settings.client.tasks.log(id, { leaseToken, lines }, { timeoutMs: sendTimeoutMs });
+      }
+    } catch (error) {
+      events.reportError(error, 'logging');
+    }
+  }
+}
 
 /** The end of a handler's run; `abandoned` if its signal fired and it did not return in time. */
 export type RunEnding =
@@ -140,7 +192,7 @@ const weightOfLatestRun = 0.1;
 const endingNames = { complete: 'completed', fail: 'failed', release: 'released' } as const;
 
 /** The dependencies of {@link Runs}. */
-export interface RunParts {
+interface RunParts {
   readonly settings: WorkerSettings;
   readonly held: HeldTasks;
   readonly events: WorkerEmitter;

@@ -1,8 +1,15 @@
 import { SpoolProblem } from '../errors.js';
 import { WorkerStoppedError } from './errors.js';
-import { Backoff, Exchanges, nextRequest, prefetchCount, type ExchangeParts } from './exchanges.js';
+import {
+  Backoff,
+  Exchanges,
+  LimitedTypes,
+  nextRequest,
+  prefetchCount,
+  Startup,
+  type ExchangeParts,
+} from './exchanges.js';
 import { HeldTasks, Leases, type HeldTask } from './leases.js';
-import { LimitedTypes } from './limited-types.js';
 import {
   logEvents,
   WorkerEmitter,
@@ -13,7 +20,6 @@ import {
   type WorkerSettings,
 } from './options.js';
 import { abortGraceMs, release, Runs } from './runs.js';
-import { Startup } from './startup.js';
 
 /** How to stop a worker. */
 export interface StopOptions {

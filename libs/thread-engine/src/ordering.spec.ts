@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { compareMembers, compareTaskIds } from './schedule.js';
+import { compareMembers, compareTaskIds } from './ordering.js';
 
 describe('The order of members', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { violationsOfSchedule } from './schedule.js';
+import { violationsOfSchedule } from './timing.js';
 
 const schedule = { name: 'ticks', everyMs: 1_000, anchorMs: 250, createdAtMs: 5_000 };
 const tasksAt = (...times: number[]) =>

@@ -1,1 +1,0 @@
-export { MemorySpool, type DrainOptions, type MemorySpoolOptions } from './memory-spool.js';
