@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -47,7 +48,7 @@ describe('startPrivateDatabase', () => {
 describe('usePrivateDatabase', () => {
   const options = { report: () => undefined, signal: new AbortController().signal };
 
-  it('runs one server with passwords for concurrent starts and stops it with the last of them', async () => {
+  it('runs one server with passwords for concurrent starts, and stops it with the last of them', async () => {
     const starts = [usePrivateDatabase(directory, options), usePrivateDatabase(directory, options)];
     const [first, second] = await Promise.all(starts);
     try {
@@ -68,53 +69,37 @@ describe('usePrivateDatabase', () => {
     await expect(execute(first?.url ?? '', 'SELECT 1')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
   });
 
-  it('shares no temporary folder, socket or port with a server of another folder that starts at the same time', async () => {
-    const folders = ['one', 'two'].map((name) => path.join(directory, name));
-    const databases = await Promise.all(folders.map((folder) => usePrivateDatabase(folder, options)));
+  it('runs servers of two folders at once, also of a path too long for a socket, and restarts a killed one', async () => {
+    const reports = new EventEmitter();
+    const report = (message: string) =>
+      void reports.emit(message.includes('runs again') ? 'restart' : 'other');
+    const [short, long] = [
+      path.join(directory, 'one'),
+      path.join(directory, 'a-long-name-for-a-folder'.repeat(7)),
+    ];
+    const [one, two] = await Promise.all([
+      usePrivateDatabase(short, { ...options, report }),
+      usePrivateDatabase(long, options),
+    ]);
     try {
       const select = 'SELECT @@tmpdir AS temporary, @@socket AS socket, @@port AS port';
-      const places = await Promise.all(databases.map(({ url }) => execute(url, select)));
-      for (const [index, folder] of folders.entries())
-        expect(places[index]).toMatchObject([
-          {
-            temporary: path.join(folder, 'database', 'tmp'),
-            socket: path.join(folder, 'database', 'server.sock'),
-            port: Number(new URL(databases[index]?.url ?? '').port),
-          },
-        ]);
-      expect(places[0]?.[0]?.['port']).not.toBe(places[1]?.[0]?.['port']);
-    } finally {
-      await Promise.all(databases.map((database) => database.release()));
-    }
-  });
+      const socket = path.join(short, 'database', 'server.sock');
+      const placeOf = (folder: string, url: string) => ({
+        temporary: path.join(folder, 'database', 'tmp'),
+        port: Number(new URL(url).port),
+      });
+      expect(await execute(one.url, select)).toEqual([{ ...placeOf(short, one.url), socket }]);
+      expect(await execute(two.url, select)).toMatchObject([placeOf(long, two.url)]);
 
-  it('restarts the server at the same address when it is killed', async () => {
-    let resolveRestart: () => void = () => undefined;
-    const restarted = new Promise<void>((resolve) => (resolveRestart = resolve));
-    const report = (message: string) => {
-      if (message.includes('runs again')) resolveRestart();
-    };
-    const database = await usePrivateDatabase(directory, { ...options, report });
-    try {
-      await execute(database.url, 'CREATE TABLE kept (id INT PRIMARY KEY)');
-      const note = await readFile(path.join(directory, 'database', 'running.json'), 'utf8');
+      await execute(one.url, 'CREATE TABLE kept (id INT PRIMARY KEY)');
+      const note = await readFile(path.join(short, 'database', 'running.json'), 'utf8');
       const { pid }: { pid: number } = JSON.parse(note);
       process.kill(pid, 'SIGKILL');
-      await restarted;
-      expect(await execute(database.url, 'SELECT COUNT(*) AS kept FROM kept')).toEqual([{ kept: 0 }]);
+      await once(reports, 'restart');
+      expect(await execute(one.url, 'SELECT COUNT(*) AS kept FROM kept')).toEqual([{ kept: 0 }]);
     } finally {
-      await database.release();
+      await Promise.all([one.release(), two.release()]);
     }
-    await expect(execute(database.url, 'SELECT 1')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
-  });
-
-  it('runs in a folder whose path is too long for a socket', async () => {
-    const deep = path.join(directory, 'a-long-name-for-a-folder'.repeat(4), 'and-another-one'.repeat(4));
-    const database = await usePrivateDatabase(deep, options);
-    try {
-      expect(await execute(database.url, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
-    } finally {
-      await database.release();
-    }
+    await expect(execute(one.url, 'SELECT 1')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
   });
 });

@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';
 import type { SpoolApplication } from '../../src/create-application.js';
 import { ExpireLeases } from '../../src/jobs/expire-leases.js';
+import { RunSchedules } from '../../src/jobs/run-schedules.js';
 import { expectConsistent } from '../support/consistency.js';
 import { holdOpen } from '../support/database-faults.js';
 import {
@@ -12,9 +13,11 @@ import {
   type Scene,
   type Via,
 } from '../support/interruptions.js';
+import { workOff } from '../support/operation-calls.js';
 import { type FaultyReplica, startFaultyReplica, stopJobs } from '../support/replicas.js';
+import { makeDue, ScheduleCalls } from '../support/schedule-calls.js';
 import { freshName, startSpool, type TestSpool } from '../support/spool.js';
-import { idsOf, TaskCalls } from '../support/task-calls.js';
+import { idsOf, leasesOf, TaskCalls } from '../support/task-calls.js';
 
 let spool: TestSpool;
 let faulty: FaultyReplica;
@@ -39,7 +42,9 @@ afterAll(async () => {
   await spool.close();
 });
 
-const never = Number.POSITIVE_INFINITY;
+afterEach(() => expectConsistent(spool));
+
+const noCut: Cut = { atStatement: Number.POSITIVE_INFINITY, side: 'after', keepsRefusing: false };
 
 /** The results of an operation without a cut, and of its repetition. */
 interface Course {
@@ -51,9 +56,6 @@ interface Course {
   readonly afterAgain: readonly string[];
 }
 
-const buildStage = (operation: Operation): Promise<InterruptionStage> =>
-  InterruptionStage.build(spool.database, new TaskCalls(spool.call), operation, freshName('queue'));
-
 const undisturbedCourse = async (operation: Operation, stage: InterruptionStage): Promise<Course> => {
   const [first, scene] = await stage.set(2);
   if (first === undefined || scene === undefined) throw new Error('There is no scene.');
@@ -61,7 +63,7 @@ const undisturbedCourse = async (operation: Operation, stage: InterruptionStage)
   await operation.act(cuttable, first);
   await stage.begin(scene);
   const before = await stage.pictureOf(scene);
-  const { statements } = faulty.proxy.arm({ atStatement: never, side: 'after', keepsRefusing: false });
+  const { statements } = faulty.proxy.arm(noCut);
   const report = await operation.act(cuttable, scene);
   await faulty.proxy.heal();
   const after = await stage.pictureOf(scene);
@@ -72,68 +74,106 @@ const undisturbedCourse = async (operation: Operation, stage: InterruptionStage)
   return { statements, before, report, after, repeatedReport, afterAgain: await stage.pictureOf(scene) };
 };
 
-const actUnderFault = async (operation: Operation, scene: Scene, cut: Cut) => {
-  const armed = faulty.proxy.arm(cut);
-  const report = await operation.act(cuttable, scene).catch((error: unknown) => `refused: ${String(error)}`);
-  expect([armed.happened, report]).toEqual([true, expect.anything()]);
-  await faulty.proxy.heal();
-  return { report, statement: armed.statements.at(-1) };
+/** Cuts the operation in a scene of its own for each cut, and passes on what the caller got. */
+const cutEverywhere = async (
+  operation: Operation,
+  stage: InterruptionStage,
+  cuts: readonly Cut[],
+  check: (scene: Scene, report: string, statement: string) => Promise<void>,
+): Promise<void> => {
+  for (const [index, scene] of (await stage.set(cuts.length)).entries()) {
+    await stage.begin(scene);
+    const armed = faulty.proxy.arm(cuts[index] ?? noCut);
+    const report = await operation
+      .act(cuttable, scene)
+      .catch((error: unknown) => `refused: ${String(error)}`);
+    expect([armed.happened, report]).toEqual([true, expect.anything()]);
+    await faulty.proxy.heal();
+    await check(scene, report, armed.statements.at(-1) ?? '');
+  }
+  await expectConsistent(spool);
+  expect(await stage.drain(healthy.expire)).toEqual([]);
 };
 
-const cutsOf = ({ statements }: Course, keepsRefusing: boolean): Cut[] =>
+const cutsOf = (statements: readonly string[], keepsRefusing: boolean): Cut[] =>
   statements.map((_, index) => ({ atStatement: index + 1, side: 'after', keepsRefusing }));
 
-describe('A connection that is cut after any statement', () => {
-  it.each(operations)(
-    'T50: $name happens once, and the caller gets that response, when the connection works again',
-    async (operation) => {
-      const stage = await buildStage(operation);
-      const course = await undisturbedCourse(operation, stage);
-      const beforeCommit: Cut = {
-        atStatement: course.statements.length,
-        side: 'before',
-        keepsRefusing: false,
-      };
-      const cuts = [...cutsOf(course, false), beforeCommit];
-      const scenes = await stage.set(cuts.length);
-      for (const [index, cut] of cuts.entries()) {
-        const scene = scenes[index];
-        if (scene === undefined) throw new Error('There is no scene.');
-        await stage.begin(scene);
-        const { report, statement } = await actUnderFault(operation, scene, cut);
-        const place = `${cut.side} ${statement}`;
-        expect([place, report, ...(await stage.pictureOf(scene))]).toEqual([
-          place,
-          course.report,
-          ...course.after,
-        ]);
-      }
-      await expectConsistent(spool);
-      expect(await stage.drain(healthy.expire)).toEqual([]);
-      await expectConsistent(spool);
-    },
-  );
+describe.each(operations)('T50: $name, whose connection is cut after any statement,', (operation) => {
+  let stage: InterruptionStage;
+  let course: Course;
 
-  it.each(operations)('T50: $name is atomic when the database stays unreachable', async (operation) => {
-    const stage = await buildStage(operation);
-    const course = await undisturbedCourse(operation, stage);
-    const cuts = cutsOf(course, true);
-    const scenes = await stage.set(cuts.length);
-    for (const [index, cut] of cuts.entries()) {
-      const scene = scenes[index];
-      if (scene === undefined) throw new Error('There is no scene.');
-      await stage.begin(scene);
-      const { statement } = await actUnderFault(operation, scene, cut);
-      const happened = statement?.endsWith('COMMIT') === true;
-      const picture = await stage.pictureOf(scene);
-      expect([statement, ...picture]).toEqual([statement, ...(happened ? course.after : course.before)]);
-      if (happened && operation.takesMoreWhenRepeated === true) continue;
+  beforeAll(async () => {
+    stage = await InterruptionStage.build(
+      spool.database,
+      new TaskCalls(spool.call),
+      operation,
+      freshName('queue'),
+    );
+    course = await undisturbedCourse(operation, stage);
+  });
+
+  it('happens once, and the caller gets that response, when the connection works again', async () => {
+    const beforeCommit: Cut = { atStatement: course.statements.length, side: 'before', keepsRefusing: false };
+    await cutEverywhere(
+      operation,
+      stage,
+      [...cutsOf(course.statements, false), beforeCommit],
+      async (scene, report, statement) => {
+        expect([statement, report, await stage.pictureOf(scene)]).toEqual([
+          statement,
+          course.report,
+          course.after,
+        ]);
+      },
+    );
+  });
+
+  it('is atomic when the database stays unreachable', async () => {
+    await cutEverywhere(operation, stage, cutsOf(course.statements, true), async (scene, _, statement) => {
+      const happened = statement.endsWith('COMMIT');
+      expect([statement, await stage.pictureOf(scene)]).toEqual([
+        statement,
+        happened ? course.after : course.before,
+      ]);
+      if (happened && operation.takesMoreWhenRepeated === true) return;
       const report = await operation.act(healthy, scene);
       expect([statement, report]).toEqual([statement, happened ? course.repeatedReport : course.report]);
       expect(await stage.pictureOf(scene)).toEqual(happened ? course.afterAgain : course.after);
-    }
-    expect(await stage.drain(healthy.expire)).toEqual([]);
-    await expectConsistent(spool);
+    });
+  });
+});
+
+describe('A turn of schedules whose connection is cut after any statement', () => {
+  it.each([
+    ['works again', false],
+    ['stays away, and another replica continues', true],
+  ])('runs each time once when the database %s', async (_, keepsRefusing) => {
+    const calls = new TaskCalls(spool.call);
+    const schedules = new ScheduleCalls(spool.call);
+    /** Runs a schedule with two due times under a cut, and then on the healthy replica. */
+    const runUnder = async (cut: Cut) => {
+      const queue = await calls.makeQueue();
+      const name = await schedules.make({ queue, overlap: 'queue' });
+      await makeDue(spool, schedules, name, 1);
+      const armed = faulty.proxy.arm(cut);
+      await Promise.allSettled([faulty.application.app.get(RunSchedules).run()]);
+      await faulty.proxy.heal();
+      await spool.application.app.get(RunSchedules).run();
+      const runs = (await schedules.runs(name)).toReversed();
+      const taken = await Promise.all((await workOff(calls, queue)).map((id) => calls.task(id)));
+      const statement = armed.statements.at(-1);
+      expect([statement, taken.map(({ schedule }) => schedule?.dueAt)]).toEqual([
+        statement,
+        runs.map(({ dueAt }) => dueAt),
+      ]);
+      expect(runs.map(({ outcome }) => outcome)).toEqual(['enqueued', 'enqueued']);
+      await spool.call('DELETE', `/v1/schedules/${name}`);
+      return armed;
+    };
+    const { statements } = await runUnder(noCut);
+    expect(statements.length).toBeGreaterThan(2);
+    for (const cut of cutsOf(statements, keepsRefusing).slice(1))
+      expect((await runUnder(cut)).happened).toBe(true);
   });
 });
 
@@ -144,10 +184,7 @@ const selectBlocked = `
 describe('A connection that the database kills', () => {
   it('T50: while its statement waits for a lock: the work is done once, and the response says so', async () => {
     const calls = new TaskCalls(spool.call);
-    const queue = freshName('queue');
-    const threadId = freshName('thread');
-    await calls.putQueue(queue);
-    await calls.enqueueBatch(queue, [{ threadId }, { threadId }]);
+    const { queue, threadId } = await calls.makePair();
     const held = await calls.takeOne(queue);
     const outside = await holdOpen(spool, 'SELECT size FROM threads WHERE thread_id = ? FOR UPDATE', [
       threadId,
@@ -162,13 +199,12 @@ describe('A connection that the database kills', () => {
     expect(await completing).toEqual([expect.objectContaining({ id: held.id, status: 'ok' })]);
     expect((await calls.task(held.id)).state).toBe('COMPLETED');
     await calls.complete([await calls.takeOne(queue)]);
-    await expectConsistent(spool);
   });
 });
 
 describe('A call on a warm replica', () => {
   const packetsOf = async <Result>(act: () => Promise<Result>): Promise<[number, Result]> => {
-    const { statements } = faulty.proxy.arm({ atStatement: never, side: 'after', keepsRefusing: false });
+    const { statements } = faulty.proxy.arm(noCut);
     const result = await act();
     await faulty.proxy.heal();
     return [statements.length, result];
@@ -189,7 +225,7 @@ describe('A call on a warm replica', () => {
 
     const [enqueue, enqueued] = await packetsOf(() => calls.enqueueBatch(queue, [...batch, {}]));
     const [dequeue, taken] = await packetsOf(() => calls.dequeue(queue, wanted));
-    const complete = taken.map(({ id, leaseToken }) => ({ id, leaseToken }));
+    const complete = leasesOf(taken);
     const [exchange, { tasks }] = await packetsOf(() =>
       calls.exchange(queue, { complete, dequeue: { ...wanted, types } }),
     );

@@ -1,6 +1,8 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { execFile } from 'node:child_process';
+import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { type Config, readConfig } from '../../src/config/config.js';
@@ -9,16 +11,16 @@ import { databaseServerOf } from '../../src/database/data-source.js';
 import { ConnectionSilent } from '../../src/database/database-error.js';
 import { Database, UrgentDatabase } from '../../src/database/database.js';
 import { LivenessProbe } from '../../src/database/liveness.js';
-import {
-  type Certificate,
-  makeAuthority,
-  replaceCertificate,
-  signCertificate,
-} from '../support/certificates.js';
 import { runProgram } from '../support/replicas.js';
 import { adminPassword } from '../support/spool.js';
 
 type Environment = Readonly<Record<string, string>>;
+
+/** A certificate and its private key, as files. */
+interface Certificate {
+  readonly cert: string;
+  readonly key: string;
+}
 
 let directory: string;
 let authority: Certificate;
@@ -28,6 +30,30 @@ let database: DatabaseServer;
 let application: SpoolApplication;
 /** The strictest settings that are valid. */
 let strict: Environment;
+
+/** Creates the certificate of a host or a client that an authority signs, or of a new authority. */
+const makeCertificate = async (name: string, signer?: Certificate): Promise<Certificate> => {
+  const [cert, key] = [path.join(directory, `${name}.pem`), path.join(directory, `${name}.key`)];
+  const request = 'req -x509 -days 2 -nodes -newkey ec -pkeyopt ec_paramgen_curve:prime256v1'.split(' ');
+  const extensions = ['-addext', `subjectAltName=DNS:${name}`, '-addext', 'basicConstraints=CA:FALSE'];
+  const signed = signer === undefined ? [] : ['-CA', signer.cert, '-CAkey', signer.key, ...extensions];
+  await promisify(execFile)('openssl', [
+    ...request,
+    ...signed,
+    '-subj',
+    `/CN=${name}`,
+    '-keyout',
+    key,
+    '-out',
+    cert,
+  ]);
+  return { cert, key };
+};
+
+const replaceCertificate = async (old: Certificate, given: Certificate): Promise<void> => {
+  await copyFile(given.cert, old.cert);
+  await copyFile(given.key, old.key);
+};
 
 const urlFor = (user: string): string => {
   const url = new URL(database.url);
@@ -71,9 +97,9 @@ const run = async (...statements: string[]): Promise<void> => {
 
 beforeAll(async () => {
   directory = await mkdtemp(path.join(tmpdir(), 'spool-tls-'));
-  authority = await makeAuthority(directory, 'authority');
-  stranger = await makeAuthority(directory, 'stranger');
-  served = await signCertificate(directory, authority, 'localhost');
+  authority = await makeCertificate('authority');
+  stranger = await makeCertificate('stranger');
+  served = await makeCertificate('localhost', authority);
   database = await DatabaseServer.start(undefined, directory, [
     `--ssl-ca=${authority.cert}`,
     `--ssl-cert=${served.cert}`,
@@ -125,11 +151,13 @@ describe('A database that requires TLS', () => {
 });
 
 describe('The certificate of the database', () => {
-  it.each(['verify-ca', 'verify-identity'])('of another authority ends a start with %s', async (mode) => {
-    const environment = { SPOOL_DATABASE_TLS: mode, SPOOL_DATABASE_TLS_CA: stranger.cert };
+  it('of another authority ends a start and a program that verify it', async () => {
     const wrong = /SPOOL_DATABASE_TLS_CA must hold the authority/;
-    await expect(tryToServe(environment, cipherOf)).rejects.toThrow(wrong);
-    await expect(tryToServe({ SPOOL_DATABASE_TLS: mode }, cipherOf)).rejects.toThrow(wrong);
+    const environment = { ...strict, SPOOL_DATABASE_TLS_CA: stranger.cert };
+    for (const mode of ['verify-ca', 'verify-identity']) {
+      await expect(tryToServe({ ...environment, SPOOL_DATABASE_TLS: mode }, cipherOf)).rejects.toThrow(wrong);
+      await expect(tryToServe({ SPOOL_DATABASE_TLS: mode }, cipherOf)).rejects.toThrow(wrong);
+    }
     const { code, lines } = await runProgram('migrate', ['up'], urlFor('root'), environment);
     expect([code, lines.join('\n')]).toEqual([2, expect.stringMatching(wrong)]);
   });
@@ -139,9 +167,9 @@ describe('The certificate of the database', () => {
   });
 
   it('for another name ends a start that verifies the name', async () => {
-    const right = await signCertificate(directory, authority, 'right');
+    const right = await makeCertificate('right', authority);
     await replaceCertificate(right, served);
-    await replaceCertificate(served, await signCertificate(directory, authority, 'database.example'));
+    await replaceCertificate(served, await makeCertificate('database.example', authority));
     const reload = database.kind === 'mariadb' ? 'FLUSH SSL' : 'ALTER INSTANCE RELOAD TLS';
     await run(reload);
     try {
@@ -162,7 +190,7 @@ describe('The certificate of Spool', () => {
       `CREATE USER 'certified'@'127.0.0.1' IDENTIFIED BY '' REQUIRE X509`,
       `GRANT ALL PRIVILEGES ON spool.* TO 'certified'@'127.0.0.1'`,
     );
-    const own = await signCertificate(directory, authority, 'replica');
+    const own = await makeCertificate('replica', authority);
     const certified = {
       ...strict,
       DATABASE_URL: urlFor('certified'),

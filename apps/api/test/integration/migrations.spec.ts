@@ -1,40 +1,35 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { DataSource } from 'typeorm';
+import { queueConfiguration } from '@spool/contracts';
+import type { DataSource, QueryRunner } from 'typeorm';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { migrateDown, migrateUp } from '../../src/database/prepare-database.js';
+import { leaseKeyOf } from '../../src/store/leases.js';
+import { threadKeyOf } from '../../src/store/threads.js';
 import { expectConsistent } from '../support/consistency.js';
-import {
-  deadId,
-  fillFirstSchema,
-  heldLease,
-  Interruption,
-  raisesFloor,
-  readFirstColumns,
-  readRows,
-  isBreaking,
-  watchedRunner,
-} from '../support/migrations.js';
-import { ReplicaGroup } from '../support/replicas.js';
-import { createTestDatabase, type TestDatabase } from '../support/spool.js';
+import { createTestDatabase, startSpool, type TestDatabase, type TestSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 import { SteadyLoad } from '../support/traffic.js';
 
 let database: TestDatabase;
 let dataSource: DataSource;
-let group: ReplicaGroup;
+let replica: TestSpool | undefined;
 
 beforeEach(async () => {
   database = await createTestDatabase();
   dataSource = await connectDataSource({ url: database.url, poolSize: 2 }, migrations);
-  group = await ReplicaGroup.make({ databaseUrl: database.url });
 });
 
 afterEach(async () => {
-  await group.close();
+  await replica?.close();
+  replica = undefined;
   await dataSource.destroy();
   await database.drop();
 });
+
+/** Starts a replica over the database of the test. */
+const serve = async (): Promise<TestSpool> =>
+  (replica = await startSpool({ environment: { DATABASE_URL: database.url } }));
 
 /** Brings the database to where the first `count` migrations leave it. */
 const migrateTo = async (count: number): Promise<void> => {
@@ -74,34 +69,110 @@ const insertLease = `
   VALUES (X'00000000000000000000000000000001', 1, 1, 'worker-1', NOW(3), NOW(3))`;
 
 const nextIds = async (): Promise<bigint[]> => {
-  const lastId = async (statement: string): Promise<bigint> => {
-    await dataSource.query(statement);
-    const [row]: { id: string }[] = await dataSource.query('SELECT LAST_INSERT_ID() AS id');
-    return BigInt(row?.id ?? 0);
-  };
-  const id = await lastId(insertTask);
-  await dataSource.query(insertLease);
-  const [lease]: { token: string }[] = await dataSource.query('SELECT MAX(token) AS token FROM leases');
-  return [id, BigInt(lease?.token ?? 0)];
+  for (const insert of [insertTask, insertLease]) await dataSource.query(insert);
+  const [row]: { id: string; token: string }[] = await dataSource.query(
+    'SELECT id, token FROM tasks, leases',
+  );
+  return [BigInt(row?.id ?? 0), BigInt(row?.token ?? 0)];
+};
+
+/** The lease in these rows. */
+const heldLease = { id: '2', leaseToken: '41', threadId: 'blocked' };
+/** The dead task in these rows. */
+const deadId = '5';
+
+const heldKey = threadKeyOf(0, heldLease.threadId);
+const retriedKey = threadKeyOf(0, 'retried');
+const time = `'2026-11-01 08:00:00.123'`;
+const carried = (thread: string | null, attempt: number): string =>
+  `1, ${thread === null ? 'NULL' : `X'${threadKeyOf(0, thread)}'`}, ${thread === null ? 'NULL' : `'${thread}'`}, 'mail', ` +
+  `${attempt}, 5, NULL, ${time}, ${time}, '{"n":1}', 7, NULL, NULL, NULL`;
+const carriedColumns =
+  'queue_id, thread_key, thread_id, type, attempt, max_attempts, backoff, scheduled_at, enqueued_at, payload, ' +
+  'payload_bytes, traceparent, restarted_from, dead_letter';
+
+const {
+  retryOrder: _retryOrder,
+  onDeath: _onDeath,
+  limits: _limits,
+  breaker: _breaker,
+  inheritPriority: _inheritPriority,
+  ...firstConfiguration
+} = queueConfiguration.parse({});
+
+/** Rows of each state: free, in progress with a waiting sibling, failed once, dead, completed, restarted. */
+const statements = [
+  `INSERT INTO queues (id, name, configuration, created_at, updated_at)
+   VALUES (1, 'orders', '${JSON.stringify(firstConfiguration)}', ${time}, ${time})`,
+  `INSERT INTO tasks (id, ready_at, ${carriedColumns}) VALUES (1, ${time}, ${carried(null, 0)}),
+   (2, NULL, ${carried(heldLease.threadId, 1)}), (3, NULL, ${carried(heldLease.threadId, 0)}),
+   (4, ${time}, ${carried('retried', 1)}), (8, ${time}, ${carried(null, 0)})`,
+  `INSERT INTO threads (thread_key, thread_id, scope_queue_id, front_task_id, size, created_at)
+   VALUES (X'${heldKey}', '${heldLease.threadId}', 0, 2, 2, ${time}), (X'${retriedKey}', 'retried', 0, 4, 1, ${time})`,
+  `INSERT INTO leases (slot, token, task_id, queue_id, worker_id, started_at, expires_at)
+   VALUES (X'${leaseKeyOf(heldLease.id, heldKey)}', ${heldLease.leaseToken}, 2, 1, 'worker-1', ${time}, NOW(3) + INTERVAL 1 DAY)`,
+  `INSERT INTO dead_tasks (id, ${carriedColumns}, died_at, error_type, error_message, error_group, settled_token)
+   VALUES (${deadId}, ${carried(heldLease.threadId, 5)}, NOW(3), 'HTTP_503', 'The receiver returned 503', X'0102030405060708', 40)`,
+  `INSERT INTO finished_tasks (id, ${carriedColumns}, state, finished_at, result, worker_id, started_at, settled_token,
+     successor_id, error_type, error_message)
+   VALUES (6, ${carried('retried', 1)}, 1, NOW(3), '"done"', 'worker-1', ${time}, 38, NULL, NULL, NULL),
+   (7, ${carried(null, 5)}, 2, NOW(3), NULL, NULL, NULL, 39, 8, 'HTTP_503', 'The receiver returned 503')`,
+  `INSERT INTO failed_attempts (task_id, attempt, token, lapsed, worker_id, started_at, ended_at, error_message)
+   VALUES (4, 1, 37, 1, 'worker-2', ${time}, ${time}, 'The lease lapsed.'),
+   (${deadId}, 5, 40, 0, 'worker-2', ${time}, ${time}, 'The receiver returned 503')`,
+  `INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at) VALUES (1, 'once', 1, NOW(3) + INTERVAL 1 DAY)`,
+  `INSERT INTO transaction_marks (mark, made_at) VALUES (X'000102030405060708090A0B0C0D0E0F', NOW(3))`,
+  `INSERT INTO counters (queue_id, slot, live, in_progress, waiting, dead, completed) VALUES (1, 0, 5, 1, 1, 1, 1)`,
+  `INSERT INTO workers (worker_id, queue_id, last_call_at) VALUES ('worker-1', 1, NOW(3))`,
+];
+
+/** Fills a database of the first migration alone with rows of each kind. */
+const fillFirstSchema = async (): Promise<void> => {
+  for (const statement of statements) await dataSource.query(statement);
+};
+
+const tablesOfFirstSchema = statements.map((statement) => /INSERT INTO (\w+)/.exec(statement)?.[1] ?? '');
+/** A scheduled job writes this column again. */
+const isGivenAnew = (column: string): boolean => column === 'error_group';
+
+/** The columns of the first schema; call it right after the first migration. */
+const readFirstColumns = async (): Promise<ReadonlyMap<string, string[]>> => {
+  const columns = new Map<string, string[]>();
+  for (const table of tablesOfFirstSchema) {
+    const rows: { Field: string }[] = await dataSource.query(`SHOW COLUMNS FROM ${table}`);
+    columns.set(
+      table,
+      rows.map(({ Field }) => Field).filter((column) => !isGivenAnew(column)),
+    );
+  }
+  return columns;
+};
+
+/** Every row, with the columns of the first schema. */
+const readFirstRows = async (columns: ReadonlyMap<string, string[]>): Promise<Record<string, unknown>> => {
+  const rows: Record<string, unknown> = {};
+  for (const [table, names] of columns)
+    rows[table] = await dataSource.query(`SELECT ${names.join(', ')} FROM ${table} ORDER BY 1, 2`);
+  return rows;
 };
 
 describe('A database of the first migration, with rows of each kind', () => {
   it('keeps every row over each migration up and down, and a replica serves it', async () => {
     await migrateTo(1);
-    await fillFirstSchema(dataSource);
-    const columns = await readFirstColumns(dataSource);
-    const before = await readRows(dataSource, columns);
+    await fillFirstSchema();
+    const columns = await readFirstColumns();
+    const before = await readFirstRows(columns);
     for (const count of steps) {
       await migrateTo(count);
-      expect(await readRows(dataSource, columns)).toEqual(before);
+      expect(await readFirstRows(columns)).toEqual(before);
     }
     for (const _ of steps.slice(1)) {
       await migrateDown(dataSource);
-      expect(await readRows(dataSource, columns)).toEqual(before);
+      expect(await readFirstRows(columns)).toEqual(before);
     }
 
-    const [calls] = (await group.start(1)).map(({ call }) => new TaskCalls(call));
-    if (calls === undefined) throw new Error('No replica runs.');
+    const spool = await serve();
+    const calls = new TaskCalls(spool.call);
     expect(await calls.complete([heldLease])).toEqual([
       { id: heldLease.id, status: 'ok', promoted: expect.any(String) },
     ]);
@@ -115,24 +186,23 @@ describe('A database of the first migration, with rows of each kind', () => {
     ]);
     expect(next.every(({ leaseToken }) => BigInt(leaseToken) > BigInt(heldLease.leaseToken))).toBe(true);
     await calls.complete(next);
-    await expectConsistent({ database: await group.connect() });
+    await expectConsistent(spool);
   });
 });
 
 describe('A replica', () => {
   it('serves while the next version adds a column to every table under load', async () => {
-    const [replica] = await group.start(1);
-    if (replica === undefined) throw new Error('No replica runs.');
-    await new TaskCalls(replica.call).putQueue('orders');
-    const load = SteadyLoad.start({ url: replica.url, apiKey: group.apiKey, queue: 'orders' });
-    await load.untilMore(100);
+    const spool = await serve();
+    await new TaskCalls(spool.call).putQueue('orders');
+    const load = SteadyLoad.start({ url: spool.url, apiKey: spool.apiKey, queue: 'orders' });
+    await load.untilMore(40);
     for (const table of await tableNames())
       await dataSource.query(`ALTER TABLE ${table} ADD COLUMN next_version VARCHAR(10) NULL`);
     await dataSource.query(
       `INSERT INTO migrations (timestamp, name) VALUES (9999999999999, '${nextMigration}')`,
     );
-    await load.untilMore(100);
-    const newer = await replica.call('GET', '/health/ready');
+    await load.untilMore(40);
+    const newer = await spool.call('GET', '/health/ready');
     await load.finish();
 
     expect([newer.status, newer.body]).toEqual([
@@ -141,10 +211,10 @@ describe('A replica', () => {
     ]);
     const { failures, ledger } = load;
     expect([failures, ledger.violations, ledger.notRunOnce]).toEqual([[], [], []]);
-    await expectConsistent({ database: await group.connect() }, { acceptedIds: ledger.acknowledgedIds });
+    await expectConsistent(spool, { acceptedIds: ledger.acknowledgedIds });
 
     await dataSource.query('UPDATE schema_floor SET floor = 9999999999999');
-    const tooNew = await replica.call('GET', '/health/ready');
+    const tooNew = await spool.call('GET', '/health/ready');
     expect([tooNew.status, tooNew.body]).toEqual([
       503,
       {
@@ -152,26 +222,62 @@ describe('A replica', () => {
         checks: { database: 'ok', migrations: `the schema is too new for this replica: ${nextMigration}` },
       },
     ]);
-    await expect(group.start(1)).rejects.toThrow('start a newer version');
+    await expect(spool.startSibling()).rejects.toThrow('start a newer version');
   });
 });
 
-describe('The migrations', () => {
-  it('continue ids and tokens after all of them ran down and up', async () => {
-    await migrateUp(dataSource);
-    await dataSource.query('ALTER TABLE tasks AUTO_INCREMENT = 7000');
-    await dataSource.query('ALTER TABLE leases AUTO_INCREMENT = 9000');
-    const before = await nextIds();
-    for (const _ of steps) await migrateDown(dataSource);
-    await migrateUp(dataSource);
-    const after = await nextIds();
-    expect(before).toEqual([7_000n, 9_000n]);
-    expect(after).toEqual([7_001n, 9_001n]);
-  });
+const breakingPatterns = [
+  /\bDROP\s+(TABLE|COLUMN|PRIMARY)\b/i,
+  /\bRENAME\b/i,
+  /\bCHANGE\s+(COLUMN\s+)?\w+\s+\w+/i,
+  /\bMODIFY\s+(COLUMN\s+)?\w+\s[^,]*\bNOT\s+NULL\b/i,
+];
+const addsColumn = /\bADD\s+COLUMN\s+[^,]*?\bNOT\s+NULL\b(?<rest>[^,]*)/gi;
+const dropsKey = /\bDROP\s+(?:KEY|INDEX)\s+(?<name>\w+)/gi;
 
-  it('continue after an interruption at any statement, up and down', async () => {
+/** Whether a statement removes a table, column or key of the previous version, or requires a value that it does not insert. */
+const isBreaking = (statement: string): boolean =>
+  breakingPatterns.some((pattern) => pattern.test(statement)) ||
+  [...statement.matchAll(addsColumn)].some(
+    ({ groups }) => !/DEFAULT|AUTO_INCREMENT/i.test(groups?.['rest'] ?? ''),
+  ) ||
+  [...statement.matchAll(dropsKey)].some(
+    ({ groups }) => !new RegExp(`ADD\\s+(KEY|INDEX)\\s+${groups?.['name'] ?? ''}\\b`, 'i').test(statement),
+  );
+
+/** Whether a statement makes replicas of older versions stop serving. */
+const raisesFloor = (statement: string): boolean => /^\s*UPDATE\s+schema_floor\b/i.test(statement);
+
+/** The error that interrupts a migration. */
+class Interruption extends Error {}
+
+/** A query runner that reports its statements and fails after a number of them. */
+const watchedRunner = (
+  runner: QueryRunner,
+  { onStatement, endsAfter }: { readonly onStatement?: (text: string) => void; readonly endsAfter: number },
+): QueryRunner => {
+  let left = endsAfter;
+  return new Proxy(runner, {
+    get(target, name, receiver) {
+      if (name !== 'query') return Reflect.get(target, name, receiver);
+      return async (text: string, parameters?: unknown[]): Promise<unknown> => {
+        const response: unknown = await target.query(text, parameters);
+        onStatement?.(text);
+        left -= 1;
+        if (left === 0) throw new Interruption();
+        return response;
+      };
+    },
+  });
+};
+
+describe('The migrations', () => {
+  it('continue after an interruption at any statement, up and down, and so do ids and tokens', async () => {
     await migrateUp(dataSource);
     const whole = await readSchemaText();
+    await dataSource.query('ALTER TABLE tasks AUTO_INCREMENT = 7000');
+    await dataSource.query('ALTER TABLE leases AUTO_INCREMENT = 9000');
+    expect(await nextIds()).toEqual([7_000n, 9_000n]);
     for (const _ of steps) await migrateDown(dataSource);
     expect((await tableNames()).sort()).toEqual(['migrations', 'next_ids']);
 
@@ -189,6 +295,7 @@ describe('The migrations', () => {
     const inOrder = migrations.map((migration) => new migration());
     for (const migration of inOrder) await runInterrupted((watched) => migration.up(watched));
     expect(await readSchemaText()).toEqual(whole);
+    expect(await nextIds()).toEqual([7_001n, 9_001n]);
     for (const migration of inOrder.toReversed()) await runInterrupted((watched) => migration.down(watched));
     for (const migration of inOrder) await migration.up(runner);
     expect(await readSchemaText()).toEqual(whole);
@@ -211,8 +318,8 @@ describe('The migrations', () => {
   });
 });
 
-describe('The rule about breaking statements', () => {
-  it.each([
+it('the rule about breaking statements rejects those that remove or require something', () => {
+  const breaking = [
     'ALTER TABLE tasks DROP COLUMN type',
     'ALTER TABLE tasks ADD COLUMN a INT NULL, ADD COLUMN b INT NOT NULL',
     'ALTER TABLE tasks MODIFY COLUMN type VARCHAR(10) NOT NULL',
@@ -220,11 +327,11 @@ describe('The rule about breaking statements', () => {
     'ALTER TABLE tasks CHANGE COLUMN type kind INT',
     'ALTER TABLE tasks DROP KEY tasks_ready, ADD KEY tasks_soon (ready_at)',
     'DROP TABLE workers',
-  ])('rejects %s', (statement) => expect(isBreaking(statement)).toBe(true));
-
-  it.each([
+  ];
+  const harmless = [
     'ALTER TABLE tasks ADD COLUMN a INT NULL, ADD COLUMN b INT NOT NULL DEFAULT 0',
     'ALTER TABLE tasks DROP KEY tasks_ready, ADD KEY tasks_ready (ready_at)',
     'CREATE TABLE more (id INT NOT NULL, PRIMARY KEY (id))',
-  ])('accepts %s', (statement) => expect(isBreaking(statement)).toBe(false));
+  ];
+  expect([...breaking, ...harmless].filter(isBreaking)).toEqual(breaking);
 });

@@ -1,23 +1,57 @@
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it } from '@jest/globals';
+import { limits } from '@spool/contracts';
+import { claimTasks, QueuePausedMeanwhile } from '../../src/core/claim.js';
+import { deleteLocked, lockDeletable } from '../../src/core/delete.js';
+import { exchangeTasks } from '../../src/core/exchange.js';
 import { Notifier } from '../../src/core/notifier.js';
-import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
+import { QueueStatsRecorder, TaskTransaction, TaskTransactions } from '../../src/core/task-transactions.js';
 import type { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { DeadTasksService } from '../../src/dead-tasks/dead-tasks.service.js';
 import { Cursors } from '../../src/http/cursor.js';
 import { Redaction } from '../../src/http/redaction.js';
+import { selectDeadById } from '../../src/store/dead-tasks.js';
+import { readWholeTask } from '../../src/store/task-views.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 import { TasksService } from '../../src/tasks/tasks.service.js';
 import { ThreadsService } from '../../src/threads/threads.service.js';
+import { setUpStore } from '../support/bare-store.js';
 import { testAuditContext, testCaller } from '../support/callers.js';
-import { happeningAfter } from '../support/interruptions.js';
+import { expectConsistent } from '../support/consistency.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName, setUpSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { idsOf, noBackoff, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
+const store = setUpStore();
 const calls = new TaskCalls(spool.call);
 const everyone = testCaller(['read']);
+
+afterEach(() => expectConsistent(store));
+
+/** Runs `happen` right after the first read that `isMoment` selects. */
+const happeningAfter = (
+  sql: Sql,
+  isMoment: (statement: string) => boolean,
+  happen: () => Promise<unknown>,
+): Sql => {
+  let isOver = false;
+  return {
+    manager: sql.manager,
+    marker: sql.marker,
+    rowsAtEnd: (statement, parameters) => sql.rowsAtEnd(statement, parameters),
+    change: (statement, parameters) => sql.change(statement, parameters),
+    defer: (statement, parameters) => sql.defer(statement, parameters),
+    rows: async <Row>(statement: string, parameters?: readonly unknown[]) => {
+      const rows = await sql.rows<Row>(statement, parameters);
+      if (!isOver && isMoment(statement)) {
+        isOver = true;
+        await happen();
+      }
+      return rows;
+    },
+  };
+};
 
 /** The database, in which something happens after the first statement that matches. */
 const overtaken = (moment: RegExp, happen: () => Promise<unknown>): Database =>
@@ -41,8 +75,7 @@ const lookAtLive = /FROM tasks t/;
 
 /** A queue with a task IN_PROGRESS. */
 const setUpHeld = async (threadId?: string) => {
-  const queue = freshName('queue');
-  await calls.putQueue(queue, { backoff: { type: 'fixed', initialMs: 0 } });
+  const queue = await calls.makeQueue({ backoff: noBackoff });
   await calls.enqueue(queue, threadId === undefined ? {} : { threadId });
   const held = await calls.takeOne(queue);
   return { queue, held };
@@ -94,14 +127,9 @@ describe('A task that an undo brings back between the reads of two tables', () =
 
   /** Carries an action out. Returns the parts of a service in whose transaction it is undone. */
   const undoneAfter = async (moment: RegExp, action: 'restart' | 'cancel', queue: string) => {
-    const { id } = await operations.create({ action, filter: { queue } });
-    await operations.untilState(id, 'completed');
-    const undo = async () => {
-      await operations.command(id, 'undo');
-      await operations.until(id, 'undone', ({ undone }) => undone === 1);
-    };
-    let undoing: Promise<void> | undefined;
-    const database = overtaken(moment, () => (undoing ??= undo()));
+    const { id } = await operations.run({ action, filter: { queue } });
+    let undoing: Promise<unknown> | undefined;
+    const database = overtaken(moment, () => (undoing ??= operations.undo(id)));
     const { app } = spool.application;
     return {
       app,
@@ -123,4 +151,107 @@ describe('A task that an undo brings back between the reads of two tables', () =
     const service = new TasksService(spool.database, transactions, app.get(WorkersSeen), app.get(Cursors));
     expect(await service.deleteMany([id], testAuditContext())).toEqual([{ id, status: 'ok' }]);
   });
+});
+
+const failure = { type: null, message: 'broken', stack: null, group: '0123456789abcdef', lapsed: false };
+
+describe('A deletion', () => {
+  it.each(['dead', 'completed'] as const)(
+    'R8: finds a task that becomes %s between its reads of two tables',
+    async (kind) => {
+      const [id = ''] = await store.enqueue([{ thread: 'overtaken' }]);
+      await store.take(1);
+      const end = () => store.settle([kind === 'dead' ? { kind, id, failure } : { kind, id, result: null }]);
+      let isFirstTry = true;
+      const found = await store.transactions.run({ kind: 'other' }, async (transaction) => {
+        const { sql } = transaction;
+        const watched = isFirstTry
+          ? happeningAfter(sql, (statement) => statement === selectDeadById, end)
+          : sql;
+        isFirstTry = false;
+        const deletable = await lockDeletable(new TaskTransaction(watched), [id]);
+        await deleteLocked(transaction, deletable, [id]);
+        return [deletable.locked.tasks.size, deletable.dead.size, deletable.finished.size];
+      });
+      expect(found).toEqual(kind === 'dead' ? [0, 1, 0] : [0, 0, 1]);
+      await expectConsistent(store, { acceptedIds: [id], deletedIds: [id] });
+    },
+  );
+});
+
+describe('A read of a task', () => {
+  it('finds its payload when the task moves between two reads', async () => {
+    const [id = ''] = await store.enqueue([{ thread: 'overtaken' }]);
+    await store.take(1);
+    const looksAtLive = (statement: string): boolean => statement.includes('FROM tasks t');
+    const whole = await store.database.read((sql) =>
+      readWholeTask(
+        happeningAfter(sql, looksAtLive, () => store.settle([{ kind: 'dead', id, failure }])),
+        id,
+      ),
+    );
+    expect(whole).toMatchObject({ task: { id, state: 'DEAD' }, texts: { payload: '{"plain":true}' } });
+  });
+});
+
+describe('A dequeue', () => {
+  it('locks no task behind a full response', async () => {
+    const ids = await store.enqueue(Array.from({ length: 40 }, () => ({})));
+    await store.byHand(`UPDATE tasks SET payload = REPEAT('1', ?), payload_bytes = ?`, [
+      limits.payloadBytes,
+      limits.payloadBytes,
+    ]);
+    const request = { max: ids.length, workerId: 'worker-1', keepaliveTimeoutMs: null };
+    const meanwhile = await store.transactions.run({ kind: 'other' }, async (transaction) => {
+      await claimTasks(transaction, 'orders', [request]);
+      return await store.take(ids.length);
+    });
+    expect(idsOf(meanwhile)).toEqual(ids.slice(31));
+    await store.complete(ids);
+  });
+
+  it('R14: claims nothing when its queue is paused after its search', async () => {
+    const [id = ''] = await store.enqueue([{ thread: 'overtaken' }]);
+    const setPaused = (paused: 0 | 1) =>
+      store.byHand('UPDATE queues SET paused = ? WHERE name = ?', [paused, 'orders']);
+    const demand = { max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null };
+    const taking = store.transactions.run({ kind: 'other' }, async ({ sql }) => {
+      const watched = happeningAfter(
+        sql,
+        (statement) => statement.includes('FROM queues'),
+        () => setPaused(1),
+      );
+      return await claimTasks(new TaskTransaction(watched), 'orders', [demand]);
+    });
+    await expect(taking).rejects.toThrow(QueuePausedMeanwhile);
+    expect(await store.take(10)).toEqual([]);
+    await setPaused(0);
+    const taken = await store.take(10);
+    expect(taken).toMatchObject([{ id, attempt: 1 }]);
+    await store.complete([id]);
+  });
+});
+
+describe('An exchange', () => {
+  it.each([{}, { thread: 'corrupt' }])(
+    'claims only the next task, once, after a corruption made both ready: %j',
+    async (task) => {
+      const [, nextId = ''] = await store.enqueue([task, task]);
+      const audit = testAuditContext();
+      const items = (await store.take(1)).map(
+        ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
+      );
+      await store.byHand('UPDATE tasks SET ready_at = scheduled_at');
+      const { claim } = await store.transactions.run({ kind: 'exchange' }, (transaction) =>
+        exchangeTasks(transaction, 'orders', items, [
+          { max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null },
+        ]),
+      );
+      expect(await claim.shares()).toMatchObject([[{ id: nextId, attempt: 1 }]]);
+      expect(await store.database.read((sql) => readWholeTask(sql, nextId))).toMatchObject({
+        task: { attempt: 1 },
+      });
+      await store.complete([nextId]);
+    },
+  );
 });

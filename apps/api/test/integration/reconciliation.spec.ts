@@ -1,11 +1,90 @@
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { pino } from 'pino';
+import { z } from 'zod';
 import { repair, repairReady } from '../../src/core/repair.js';
 import { errorKindOf } from '../../src/database/database-error.js';
+import { ReconcileThreads } from '../../src/jobs/reconcile-threads.js';
+import { Metrics } from '../../src/monitoring/metrics.js';
 import { threadKeyOf } from '../../src/store/threads.js';
+import { setUpStore } from '../support/bare-store.js';
 import { expectConsistent } from '../support/consistency.js';
-import { setUpReconciliation, startReconciliation } from '../support/reconciliation.js';
+import { readRows } from '../support/database-faults.js';
+import { idsOf } from '../support/task-calls.js';
 
-const { store, enqueueThree, drain, expectRepairs } = setUpReconciliation();
+const store = setUpStore();
+
+beforeAll(async () => {
+  await store.addQueue('fair', { ordering: 'fair' });
+  await store.addQueue('scoped', { threadScope: 'queue' });
+});
+
+beforeEach(() => store.empty());
+
+afterEach(() => expectConsistent(store));
+
+const entry = z.object({ level: z.number(), kind: z.string().optional(), msg: z.string() });
+/** The walk goes over threads, leases, tasks and counters. */
+const ticksAPass = 4;
+
+/** A reconciliation from the beginning of its walk, with the repairs that it counted and logged, and its errors. */
+const startReconciliation = () => {
+  const warnings: Record<string, number> = {};
+  const failures: string[] = [];
+  const note = (line: string): void => {
+    const { level, kind, msg } = entry.parse(JSON.parse(line));
+    if (level === pino.levels.values['warn'] && kind !== undefined)
+      warnings[kind] = (warnings[kind] ?? 0) + 1;
+    else failures.push(msg);
+  };
+  const logger = pino({ level: 'warn' }, { write: note });
+  const metrics = new Metrics();
+  const job = new ReconcileThreads(store.database, store.transactions, logger, metrics);
+  return {
+    warnings,
+    failures,
+    tick: () => job.reconcile(),
+    pass: async () => {
+      let repairs = 0;
+      for (let tick = 0; tick < ticksAPass; tick += 1) repairs += await job.reconcile();
+      return repairs;
+    },
+    countedKinds: async () => {
+      const metric = await metrics.registry.getSingleMetric('spool_reconciliation_repairs_total')?.get();
+      const counted = (metric?.values ?? []).filter(({ value }) => value > 0);
+      return Object.fromEntries(counted.map(({ labels, value }) => [String(labels['kind']), value]));
+    },
+  };
+};
+
+/** Enqueues three members of thread `a`, due one after the other. */
+const enqueueThree = async (): Promise<[string, string, string]> => {
+  const [first = '', second = '', third = ''] = await store.enqueue(
+    [1, 2, 3].map((scheduledAtMs) => ({ thread: 'a', scheduledAtMs })),
+  );
+  return [first, second, third];
+};
+
+/** Runs tasks until none can be dequeued; returns their ids in running order. */
+const drain = async (queueName = 'orders'): Promise<string[]> => {
+  const ran: string[] = [];
+  for (;;) {
+    const taken = (await store.take(1, queueName)).map(({ id }) => id);
+    if (taken.length === 0) return ran;
+    await store.complete(taken);
+    ran.push(...taken);
+  }
+};
+
+/** A pass that repairs exactly this, after which nothing is wrong and a second pass has nothing to do. */
+const expectRepairs = async (kinds: Record<string, number>): Promise<void> => {
+  const reconciliation = startReconciliation();
+  const repairs = await reconciliation.pass();
+  expect(await reconciliation.countedKinds()).toEqual(kinds);
+  expect(repairs).toBe(Object.values(kinds).reduce((sum, count) => sum + count, 0));
+  expect(reconciliation.warnings).toEqual(kinds);
+  await expectConsistent(store);
+  expect(await reconciliation.pass()).toBe(0);
+};
 
 describe('T9: the reconciliation', () => {
   it('changes nothing in a consistent installation', async () => {
@@ -21,7 +100,6 @@ describe('T9: the reconciliation', () => {
     await store.byHand('DELETE FROM leases');
     await expectRepairs({ stalled_thread: 1 });
     expect(await drain()).toEqual([first, second, third]);
-    await expectConsistent(store);
   });
 
   it('promotes an earlier arrival before a task whose lease was deleted', async () => {
@@ -39,7 +117,6 @@ describe('T9: the reconciliation', () => {
     await store.byHand('DELETE FROM leases');
     await expectRepairs({ stalled_task: 1 });
     expect(await drain()).toEqual([id]);
-    await expectConsistent(store);
   });
 
   it('does not count the last attempt of a deleted lease', async () => {
@@ -48,7 +125,6 @@ describe('T9: the reconciliation', () => {
     await store.byHand('DELETE FROM leases');
     await expectRepairs({ stalled_thread: 1, stalled_task: 1 });
     expect((await store.take(2)).map(({ attempt }) => attempt)).toEqual([1, 1]);
-    await expectConsistent(store);
   });
 
   it('deletes a lease whose task was deleted, and the thread advances', async () => {
@@ -96,7 +172,6 @@ describe('T9: the reconciliation', () => {
     await store.byHand('UPDATE threads SET front_task_id = ?', [third]);
     await expectRepairs({ wrong_front: 1 });
     expect(await store.complete([first])).toEqual([second]);
-    await expectConsistent(store);
   });
 
   it('makes a second eligible member ineligible', async () => {
@@ -121,7 +196,6 @@ describe('T9: the reconciliation', () => {
     await store.byHand('UPDATE tasks SET ready_at = scheduled_at');
     await expectRepairs({ leased_candidate: 1 });
     await store.complete([id]);
-    await expectConsistent(store);
   });
 
   it('makes the head eligible instead of another member', async () => {
@@ -150,7 +224,6 @@ describe('T9: the reconciliation', () => {
     await store.byHand('UPDATE threads SET size = ?', [size]);
     await expectRepairs({ wrong_size: 1 });
     expect(await drain()).toEqual([first, second, third]);
-    await expectConsistent(store);
   });
 
   it('inserts a missing thread, in the scope of its queue', async () => {
@@ -162,7 +235,6 @@ describe('T9: the reconciliation', () => {
     expect(await store.complete([first])).toEqual([second]);
     expect(await drain()).toEqual([second, third]);
     expect(await drain('scoped')).toEqual([scoped]);
-    await expectConsistent(store);
   });
 
   it('corrects counters', async () => {
@@ -188,18 +260,17 @@ describe('T9: the reconciliation', () => {
 
 const rounds = 10;
 
-describe('T9: the reconciliation', () => {
+describe('T9: the walk of the reconciliation', () => {
   it('finds inconsistencies on every page of every walk', async () => {
     const members = Array.from({ length: 1_100 }, (_, index) => ({ thread: `thread ${index}` }));
     const ids = [...(await store.enqueue(members)), ...(await store.enqueue(members.map(() => ({}))))];
     const corrupted = ids.filter((_, index) => index % 500 === 499);
     await store.byHand('UPDATE tasks SET ready_at = NULL WHERE id IN (?)', [corrupted]);
-    const reconciliation = startReconciliation(store);
+    const reconciliation = startReconciliation();
     let ticks = 0;
     for (let repaired = 0; repaired < corrupted.length; ticks += 1) repaired += await reconciliation.tick();
     expect(ticks).toBeGreaterThan(2);
     expect(await reconciliation.countedKinds()).toEqual({ stalled_thread: 2, stalled_task: 2 });
-    await expectConsistent(store);
   });
 
   it('continues after an inconsistency that cannot be repaired', async () => {
@@ -207,13 +278,12 @@ describe('T9: the reconciliation', () => {
     const [lost] = await store.enqueue([{ thread: 'b', scheduledAtMs: 8 }]);
     await store.byHand('DELETE FROM threads');
     await store.byHand(`UPDATE tasks SET thread_id = 'not a' WHERE id IN (?)`, [[first, second, third]]);
-    const reconciliation = startReconciliation(store);
+    const reconciliation = startReconciliation();
     expect(await reconciliation.pass()).toBe(1);
     expect(await reconciliation.countedKinds()).toEqual({ missing_thread: 1 });
     expect(reconciliation.failures).toHaveLength(1);
-    expect(await store.database.read((sql) => sql.rows('SELECT front_task_id FROM threads'))).toEqual([
-      { front_task_id: lost },
-    ]);
+    expect(await readRows(store, 'SELECT front_task_id FROM threads')).toEqual([{ front_task_id: lost }]);
+    await store.empty();
   });
 
   it('finds nothing under load', async () => {
@@ -223,10 +293,10 @@ describe('T9: the reconciliation', () => {
       for (let round = 0; round < rounds; round += 1) {
         await store.enqueue(threads);
         const taken = await store.take(5);
-        await store.complete(taken.map(({ id }) => id));
+        await store.complete(idsOf(taken));
       }
     };
-    const reconciliation = startReconciliation(store);
+    const reconciliation = startReconciliation();
     const watch = async (): Promise<number> => {
       let repairs = 0;
       while (!ended.signal.aborted) repairs += await reconciliation.tick();
@@ -236,19 +306,13 @@ describe('T9: the reconciliation', () => {
     const working = Promise.all([work(), work(), work()]).finally(() => ended.abort());
     const [repairs] = await Promise.all([watching, working]);
     expect(repairs).toBe(0);
-    await expectConsistent(store);
   });
 });
 
 describe('A dequeue that the database rejects', () => {
-  const errorKindOfTaking = async (): Promise<string> => {
-    try {
-      await store.take(10);
-      return 'none';
-    } catch (error) {
-      return errorKindOf(error);
-    }
-  };
+  const errorKindOfTaking = (): Promise<string> => store.take(10).then(() => 'none', errorKindOf);
+  const repairQueue = (name: string) =>
+    store.transactions.run({ kind: 'other' }, (transaction) => repairReady(transaction, name));
 
   it('finds tasks after the repair of an eligible member behind a lease', async () => {
     const [first, second] = await enqueueThree();
@@ -256,34 +320,23 @@ describe('A dequeue that the database rejects', () => {
     await store.byHand('UPDATE tasks SET ready_at = scheduled_at WHERE id = ?', [second]);
     const [free] = await store.enqueue([{}]);
     expect(await errorKindOfTaking()).toBe('duplicate-key');
-    expect(
-      await store.transactions.run({ kind: 'other' }, (transaction) => repairReady(transaction, 'orders')),
-    ).toHaveLength(1);
+    expect(await repairQueue('orders')).toHaveLength(1);
     expect((await store.take(10)).map(({ id }) => id)).toEqual([free]);
     expect(await store.complete([first])).toEqual([second]);
-    await expectConsistent(store);
   });
 
   it('finds tasks after the repair of a second eligible member', async () => {
     const [first, second] = await enqueueThree();
     await store.byHand('UPDATE tasks SET ready_at = scheduled_at WHERE id = ?', [second]);
     expect(await errorKindOfTaking()).toBe('duplicate-key');
-    expect(
-      await store.transactions.run({ kind: 'other' }, (transaction) => repairReady(transaction, 'orders')),
-    ).toHaveLength(1);
+    expect(await repairQueue('orders')).toHaveLength(1);
     expect((await store.take(10)).map(({ id }) => id)).toEqual([first]);
-    await expectConsistent(store);
   });
 
   it('repairs nothing in a consistent or unknown queue', async () => {
     await enqueueThree();
-    expect(
-      await store.transactions.run({ kind: 'other' }, (transaction) => repairReady(transaction, 'orders')),
-    ).toHaveLength(0);
-    expect(
-      await store.transactions.run({ kind: 'other' }, (transaction) => repairReady(transaction, 'nowhere')),
-    ).toHaveLength(0);
-    await expectConsistent(store);
+    expect(await repairQueue('orders')).toHaveLength(0);
+    expect(await repairQueue('nowhere')).toHaveLength(0);
   });
 });
 
@@ -305,6 +358,5 @@ describe('The repair of one thread', () => {
 
   it('inserts no row for a thread that does not exist', async () => {
     expect(await repairThread('nobody')).toHaveLength(0);
-    await expectConsistent(store);
   });
 });

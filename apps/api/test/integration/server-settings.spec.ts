@@ -1,9 +1,6 @@
-import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
@@ -14,13 +11,13 @@ import { readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import { Database } from '../../src/database/database.js';
 import { expectConsistent } from '../support/consistency.js';
+import { runProgram } from '../support/replicas.js';
 import { freshName } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
 /** MariaDB applies its `init_connect` to this account, and neither server lets it write while it is read-only. */
 const account = { user: 'plain', password: 'plain-password' };
 const apiKey = writeApiKey(generateApiKey());
-const checkProgram = fileURLToPath(new URL('../../dist/check.js', import.meta.url));
 
 let server: DatabaseServer;
 let root: Connection;
@@ -176,19 +173,17 @@ const hostileSettings = (): Readonly<Record<string, string | number>> => ({
 });
 
 describe('A server whose settings change what statements do', () => {
-  it('does not change what the service does, and can be checked', async () => {
+  it('does not change what the service does, can be checked, and takes the largest batch in packets of 16 MiB', async () => {
     const databaseUrl = await makeDatabase();
     for (const [name, value] of Object.entries(hostileSettings())) await setGlobal(name, value);
-    await useEverything(await start(databaseUrl));
-    const { stdout } = await promisify(execFile)(process.execPath, [checkProgram], {
-      env: { DATABASE_URL: databaseUrl },
+    const replica = await start(databaseUrl);
+    await useEverything(replica);
+    expect(await runProgram('check', [], databaseUrl)).toMatchObject({
+      code: 0,
+      lines: expect.arrayContaining([expect.stringContaining('No inconsistencies.')]),
     });
-    expect(stdout).toContain('No inconsistencies.');
-  });
 
-  it('takes the largest batch in packets of 16 MiB', async () => {
-    await setGlobal('max_allowed_packet', 16 * 1024 * 1024);
-    const { tasks } = await start(await makeDatabase());
+    const { tasks } = replica;
     const queue = await tasks.makeQueue();
     // Each quote is escaped in JSON, and each byte of that in the statement.
     const payload = '"'.repeat(limits.payloadBytes / 2 - 8);
@@ -240,8 +235,7 @@ const failureOf = (starting: Promise<unknown>): Promise<string> =>
 describe('A setting that a session cannot change', () => {
   it.each(unsuitable)('%s = %s ends the start with its name, in one line', async (name, value, text) => {
     await setGlobal(name, value);
-    const databaseUrl = await makeDatabase();
-    const failure = await failureOf(start(databaseUrl));
+    const failure = await failureOf(start(await makeDatabase()));
     expect(failure).toMatch(/^ConfigError: The database of DATABASE_URL cannot be used: .+$/);
     expect(failure).toMatch(text);
   });
@@ -312,9 +306,9 @@ describe('A database', () => {
       await root.query(cause(name));
       restorations.push(() => root.query(remedy(name)));
 
-      const answer = await call<Problem>('POST', `/v1/queues/${queue}/tasks`, { payload: 1 });
-      expect(answer.body.detail).toMatch(problem.detail);
-      expect([answer.status, answer.headers.get('retry-after')]).toEqual([
+      const response = await call<Problem>('POST', `/v1/queues/${queue}/tasks`, { payload: 1 });
+      expect(response.body.detail).toMatch(problem.detail);
+      expect([response.status, response.headers.get('retry-after')]).toEqual([
         problem.status,
         problem.retryAfter,
       ]);

@@ -16,14 +16,11 @@ export const expectConsistent = async (
 /** The metrics that count repairs. */
 const repairMetrics = ['spool_reconciliation_repairs_total', 'spool_refused_leases_total'];
 
-const countRepairs = async ({ application }: TestSibling): Promise<number> => {
-  let repairs = 0;
-  for (const name of repairMetrics) {
-    const metric = await application.parts.metrics.registry.getSingleMetric(name)?.get();
-    if (metric === undefined) throw new Error(`There is no metric ${name}.`);
-    repairs += metric.values.reduce((sum, { value }) => sum + value, 0);
-  }
-  return repairs;
+/** The sum of a counter of a replica over its labels. */
+export const readCounter = async ({ application }: TestSibling, name: string): Promise<number> => {
+  const metric = await application.parts.metrics.registry.getSingleMetric(name)?.get();
+  if (metric === undefined) throw new Error(`There is no metric ${name}.`);
+  return metric.values.reduce((sum, { value }) => sum + value, 0);
 };
 
 /** Expects that the consistency check finds nothing, and that these replicas have repaired nothing. */
@@ -32,7 +29,8 @@ export const expectNoRepairs = async (
   ...siblings: readonly TestSibling[]
 ): Promise<void> => {
   await expectConsistent(spool);
-  expect(await Promise.all([spool, ...siblings].map(countRepairs))).toEqual([0, ...siblings.map(() => 0)]);
+  for (const replica of [spool, ...siblings])
+    for (const name of repairMetrics) expect([name, await readCounter(replica, name)]).toEqual([name, 0]);
 };
 
 const lookEveryMs = 20;

@@ -1,13 +1,42 @@
+import { once } from 'node:events';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createConnection } from 'mysql2/promise';
-import { Notifier } from '../../src/core/notifier.js';
-import {
-  QueueStatsRecorder,
-  type TaskTransaction,
-  TaskTransactions,
-} from '../../src/core/task-transactions.js';
-import type { Database, TransactionPurpose } from '../../src/database/database.js';
+import type { Database } from '../../src/database/database.js';
 import { until } from './eventually.js';
 import type { TestSpool } from './spool.js';
+
+/** An installation or a store. */
+interface WithDatabase {
+  readonly database: Database;
+}
+
+/** Changes rows without any rule; returns their number. */
+export const byHand = (
+  { database }: WithDatabase,
+  statement: string,
+  parameters: readonly unknown[] = [],
+): Promise<number> => database.write(async (sql) => (await sql.change(statement, parameters)).affectedRows);
+
+/** Reads rows past the service. */
+export const readRows = <Row>(
+  { database }: WithDatabase,
+  statement: string,
+  parameters: readonly unknown[] = [],
+) => database.read((sql) => sql.rows<Row>(statement, parameters));
+
+/** Counts the rows of a table, or those of `table WHERE …`. */
+export const countRows = async (
+  installation: WithDatabase,
+  from: string,
+  parameters: readonly unknown[] = [],
+): Promise<number> => {
+  const [row] = await readRows<{ count: string }>(
+    installation,
+    `SELECT COUNT(*) AS count FROM ${from}`,
+    parameters,
+  );
+  return Number(row?.count);
+};
 
 interface Queryable {
   query(...given: [statement: string | object, ...rest: unknown[]]): unknown;
@@ -18,9 +47,9 @@ const onEveryUse = ({ dataSource }: Database, listener: (connection: Queryable) 
   const createQueryRunner = dataSource.createQueryRunner.bind(dataSource);
   dataSource.createQueryRunner = (mode) => {
     const runner = createQueryRunner(mode);
-    const connect: () => Promise<Queryable> = runner.connect.bind(runner);
+    const borrow: () => Promise<Queryable> = runner.connect.bind(runner);
     runner.connect = async () => {
-      const connection = await connect();
+      const connection = await borrow();
       listener(connection);
       return connection;
     };
@@ -31,19 +60,6 @@ const onEveryUse = ({ dataSource }: Database, listener: (connection: Queryable) 
 /** Runs a statement on every connection of a replica before each use. */
 export const prepareEveryUse = (database: Database, statement: string): void => {
   onEveryUse(database, (connection) => void connection.query(statement));
-};
-
-/** Takes all connections of a replica at once, and releases them. Never resolves when one is missing. */
-export const holdEveryConnection = async (database: Database, poolSize: number): Promise<void> => {
-  let arrived = 0;
-  let noteAll: () => void = () => undefined;
-  const all = new Promise<void>((resolve) => (noteAll = resolve));
-  const hold = async (): Promise<void> => {
-    arrived += 1;
-    if (arrived === poolSize) noteAll();
-    await all;
-  };
-  await Promise.all(Array.from({ length: poolSize }, () => database.write(hold)));
 };
 
 const textOf = (statement: string | object): string =>
@@ -64,44 +80,6 @@ export const countStatements = (database: Database, pattern = /^/): (() => numbe
   });
   return () => count;
 };
-
-/** Transactions that stop before their commit, with their locks, until they are thawed. */
-export class FrozenTransactions extends TaskTransactions {
-  private readonly frozen: Promise<void>;
-  private readonly thawed: Promise<void>;
-  private noteFrozen: () => void = () => undefined;
-  private noteThawed: () => void = () => undefined;
-
-  /** Uses the connections of a replica. */
-  constructor(spool: TestSpool) {
-    const { app } = spool.application;
-    super(spool.database, app.get(Notifier), app.get(QueueStatsRecorder));
-    this.frozen = new Promise((resolve) => (this.noteFrozen = resolve));
-    this.thawed = new Promise((resolve) => (this.noteThawed = resolve));
-  }
-
-  override run<Result>(
-    purpose: TransactionPurpose,
-    work: (transaction: TaskTransaction) => Promise<Result>,
-  ): Promise<Result> {
-    return super.run(purpose, async (transaction) => {
-      const result = await work(transaction);
-      this.noteFrozen();
-      await this.thawed;
-      return result;
-    });
-  }
-
-  /** Waits until a transaction has stopped before its commit. */
-  untilFrozen(): Promise<void> {
-    return this.frozen;
-  }
-
-  /** Lets the transactions commit. */
-  thaw(): void {
-    this.noteThawed();
-  }
-}
 
 const selectBlocked = `
   SELECT COUNT(*) AS waiting FROM information_schema.processlist
@@ -140,3 +118,63 @@ export const holdOpen = async (
     },
   };
 };
+
+/** A proxy to the test server that resets some connections as soon as the client has sent its first statements. */
+export class ResettingProxy {
+  private accepted = 0;
+  private readonly sockets = new Set<Socket>();
+
+  private constructor(
+    private readonly server: Server,
+    private readonly target: URL,
+    private readonly isReset: (connection: number) => boolean,
+  ) {
+    server.on('connection', (socket) => this.relay(socket));
+  }
+
+  /** `isReset` decides by the number of a connection, from 1. */
+  static async start(
+    databaseUrl: string,
+    isReset: (connection: number) => boolean,
+    port = 0,
+  ): Promise<ResettingProxy> {
+    const server = createServer().listen(port, '127.0.0.1');
+    await once(server, 'listening');
+    return new ResettingProxy(server, new URL(databaseUrl), isReset);
+  }
+
+  get url(): string {
+    const address = this.server.address();
+    const url = new URL(this.target);
+    url.port = String(typeof address === 'object' ? address?.port : '');
+    return url.href;
+  }
+
+  get connections(): number {
+    return this.accepted;
+  }
+
+  close(): void {
+    this.server.close();
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  private relay(client: Socket): void {
+    this.accepted += 1;
+    const isReset = this.isReset(this.accepted);
+    const toServer = connect({ host: this.target.hostname, port: Number(this.target.port) });
+    let packets = 0;
+    client.on('data', (bytes: Buffer) => {
+      packets += 1;
+      // The first packet signs in.
+      if (isReset && packets > 1) client.resetAndDestroy();
+      else toServer.write(bytes);
+    });
+    toServer.on('data', (bytes: Buffer) => void client.write(bytes));
+    for (const [socket, other] of [[client, toServer] as const, [toServer, client] as const]) {
+      this.sockets.add(socket);
+      socket.on('error', () => undefined);
+      socket.once('close', () => other.destroy());
+    }
+  }
+}

@@ -42,6 +42,12 @@ export const lapseAtOnce = ({ database }: TestSpool, ids: readonly string[]): Pr
     sql.change(`UPDATE leases SET expires_at = NOW(3) - INTERVAL 1 SECOND WHERE task_id IN (?)`, [ids]),
   );
 
+/** Makes the leases of these tasks lapse, and expires them. */
+export const expireLeases = async (spool: TestSpool, ids: readonly string[]): Promise<void> => {
+  await lapseAtOnce(spool, ids);
+  await spool.application.app.get(ExpireLeases).run();
+};
+
 /** Creates a folder for all tests of a file, and deletes it after them. */
 export const setUpFolder = (): (() => string) =>
   forAllTests(

@@ -19,11 +19,20 @@ const tasksAtOnce = 1_000;
 
 const buckets = Array.from({ length: histogramBuckets }, (_, bucket) => bucket);
 
-/** Copies of the live tasks for the other tables. */
-const copies = [
+/** Copies of the live tasks as dead, finished and leased ones. */
+const taskCopies = [
   `INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token)
    SELECT t.id + 1000000, ${carriedFrom('t')}, NOW(3) - INTERVAL t.id SECOND, 'HTTP_503', 'Refused', UNHEX(LPAD(HEX(t.id % 50), 16, '0')), t.id
    FROM tasks t`,
+  `INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, error_message)
+   SELECT t.id + 2000000, ${carriedFrom('t')}, 1 + t.id % 3, NOW(3) - INTERVAL t.id SECOND, 'Refused' FROM tasks t`,
+  `INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at)
+   SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), t.id, t.queue_id, 'worker-1', NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND
+   FROM tasks t`,
+];
+
+/** Copies of the live tasks for the other tables. */
+const copies = [
   `INSERT INTO error_groups (error_group, queue_id, message, dead, threads, first_seen_at, last_seen_at, sample_task_id)
    SELECT UNHEX(LPAD(HEX(t.id), 16, '0')), t.queue_id, 'Refused', t.id % 100, t.id % 50, NOW(3) - INTERVAL t.id SECOND,
      NOW(3) - INTERVAL t.id SECOND, t.id + 1000000 FROM tasks t`,
@@ -37,13 +46,8 @@ const copies = [
      ${['wait', 'run'].flatMap((kind) => buckets.map((bucket) => `${kind}_${bucket}`)).join(', ')})
    SELECT t.queue_id, 10, NOW() - INTERVAL 10 * t.id SECOND, 1, 1, 1, 1, 1, 1, 1, ${buckets.map(() => '1, 1').join(', ')}
    FROM tasks t`,
-  `INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, error_message)
-   SELECT t.id + 2000000, ${carriedFrom('t')}, 1 + t.id % 3, NOW(3) - INTERVAL t.id SECOND, 'Refused' FROM tasks t`,
   `INSERT INTO failed_attempts (task_id, attempt, token, lapsed, worker_id, started_at, ended_at, error_message)
    SELECT t.id, 1, t.id, 0, 'worker-1', NOW(3), NOW(3), 'Refused' FROM tasks t`,
-  `INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at)
-   SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), t.id, t.queue_id, 'worker-1', NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND
-   FROM tasks t`,
   `INSERT INTO thread_holds (thread_key, thread_id, scope_queue_id, queue_id, reason, held_by, held_at, expires_at)
    SELECT UNHEX(LPAD(HEX(t.id), 32, '0')), t.id, 0, t.queue_id, 'audit', 'system', t.scheduled_at,
      NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
@@ -121,14 +125,21 @@ const plainTaskOf = (number: number): PlainTask => ({
   ...(number % 2 === 0 ? {} : { thread: `thread-${Math.floor(number / membersOfThread)}` }),
 });
 
-/** Fills every large table with this number of rows, most in the queue `orders`, and analyses the tables. */
-export const fillTables = async (store: BareStore, rows: number): Promise<void> => {
+/** Fills the tables of tasks and the leases with this number of rows each, most in the queue `orders`. */
+export const fillTasks = async (store: BareStore, rows: number): Promise<void> => {
   for (const queue of queuesBeside) await store.addQueue(queue);
   for (let from = 0; from < rows; from += tasksAtOnce) {
     const count = Math.min(tasksAtOnce, rows - from);
     const tasks = Array.from({ length: count }, (_, index) => plainTaskOf(from + index));
     await store.enqueue(tasks, from % (10 * tasksAtOnce) === tasksAtOnce ? 'invoices' : 'orders');
   }
+  for (const copy of taskCopies) await store.byHand(copy);
+  await store.database.read((sql) => sql.rows('ANALYZE TABLE tasks, dead_tasks, finished_tasks, leases'));
+};
+
+/** Fills every large table with this number of rows, and analyses the tables. */
+export const fillTables = async (store: BareStore, rows: number): Promise<void> => {
+  await fillTasks(store, rows);
   for (const copy of copies) await store.byHand(copy);
   await store.database.read((sql) => sql.rows(`ANALYZE TABLE ${filledTables.join(', ')}`));
 };

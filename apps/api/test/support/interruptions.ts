@@ -1,9 +1,8 @@
-import { exchangeResponse } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Database } from '../../src/database/database.js';
-import type { Sql } from '../../src/database/pipelined-session.js';
+import { workOff } from './operation-calls.js';
 import { freshName } from './spool.js';
-import { type TaskLease, parseResponse, TaskCalls } from './task-calls.js';
+import { leasesOf, TaskCalls, type TaskLease } from './task-calls.js';
 
 /** A replica for an operation. */
 export interface Via {
@@ -35,7 +34,7 @@ export interface Operation {
   act(via: Via, scene: Scene): Promise<string>;
 }
 
-const error = { type: 'Broken', message: 'The receiver answered 503' };
+const error = { type: 'Broken', message: 'The receiver returned 503' };
 const longAgo = '2001-01-01T00:00:00.000Z';
 
 interface Result {
@@ -86,10 +85,8 @@ const exchange: Operation = {
   begins: 'in progress',
   takesMoreWhenRepeated: true,
   act: async ({ call }, { queue, held }) => {
-    const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
-    const request = { complete, dequeue: { workerId: 'worker-1', max: 1 } };
-    const response = await call('POST', `/v1/queues/${queue}/exchange`, request);
-    const { complete: settled, tasks } = parseResponse(exchangeResponse, 200, response);
+    const request = { complete: leasesOf(held), dequeue: { workerId: 'worker-1', max: 1 } };
+    const { complete: settled, tasks } = await new TaskCalls(call).exchange(queue, request);
     const extended = await reportOf(new TaskCalls(call).keepalive(tasks));
     return `${await reportOf(settled)}; ${tasks.map(({ type }) => type?.charAt(0)).join()}: ${extended}`;
   },
@@ -268,13 +265,7 @@ export class InterruptionStage {
     const live = await this.calls.tasks({ queue, state: 'IN_PROGRESS', limit: '200' });
     if (live.length > 0) await this.lapse(live.map(({ id }) => id));
     await sweep();
-    for (const name of [queue, target]) {
-      for (;;) {
-        const taken = await this.calls.dequeue(name, { max: mostAtOnce });
-        if (taken.length === 0) break;
-        await this.calls.complete(taken);
-      }
-    }
+    for (const name of [queue, target]) await workOff(this.calls, name);
     const left = await Promise.all(
       ['ENQUEUED', 'IN_PROGRESS'].flatMap((state) =>
         [queue, target].map((name) => this.calls.tasks({ queue: name, state })),
@@ -299,27 +290,3 @@ export class InterruptionStage {
 
 const sentenceOf = ({ name, queue, attempt, place, failures }: PictureRow): string =>
   `${name.toString()} in ${queue} is ${place}, at attempt ${attempt}, with ${failures} failures`;
-
-/** Runs `happen` right after the first read that `isMoment` selects. */
-export const happeningAfter = (
-  sql: Sql,
-  isMoment: (statement: string) => boolean,
-  happen: () => Promise<unknown>,
-): Sql => {
-  let isOver = false;
-  return {
-    manager: sql.manager,
-    marker: sql.marker,
-    rowsAtEnd: (statement, parameters) => sql.rowsAtEnd(statement, parameters),
-    change: (statement, parameters) => sql.change(statement, parameters),
-    defer: (statement, parameters) => sql.defer(statement, parameters),
-    rows: async <Row>(statement: string, parameters?: readonly unknown[]) => {
-      const rows = await sql.rows<Row>(statement, parameters);
-      if (!isOver && isMoment(statement)) {
-        isOver = true;
-        await happen();
-      }
-      return rows;
-    },
-  };
-};

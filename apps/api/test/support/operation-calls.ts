@@ -1,4 +1,3 @@
-import { afterEach } from '@jest/globals';
 import {
   type NewTaskInput,
   operation,
@@ -8,15 +7,12 @@ import {
   type operationRequest,
   operationTask,
   type OperationTask,
-  type Page,
   pageOf,
 } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { z } from 'zod';
-import { expectNoRepairs } from './consistency.js';
-import { eventually, until } from './eventually.js';
-import { setUpSibling, setUpSpool, type TestSibling, type TestSpool } from './spool.js';
-import { parseResponse, type FailureOptions, TaskCalls } from './task-calls.js';
+import { eventually } from './eventually.js';
+import { type FailureOptions, parseResponse, setUpReplicas, TaskCalls } from './task-calls.js';
 
 /** The request for an operation. */
 export type OperationInput = z.input<typeof operationRequest>;
@@ -51,16 +47,9 @@ export class OperationCalls {
 
   /** Every task of an operation in order. */
   async allTasks(id: string): Promise<OperationTask[]> {
-    const all: OperationTask[] = [];
-    for (let cursor: string | null = ''; cursor !== null;) {
-      const page: Page<OperationTask> = await this.tasks(
-        id,
-        `?limit=200${cursor === '' ? '' : `&cursor=${cursor}`}`,
-      );
-      all.push(...page.items);
-      cursor = page.nextCursor;
-    }
-    return all;
+    return (
+      await new TaskCalls(this.call).pages(pageOf(operationTask), `${path}/${id}/tasks?limit=200`)
+    ).flat();
   }
 
   async command(id: string, command: 'pause' | 'resume' | 'cancel' | 'undo'): Promise<Operation> {
@@ -84,14 +73,6 @@ export class OperationCalls {
       const now = await this.get(id);
       return holds(now) ? now : null;
     });
-  }
-
-  /** Waits until the operation does not exist. */
-  async untilRemoved(id: string): Promise<void> {
-    await until(
-      `the removal of operation ${id}`,
-      async () => (await this.call('GET', `${path}/${id}`)).status === 404,
-    );
   }
 
   /** Waits until an operation has this state. */
@@ -131,37 +112,14 @@ export const workOff = async (calls: TaskCalls, queue: string): Promise<string[]
   }
 };
 
-/** Two replicas with their calls on operations. */
-class OperationStage {
-  constructor(
-    readonly spool: TestSpool,
-    private readonly sibling: TestSibling,
-  ) {}
-
-  readonly tasks = new TaskCalls(this.spool.call);
-  readonly operations = new OperationCalls(this.spool.call);
-  /** The same calls on the other replica. */
-  readonly elsewhere = new OperationCalls(this.sibling.call);
-
-  /** The address and headers for events of the other replica. */
-  listening(): { readonly url: string; readonly headers: Readonly<Record<string, string>> } {
-    return { url: this.sibling.url, headers: { authorization: `Bearer ${this.spool.apiKey}` } };
-  }
-
-  makeQueue(name?: string): Promise<string> {
-    return this.tasks.makeQueue({}, name);
-  }
-
-  /** Enqueues tasks and fails each permanently; returns their ids. */
-  dead(queue: string, given: readonly Partial<NewTaskInput>[], failure?: FailureOptions): Promise<string[]> {
-    return makeDead(this.tasks, queue, given, failure);
-  }
-}
-
-/** Sets up two replicas; after each test the rows are checked. */
-export const setUpOperations = (): OperationStage => {
-  const spool = setUpSpool();
-  const sibling = setUpSibling(spool);
-  afterEach(() => expectNoRepairs(spool, sibling));
-  return new OperationStage(spool, sibling);
+/** One installation of two replicas, with the calls on operations of each. */
+export const setUpOperations = () => {
+  const { spool, sibling, here } = setUpReplicas();
+  return {
+    spool,
+    sibling,
+    here,
+    operations: new OperationCalls(spool.call),
+    elsewhere: new OperationCalls(sibling.call),
+  };
 };

@@ -20,8 +20,8 @@ import {
   programOf,
   type Replica,
   type ReplicaOptions,
-  startReplica,
   shortLivedNodeOptions,
+  startReplica,
 } from '@spool/test-bed/replica.js';
 import type { DataSource } from 'typeorm';
 import { StoredApiKeys } from '../../src/auth/access-control.js';
@@ -59,6 +59,13 @@ export class ReplicaGroup {
   /** The calls on each running replica. */
   get calls(): readonly TaskCalls[] {
     return this.running.map(({ call }) => new TaskCalls(call));
+  }
+
+  /** The calls on the first running replica. */
+  get first(): TaskCalls {
+    const [calls] = this.calls;
+    if (calls === undefined) throw new Error('No replica runs.');
+    return calls;
   }
 
   /** Starts replicas concurrently. */

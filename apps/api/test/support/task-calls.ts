@@ -13,14 +13,16 @@ import {
   holdResult,
   keepaliveResult,
   type NewTaskInput,
+  type Page,
   pageOf,
   type Problem,
+  queue as queueSchema,
   type queueConfiguration,
   queueDetail,
   releaseResult,
   restartResult,
-  takeBackResult,
   resultsOf,
+  takeBackResult,
   task,
   taskDetail,
   taskSummary,
@@ -54,6 +56,25 @@ export const idsOf = (tasks: readonly { readonly id: string }[]): string[] => ta
 /** A batch of equal tasks. */
 export const repeat = (count: number, given: Partial<NewTaskInput> = {}): Partial<NewTaskInput>[] =>
   Array.from({ length: count }, () => given);
+
+export const hourMs = 3_600_000;
+
+/** The backoff of a queue whose retries are due at once. */
+export const noBackoff = { type: 'fixed', initialMs: 0 } as const;
+
+/** The leases of tasks, as the items of a request. */
+export const leasesOf = (tasks: readonly TaskLease[]): TaskLease[] =>
+  tasks.map(({ id, leaseToken }) => ({ id, leaseToken }));
+
+const isOk = <Result extends { status: string }>(
+  result?: Result,
+): result is Extract<Result, { status: 'ok' }> => result?.status === 'ok';
+
+/** The first result of a call; throws when it is an error. */
+export const okOf = <Result extends { status: string }>([result]: readonly Result[]) => {
+  if (!isOk(result)) throw new Error(`The item failed: ${JSON.stringify(result)}`);
+  return result;
+};
 
 const tasksOfBatch = z.object({ tasks: z.array(task) });
 
@@ -90,6 +111,40 @@ export class TaskCalls {
     return queue;
   }
 
+  /** Creates a queue with a thread of two members; returns their ids. */
+  async makePair(configuration: z.input<typeof queueConfiguration> = {}) {
+    const [queue, threadId] = [await this.makeQueue(configuration), freshName('thread')];
+    const [first = '', second = ''] = idsOf(await this.enqueueBatch(queue, repeat(2, { threadId })));
+    return { queue, threadId, first, second };
+  }
+
+  async pause(queue: string, reason?: string) {
+    return await this.post(queueSchema, `/v1/queues/${queue}/pause`, { reason });
+  }
+
+  async resume(queue: string) {
+    return await this.post(queueSchema, `/v1/queues/${queue}/resume`);
+  }
+
+  /** Reads a resource. */
+  async read<Schema extends z.ZodType>(schema: Schema, path: string) {
+    return parseResponse(schema, 200, await this.call('GET', path));
+  }
+
+  /** Sends a command. */
+  async post<Schema extends z.ZodType>(schema: Schema, path: string, body?: unknown) {
+    return parseResponse(schema, 200, await this.call('POST', path, body));
+  }
+
+  /** The items of every page of a list. `path` has a query. */
+  async pages<Item>(schema: z.ZodType<Page<Item>>, path: string, cursor = ''): Promise<Item[][]> {
+    const { items, nextCursor } = await this.read(schema, path + cursor);
+    return [
+      [...items],
+      ...(nextCursor === null ? [] : await this.pages(schema, path, `&cursor=${nextCursor}`)),
+    ];
+  }
+
   /** Enqueues a task, by default with the payload null. */
   async enqueue(queue: string, given: Partial<NewTaskInput> = {}) {
     const response = await this.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
@@ -105,11 +160,7 @@ export class TaskCalls {
 
   async dequeue(queue: string, given: Partial<z.input<typeof dequeueRequest>> = {}) {
     const request = { workerId: 'worker-1', ...given };
-    return parseResponse(
-      dequeueResponse,
-      200,
-      await this.call('POST', `/v1/queues/${queue}/dequeue`, request),
-    ).tasks;
+    return (await this.post(dequeueResponse, `/v1/queues/${queue}/dequeue`, request)).tasks;
   }
 
   /** Dequeues one task; throws when there is none. */
@@ -120,16 +171,12 @@ export class TaskCalls {
   }
 
   async exchange(queue: string, request: z.input<typeof exchangeRequest>) {
-    return parseResponse(
-      exchangeResponse,
-      200,
-      await this.call('POST', `/v1/queues/${queue}/exchange`, request),
-    );
+    return await this.post(exchangeResponse, `/v1/queues/${queue}/exchange`, request);
   }
 
   /** A queue with its counts. */
   async queue(name: string) {
-    return parseResponse(queueDetail, 200, await this.call('GET', `/v1/queues/${name}`));
+    return await this.read(queueDetail, `/v1/queues/${name}`);
   }
 
   async keepalive(tasks: readonly TaskLease[], options: { extendMs?: number; progress?: unknown } = {}) {
@@ -149,6 +196,14 @@ export class TaskCalls {
 
   async release(tasks: readonly TaskLease[], options: { delayMs?: number } = {}) {
     return await this.perItem('/v1/tasks/release', itemsOf(tasks, options), releaseResult);
+  }
+
+  /** The distinct codes of a keepalive, a completion, a failure and a release with one lease. */
+  async codesOfEveryCall(held: TaskLease): Promise<string[]> {
+    const codes = new Set<string>();
+    for (const verb of ['keepalive', 'complete', 'fail', 'release'] as const)
+      for (const result of await this[verb]([held])) codes.add(result.status === 'ok' ? 'ok' : result.code);
+    return [...codes];
   }
 
   async takeBack(
@@ -176,29 +231,31 @@ export class TaskCalls {
   }
 
   async task(id: string) {
-    return parseResponse(taskDetail, 200, await this.call('GET', `/v1/tasks/${id}`));
+    return await this.read(taskDetail, `/v1/tasks/${id}`);
+  }
+
+  /** The HTTP status of a read of a task. */
+  async statusOf(id: string): Promise<number> {
+    return (await this.call('GET', `/v1/tasks/${id}`)).status;
   }
 
   async explain(id: string) {
-    return parseResponse(explanation, 200, await this.call('GET', `/v1/tasks/${id}/explain`));
+    return await this.read(explanation, `/v1/tasks/${id}/explain`);
   }
 
   /** The first page of a list of tasks. */
   async tasks(names: Readonly<Record<string, string>>) {
-    return parseResponse(pageOf(taskSummary), 200, await this.call('GET', `/v1/tasks?${queryOf(names)}`))
-      .items;
+    return (await this.read(pageOf(taskSummary), `/v1/tasks?${queryOf(names)}`)).items;
   }
 
   /** The first page of the DLQ. */
   async deadTasks(names: Readonly<Record<string, string>>) {
-    return parseResponse(pageOf(deadTask), 200, await this.call('GET', `/v1/dead-tasks?${queryOf(names)}`))
-      .items;
+    return (await this.read(pageOf(deadTask), `/v1/dead-tasks?${queryOf(names)}`)).items;
   }
 
   /** The first page of the groups of a queue's dead tasks. */
   async deadGroups(queue: string) {
-    const response = await this.call('GET', `/v1/dead-tasks/groups?queue=${queue}`);
-    return parseResponse(pageOf(deadTaskGroup), 200, response).items;
+    return (await this.read(pageOf(deadTaskGroup), `/v1/dead-tasks/groups?queue=${queue}`)).items;
   }
 
   /** A thread, or null when it does not exist. */
@@ -210,15 +267,11 @@ export class TaskCalls {
 
   /** Holds, releases or resolves a thread. */
   async command(threadId: string, command: 'hold' | 'release' | 'resolve', body: object = {}) {
-    return parseResponse(
-      holdResult,
-      200,
-      await this.call('POST', `/v1/threads/${threadId}/${command}`, body),
-    );
+    return await this.post(holdResult, `/v1/threads/${threadId}/${command}`, body);
   }
 
   private async perItem<Result extends z.ZodType>(path: string, body: object, result: Result) {
-    return parseResponse(resultsOf(result), 200, await this.call('POST', path, body)).results;
+    return (await this.post(resultsOf(result), path, body)).results;
   }
 }
 
