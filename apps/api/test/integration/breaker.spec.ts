@@ -7,14 +7,13 @@ import {
   type Problem,
   type QueueBreaker,
 } from '@spool/contracts';
-import { countStatements } from '../support/database-faults.js';
+import { byHand, countStatements } from '../support/database-faults.js';
 import { eventually, lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { untilWaiting } from '../support/long-poll.js';
-import { idsOf, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
+import { hourMs, idsOf, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 
-const hourMs = 3_600_000;
 const outage = { error: { type: 'HTTP_503', message: 'The provider is away' }, retryAfterMs: 0 };
 
 /** A queue with ten tasks of one attempt. No time of it comes while the tests run. */
@@ -36,12 +35,11 @@ const patch = (queue: string, breaker: unknown) =>
   elsewhere.call('PATCH', `/v1/queues/${queue}`, { breaker });
 
 const makeProbeDue = (queue: string) =>
-  spool.database.write((sql) =>
-    sql.change(
-      `UPDATE breakers SET state = JSON_SET(state, '$.probedAtMs', 0)
+  byHand(
+    spool,
+    `UPDATE breakers SET state = JSON_SET(state, '$.probedAtMs', 0)
        WHERE queue_id = (SELECT id FROM queues WHERE name = ?)`,
-      [queue],
-    ),
+    [queue],
   );
 
 describe('A breaker', () => {
@@ -76,11 +74,7 @@ describe('A breaker', () => {
     await makeProbeDue(queue);
     const complete = (await waiting).map(({ id, leaseToken }) => ({ id, leaseToken }));
     expect((await here.exchange(queue, { complete, dequeue })).tasks).toHaveLength(6);
-    const log = parseResponse(
-      pageOf(auditEntry),
-      200,
-      await spool.call('GET', `/v1/audit?target=queue:${queue}&limit=2`),
-    );
+    const log = await here.read(pageOf(auditEntry), `/v1/audit?target=queue:${queue}&limit=2`);
     expect(log.items.map(({ action, actor }) => `${action} ${actor.type}`)).toEqual([
       'queue.close-breaker system',
       'queue.open-breaker system',
@@ -149,11 +143,7 @@ describe('A breaker', () => {
   it('shows in the look ahead', async () => {
     const queue = await makeQueue({ rampMs: 24 * hourMs });
     const lookAhead = async () => {
-      const { items, later } = parseResponse(
-        nextTasks,
-        200,
-        await here.call('GET', `/v1/queues/${queue}/next`),
-      );
+      const { items, later } = await here.read(nextTasks, `/v1/queues/${queue}/next`);
       return { ids: idsOf(items), reason: later[0]?.reason, at: later[0]?.at };
     };
     await command(queue, 'open');
@@ -171,11 +161,7 @@ describe('A breaker', () => {
     const queue = await makeQueue();
     await here.fail(await take(queue), outage);
     const problem = await eventually('the problem', async () => {
-      const { items } = parseResponse(
-        healthProblems,
-        200,
-        await spool.call('GET', `/v1/problems?queue=${queue}`),
-      );
+      const { items } = await here.read(healthProblems, `/v1/problems?queue=${queue}`);
       return items.find(({ kind }) => kind === 'open-breaker') ?? null;
     });
     expect(problem.message).toContain('(10 of 10 attempts failed)');

@@ -1,9 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { deadTask, limits, pageOf, type Problem } from '@spool/contracts';
 import { expectConsistent } from '../support/consistency.js';
-import { sweepOnce } from '../support/eventually.js';
+import { byHand } from '../support/database-faults.js';
+import { expireLeases, sweepOnce } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, repeat, setUpReplicas } from '../support/task-calls.js';
+import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -63,50 +64,6 @@ describe('The last attempt of a head', () => {
   });
 });
 
-describe('A restart', () => {
-  it('T16: of a task that has been dead for three days is a new arrival, which no sweep removes', async () => {
-    const queue = await here.makeQueue({
-      maxAttempts: 2,
-      backoff: { type: 'fixed', initialMs: 0 },
-      retention: { deadMs: 4 * 86_400_000 },
-    });
-    const threadId = freshName('thread');
-    const { id } = await here.enqueue(queue, { threadId, type: 'send', payload: { order: 7 } });
-    for (let attempt = 1; attempt <= 2; attempt += 1) await here.fail([await here.takeOne(queue)]);
-    const threeDays = `died_at = died_at - INTERVAL 3 DAY, enqueued_at = enqueued_at - INTERVAL 3 DAY,
-      scheduled_at = scheduled_at - INTERVAL 3 DAY`;
-    await spool.database.write((sql) => sql.change(`UPDATE dead_tasks SET ${threeDays} WHERE id = ?`, [id]));
-    const dead = await here.task(id);
-    expect(dead).toMatchObject({ state: 'DEAD', attempt: 2 });
-
-    const [restarted] = await here.restart({ ids: [id] });
-    const newId = restarted?.status === 'ok' ? restarted.newId : '';
-    await sweepOnce(spool);
-    await sweepOnce(spool);
-    const fresh = await here.task(newId);
-    expect(fresh).toMatchObject({
-      state: 'ENQUEUED',
-      phase: 'ready',
-      attempt: 0,
-      maxAttempts: 2,
-      queue,
-      threadId,
-      type: 'send',
-      payload: { order: 7 },
-      restartedFrom: id,
-      history: [],
-    });
-    const threeDaysMs = 3 * 86_400_000;
-    for (const name of ['enqueuedAt', 'scheduledAt'] as const)
-      expect(Date.parse(fresh[name]) - Date.parse(dead[name])).toBeGreaterThanOrEqual(threeDaysMs);
-    expect(await here.task(id)).toMatchObject({ state: 'RESTARTED', restartedAs: newId });
-    expect(await here.deadTasks({ queue })).toEqual([]);
-    const taken = await here.dequeue(queue);
-    expect(idsOf(taken)).toEqual([newId]);
-    await here.complete(taken);
-  });
-});
-
 describe('The error of a failure', () => {
   const replacement = '\uFFFD';
   const euro = '€';
@@ -124,7 +81,7 @@ describe('The error of a failure', () => {
   it.each(errorTexts)(
     'T19: $what is cleaned and truncated, and the thread advances',
     async ({ sent, kept }) => {
-      const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 3_600_000 } });
+      const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: hourMs } });
       const threadId = freshName('thread');
       const [retrying, dying, last] = await here.enqueueBatch(queue, [
         { threadId },
@@ -153,35 +110,6 @@ describe('The error of a failure', () => {
       await here.delete([retrying?.id ?? '']);
     },
   );
-});
-
-describe('The DLQ', () => {
-  it('T45: responds fast and small with 50 tasks of the maximum size; only a task has its payload', async () => {
-    const queue = await here.makeQueue({ maxAttempts: 1 });
-    const largest = 'x'.repeat(limits.payloadBytes - 2);
-    const message = 'y'.repeat(limits.errorMessageBytes);
-    for (let batch = 0; batch < 5; batch += 1)
-      await here.enqueueBatch(queue, repeat(10, { payload: largest }));
-    for (let died = 0; died < 50;) {
-      const held = await here.dequeue(queue, { max: 50 });
-      await here.fail(held, { error: { message, stack: message.repeat(4) } });
-      died += held.length;
-    }
-    const startedAt = performance.now();
-    const { status, body } = await spool.call('GET', `/v1/dead-tasks?queue=${queue}&limit=50`);
-    const tookMs = performance.now() - startedAt;
-    expect(status).toBe(200);
-    const { items } = pageOf(deadTask).parse(body);
-    expect(items).toHaveLength(50);
-    expect(tookMs).toBeLessThan(1_000);
-    // A list has truncated messages, without payloads and stacks.
-    expect(Buffer.byteLength(JSON.stringify(body))).toBeLessThan(50 * (limits.errorMessageBytes + 1_024));
-    expect(items.some((item) => 'payload' in item)).toBe(false);
-    const [group] = await here.deadGroups(queue);
-    expect(group).toMatchObject({ count: 50 });
-    expect(group?.message).toHaveLength(500);
-    expect((await here.task(items[0]?.id ?? '')).payload).toBe(largest);
-  });
 });
 
 describe('A dead-letter policy', () => {
@@ -226,11 +154,11 @@ describe('A dead-letter policy', () => {
   it('T17: cannot close a cycle by two concurrent requests', async () => {
     for (let round = 0; round < 10; round += 1) {
       const [a, b] = [await here.makeQueue(), await here.makeQueue()];
-      const answers = await Promise.all([put(a, b), put(b, a, elsewhere.call)]);
+      const responses = await Promise.all([put(a, b), put(b, a, elsewhere.call)]);
       expect([
         [200, 400],
         [400, 200],
-      ]).toContainEqual(answers.map(({ status }) => status));
+      ]).toContainEqual(responses.map(({ status }) => status));
     }
   });
 
@@ -271,13 +199,12 @@ describe('A dead-letter policy', () => {
     const queue = await here.makeQueue({ maxAttempts: 1, deadLetter: { mode: 'forward', queue: target } });
     const { id } = await here.enqueue(queue);
     const held = await here.takeOne(queue);
-    await spool.database.write((sql) => sql.change('DELETE FROM queues WHERE name = ?', [target]));
+    await byHand(spool, 'DELETE FROM queues WHERE name = ?', [target]);
     expect(await here.fail([held])).toEqual([{ id, status: 'ok', outcome: 'dead' }]);
     expect(idsOf(await here.deadTasks({ queue }))).toEqual([id]);
   });
 });
 
-const statusOf = async (id: string): Promise<number> => (await here.call('GET', `/v1/tasks/${id}`)).status;
 const traceparent = '00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01';
 const error = { type: 'HTTP_410', message: 'removed for good', stack: 'at receiver' };
 
@@ -346,7 +273,7 @@ describe('A queue that forwards its dead', () => {
     );
     const [lapsing = ''] = queues;
     const vanished = await here.enqueue(lapsing, { payload: 'vanished' });
-    await here.takeOne(lapsing, { keepaliveTimeoutMs: 1_000 });
+    await expireLeases(spool, [(await here.takeOne(lapsing)).id]);
     const moved = await here.takeOne(targets[0] ?? '', { waitMs: 10_000 });
     expect(moved.payload).toBe('vanished');
     expect((await here.task(moved.id)).deadLetter).toMatchObject({
@@ -401,7 +328,7 @@ describe('A queue that forwards its dead', () => {
     expect((await here.task(id)).state).toBe('FORWARDED');
     expect(await here.fail([held])).toMatchObject([{ code: 'already_settled', outcome: 'dead' }]);
     expect(await here.delete([id])).toEqual([{ id, status: 'ok' }]);
-    expect(await statusOf(id)).toBe(404);
+    expect(await here.statusOf(id)).toBe(404);
     await here.complete([await here.takeOne(target)]);
   });
 });
@@ -409,7 +336,7 @@ describe('A queue that forwards its dead', () => {
 describe('A queue that keeps nothing', () => {
   it('discards its dead: no record, no history, and the thread advances', async () => {
     const queue = await here.makeQueue({
-      backoff: { type: 'fixed', initialMs: 0 },
+      backoff: noBackoff,
       deadLetter: { mode: 'discard' },
     });
     const threadId = freshName('thread');
@@ -418,7 +345,7 @@ describe('A queue that keeps nothing', () => {
     const held = await here.takeOne(queue);
     const b = await here.enqueue(queue, { threadId });
     expect(await here.fail([held])).toEqual([{ id: a.id, status: 'ok', outcome: 'dead', promoted: b.id }]);
-    expect(await statusOf(a.id)).toBe(404);
+    expect(await here.statusOf(a.id)).toBe(404);
     expect(await here.deadTasks({ queue })).toEqual([]);
     expect(await here.fail([held])).toMatchObject([{ code: 'task_not_found' }]);
     await here.complete([await here.takeOne(queue)]);
@@ -458,7 +385,7 @@ describe('A queue that keeps nothing', () => {
     const second = await here.takeOne(queue);
     expect(await here.fail([second])).toMatchObject([{ outcome: 'dead', promoted: next }]);
     const keepsNoCompleted = 'completedMs' in retention;
-    expect([await statusOf(completed ?? ''), await statusOf(dead ?? '')]).toEqual(
+    expect([await here.statusOf(completed ?? ''), await here.statusOf(dead ?? '')]).toEqual(
       keepsNoCompleted ? [404, 200] : [200, 404],
     );
     const removed = keepsNoCompleted ? first : second;
@@ -467,5 +394,34 @@ describe('A queue that keeps nothing', () => {
     expect(third.id).toBe(next);
     await here.complete([third]);
     await expectConsistent(spool, { deletedIds: [removed.id] });
+  });
+});
+
+describe('The DLQ', () => {
+  it('T45: responds fast and small with 50 tasks of the maximum size; only a task has its payload', async () => {
+    const queue = await here.makeQueue({ maxAttempts: 1 });
+    const largest = 'x'.repeat(limits.payloadBytes - 2);
+    const message = 'y'.repeat(limits.errorMessageBytes);
+    for (let batch = 0; batch < 5; batch += 1)
+      await here.enqueueBatch(queue, repeat(10, { payload: largest }));
+    for (let died = 0; died < 50;) {
+      const held = await here.dequeue(queue, { max: 50 });
+      await here.fail(held, { error: { message, stack: message.repeat(4) } });
+      died += held.length;
+    }
+    const startedAt = performance.now();
+    const { status, body } = await spool.call('GET', `/v1/dead-tasks?queue=${queue}&limit=50`);
+    const tookMs = performance.now() - startedAt;
+    expect(status).toBe(200);
+    const { items } = pageOf(deadTask).parse(body);
+    expect(items).toHaveLength(50);
+    expect(tookMs).toBeLessThan(1_000);
+    // A list has truncated messages, without payloads and stacks.
+    expect(Buffer.byteLength(JSON.stringify(body))).toBeLessThan(50 * (limits.errorMessageBytes + 1_024));
+    expect(items.some((item) => 'payload' in item)).toBe(false);
+    const [group] = await here.deadGroups(queue);
+    expect(group).toMatchObject({ count: 50 });
+    expect(group?.message).toHaveLength(500);
+    expect((await here.task(items[0]?.id ?? '')).payload).toBe(largest);
   });
 });

@@ -1,25 +1,25 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { enqueuedTask, limits, type NewTaskInput, type Problem } from '@spool/contracts';
 import { z } from 'zod';
 import { deletionOfExpired } from '../../src/store/sql.js';
 import { callerForQueues } from '../support/callers.js';
+import { byHand } from '../support/database-faults.js';
 import { sweepOnce } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, parseResponse, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { hourMs, idsOf, parseResponse, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
-/** Enqueues a task that may be a repetition; the status and the answer. */
+/** Enqueues a task that may be a repetition; the status and the response. */
 const send = async (calls: TaskCalls, queue: string, given: Partial<NewTaskInput>) => {
-  const answer = await calls.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
-  return { status: answer.status, task: parseResponse(enqueuedTask, answer.status, answer) };
+  const response = await calls.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
+  return { status: response.status, task: parseResponse(enqueuedTask, response.status, response) };
 };
 
 const sendBatch = async (queue: string, given: readonly Partial<NewTaskInput>[]) => {
   const tasks = given.map((one) => ({ payload: null, ...one }));
-  const answer = await here.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
-  return parseResponse(z.object({ tasks: z.array(enqueuedTask) }), 201, answer).tasks;
+  const response = await here.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
+  return parseResponse(z.object({ tasks: z.array(enqueuedTask) }), 201, response).tasks;
 };
 
 describe('A dedupKey', () => {
@@ -106,18 +106,16 @@ describe('A dedupKey', () => {
   it('whose window a replica of an earlier version opened is compared by itself', async () => {
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue, { dedupKey: 'a', payload: 1 });
-    // That replica knows no digest: it leaves the one of the window before, or none.
+    // That replica writes no digest: it leaves the one of the window before, or none.
     for (const change of ['task_id = task_id + 1000000', 'digest = NULL']) {
-      await spool.database.write((sql) =>
-        sql.change(`UPDATE dedup_keys SET ${change} WHERE task_id >= ?`, [id]),
-      );
+      await byHand(spool, `UPDATE dedup_keys SET ${change} WHERE task_id >= ?`, [id]);
       expect(await send(here, queue, { dedupKey: 'a', payload: 2 })).toMatchObject({ status: 200 });
     }
   });
 
   it('refuses one of two different requests that race on two replicas', async () => {
     const queue = await here.makeQueue();
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 20 }, (_, place) =>
         (place % 2 === 0 ? here : elsewhere).call<Problem>('POST', `/v1/queues/${queue}/tasks`, {
           payload: place % 4,
@@ -125,7 +123,7 @@ describe('A dedupKey', () => {
         }),
       ),
     );
-    const statuses = answers.map(({ status }) => status).toSorted((left, right) => left - right);
+    const statuses = responses.map(({ status }) => status).toSorted((left, right) => left - right);
     expect(statuses).toEqual([...Array<number>(4).fill(200), 201, ...Array<number>(15).fill(409)]);
     expect(await here.tasks({ queue })).toHaveLength(1);
   });
@@ -135,13 +133,13 @@ describe('A dedupKey', () => {
     for (let round = 0; round < 5; round += 1) {
       const threadId = freshName('thread');
       const dedupKey = freshName('key');
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         Array.from({ length: 20 }, (_, place) =>
           send(place % 2 === 0 ? here : elsewhere, queue, { dedupKey, threadId }),
         ),
       );
-      expect(answers.filter(({ status }) => status === 201)).toHaveLength(1);
-      expect(new Set(answers.map(({ task }) => task.id)).size).toBe(1);
+      expect(responses.filter(({ status }) => status === 201)).toHaveLength(1);
+      expect(new Set(responses.map(({ task }) => task.id)).size).toBe(1);
       expect(await here.thread(threadId)).toMatchObject({ size: 1 });
     }
   });
@@ -150,7 +148,7 @@ describe('A dedupKey', () => {
     const queue = await here.makeQueue();
     const keys = Array.from({ length: 20 }, () => freshName('key'));
     const batches = Array.from({ length: 10 }, (_, place) => (place % 2 === 0 ? keys : keys.toReversed()));
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       batches.map((batch) =>
         sendBatch(
           queue,
@@ -158,7 +156,7 @@ describe('A dedupKey', () => {
         ),
       ),
     );
-    const idsByKey = answers.map((tasks, place) => (place % 2 === 0 ? tasks : tasks.toReversed()));
+    const idsByKey = responses.map((tasks, place) => (place % 2 === 0 ? tasks : tasks.toReversed()));
     for (const tasks of idsByKey) expect(idsOf(tasks)).toEqual(idsOf(idsByKey[0] ?? []));
     expect(await here.tasks({ queue })).toHaveLength(20);
   });
@@ -174,15 +172,19 @@ describe('A dedupKey', () => {
   });
 
   it('is free after its window, pruned or not', async () => {
-    const queue = await here.makeQueue({ dedupWindowMs: 1_000 });
+    const queue = await here.makeQueue({ dedupWindowMs: 60_000 });
+    const age = (id: string, seconds: number) =>
+      byHand(spool, 'UPDATE dedup_keys SET expires_at = expires_at - INTERVAL ? SECOND WHERE task_id = ?', [
+        seconds,
+        id,
+      ]);
     const first = await here.enqueue(queue, { dedupKey: 'a' });
-    const untilOverMs = 1_000 - (Date.now() - Date.parse(first.enqueuedAt));
-    await pause(untilOverMs + 200);
-    const second = await send(here, queue, { dedupKey: 'a' });
-    expect(second.status).toBe(201);
-    expect(second.task.id).not.toBe(first.id);
-    expect((await send(here, queue, { dedupKey: 'a' })).task).toMatchObject({ id: second.task.id });
-    await pause(1_200);
+    await age(first.id, 45);
+    expect((await send(here, queue, { dedupKey: 'a' })).task.id).toBe(first.id);
+    await age(first.id, 15);
+    const second = await here.enqueue(queue, { dedupKey: 'a' });
+    expect((await send(here, queue, { dedupKey: 'a' })).task.id).toBe(second.id);
+    await age(second.id, 60);
     await sweepOnce(spool);
     expect((await send(here, queue, { dedupKey: 'a' })).status).toBe(201);
   });
@@ -228,7 +230,7 @@ describe('A dedupKey', () => {
 
 describe('A dedupMode', () => {
   const replacing = { dedupKey: 'a', dedupMode: 'replace' } as const;
-  const debouncing = { dedupKey: 'a', dedupMode: 'debounce', delayMs: 3_600_000 } as const;
+  const debouncing = { dedupKey: 'a', dedupMode: 'debounce', delayMs: hourMs } as const;
 
   it('replaces the payload of a waiting task in its place, and enqueues anew once that has started', async () => {
     const queue = await here.makeQueue();
@@ -322,7 +324,7 @@ describe('An Idempotency-Key', () => {
     expect((await post(queue, { key })).status).toBe(404);
     await here.putQueue(queue);
     expect((await post(queue, { key })).status).toBe(201);
-    await spool.database.write((sql) => sql.change(`UPDATE idempotency_keys SET expires_at = '2020-01-01'`));
+    await byHand(spool, `UPDATE idempotency_keys SET expires_at = '2020-01-01'`);
     await sweepOnce(spool);
     expect((await post(queue, { key, payload: 2 })).status).toBe(201);
     expect((await post(queue, { key: `${key}k` })).status).toBe(400);

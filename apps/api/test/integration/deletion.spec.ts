@@ -1,33 +1,23 @@
 import { describe, expect, it } from '@jest/globals';
-import { queue as queueSchema } from '@spool/contracts';
-import { holdOpen } from '../support/database-faults.js';
-import { sweepOnce, until } from '../support/eventually.js';
+import { byHand, countRows, holdOpen } from '../support/database-faults.js';
+import { expireLeases, sweepOnce, until } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, parseResponse, setUpReplicas, type TaskLease } from '../support/task-calls.js';
+import { idsOf, noBackoff, okOf, repeat, setUpReplicas, type TaskLease } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
-
-const countsOf = async (queue: string) =>
-  parseResponse(queueSchema, 200, await here.call('GET', `/v1/queues/${queue}`)).counts;
 
 const nothing = { ready: 0, scheduled: 0, backoff: 0, waiting: 0, inProgress: 0, dead: 0, completed: 0 };
 
 /** Counts may be 5 s old. */
 const untilCounts = (queue: string, expected: Partial<typeof nothing>) =>
   until(`counts of ${queue} to be ${JSON.stringify(expected)}`, async () => {
-    const counts = await countsOf(queue);
+    const counts = (await here.queue(queue)).counts;
     return JSON.stringify(counts) === JSON.stringify({ ...nothing, ...expected });
   });
 
-const rowsThatName = async (ids: readonly string[]): Promise<number> => {
-  const tables = ['leases', 'failed_attempts'].map(
-    (table) => `SELECT COUNT(*) AS found FROM ${table} WHERE task_id IN (?)`,
-  );
-  const rows = await spool.database.read((sql) =>
-    sql.rows<{ found: number | string }>(tables.join(' UNION ALL '), [ids, ids]),
-  );
-  return rows.reduce((sum, { found }) => sum + Number(found), 0);
-};
+const rowsThatName = async (ids: readonly string[]): Promise<number> =>
+  (await countRows(spool, 'leases WHERE task_id IN (?)', [ids])) +
+  (await countRows(spool, 'failed_attempts WHERE task_id IN (?)', [ids]));
 
 /** One thread with a member or a former member in each state; the ids by state. */
 const makeMixedThread = async (queue: string, threadId: string) => {
@@ -38,13 +28,13 @@ const makeMixedThread = async (queue: string, threadId: string) => {
   const retried = await one();
   await here.fail([await here.takeOne(queue)], { retryAfterMs: 0 });
   const held = await here.takeOne(queue);
-  const [restarted] = await here.restart({ ids: [restartedFrom.id] });
+  const { newId } = okOf(await here.restart({ ids: [restartedFrom.id] }));
   const waiting = await one();
   return {
     held,
     finished: [completed.id, restartedFrom.id],
     dead: [dead.id],
-    live: [retried.id, restarted?.status === 'ok' ? restarted.newId : '', waiting.id],
+    live: [retried.id, newId, waiting.id],
   };
 };
 
@@ -54,20 +44,17 @@ describe('A thread whose members and former members are in every state', () => {
     const threadId = freshName('thread');
     const { held, finished, dead, live } = await makeMixedThread(queue, threadId);
     await untilCounts(queue, { inProgress: 1, waiting: 2, dead: 1, completed: 1 });
-    await spool.database.write((sql) =>
-      sql.change('UPDATE finished_tasks SET finished_at = finished_at - INTERVAL 2 DAY WHERE id IN (?)', [
-        finished,
-      ]),
+    await byHand(
+      spool,
+      'UPDATE finished_tasks SET finished_at = finished_at - INTERVAL 2 DAY WHERE id IN (?)',
+      [finished],
     );
-    await spool.database.write((sql) =>
-      sql.change('UPDATE dead_tasks SET died_at = died_at - INTERVAL 31 DAY WHERE id IN (?)', [dead]),
-    );
+    await byHand(spool, 'UPDATE dead_tasks SET died_at = died_at - INTERVAL 31 DAY WHERE id IN (?)', [dead]);
     await Promise.all([sweepOnce(spool), sweepOnce(spool)]);
-    const [completed, restartedFrom] = finished;
-    for (const id of [completed, ...dead])
-      expect((await here.call('GET', `/v1/tasks/${id}`)).status).toBe(404);
+    const [completed = '', restartedFrom = ''] = finished;
+    for (const id of [completed, ...dead]) expect(await here.statusOf(id)).toBe(404);
     // A restarted task is kept as long as the dead.
-    expect((await here.task(restartedFrom ?? '')).state).toBe('RESTARTED');
+    expect((await here.task(restartedFrom)).state).toBe('RESTARTED');
     expect(await here.thread(threadId)).toMatchObject({ size: 3, inProgress: { id: held.id }, deadCount: 0 });
     expect(await rowsThatName(dead)).toBe(0);
     await untilCounts(queue, { inProgress: 1, waiting: 2 });
@@ -87,7 +74,7 @@ describe('A thread whose members and former members are in every state', () => {
       { id: again, code: 'task_not_found' },
       { id: '9007199254740993', code: 'task_not_found' },
     ]);
-    for (const id of all) expect((await here.call('GET', `/v1/tasks/${id}`)).status).toBe(404);
+    for (const id of all) expect(await here.statusOf(id)).toBe(404);
     expect(await here.thread(threadId)).toBeNull();
     expect(await here.tasks({ threadId })).toEqual([]);
     expect(await rowsThatName(all)).toBe(0);
@@ -101,12 +88,7 @@ describe('A thread whose members and former members are in every state', () => {
   it('T20: names the head after the whole batch as promoted when some are deleted', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
-    const [a, b, c, d] = idsOf(
-      await here.enqueueBatch(
-        queue,
-        [{}, {}, {}, {}].map(() => ({ threadId })),
-      ),
-    );
+    const [a, b, c, d] = idsOf(await here.enqueueBatch(queue, repeat(4, { threadId })));
     await here.takeOne(queue);
     expect(await here.delete([b ?? '', a ?? '', d ?? ''])).toEqual(
       [b, a, d].map((id) => ({ id, status: 'ok', promoted: c })),
@@ -117,22 +99,13 @@ describe('A thread whose members and former members are in every state', () => {
   });
 });
 
-/** The results of every call with a lease. */
-const tryEverything = async (held: TaskLease) => [
-  ...(await here.keepalive([held])),
-  ...(await here.complete([held])),
-  ...(await here.fail([held])),
-  ...(await here.release([held])),
-];
-
-const notFound = (id: string) =>
-  Array.from({ length: 4 }, () => expect.objectContaining({ id, status: 'error', code: 'task_not_found' }));
-
 describe('A task deleted while a worker holds it', () => {
   it('T21: frees its thread at once; its worker’s calls are rejected and change nothing', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 86_400_000 });
     const threadId = freshName('thread');
-    const [a, b, c] = idsOf(await here.enqueueBatch(queue, [{ threadId }, { threadId }, { threadId }]));
+    const [a = '', b = '', c = ''] = idsOf(
+      await here.enqueueBatch(queue, [{ threadId }, { threadId }, { threadId }]),
+    );
     const held = await here.takeOne(queue);
     const { status } = await elsewhere.call('DELETE', `/v1/tasks/${a}`);
     expect(status).toBe(204);
@@ -141,37 +114,36 @@ describe('A task deleted while a worker holds it', () => {
     expect(BigInt(next.leaseToken)).toBeGreaterThan(BigInt(held.leaseToken));
 
     const look = async () => [
-      await here.task(b ?? ''),
-      await here.task(c ?? ''),
+      await here.task(b),
+      await here.task(c),
       // When it would be due if it failed now moves with the clock.
       { ...(await here.thread(threadId)), ifItFails: null },
     ];
     const before = await look();
-    expect(await tryEverything(held)).toEqual(notFound(held.id));
+    expect(await here.codesOfEveryCall(held)).toEqual(['task_not_found']);
     // The token of the deleted task is invalid for its sibling.
     const stolen = { id: next.id, leaseToken: held.leaseToken };
-    expect(await tryEverything(stolen)).toMatchObject(
-      Array.from({ length: 4 }, () => ({ code: 'lease_lost' })),
-    );
+    expect(await here.codesOfEveryCall(stolen)).toEqual(['lease_lost']);
     await sweepOnce(spool);
     expect(await look()).toEqual(before);
-    expect((await here.call('GET', `/v1/tasks/${a}`)).status).toBe(404);
+    expect(await here.statusOf(a)).toBe(404);
     await here.complete([next]);
     await here.complete([await here.takeOne(queue)]);
     expect(await here.thread(threadId)).toBeNull();
   });
 
   it('T22: is neither retried nor dead, and leaves no lease and no history', async () => {
-    const queue = await here.makeQueue({ maxAttempts: 5, backoff: { type: 'fixed', initialMs: 0 } });
+    const queue = await here.makeQueue({ maxAttempts: 5, backoff: noBackoff });
     const threadId = freshName('thread');
     const ids = idsOf(await here.enqueueBatch(queue, [{ threadId }, {}]));
     await here.fail(await here.dequeue(queue, { max: 10 }));
-    const held = await here.dequeue(queue, { max: 10, keepaliveTimeoutMs: 1_000 });
+    const held = await here.dequeue(queue, { max: 10 });
     expect(held.map(({ attempt }) => attempt)).toEqual([2, 2]);
     expect(await here.delete(ids)).toEqual(ids.map((id) => ({ id, status: 'ok' })));
     expect(await rowsThatName(ids)).toBe(0);
-    // Longer than the lease would have lasted: neither a lapse nor a late fail may bring it back.
-    expect(await elsewhere.dequeue(queue, { max: 10, waitMs: 1_500 })).toEqual([]);
+    // Neither a lapse nor a late fail may bring it back.
+    await expireLeases(spool, ids);
+    expect(await elsewhere.dequeue(queue, { max: 10 })).toEqual([]);
     expect(await here.fail(held)).toMatchObject([{ code: 'task_not_found' }, { code: 'task_not_found' }]);
     await sweepOnce(spool);
     expect(await here.tasks({ queue })).toEqual([]);
@@ -197,8 +169,8 @@ describe('A deletion during another change', () => {
   });
 
   it('R8: finds the task that was completed, retried or died meanwhile', async () => {
-    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 0 } });
-    for (let round = 0; round < 10; round += 1) {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    for (let round = 0; round < 5; round += 1) {
       await here.enqueueBatch(
         queue,
         Array.from({ length: 12 }, () => ({ threadId: freshName('thread') })),

@@ -1,5 +1,5 @@
-import { describe, expect, it } from '@jest/globals';
-import { deadTaskGroup, type DeadTaskGroup } from '@spool/contracts';
+import { beforeEach, describe, expect, it } from '@jest/globals';
+import { deadTaskGroup, type DeadTaskGroup, pageOf } from '@spool/contracts';
 import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
 import { callerForQueues } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
@@ -10,9 +10,9 @@ import { setUpReplicas, TaskCalls } from '../support/task-calls.js';
 const { spool, here, elsewhere } = setUpReplicas();
 let queue: string;
 
-const makeQueue = async (retention = {}): Promise<void> => {
-  queue = await here.makeQueue({ maxAttempts: 1, retention });
-};
+beforeEach(async () => {
+  queue = await here.makeQueue({ maxAttempts: 1 });
+});
 
 /** Lets a task die of an error; its id. */
 const die = async (message: string, threadId: string | null = null, calls = here): Promise<string> => {
@@ -31,14 +31,13 @@ const onlyGroup = async (calls = here): Promise<DeadTaskGroup> => {
 };
 
 const patch = async (group: string, body: object): Promise<DeadTaskGroup> => {
-  const answer = await elsewhere.call('PATCH', `/v1/dead-tasks/groups/${group}`, body);
-  expect(answer.status).toBe(200);
-  return deadTaskGroup.parse(answer.body);
+  const response = await elsewhere.call('PATCH', `/v1/dead-tasks/groups/${group}`, body);
+  expect(response.status).toBe(200);
+  return deadTaskGroup.parse(response.body);
 };
 
 describe('The groups of dead tasks', () => {
   it('have the number of tasks and threads, the times and the latest task', async () => {
-    await makeQueue();
     const threadId = freshName('thread');
     const first = await die('Order 17 is refused', threadId);
     await die('Order 18 is refused', threadId);
@@ -67,7 +66,6 @@ describe('The groups of dead tasks', () => {
   });
 
   it('lose restarted, deleted and pruned tasks, and end with their last task', async () => {
-    await makeQueue();
     const threadId = freshName('thread');
     const [a, b, c, d] = [
       await die('Order 1', threadId),
@@ -87,7 +85,6 @@ describe('The groups of dead tasks', () => {
   });
 
   it('are exact when many tasks die and are deleted at once, on two replicas', async () => {
-    await makeQueue();
     const threads = Array.from({ length: 20 }, () => freshName('thread'));
     await here.enqueueBatch(
       queue,
@@ -111,24 +108,14 @@ describe('The groups of dead tasks', () => {
   });
 
   it('are listed in pages, the largest first', async () => {
-    await makeQueue();
     for (const [message, times] of [
       ['one', 1],
       ['three', 3],
       ['two', 2],
     ] as const)
       for (let time = 0; time < times; time += 1) await die(message);
-    const seen: (readonly [string, number])[] = [];
-    let cursor = '';
-    for (;;) {
-      const { body } = await here.call<{ items: DeadTaskGroup[]; nextCursor: string | null }>(
-        'GET',
-        `/v1/dead-tasks/groups?queue=${queue}&limit=1${cursor}`,
-      );
-      seen.push(...body.items.map(({ message, count }) => [message, count] as const));
-      if (body.nextCursor === null) break;
-      cursor = `&cursor=${body.nextCursor}`;
-    }
+    const pages = await here.pages(pageOf(deadTaskGroup), `/v1/dead-tasks/groups?queue=${queue}&limit=1`);
+    const seen = pages.flat().map(({ message, count }) => [message, count]);
     expect(seen).toEqual([
       ['three', 3],
       ['two', 2],
@@ -137,7 +124,6 @@ describe('The groups of dead tasks', () => {
   });
 
   it('delay no failure while another transaction locks a group', async () => {
-    await makeQueue();
     await die('Order 1');
     const { group } = await onlyGroup();
     const session = await holdOpen(
@@ -158,7 +144,6 @@ describe('The groups of dead tasks', () => {
 
 describe('The status of a group', () => {
   it('is open, resolved by an operator, and regressed after a later death', async () => {
-    await makeQueue();
     await die('Order 1');
     const { group } = await onlyGroup();
     const resolved = await patch(group, { status: 'resolved', note: 'Fixed in 2.1' });
@@ -175,7 +160,6 @@ describe('The status of a group', () => {
   });
 
   it('is kept without tasks', async () => {
-    await makeQueue();
     const id = await die('Order 1');
     const { group } = await onlyGroup();
     await patch(group, { status: 'resolved' });
@@ -186,18 +170,16 @@ describe('The status of a group', () => {
   });
 
   it('cannot be set to regressed, nor with a note of more than 500 characters', async () => {
-    await makeQueue();
     await die('Order 1');
     const { group } = await onlyGroup();
     for (const body of [{ status: 'regressed' }, { status: 'open', note: 'x'.repeat(501) }, {}]) {
-      const answer = await here.call('PATCH', `/v1/dead-tasks/groups/${group}`, body);
-      expect(answer).toMatchObject({ status: 400, body: { code: 'validation_failed' } });
+      const response = await here.call('PATCH', `/v1/dead-tasks/groups/${group}`, body);
+      expect(response).toMatchObject({ status: 400, body: { code: 'validation_failed' } });
     }
     expect(await onlyGroup()).toMatchObject({ status: 'open', statusChangedAt: null });
   });
 
   it('is hidden from a caller without the queue, and read-only without the permission', async () => {
-    await makeQueue();
     await die('Order 1');
     const { group } = await onlyGroup();
     const stranger = await callerForQueues(spool, ['elsewhere-*'], ['read', 'operate']);
@@ -214,7 +196,6 @@ describe('The status of a group', () => {
 
 describe('Tasks that died before there were groups', () => {
   it('get theirs from the scheduled job', async () => {
-    await makeQueue();
     await die('Order 1', freshName('thread'));
     await die('Order 2');
     const before = await onlyGroup();

@@ -3,6 +3,7 @@ import { SpoolClient, SpoolTimeoutError } from '@spool/client';
 import { limits, taskDetail } from '@spool/contracts';
 import { EndWaiters } from '../../src/tasks/task-wait.service.js';
 import { callerForQueues } from '../support/callers.js';
+import { byHand, readRows } from '../support/database-faults.js';
 import { sweepOnce, until } from '../support/eventually.js';
 import type { TestSibling } from '../support/spool.js';
 import { idsOf, parseResponse, setUpReplicas, type TaskLease } from '../support/task-calls.js';
@@ -67,7 +68,7 @@ describe('A read with waitMs', () => {
     expect((await readWaiting(id)).body).toMatchObject({ result: 7 });
     expect((await readWaiting(other.id)).status).toBe(404);
     expect((await readWaiting(id, await callerForQueues(spool, ['other']))).status).toBe(404);
-    await spool.database.write((sql) => sql.change(`UPDATE awaited_endings SET expires_at = '2020-01-01'`));
+    await byHand(spool, `UPDATE awaited_endings SET expires_at = '2020-01-01'`);
     await sweepOnce(spool);
     expect((await readWaiting(id)).status).toBe(404);
   });
@@ -153,8 +154,7 @@ describe('The log of a task', () => {
     const brief = { retention: { completedMs: 1 } };
     const [forgotten, expired, released] = [await takeNew(unretained), await takeNew(brief), await takeNew()];
     const tasks = [forgotten, expired, released];
-    const stored = () =>
-      spool.database.read((sql) => sql.rows('SELECT 1 FROM task_logs WHERE task_id IN (?)', [idsOf(tasks)]));
+    const stored = () => readRows(spool, 'SELECT 1 FROM task_logs WHERE task_id IN (?)', [idsOf(tasks)]);
     for (const task of tasks) await log(task, 'secret');
     expect(await stored()).toHaveLength(3);
     await here.complete([forgotten, expired]);

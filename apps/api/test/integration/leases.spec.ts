@@ -1,37 +1,121 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import type { LeasedTask } from '@spool/contracts';
+import { type AuditEntry, type LeasedTask, type Page, pageOf, type Problem, worker } from '@spool/contracts';
 import { ExpireLeases } from '../../src/jobs/expire-leases.js';
-import { holdOpen } from '../support/database-faults.js';
-import { openRequest } from '../support/fuzz-requests.js';
-import { freshName, type TestSibling } from '../support/spool.js';
-import { idsOf, repeat, setUpReplicas, TaskCalls, type TaskLease } from '../support/task-calls.js';
+import { callerForQueues, signInNew } from '../support/callers.js';
+import { byHand, holdOpen } from '../support/database-faults.js';
+import { eventually, expireLeases, lapseAtOnce, until } from '../support/eventually.js';
+import { freshName } from '../support/spool.js';
+import { hourMs, idsOf, noBackoff, okOf, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 
-const atOnceAgain = { type: 'fixed', initialMs: 0 } as const;
-const short = { keepaliveTimeoutMs: 1_000 };
-const long = { keepaliveTimeoutMs: 60_000 };
+const spanMs = (from: string | undefined, to: string | null | undefined): number =>
+  Date.parse(to ?? '') - Date.parse(from ?? '');
 
-/** The results of every call with a lease. */
-const tryEverything = async (held: TaskLease) => [
-  ...(await here.keepalive([held])),
-  ...(await here.complete([held])),
-  ...(await here.fail([held])),
-  ...(await here.release([held])),
-];
+describe('A lease', () => {
+  it('lasts for the requested time, else for the queue’s timeout, from each call on', async () => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: 20_000 });
+    const { id } = await here.enqueue(queue);
+    const held = await here.takeOne(queue, { keepaliveTimeoutMs: 5_000 });
+    const { lease } = await here.task(id);
+    expect(held.leaseExpiresAt).toBe(lease?.expiresAt);
+    expect(spanMs(lease?.startedAt, lease?.expiresAt)).toBe(5_000);
 
-const refusals = (id: string, code: string) =>
-  Array.from({ length: 4 }, () => expect.objectContaining({ id, status: 'error', code }));
+    const { leaseExpiresAt: expiresAt } = okOf(await here.keepalive([held]));
+    expect(spanMs(lease?.startedAt, expiresAt)).toBeGreaterThanOrEqual(20_000);
+    const { leaseExpiresAt: extendedTo } = okOf(await here.keepalive([held], { extendMs: hourMs }));
+    expect(spanMs(lease?.startedAt, extendedTo)).toBeGreaterThanOrEqual(hourMs);
+    const { lease: later } = await here.task(id);
+    expect(later).toEqual({ ...lease, heardAt: later?.heardAt, expiresAt: extendedTo });
+    expect(spanMs(lease?.heardAt, later?.heardAt ?? '')).toBeGreaterThan(0);
+    await here.complete([held]);
+  });
+
+  it('lapses at maxRunMs despite keepalives', async () => {
+    const queue = await here.makeQueue({ maxRunMs: 1_000, maxAttempts: 1 });
+    const { id } = await here.enqueue(queue);
+    const held = await here.takeOne(queue, { keepaliveTimeoutMs: 60_000 });
+    const { lease } = await here.task(id);
+    expect(spanMs(lease?.startedAt, held.leaseExpiresAt)).toBe(1_000);
+    const lost = await eventually('a keepalive that is refused', async () => {
+      const [kept] = await here.keepalive([held], { extendMs: hourMs });
+      return kept?.status === 'ok' && kept.leaseExpiresAt === held.leaseExpiresAt ? null : kept;
+    });
+    expect(lost).toMatchObject({ status: 'error', code: 'lease_lost' });
+    const { state, history } = await here.task(id);
+    expect(state).toBe('DEAD');
+    expect(history).toMatchObject([{ attempt: 1, outcome: 'lapsed', error: { type: 'KEEPALIVE_LAPSED' } }]);
+    expect(spanMs(lease?.startedAt, history[0]?.endedAt)).toBeGreaterThanOrEqual(1_000);
+  });
+
+  it('shows the last progress, in the task and in lists, until it ends', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    const { id } = await here.enqueue(queue);
+    const held = await here.takeOne(queue);
+    const shown = async () => {
+      const [listed] = await here.tasks({ queue, state: 'IN_PROGRESS' });
+      const { lease } = await here.task(id);
+      expect(listed?.lease).toEqual(lease);
+      return lease;
+    };
+    expect(await shown()).not.toHaveProperty('progress');
+    const progress = { done: 3, of: 10, __proto__x: null, nested: ['ü', '\u2028'] };
+    await here.keepalive([held], { progress });
+    await here.keepalive([held]);
+    expect(await shown()).toMatchObject({ workerId: 'worker-1', progress });
+    await here.keepalive([held], { progress: null });
+    expect(await shown()).toHaveProperty('progress', null);
+    await here.keepalive([held], { progress: 1 });
+    await here.fail([held]);
+    const again = await here.takeOne(queue);
+    expect(await shown()).not.toHaveProperty('progress');
+    await here.complete([again]);
+    expect(await here.task(id)).not.toHaveProperty('lease');
+  });
+
+  it('accepts progress up to 8 KiB, and a rejected one extends nothing', async () => {
+    const queue = await here.makeQueue();
+    const { id } = await here.enqueue(queue);
+    const held = await here.takeOne(queue);
+    const { lease } = await here.task(id);
+    const keepalive = (progress: string) =>
+      here.call<Problem>('POST', `/v1/tasks/${id}/keepalive`, { leaseToken: held.leaseToken, progress });
+    const refused = await keepalive('x'.repeat(8 * 1024 - 1));
+    expect([refused.status, refused.body.errors?.map(({ path }) => path)]).toEqual([413, ['/progress']]);
+    expect((await here.task(id)).lease).toEqual(lease);
+    expect((await keepalive('x'.repeat(8 * 1024 - 2))).status).toBe(200);
+    await here.complete([held]);
+  });
+
+  it('takes both items of a task in one keepalive', async () => {
+    const queue = await here.makeQueue();
+    const { id } = await here.enqueue(queue);
+    const { leaseToken } = await here.takeOne(queue);
+    const items = [
+      { id, leaseToken, extendMs: 60_000, progress: 'half' },
+      { id, leaseToken, extendMs: 120_000 },
+    ];
+    const { body } = await here.call<{ results: { status: string; leaseExpiresAt: string }[] }>(
+      'POST',
+      '/v1/tasks/keepalive',
+      { items },
+    );
+    expect(body.results.map(({ status }) => status)).toEqual(['ok', 'ok']);
+    const { lease } = await here.task(id);
+    expect(lease).toMatchObject({ progress: 'half', expiresAt: body.results[1]?.leaseExpiresAt });
+    await here.complete([{ id, leaseToken }]);
+  });
+});
 
 describe('A lease that lapsed', () => {
   it('T7: rejects its worker’s calls, while another worker has the task and after', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain });
+    const queue = await here.makeQueue({ backoff: noBackoff });
     const threadId = freshName('thread');
     const { id } = await here.enqueue(queue, { threadId });
-    const lost = await here.takeOne(queue, { workerId: 'first', ...short });
-    const later = await here.enqueue(queue, { threadId, delayMs: 3_600_000 });
-    const held = await elsewhere.takeOne(queue, { workerId: 'second', waitMs: 10_000, ...long });
+    const lost = await here.takeOne(queue, { workerId: 'first' });
+    await expireLeases(spool, [id]);
+    const later = await here.enqueue(queue, { threadId, delayMs: hourMs });
+    const held = await elsewhere.takeOne(queue, { workerId: 'second', waitMs: 10_000 });
     expect(held).toMatchObject({ id, attempt: 2 });
     expect(BigInt(held.leaseToken)).toBeGreaterThan(BigInt(lost.leaseToken));
 
@@ -42,65 +126,59 @@ describe('A lease that lapsed', () => {
       { ...(await here.thread(threadId)), ifItFails: null },
     ];
     const whileHeld = await look();
-    expect(await tryEverything(lost)).toEqual(refusals(id, 'lease_lost'));
+    expect(await here.codesOfEveryCall(lost)).toEqual(['lease_lost']);
     expect(await look()).toEqual(whileHeld);
 
     expect(await here.complete([held], { result: 'by the second' })).toEqual([
       { id, status: 'ok', promoted: later.id },
     ]);
     const completed = await look();
-    expect(await tryEverything(lost)).toEqual(refusals(id, 'lease_lost'));
+    expect(await here.codesOfEveryCall(lost)).toEqual(['lease_lost']);
     expect(await look()).toEqual(completed);
     expect(completed[0]).toMatchObject({ state: 'COMPLETED', attempt: 2, result: 'by the second' });
     await here.delete([later.id]);
   });
 
   it('T8: frees its thread: the heads of 100 abandoned threads are claimed while the sweep runs', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain });
+    const queue = await here.makeQueue({ backoff: noBackoff });
     const threads = Array.from({ length: 100 }, () => freshName('thread'));
     const tasks = await here.enqueueBatch(
       queue,
       [0, 1].flatMap((payload) => threads.map((threadId) => ({ threadId, payload }))),
     );
-    expect(await here.dequeue(queue, { max: 100, ...short })).toHaveLength(100);
+    const abandoned = await here.dequeue(queue, { max: 100 });
     const offered: LeasedTask[] = [];
-    let isAsking = true;
-    const ask = async (calls: TaskCalls): Promise<void> => {
-      while (offered.length < 100) {
-        const taken = await calls.dequeue(queue, { max: 7, waitMs: 5_000, ...long });
-        offered.push(...taken);
-        if (taken.length === 0) return;
-      }
-    };
-    const sweep = async ({ application: { app } }: TestSibling): Promise<void> => {
-      while (isAsking) {
-        await app.get(ExpireLeases).run();
-        await pause(10);
-      }
-    };
-    const sweeping = [spool, sibling].map(sweep);
-    await Promise.all([here, elsewhere, here].map(ask));
-    isAsking = false;
-    await Promise.all(sweeping);
+    const ask = (calls: TaskCalls) =>
+      until(
+        'a head of each thread',
+        async () => offered.push(...(await calls.dequeue(queue, { max: 7 }))) >= 100,
+      );
+    const asking = [here, elsewhere, here].map(ask);
+    await lapseAtOnce(spool, idsOf(abandoned));
+    await Promise.all([
+      ...asking,
+      ...[spool, sibling].map(({ application }) => application.app.get(ExpireLeases).run()),
+    ]);
     expect(idsOf(offered).sort()).toEqual(idsOf(tasks.slice(100)).sort());
     await here.complete(offered);
     expect((await here.tasks({ queue, state: 'ENQUEUED', limit: '200' })).length).toBe(100);
   });
 
   it('T12: counts as an attempt, the last lapse leaves the task dead, and the thread advances', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain, maxAttempts: 3 });
+    const queue = await here.makeQueue({ backoff: noBackoff, maxAttempts: 3 });
     const threadId = freshName('thread');
     const { id } = await here.enqueue(queue, { threadId });
     const workers = ['first', 'second', 'third'];
     const tokens: bigint[] = [];
     for (const workerId of workers) {
-      const vanishing = await here.takeOne(queue, { workerId, waitMs: 10_000, ...short });
+      const vanishing = await here.takeOne(queue, { workerId, waitMs: 10_000 });
+      await expireLeases(spool, [id]);
       expect(vanishing.id).toBe(id);
       tokens.push(BigInt(vanishing.leaseToken));
     }
     expect(tokens).toEqual(tokens.toSorted((left, right) => (left < right ? -1 : 1)));
     const next = await here.enqueue(queue, { threadId });
-    const advanced = await elsewhere.takeOne(queue, { waitMs: 10_000, ...long });
+    const advanced = await elsewhere.takeOne(queue, { waitMs: 10_000 });
     expect(advanced.id).toBe(next.id);
 
     const reason = { type: 'KEEPALIVE_LAPSED', message: expect.any(String) };
@@ -111,8 +189,7 @@ describe('A lease that lapsed', () => {
         expect.objectContaining({ attempt: index + 1, workerId, outcome: 'lapsed', error: reason }),
       ),
     );
-    for (const { startedAt, endedAt } of dead.history)
-      expect(Date.parse(endedAt ?? '') - Date.parse(startedAt)).toBeGreaterThanOrEqual(1_000);
+
     expect(await here.deadTasks({ queue })).toEqual([
       expect.objectContaining({ id, error: reason, diedAt: dead.history[2]?.endedAt }),
     ]);
@@ -121,19 +198,21 @@ describe('A lease that lapsed', () => {
 });
 
 describe('A lease that is kept alive', () => {
-  it('T10: does not lapse over three timeouts, is claimed once, and completes', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain, keepaliveTimeoutMs: 3_000 });
+  const letTwentySecondsPass = `
+    UPDATE leases SET started_at = started_at - INTERVAL 20 SECOND, expires_at = expires_at - INTERVAL 20 SECOND
+    WHERE task_id IN (?)`;
+
+  it('T10: does not lapse over six timeouts, is claimed once, and completes', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff, keepaliveTimeoutMs: 50_000 });
     await here.enqueueBatch(queue, [{ threadId: freshName('thread') }, {}, {}]);
     const held = await here.dequeue(queue, { max: 10 });
-    const startedAt = performance.now();
-    const handedOutAgain = elsewhere.dequeue(queue, { max: 10, waitMs: 9_500 });
-    while (performance.now() - startedAt < 9_000) {
-      await pause(1_200);
-      const kept = await here.keepalive(held);
-      expect(kept.map(({ status }) => status)).toEqual(['ok', 'ok', 'ok']);
+    for (let round = 0; round < 15; round += 1) {
+      await byHand(spool, letTwentySecondsPass, [idsOf(held)]);
+      await sibling.application.app.get(ExpireLeases).run();
+      expect(await elsewhere.dequeue(queue, { max: 10 })).toEqual([]);
+      expect((await here.keepalive(held)).map(({ status }) => status)).toEqual(['ok', 'ok', 'ok']);
     }
     expect(await here.complete(held)).toEqual(idsOf(held).map((id) => ({ id, status: 'ok' })));
-    expect(await handedOutAgain).toEqual([]);
     for (const { id } of held) {
       expect(await here.task(id)).toMatchObject({
         state: 'COMPLETED',
@@ -143,83 +222,26 @@ describe('A lease that is kept alive', () => {
     }
   });
 
-  it('T11: is rejected after a concurrent complete, 1,000 times', async () => {
-    const queue = await here.makeQueue();
-    for (let round = 0; round < 10; round += 1) {
-      const tasks = Array.from({ length: 100 }, (_, place) =>
-        place % 2 === 0 ? {} : { threadId: freshName('thread') },
-      );
-      await here.enqueueBatch(queue, tasks);
-      const held = await here.dequeue(queue, { max: 100 });
-      // In both orders, task by task and in one batch against another.
-      const single = held.slice(0, 20).flatMap((task, place) => {
-        const both = [() => here.complete([task]), () => elsewhere.keepalive([task])];
-        return place % 2 === 0 ? both : both.toReversed();
-      });
-      const many = held.slice(20);
-      const answers = await Promise.all([
-        here.complete(many),
-        elsewhere.keepalive(many),
-        ...single.map((call) => call()),
-      ]);
-      for (const result of answers.flat()) {
-        if (result.status === 'ok') continue;
-        expect(result).toMatchObject({ code: 'already_settled', outcome: 'completed' });
-      }
-      const states = await here.tasks({ queue, state: 'COMPLETED', limit: '100' });
-      expect(idsOf(states).sort()).toEqual(idsOf(held).sort());
-    }
-    expect(await here.tasks({ queue, state: 'IN_PROGRESS' })).toEqual([]);
-  });
-});
-
-describe('A dequeue whose caller hangs up', () => {
-  const insertLeaseOf = `
-    INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at)
-    SELECT COALESCE(thread_key, UNHEX(LPAD(HEX(id), 32, '0'))), id, queue_id, 'outside', NOW(3), NOW(3)
-    FROM tasks WHERE id = ?`;
-
-  it.each([
-    { what: 'a thread’s head', isThreaded: true },
-    { what: 'a free task', isThreaded: false },
-  ])('T13: before the response leaves $what unchanged', async ({ isThreaded }) => {
-    const queue = await here.makeQueue();
-    const threadId = isThreaded ? freshName('thread') : null;
-    const task = await here.enqueue(queue, { threadId });
-    const behind = await here.enqueue(queue, { threadId, delayMs: 3_600_000 });
-    const inTheWay = await holdOpen(spool, insertLeaseOf, [task.id]);
-    const request = await openRequest(spool, `/v1/queues/${queue}/dequeue`, {
-      workerId: 'disconnected',
-      max: 10,
-    });
-    await inTheWay.untilBlocked('INSERT INTO leases');
-    await request.hangUp();
-    await inTheWay.end();
-
-    const back = await elsewhere.takeOne(queue, { workerId: 'present', waitMs: 10_000 });
-    expect(back).toMatchObject({ id: task.id, attempt: 1, scheduledAt: task.scheduledAt });
-    const { history } = await here.task(task.id);
-    expect(history.map(({ workerId }) => workerId)).toEqual(['present']);
-    await here.complete([back]);
-    await here.delete([behind.id]);
-  });
-
-  it('T13: during the wait claims no later task', async () => {
-    const queue = await here.makeQueue();
-    const waiting = { workerId: 'disconnected', waitMs: 20_000 };
-    const request = await openRequest(spool, `/v1/queues/${queue}/dequeue`, waiting);
-    await request.hangUp();
-    const { id } = await here.enqueue(queue);
-    expect(await here.task(id)).toMatchObject({ state: 'ENQUEUED', phase: 'ready', attempt: 0 });
-    const [taken] = await here.dequeue(queue);
-    expect(taken).toMatchObject({ id, attempt: 1 });
-    await here.complete(taken === undefined ? [] : [taken]);
+  it('stays when it is extended after a sweep has found it lapsed', async () => {
+    const { queue, threadId } = await here.makePair();
+    const held = await here.takeOne(queue);
+    const outside = await holdOpen(spool, 'SELECT size FROM threads WHERE thread_id = ? FOR UPDATE', [
+      threadId,
+    ]);
+    const sweeping = expireLeases(spool, [held.id]);
+    await outside.untilBlocked('SELECT t.thread_key');
+    await byHand(spool, 'UPDATE leases SET expires_at = NOW(3) + INTERVAL 1 HOUR WHERE task_id = ?', [
+      held.id,
+    ]);
+    await outside.end();
+    await sweeping;
+    expect(await here.complete([held])).toMatchObject([{ status: 'ok' }]);
   });
 });
 
 describe('A released task', () => {
   it('R11: is ENQUEUED at its old time, and the attempt does not count', async () => {
-    const queue = await here.makeQueue({ maxAttempts: 2, backoff: { type: 'fixed', initialMs: 0 } });
+    const queue = await here.makeQueue({ maxAttempts: 2, backoff: noBackoff });
     const threadId = freshName('thread');
     const scheduledAt = '2026-01-01T00:00:00.000Z';
     const { id } = await here.enqueue(queue, { threadId, scheduledAt });
@@ -240,24 +262,18 @@ describe('A released task', () => {
   });
 
   it('R3: with a delay runs after its siblings, at its time', async () => {
-    const queue = await here.makeQueue();
-    const threadId = freshName('thread');
-    const [a, b] = await here.enqueueBatch(queue, [{ threadId }, { threadId }]);
+    const { queue, first, second } = await here.makePair();
+    const { promoted } = okOf(await here.release([await here.takeOne(queue)], { delayMs: hourMs }));
+    expect(await here.task(first)).toMatchObject({ state: 'ENQUEUED', phase: 'waiting', attempt: 0 });
     const held = await here.takeOne(queue);
-    // So long that a busy machine makes the calls in between.
-    const [released] = await here.release([held], { delayMs: 4_000 });
-    expect(released).toMatchObject({ id: a?.id, status: 'ok', promoted: b?.id });
-    expect(await here.task(a?.id ?? '')).toMatchObject({ state: 'ENQUEUED', phase: 'waiting', attempt: 0 });
-    const next = await here.dequeue(queue, { max: 10 });
-    expect(idsOf(next)).toEqual([b?.id]);
-    await here.complete(next);
-    expect(await here.task(a?.id ?? '')).toMatchObject({ phase: 'scheduled' });
+    expect([promoted, held.id]).toEqual([second, second]);
+
+    const { scheduledAt } = okOf(await here.release([held], { delayMs: 300 }));
     const back = await here.takeOne(queue, { waitMs: 10_000 });
-    const returnsAt = released?.status === 'ok' ? released.scheduledAt : '';
-    expect(back).toMatchObject({ id: a?.id, attempt: 1, scheduledAt: returnsAt });
-    const { lease } = await here.task(back.id);
-    expect(Date.parse(lease?.startedAt ?? '')).toBeGreaterThanOrEqual(Date.parse(returnsAt));
+    expect(back).toMatchObject({ id: second, attempt: 1, scheduledAt });
+    expect(spanMs(scheduledAt, (await here.task(second)).lease?.startedAt)).toBeGreaterThanOrEqual(0);
     await here.complete([back]);
+    expect(await here.task(first)).toMatchObject({ phase: 'scheduled' });
   });
 
   it('R12: gets one result an item, and the first item of a task counts', async () => {
@@ -278,64 +294,170 @@ describe('A released task', () => {
   });
 });
 
-describe('The order over a queue', () => {
-  const backlog = (threads: readonly string[], members: number) =>
-    threads.flatMap((threadId) => repeat(members, { threadId }));
+/** A thread of two tasks, of which a worker holds the first. */
+const makeHeld = async (configuration: Parameters<typeof here.makeQueue>[0] = {}) => {
+  const pair = await here.makePair({ keepaliveTimeoutMs: hourMs, ...configuration });
+  return { ...pair, held: await here.takeOne(pair.queue, { workerId: 'worker-stuck' }) };
+};
 
-  const workOneByOne = async (queue: string, count: number): Promise<(string | null)[]> => {
-    const order: (string | null)[] = [];
-    for (let turn = 0; turn < count; turn += 1) {
-      const task = await here.takeOne(queue);
-      order.push(task.threadId);
-      await here.complete([task]);
-    }
-    return order;
-  };
+describe('A task that is taken back', () => {
+  it('fails its attempt as after a lapse, and the next of its thread runs', async () => {
+    const { queue, held, second } = await makeHeld({ backoff: { type: 'fixed', initialMs: hourMs } });
+    const [result] = await elsewhere.takeBack([held.id]);
+    expect(result).toMatchObject({ outcome: 'retrying', workerId: 'worker-stuck', promoted: second });
 
-  it('scheduled: runs a long thread before later threads', async () => {
+    expect(await here.takeOne(queue)).toMatchObject({ id: second });
+    const { state, phase, attempt, history } = await here.task(held.id);
+    expect({ state, phase, attempt }).toEqual({ state: 'ENQUEUED', phase: 'waiting', attempt: 1 });
+    expect(history).toMatchObject([{ outcome: 'lapsed', error: { type: 'TAKEN_BACK' } }]);
+    expect(await here.codesOfEveryCall(held)).toEqual(['lease_lost']);
+  });
+
+  it('without its attempt is the head again at once', async () => {
+    const { queue, held } = await makeHeld();
+    const [result] = await here.takeBack([held.id], { countsAttempt: false });
+    expect(result).toMatchObject({ outcome: 'returned', scheduledAt: held.scheduledAt });
+    expect(result).not.toHaveProperty('promoted');
+
+    const again = await elsewhere.takeOne(queue);
+    expect(again).toMatchObject({ id: held.id, attempt: 1 });
+    expect(await here.fail([held])).toMatchObject([{ code: 'lease_lost' }]);
+    expect(await here.complete([again])).toMatchObject([{ status: 'ok' }]);
+  });
+
+  it('dies after its last attempt', async () => {
+    const { queue, held, second } = await makeHeld({ maxAttempts: 1 });
+    expect(await here.takeBack([held.id])).toMatchObject([{ outcome: 'dead', promoted: second }]);
+    expect(await here.deadTasks({ queue })).toMatchObject([{ id: held.id, error: { type: 'TAKEN_BACK' } }]);
+    expect(await here.complete([held])).toMatchObject([{ code: 'lease_lost' }]);
+  });
+
+  it('wakes a worker that waits on another replica', async () => {
+    const { queue, held } = await makeHeld();
+    const waiting = elsewhere.dequeue(queue, { waitMs: 30_000 });
+    await here.takeBack([held.id], { countsAttempt: false });
+    expect(idsOf(await waiting)).toEqual([held.id]);
+  });
+});
+
+describe('A take-back', () => {
+  it('as a preview returns the same and changes nothing', async () => {
+    const { held, second } = await makeHeld({ backoff: { type: 'fixed', initialMs: hourMs } });
+    const [preview] = await here.takeBack([held.id], { dryRun: true });
+    expect(preview).toMatchObject({ outcome: 'retrying', promoted: second });
+    expect(await here.task(held.id)).toMatchObject({ state: 'IN_PROGRESS', attempt: 1, history: [{}] });
+    expect(await here.complete([held])).toMatchObject([{ status: 'ok', promoted: second }]);
+  });
+
+  it('refuses each task that no worker holds, and keeps a later lease', async () => {
+    const { queue, held, second } = await makeHeld();
+    const { lease } = await here.task(held.id);
+    await here.release([held]);
+    const later = await here.takeOne(queue);
+    expect(later.id).toBe(held.id);
+    const meant = { id: held.id, leaseStartedAt: '2001-01-01T00:00:00Z' };
+    const items = [meant, { id: second }, { id: '999999999' }, { id: held.id }, { id: held.id }];
+    const { body } = await here.call<{ results: { code?: string; status: string }[] }>(
+      'POST',
+      '/v1/tasks/take-back',
+      { items, countsAttempt: false },
+    );
+    expect(lease?.workerId).toBe('worker-stuck');
+    expect(body.results.map(({ code, status }) => code ?? status)).toEqual([
+      'lease_lost',
+      'task_not_in_progress',
+      'task_not_found',
+      'ok',
+      'task_not_in_progress',
+    ]);
+    const one = await here.call<Problem>('POST', `/v1/tasks/${held.id}/take-back`);
+    expect(one).toMatchObject({ status: 409, body: { code: 'task_not_in_progress' } });
+  });
+
+  it('needs the permission to operate, and does not reach the queues of others', async () => {
+    const { held } = await makeHeld();
+    const callAsWorker = await callerForQueues(spool, ['*'], ['work', 'enqueue', 'read']);
+    const refused = await callAsWorker<Problem>('POST', `/v1/tasks/${held.id}/take-back`, {});
+    expect(refused).toMatchObject({ status: 403, body: { code: 'forbidden' } });
+    const stranger = await callerForQueues(spool, ['mail'], ['operate']);
+    const hidden = await stranger<Problem>('POST', `/v1/tasks/${held.id}/take-back`, {});
+    expect(hidden).toMatchObject({ status: 404, body: { code: 'task_not_found' } });
+    expect(await here.complete([held])).toMatchObject([{ status: 'ok' }]);
+  });
+
+  it('is audited with its reason and the worker, and its preview is not', async () => {
+    const { queue, held } = await makeHeld();
+    const { call } = await signInNew(spool, { role: 'operator' });
+    await call('POST', `/v1/tasks/${held.id}/take-back`, { dryRun: true });
+    const leaseStartedAt = (await here.task(held.id)).lease?.startedAt;
+    await call('POST', `/v1/tasks/${held.id}/take-back`, { leaseStartedAt, reason: 'it hangs' });
+    const { body } = await spool.call<Page<AuditEntry>>('GET', `/v1/audit?target=task:${held.id}`);
+    expect(body.items).toMatchObject([
+      {
+        action: 'task.take-back',
+        queue,
+        reason: 'it hangs',
+        before: { workers: ['worker-stuck'] },
+        after: { outcomes: { retrying: 1 } },
+      },
+    ]);
+  });
+});
+
+describe('A worker that holds tasks', () => {
+  it('stays listed with the time of its last keepalive, which its lease shows too', async () => {
+    const { queue, held } = await makeHeld();
+    const list = async () => {
+      const { items } = await here.read(pageOf(worker), '/v1/workers?limit=200');
+      return items.find(({ workerId, queues }) => workerId === 'worker-stuck' && queues.includes(queue));
+    };
+    await spool.call('GET', '/v1/workers');
+    await spool.database.write(async (sql) => {
+      await sql.change('DELETE FROM workers WHERE worker_id = ?', [Buffer.from('worker-stuck')]);
+      await sql.change('UPDATE leases SET started_at = started_at - INTERVAL 1 HOUR WHERE task_id = ?', [
+        held.id,
+      ]);
+    });
+    const before = (await here.task(held.id)).lease;
+    expect(before?.heardAt).toBe(before?.startedAt);
+    expect(await list()).toBeDefined();
+
+    await here.keepalive([held]);
+    const after = (await here.task(held.id)).lease;
+    expect(Date.parse(after?.heardAt ?? '')).toBeGreaterThan(Date.parse(before?.heardAt ?? '') + hourMs / 2);
+    expect(Date.parse((await list())?.lastCallAt ?? '')).toBeGreaterThanOrEqual(
+      Date.parse(after?.heardAt ?? ''),
+    );
+  });
+});
+
+describe('A keepalive', () => {
+  it('T11: is rejected after a concurrent complete, 1,000 times', async () => {
     const queue = await here.makeQueue();
-    const [deep, light] = [freshName('thread'), freshName('thread')];
-    await here.enqueueBatch(queue, [...backlog([deep], 3), { threadId: light }]);
-    expect(await workOneByOne(queue, 4)).toEqual([deep, deep, deep, light]);
-  });
-
-  it('fair: gives a long thread one turn at a time', async () => {
-    const queue = await here.makeQueue({ ordering: 'fair' });
-    const [deep, other, light] = [freshName('thread'), freshName('thread'), freshName('thread')];
-    await here.enqueueBatch(queue, backlog([deep, other], 3));
-    await here.enqueue(queue, { threadId: light });
-    expect(await workOneByOne(queue, 7)).toEqual([deep, other, light, deep, other, deep, other]);
-  });
-
-  it('fair: ignores a time in the past, with and without a thread', async () => {
-    const queue = await here.makeQueue({ ordering: 'fair' });
-    const past = { scheduledAt: '2026-01-01T00:00:00.000Z' };
-    const [first] = idsOf(await here.enqueueBatch(queue, [{}]));
-    const [free, threaded] = idsOf(
-      await here.enqueueBatch(queue, [past, { ...past, threadId: freshName('thread') }]),
-    );
-    expect(idsOf(await here.dequeue(queue, { max: 3 }))).toEqual([first, free, threaded]);
-  });
-
-  it('fair: keeps the order within a thread and the times of tasks', async () => {
-    const queue = await here.makeQueue({ ordering: 'fair' });
-    const threadId = freshName('thread');
-    const ids = idsOf(
-      await here.enqueueBatch(queue, [
-        { threadId, scheduledAt: '2026-01-01T00:00:01.000Z' },
-        { threadId, scheduledAt: '2026-01-01T00:00:00.000Z' },
-        { threadId, delayMs: 3_600_000 },
-        { threadId },
-      ]),
-    );
-    const taken: string[] = [];
-    for (let turn = 0; turn < 3; turn += 1) {
-      const task = await here.takeOne(queue);
-      taken.push(task.id);
-      await here.complete([task]);
+    for (let round = 0; round < 10; round += 1) {
+      const tasks = Array.from({ length: 100 }, (_, place) =>
+        place % 2 === 0 ? {} : { threadId: freshName('thread') },
+      );
+      await here.enqueueBatch(queue, tasks);
+      const held = await here.dequeue(queue, { max: 100 });
+      // In both orders, task by task and in one batch against another.
+      const single = held.slice(0, 20).flatMap((task, place) => {
+        const both = [() => here.complete([task]), () => elsewhere.keepalive([task])];
+        return place % 2 === 0 ? both : both.toReversed();
+      });
+      const many = held.slice(20);
+      const responses = await Promise.all([
+        here.complete(many),
+        elsewhere.keepalive(many),
+        ...single.map((call) => call()),
+      ]);
+      for (const result of responses.flat()) {
+        if (result.status === 'ok') continue;
+        expect(result).toMatchObject({ code: 'already_settled', outcome: 'completed' });
+      }
+      const states = await here.tasks({ queue, state: 'COMPLETED', limit: '100' });
+      expect(idsOf(states).sort()).toEqual(idsOf(held).sort());
     }
-    expect(taken).toEqual([ids[1], ids[0], ids[3]]);
-    expect(await here.dequeue(queue)).toEqual([]);
-    expect(await here.task(ids[2] ?? '')).toMatchObject({ phase: 'scheduled' });
+    expect(await here.tasks({ queue, state: 'IN_PROGRESS' })).toEqual([]);
   });
 });

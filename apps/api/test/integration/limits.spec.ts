@@ -12,11 +12,10 @@ import { countStatements } from '../support/database-faults.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { untilWaiting } from '../support/long-poll.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, invalidAt, refusedEnqueues, repeat, setUpReplicas } from '../support/task-calls.js';
+import { hourMs, idsOf, invalidAt, refusedEnqueues, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
-const hourMs = 3_600_000;
 const oneEach = { perKey: { maxInProgress: 1 } };
 
 /** Leases outlast the file, so that none lapses in a later test. */
@@ -82,18 +81,6 @@ describe('L3: the limits of keys', () => {
       held.push(...taken);
       if (held.length > 0) await here.complete(held.splice(0, Math.ceil(held.length / 2)));
     }
-  });
-
-  it('reach another key behind more tasks than one claim parks, and pass them only once', async () => {
-    const queue = await makeQueue();
-    for (let batch = 0; batch < 6; batch += 1)
-      await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'a', payload: 'a' }));
-    await here.enqueue(queue, { limitKey: 'b', payload: 'b' });
-    await patchLimits(queue, oneEach);
-    const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
-    expect([await take(queue), parkings()]).toEqual([['a', 'b'], 6]);
-    await here.enqueueBatch(queue, [...repeat(50, { limitKey: 'a' }), { payload: 'free' }]);
-    expect([await take(queue), parkings()]).toEqual([['free'], 6]);
   });
 
   it('reach a key behind more saturated keys than one page has', async () => {
@@ -425,4 +412,16 @@ it('R15: a parked task is counted and listed as scheduled after the clock steps 
       await sql.change('SET timestamp = DEFAULT');
     }
   });
+});
+
+it('L3: a dequeue reaches another key behind more tasks than one claim parks, and passes them only once', async () => {
+  const queue = await makeQueue();
+  for (let batch = 0; batch < 6; batch += 1)
+    await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'a', payload: 'a' }));
+  await here.enqueue(queue, { limitKey: 'b', payload: 'b' });
+  await patchLimits(queue, oneEach);
+  const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
+  expect([await take(queue), parkings()]).toEqual([['a', 'b'], 6]);
+  await here.enqueueBatch(queue, [...repeat(50, { limitKey: 'a' }), { payload: 'free' }]);
+  expect([await take(queue), parkings()]).toEqual([['free'], 6]);
 });

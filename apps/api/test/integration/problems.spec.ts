@@ -1,8 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import { type HealthProblem, healthProblems, type HealthProblems, type Problem } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
+import { QueueStatsRecorder } from '../../src/core/task-transactions.js';
+import { Database } from '../../src/database/database.js';
+import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
+import { ProblemFactsCache, ProblemsService } from '../../src/problems/problems.service.js';
 import { addStatistics, bucketOf, emptyHistogram, type StatisticsRow } from '../../src/store/queue-stats.js';
-import { callerForQueues } from '../support/callers.js';
+import { callerForQueues, testCaller } from '../support/callers.js';
+import { byHand } from '../support/database-faults.js';
 import { eventually } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
 import { idsOf, parseResponse, repeat, setUpReplica } from '../support/task-calls.js';
@@ -16,16 +21,28 @@ const longAgo = (): string => new Date(Date.now() - hourMs).toISOString();
 const read = async (query = '', call: Call = spool.call): Promise<HealthProblems> =>
   parseResponse(healthProblems, 200, await call('GET', `/v1/problems${query}`));
 
-/** The facts are up to five seconds old: waits until the problems of a queue are of these kinds. */
-const untilKinds = (queue: string, ...kinds: HealthProblem['kind'][]): Promise<HealthProblem[]> =>
-  eventually(`${queue} has ${kinds.join(', ')}`, async () => {
-    const { items } = await read(`?queue=${queue}`);
-    const found = items.map(({ kind }) => kind);
-    return JSON.stringify(found) === JSON.stringify(kinds) ? items : null;
-  });
+const readCached = (queue: string): Promise<HealthProblems> => read(`?queue=${queue}`);
 
-const change = (statement: string, parameters: readonly unknown[]): Promise<unknown> =>
-  spool.database.write((sql) => sql.change(statement, parameters));
+/** Reads past the cache of the replica, whose facts are up to five seconds old. */
+const readNow = async (queue: string): Promise<HealthProblems> => {
+  const { app } = spool.application;
+  const [database, recorder] = [app.get(Database), app.get(QueueStatsRecorder)];
+  await recorder.flush();
+  await app.get(GroupDeadTasks).run();
+  const service = new ProblemsService(database, new ProblemFactsCache(database, recorder));
+  return healthProblems.parse(await service.list({ queue }, testCaller(['read'])));
+};
+
+/** Waits until the problems of a queue are of these kinds. Each look reads new facts, unless `look` is the cached route. */
+const untilKinds = (
+  queue: string,
+  kinds: HealthProblem['kind'][],
+  look = readNow,
+): Promise<HealthProblem[]> =>
+  eventually(`${queue} has ${kinds.join(', ')}`, async () => {
+    const { items } = await look(queue);
+    return items.map(({ kind }) => kind).join() === kinds.join() ? items : null;
+  });
 
 const addStats = async (queue: string, given: Partial<StatisticsRow>, ageMs: number): Promise<void> => {
   await spool.database.write(async (sql) => {
@@ -41,7 +58,8 @@ const histogramOf = (ms: number, count: number): number[] =>
   emptyHistogram().map((_, bucket) => (bucket === bucketOf(ms) ? count : 0));
 
 const startEarlier = (ids: readonly string[], ms: number): Promise<unknown> =>
-  change(
+  byHand(
+    spool,
     `UPDATE leases SET started_at = started_at - INTERVAL ? SECOND, expires_at = expires_at - INTERVAL ? SECOND
      WHERE task_id IN (?)`,
     [ms / 1_000, ms / 1_000, ids],
@@ -52,13 +70,13 @@ describe('The problems', () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, repeat(2));
     await here.complete([await here.takeOne(queue)]);
-    expect((await read(`?queue=${queue}`)).items).toEqual([]);
+    expect((await readNow(queue)).items).toEqual([]);
   });
 
   it('have a queue without workers', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue, { scheduledAt: longAgo() });
-    const [problem] = await untilKinds(queue, 'no-workers');
+    const [problem] = await untilKinds(queue, ['no-workers']);
     expect(problem).toMatchObject({
       severity: 'critical',
       queue,
@@ -71,9 +89,9 @@ describe('The problems', () => {
   it('have a thread that is blocked for longer than its queue usually runs, however many are older', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
     // The replica first sees the queue without any run.
-    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
-    await untilKinds(queue, 'paused-queue');
-    await spool.call('POST', `/v1/queues/${queue}/resume`, {});
+    await here.pause(queue);
+    await untilKinds(queue, ['paused-queue'], readCached);
+    await here.resume(queue);
     await addStats(queue, { run: histogramOf(1_000, 40) }, 10 * minuteMs);
     await here.enqueueBatch(
       queue,
@@ -86,7 +104,7 @@ describe('The problems', () => {
     await startEarlier([held.id], 5 * minuteMs);
     await startEarlier([older[0]?.id ?? ''], 4 * minuteMs);
 
-    const [blocked, long] = await untilKinds(queue, 'blocked-thread', 'long-lease');
+    const [blocked, long] = await untilKinds(queue, ['blocked-thread', 'long-lease'], readCached);
     expect(blocked).toMatchObject({
       severity: 'critical',
       subject: { type: 'thread', id: threadId, scope: null },
@@ -107,10 +125,7 @@ describe('The problems', () => {
     const [head] = await here.enqueueBatch(queue, repeat(3, { threadId, scheduledAt }));
     await here.enqueueBatch(queue, [{ threadId: recent, scheduledAt }, { threadId: recent }]);
     await here.fail(await here.dequeue(queue, { max: 2 }));
-    const blocked = await eventually('a blocked thread', async () => {
-      const found = (await read(`?queue=${queue}`)).items.filter(({ kind }) => kind === 'blocked-thread');
-      return found.length > 0 ? found : null;
-    });
+    const blocked = (await readNow(queue)).items.filter(({ kind }) => kind === 'blocked-thread');
     expect(blocked).toMatchObject([
       { severity: 'warning', subject: { id: threadId }, taskId: head?.id, numbers: { waiting: 2 } },
     ]);
@@ -123,7 +138,7 @@ describe('The problems', () => {
     const held = await here.takeOne(queue, { workerId: 'worker-silent' });
     await startEarlier([held.id], hourMs + 5 * minuteMs);
 
-    const [silent] = await untilKinds(queue, 'silent-worker');
+    const [silent] = await untilKinds(queue, ['silent-worker']);
     expect(silent).toMatchObject({
       severity: 'critical',
       subject: { type: 'worker', id: 'worker-silent' },
@@ -132,7 +147,7 @@ describe('The problems', () => {
     });
 
     await here.keepalive([held]);
-    const [blocked] = await untilKinds(queue, 'blocked-thread');
+    const [blocked] = await untilKinds(queue, ['blocked-thread']);
     expect(blocked).toMatchObject({ subject: { type: 'thread', id: threadId, scope: queue } });
     expect(blocked?.numbers['lastHeardAgeMs']).toBeLessThan(minuteMs);
   });
@@ -144,7 +159,7 @@ describe('The problems', () => {
       const { id } = await here.takeOne(queue, { workerId: `for-${minutes}`, keepaliveTimeoutMs: hourMs });
       await startEarlier([id], minutes * minuteMs);
     }
-    expect(await untilKinds(queue, 'silent-worker', 'long-lease')).toMatchObject([
+    expect(await untilKinds(queue, ['silent-worker', 'long-lease'])).toMatchObject([
       { subject: { id: 'for-35' } },
       { numbers: { leases: 1 } },
     ]);
@@ -160,14 +175,10 @@ describe('The problems', () => {
       { counts: { enqueued: 160, completed: 60, failed: 0, died: 0 }, wait: histogramOf(50 * minuteMs, 60) },
       minuteMs,
     );
-    // The replica writes its own counts at the latest after five seconds.
-    const behind = await eventually('the counts of the replica', async () => {
-      const [found] = await untilKinds(queue, 'falling-behind');
-      return found?.numbers['enqueuedPerMinute'] === 190 ? found : null;
-    });
+    const [behind] = await untilKinds(queue, ['falling-behind']);
     expect(behind).toMatchObject({
       severity: 'critical',
-      numbers: { backlog: 15, finishedPerMinute: 75, drainMs: minuteMs / 5 },
+      numbers: { backlog: 15, enqueuedPerMinute: 190, finishedPerMinute: 75, drainMs: minuteMs / 5 },
     });
   });
 
@@ -179,7 +190,7 @@ describe('The problems', () => {
     );
     await here.complete([await here.takeOne(queue)]);
     await spool.call('GET', '/v1/workers');
-    const [problem] = await untilKinds(queue, 'long-wait');
+    const [problem] = await untilKinds(queue, ['long-wait']);
     expect(problem).toMatchObject({ severity: 'warning', numbers: { backlog: 1 } });
   });
 
@@ -188,12 +199,13 @@ describe('The problems', () => {
     const name = freshName('late');
     const schedule = { queue, task: { payload: 1 }, specs: [{ cron: '@yearly' }] };
     await spool.call('PUT', `/v1/schedules/${name}`, schedule);
-    await change(
+    await byHand(
+      spool,
       "UPDATE schedules SET configuration = 'corrupt', run_at = NOW(3) - INTERVAL 1 HOUR WHERE name = ?",
       [name],
     );
-    const [problem] = await untilKinds(queue, 'late-schedule');
-    await change('DELETE FROM schedules WHERE name = ?', [name]);
+    const [problem] = await untilKinds(queue, ['late-schedule']);
+    await byHand(spool, 'DELETE FROM schedules WHERE name = ?', [name]);
     expect(problem).toMatchObject({ severity: 'critical', subject: { type: 'schedule', id: name } });
   });
 
@@ -201,42 +213,39 @@ describe('The problems', () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue);
     await spool.call('POST', `/v1/queues/${queue}/pause`, { reason: 'repairs' });
-    const [paused] = await untilKinds(queue, 'paused-queue');
+    const [paused] = await untilKinds(queue, ['paused-queue']);
     expect(paused).toMatchObject({ severity: 'info', numbers: { backlog: 1 } });
     expect(paused?.message).toContain('(repairs)');
 
-    await change('UPDATE queues SET paused_at = paused_at - INTERVAL 2 HOUR WHERE name = ?', [queue]);
+    await byHand(spool, 'UPDATE queues SET paused_at = paused_at - INTERVAL 2 HOUR WHERE name = ?', [queue]);
     await here.putQueue(queue, { maxAttempts: 2 });
-    await eventually('the pause is a warning', async () => {
-      const [long] = (await read(`?queue=${queue}`)).items;
-      return long?.severity === 'warning' ? long : null;
-    });
-    const { body } = await spool.call<{ pausedAt: string | null }>('POST', `/v1/queues/${queue}/resume`);
-    expect(body.pausedAt).toBeNull();
+    expect((await readNow(queue)).items).toMatchObject([{ severity: 'warning' }]);
+    expect((await here.resume(queue)).pausedAt).toBeNull();
   });
 
   it('have an error while it rises, and its dead tasks until it is resolved', async () => {
     const queue = await here.makeQueue();
     const dying = await here.enqueueBatch(queue, repeat(3));
-    const error = { type: 'HTTP_503', message: 'Answered 503' };
+    const error = { type: 'HTTP_503', message: 'Returned 503' };
     await here.fail(await here.dequeue(queue, { max: 3 }), { error, retryable: false });
-    const [rising, dead] = await untilKinds(queue, 'rising-error', 'dead-tasks');
+    const [rising, dead] = await untilKinds(queue, ['rising-error', 'dead-tasks']);
     expect(rising).toMatchObject({ severity: 'critical', numbers: { recentDeaths: 3, deadTasks: 3 } });
     expect(idsOf(dying)).toContain(rising?.taskId);
     expect(dead).toMatchObject({ subject: { type: 'queue', id: queue }, numbers: { deadTasks: 3 } });
 
-    await change(
+    await byHand(
+      spool,
       'UPDATE error_groups SET last_seen_at = last_seen_at - INTERVAL 1 HOUR WHERE error_group = ?',
       [Buffer.from(rising?.subject.id ?? '', 'hex')],
     );
-    await untilKinds(queue, 'dead-tasks');
+    await untilKinds(queue, ['dead-tasks']);
 
     await spool.call('PATCH', `/v1/dead-tasks/groups/${rising?.subject.id}`, { status: 'resolved' });
-    await untilKinds(queue);
+    await untilKinds(queue, []);
 
     await here.enqueue(queue);
     await here.fail([await here.takeOne(queue)], { error, retryable: false });
-    await untilKinds(queue, 'rising-error', 'regressed-error', 'dead-tasks');
+    await untilKinds(queue, ['rising-error', 'regressed-error', 'dead-tasks']);
   });
 
   it('are those of the queues that the caller covers', async () => {
@@ -245,8 +254,8 @@ describe('The problems', () => {
     for (const queue of [mine, other]) {
       await here.putQueue(queue);
       await here.enqueue(queue, { scheduledAt: longAgo() });
-      await untilKinds(queue, 'no-workers');
     }
+    await untilKinds(other, ['no-workers'], readCached);
     const call = await callerForQueues(spool, ['shop*'], ['read']);
     expect((await read('', call)).items.map(({ queue }) => queue)).toEqual([mine]);
     expect(await read('')).toMatchObject({ more: 0, complete: true });

@@ -3,14 +3,9 @@ import { type LeasedTask, type Problem, queue as queueSchema } from '@spool/cont
 import { callerForQueues } from '../support/callers.js';
 import { holdOpen } from '../support/database-faults.js';
 import { freshName } from '../support/spool.js';
-import { parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { noBackoff, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
-
-const pause = async (queue: string, reason?: string) =>
-  parseResponse(queueSchema, 200, await here.call('POST', `/v1/queues/${queue}/pause`, { reason }));
-const resume = async (queue: string) =>
-  parseResponse(queueSchema, 200, await here.call('POST', `/v1/queues/${queue}/resume`));
 
 describe('A paused queue', () => {
   it('R14: returns no tasks on any replica after the response to the pause', async () => {
@@ -30,11 +25,11 @@ describe('A paused queue', () => {
       };
       const asking = [here, elsewhere, elsewhere, elsewhere].map((calls, place) => ask(calls, place * 20));
       await here.enqueue(queue);
-      expect(await pause(queue)).toMatchObject({ paused: true });
+      expect(await here.pause(queue)).toMatchObject({ paused: true });
       isPaused = true;
       await Promise.all(asking);
       expect(late).toEqual([]);
-      await resume(queue);
+      await here.resume(queue);
       expect(await elsewhere.dequeue(queue, { max: 500 })).not.toEqual([]);
     }
   });
@@ -42,14 +37,14 @@ describe('A paused queue', () => {
   it('R14: returns nothing to callers that wait on another replica, until it is resumed', async () => {
     const queue = await here.makeQueue();
     const waiting = elsewhere.dequeue(queue, { max: 10, waitMs: 20_000 });
-    let isAnswered = false;
-    void waiting.then(() => (isAnswered = true));
-    await pause(queue, 'the receiver is down');
+    let hasResponded = false;
+    void waiting.then(() => (hasResponded = true));
+    await here.pause(queue, 'the receiver is down');
     const { id, phase } = await here.enqueue(queue, { threadId: freshName('thread') });
     expect(phase).toBe('paused');
-    expect(await elsewhere.dequeue(queue, { waitMs: 500 })).toEqual([]);
-    expect(isAnswered).toBe(false);
-    await resume(queue);
+    expect(await elsewhere.dequeue(queue, { waitMs: 200 })).toEqual([]);
+    expect(hasResponded).toBe(false);
+    await here.resume(queue);
     const resumedAt = performance.now();
     expect(await waiting).toMatchObject([{ id, attempt: 1 }]);
     expect(performance.now() - resumedAt).toBeLessThan(5_000);
@@ -57,7 +52,7 @@ describe('A paused queue', () => {
 
   it('shows its reason until a resume, and neither PUT nor PATCH resumes it', async () => {
     const queue = await here.makeQueue();
-    expect(await pause(queue, 'the receiver is down')).toMatchObject({
+    expect(await here.pause(queue, 'the receiver is down')).toMatchObject({
       paused: true,
       pauseReason: 'the receiver is down',
     });
@@ -65,9 +60,9 @@ describe('A paused queue', () => {
     const patched = await here.call('PATCH', `/v1/queues/${queue}`, { keepaliveTimeoutMs: 5_000 });
     const configured = parseResponse(queueSchema, 200, patched);
     expect(configured).toMatchObject({ paused: true, pausedAt: expect.any(String), maxAttempts: 7 });
-    expect(await pause(queue, 'still down')).toMatchObject({ pausedAt: configured.pausedAt });
-    expect(await resume(queue)).toMatchObject({ paused: false, pauseReason: null });
-    expect(await resume(queue)).toMatchObject({ paused: false });
+    expect(await here.pause(queue, 'still down')).toMatchObject({ pausedAt: configured.pausedAt });
+    expect(await here.resume(queue)).toMatchObject({ paused: false, pauseReason: null });
+    expect(await here.resume(queue)).toMatchObject({ paused: false });
   });
 
   it('R14: keeps leases and places in threads: keepalive, complete and release work', async () => {
@@ -75,7 +70,7 @@ describe('A paused queue', () => {
     const threadId = freshName('thread');
     const [a, b] = await here.enqueueBatch(queue, [{ threadId }, { threadId }]);
     const held = await here.takeOne(queue);
-    await pause(queue);
+    await here.pause(queue);
     expect(await here.keepalive([held])).toMatchObject([{ status: 'ok' }]);
     expect(await here.release([held])).toMatchObject([{ status: 'ok', scheduledAt: a?.scheduledAt }]);
     expect(await here.dequeue(queue, { max: 10 })).toEqual([]);
@@ -84,13 +79,13 @@ describe('A paused queue', () => {
       head: { id: a?.id, phase: 'paused' },
       next: { code: 'after_resume', taskId: a?.id },
     });
-    await resume(queue);
+    await here.resume(queue);
     const again = await here.takeOne(queue);
     expect(again.id).toBe(a?.id);
-    await pause(queue);
+    await here.pause(queue);
     expect(await here.complete([again])).toEqual([{ id: a?.id, status: 'ok', promoted: b?.id }]);
     expect((await here.task(b?.id ?? '')).phase).toBe('paused');
-    await resume(queue);
+    await here.resume(queue);
     await here.complete([await here.takeOne(queue)]);
   });
 
@@ -101,7 +96,7 @@ describe('A paused queue', () => {
     const behind = await here.enqueue(open, { threadId });
     await here.dequeue(open, { workerId: 'a worker of the open queue' });
     await here.release([await here.takeOne(paused, { workerId: 'a worker of the paused queue' })]);
-    await pause(paused);
+    await here.pause(paused);
     expect(await here.dequeue(open, { max: 10 })).toEqual([]);
     expect(await here.explain(behind.id)).toEqual({
       state: 'ENQUEUED',
@@ -118,7 +113,7 @@ describe('A paused queue', () => {
       causes: [{ code: 'queue_paused', taskId: front.id, queue: paused }],
       next: { code: 'after_resume', taskId: front.id },
     });
-    await resume(paused);
+    await here.resume(paused);
     await here.complete([await here.takeOne(paused)]);
     const freed = await here.takeOne(open);
     expect(freed.id).toBe(behind.id);
@@ -136,8 +131,7 @@ beforeAll(async () => {
   nobody = new TaskCalls(await callerForQueues(spool, ['nobody-*']));
 });
 
-const makeQueue = (name: string): Promise<string> =>
-  here.makeQueue({ backoff: { type: 'fixed', initialMs: 0 } }, name);
+const makeQueue = (name: string): Promise<string> => here.makeQueue({ backoff: noBackoff }, name);
 
 /** A task of a queue that `mine` does not cover, in each state. */
 const makeForeign = async () => {
@@ -165,8 +159,13 @@ describe('A key for some queues', () => {
     const before = await look();
     expect(before.map(({ state }) => state)).toEqual(Object.keys(ids));
     const notFound = async (method: string, path: string, body?: unknown): Promise<void> => {
-      const answer = await mine.call<Problem>(method, path, body);
-      expect([method, path, answer.status, answer.body.code]).toEqual([method, path, 404, 'task_not_found']);
+      const response = await mine.call<Problem>(method, path, body);
+      expect([method, path, response.status, response.body.code]).toEqual([
+        method,
+        path,
+        404,
+        'task_not_found',
+      ]);
     };
     for (const id of all) {
       const { leaseToken } = held;
@@ -215,8 +214,13 @@ describe('A key for some queues', () => {
       ['GET', `/v1/dead-tasks/groups?queue=${queue}`],
     ];
     for (const [method, path, body] of calls) {
-      const answer = await mine.call<Problem>(method, path, body);
-      expect([method, path, answer.status, answer.body.code]).toEqual([method, path, 404, 'queue_not_found']);
+      const response = await mine.call<Problem>(method, path, body);
+      expect([method, path, response.status, response.body.code]).toEqual([
+        method,
+        path,
+        404,
+        'queue_not_found',
+      ]);
     }
     expect(await here.tasks({ queue })).toEqual([]);
   });

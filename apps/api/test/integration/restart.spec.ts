@@ -1,21 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import type { NewTaskInput, Problem } from '@spool/contracts';
+import type { Problem } from '@spool/contracts';
+import { byHand } from '../support/database-faults.js';
 import { sweepOnce } from '../support/eventually.js';
+import { makeDead, workOff } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { idsOf, noBackoff, okOf, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
-
-/** Enqueues tasks and fails each for good; their ids. */
-const makeDead = async (queue: string, given: readonly Partial<NewTaskInput>[]): Promise<string[]> => {
-  const ids = idsOf(await here.enqueueBatch(queue, given));
-  for (let left = ids.length; left > 0;) {
-    const held = await here.dequeue(queue, { max: 100 });
-    await here.fail(held, { retryable: false });
-    left -= held.length;
-  }
-  return ids;
-};
 
 const newIdsOf = (results: Awaited<ReturnType<TaskCalls['restart']>>): string[] =>
   results.flatMap((result) => (result.status === 'ok' ? [result.newId] : []));
@@ -26,7 +17,7 @@ describe('R9: A restart', () => {
     const threadId = freshName('thread');
     const backoff = { type: 'fixed', initialMs: 7_000 } as const;
     const payload = { order: 7, name: 'ü \u{1F9F5}', big: '9007199254740993' };
-    const [id = ''] = await makeDead(queue, [
+    const [id = ''] = await makeDead(here, queue, [
       {
         threadId,
         type: 'send',
@@ -39,7 +30,7 @@ describe('R9: A restart', () => {
     // Later settings of the queue do not apply.
     await here.putQueue(queue, { maxAttempts: 9, backoff: { type: 'fixed', initialMs: 1 } });
     const before = await here.task(id);
-    const [newId = ''] = newIdsOf(await here.restart({ ids: [id] }));
+    const { newId } = okOf(await here.restart({ ids: [id] }));
     expect(BigInt(newId)).toBeGreaterThan(BigInt(id));
     expect(await here.task(newId)).toMatchObject({
       state: 'ENQUEUED',
@@ -61,18 +52,58 @@ describe('R9: A restart', () => {
     });
     const held = await here.takeOne(queue);
     expect(held.traceparent).toBe(`00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`);
-    const [failed] = await here.fail([held]);
+    const failed = okOf(await here.fail([held]));
     const [attempt] = (await here.task(newId)).history;
     expect(failed).toMatchObject({ outcome: 'retrying' });
-    const retryAt = failed?.status === 'ok' ? failed.scheduledAt : undefined;
-    expect(Date.parse(retryAt ?? '') - Date.parse(attempt?.endedAt ?? '')).toBe(7_000);
+    expect(Date.parse(failed.scheduledAt ?? '') - Date.parse(attempt?.endedAt ?? '')).toBe(7_000);
     await here.delete([newId]);
+  });
+
+  it('T16: of a task that has been dead for three days is a new arrival, which no sweep removes', async () => {
+    const queue = await here.makeQueue({
+      maxAttempts: 2,
+      backoff: noBackoff,
+      retention: { deadMs: 4 * 86_400_000 },
+    });
+    const threadId = freshName('thread');
+    const { id } = await here.enqueue(queue, { threadId, type: 'send', payload: { order: 7 } });
+    for (let attempt = 1; attempt <= 2; attempt += 1) await here.fail([await here.takeOne(queue)]);
+    const threeDays = `died_at = died_at - INTERVAL 3 DAY, enqueued_at = enqueued_at - INTERVAL 3 DAY,
+      scheduled_at = scheduled_at - INTERVAL 3 DAY`;
+    await byHand(spool, `UPDATE dead_tasks SET ${threeDays} WHERE id = ?`, [id]);
+    const dead = await here.task(id);
+    expect(dead).toMatchObject({ state: 'DEAD', attempt: 2 });
+
+    const { newId } = okOf(await here.restart({ ids: [id] }));
+    await sweepOnce(spool);
+    await sweepOnce(spool);
+    const fresh = await here.task(newId);
+    expect(fresh).toMatchObject({
+      state: 'ENQUEUED',
+      phase: 'ready',
+      attempt: 0,
+      maxAttempts: 2,
+      queue,
+      threadId,
+      type: 'send',
+      payload: { order: 7 },
+      restartedFrom: id,
+      history: [],
+    });
+    const threeDaysMs = 3 * 86_400_000;
+    for (const name of ['enqueuedAt', 'scheduledAt'] as const)
+      expect(Date.parse(fresh[name]) - Date.parse(dead[name])).toBeGreaterThanOrEqual(threeDaysMs);
+    expect(await here.task(id)).toMatchObject({ state: 'RESTARTED', restartedAs: newId });
+    expect(await here.deadTasks({ queue })).toEqual([]);
+    const taken = await here.dequeue(queue);
+    expect(idsOf(taken)).toEqual([newId]);
+    await here.complete(taken);
   });
 
   it('is known by the dead task for as long as dead tasks are kept', async () => {
     const queue = await here.makeQueue({ retention: { completedMs: 0 } });
-    const [id = ''] = await makeDead(queue, [{}]);
-    const [newId = ''] = newIdsOf(await here.restart({ ids: [id] }));
+    const [id = ''] = await makeDead(here, queue, [{}]);
+    const { newId } = okOf(await here.restart({ ids: [id] }));
     await sweepOnce(spool);
     expect(await here.task(id)).toMatchObject({ state: 'RESTARTED', restartedAs: newId });
     await here.delete([newId]);
@@ -80,7 +111,7 @@ describe('R9: A restart', () => {
 
   it('returns the new id of the first restart, also within one request and after the new task was deleted', async () => {
     const queue = await here.makeQueue();
-    const [id = ''] = await makeDead(queue, [{}]);
+    const [id = ''] = await makeDead(here, queue, [{}]);
     const twice = await here.restart({ ids: [id, id] });
     const [newId] = newIdsOf(twice);
     const again = { id, status: 'error', code: 'already_restarted', newId };
@@ -95,26 +126,26 @@ describe('R9: A restart', () => {
     const queue = await here.makeQueue();
     for (let round = 0; round < 5; round += 1) {
       const threadId = freshName('thread');
-      const ids = await makeDead(queue, [
+      const ids = await makeDead(here, queue, [
         { threadId },
         { threadId },
         {},
         {},
         { threadId: freshName('thread') },
       ]);
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         Array.from({ length: 10 }, (_, place) =>
           (place % 2 === 0 ? here : elsewhere).restart({ ids: place % 3 === 0 ? ids : ids.toReversed() }),
         ),
       );
       const newIds = new Map<string, Set<string>>();
-      for (const result of answers.flat()) {
+      for (const result of responses.flat()) {
         const newId = 'newId' in result ? result.newId : undefined;
         newIds.set(result.id, (newIds.get(result.id) ?? new Set()).add(newId ?? ''));
       }
       expect([...newIds.keys()].sort()).toEqual([...ids].sort());
       for (const seen of newIds.values()) expect(seen.size).toBe(1);
-      expect(answers.flat().filter(({ status }) => status === 'ok')).toHaveLength(ids.length);
+      expect(responses.flat().filter(({ status }) => status === 'ok')).toHaveLength(ids.length);
       const live = idsOf(await here.tasks({ queue, state: 'ENQUEUED' }));
       expect(live.sort()).toEqual([...newIds.values()].flatMap((seen) => [...seen]).sort());
       await here.delete(live);
@@ -123,7 +154,7 @@ describe('R9: A restart', () => {
 
   it('gets one result an item among unknown, live, completed and deleted tasks', async () => {
     const queue = await here.makeQueue();
-    const [dead = '', deleted = ''] = await makeDead(queue, [{}, {}]);
+    const [dead = '', deleted = ''] = await makeDead(here, queue, [{}, {}]);
     const { id: completed } = await here.enqueue(queue);
     await here.complete([await here.takeOne(queue)]);
     const { id: live } = await here.enqueue(queue);
@@ -141,28 +172,24 @@ describe('R9: A restart', () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
     const ids = await makeDead(
+      here,
       queue,
       [3, 1, 2, 2].map((second) => ({ threadId, scheduledAt: `2026-01-01T00:00:0${second}.000Z` })),
     );
     const [a = '', b = '', c = '', d = ''] = ids;
     const results = await here.restart({ ids: [a, d, c, b] });
     expect(idsOf(results)).toEqual([a, d, c, b]);
-    const order: (string | undefined)[] = [];
-    for (let turn = 0; turn < 4; turn += 1) {
-      const held = await here.takeOne(queue);
-      order.push((await here.task(held.id)).restartedFrom);
-      await here.complete([held]);
-    }
-    expect(order).toEqual([b, c, d, a]);
+    const ran = await Promise.all((await workOff(here, queue)).map((id) => here.task(id)));
+    expect(ran.map(({ restartedFrom }) => restartedFrom)).toEqual([b, c, d, a]);
   });
 
   it('goes behind waiting members, and takes a time in the past as now', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
-    const [dead = ''] = await makeDead(queue, [{ threadId }]);
+    const [dead = ''] = await makeDead(here, queue, [{ threadId }]);
     const waiting = await here.enqueue(queue, { threadId });
     const scheduledAt = '2001-01-01T00:00:00.000Z';
-    const [newId = ''] = newIdsOf(await here.restart({ ids: [dead], scheduledAt }));
+    const { newId } = okOf(await here.restart({ ids: [dead], scheduledAt }));
     const restarted = await here.task(newId);
     expect(restarted).toMatchObject({ phase: 'waiting', scheduledAt: restarted.enqueuedAt });
     const first = await here.takeOne(queue);
@@ -174,9 +201,9 @@ describe('R9: A restart', () => {
   it('takes a later time, and its place in the thread at that time', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
-    const [dead = ''] = await makeDead(queue, [{ threadId }]);
+    const [dead = ''] = await makeDead(here, queue, [{ threadId }]);
     const scheduledAt = '2030-01-01T01:00:00.000+01:00';
-    const [newId = ''] = newIdsOf(await here.restart({ ids: [dead], scheduledAt }));
+    const { newId } = okOf(await here.restart({ ids: [dead], scheduledAt }));
     expect(await here.task(newId)).toMatchObject({
       phase: 'scheduled',
       scheduledAt: '2030-01-01T00:00:00.000Z',
@@ -191,9 +218,13 @@ describe('R9: A restart', () => {
 
   it('takes a new payload for one id, and keeps the old one with the old task', async () => {
     const queue = await here.makeQueue();
-    const [a = '', b = '', c = ''] = await makeDead(queue, [{ payload: 'old' }, { payload: 'old' }, {}]);
-    const [withNew = ''] = newIdsOf(await here.restart({ ids: [a], payload: { corrected: true } }));
-    const [withNull = ''] = newIdsOf(await here.restart({ ids: [b], payload: null }));
+    const [a = '', b = '', c = ''] = await makeDead(here, queue, [
+      { payload: 'old' },
+      { payload: 'old' },
+      {},
+    ]);
+    const { newId: withNew } = okOf(await here.restart({ ids: [a], payload: { corrected: true } }));
+    const { newId: withNull } = okOf(await here.restart({ ids: [b], payload: null }));
     const taken = await here.dequeue(queue, { max: 10 });
     expect(taken.map(({ id, payload }) => [id, payload])).toEqual([
       [withNew, { corrected: true }],
@@ -212,15 +243,16 @@ describe('R9: A restart', () => {
     const queue = await here.makeQueue();
     for (let round = 0; round < 5; round += 1) {
       const ids = await makeDead(
+        here,
         queue,
         Array.from({ length: 8 }, () => ({ threadId: freshName('thread') })),
       );
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         ids.flatMap((id) => [here.restart({ ids: [id] }), elsewhere.deleteDead([id])]),
       );
       for (const [place, id] of ids.entries()) {
-        const restarted = answers[place * 2]?.[0]?.status;
-        const deleted = answers[place * 2 + 1]?.[0]?.status;
+        const restarted = responses[place * 2]?.[0]?.status;
+        const deleted = responses[place * 2 + 1]?.[0]?.status;
         expect([restarted, deleted].filter((status) => status === 'ok')).toHaveLength(1);
         const { status } = await here.call('GET', `/v1/tasks/${id}`);
         expect(status).toBe(restarted === 'ok' ? 200 : 404);

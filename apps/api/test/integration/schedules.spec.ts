@@ -1,14 +1,29 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { limits, pageOf, previewResponse, schedule as scheduleSchema } from '@spool/contracts';
+import {
+  limits,
+  pageOf,
+  previewResponse,
+  schedule as scheduleSchema,
+  scheduleConfiguration,
+} from '@spool/contracts';
+import { pino } from 'pino';
+import { Notifier } from '../../src/core/notifier.js';
+import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
+import { Database, type TransactionPurpose } from '../../src/database/database.js';
+import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
 import { RunSchedules } from '../../src/jobs/run-schedules.js';
+import { findQueue } from '../../src/store/queues.js';
+import { setUpStore } from '../support/bare-store.js';
 import { callerForQueues } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
+import { byHand, countRows, readRows } from '../support/database-faults.js';
 import { stopJobs } from '../support/replicas.js';
 import { eachMinute, makeDue, minuteMs, ScheduleCalls } from '../support/schedule-calls.js';
 import { freshName, setUpSpool } from '../support/spool.js';
-import { parseResponse, TaskCalls } from '../support/task-calls.js';
+import { hourMs, parseResponse, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
+const store = setUpStore();
 const tasks = new TaskCalls(spool.call);
 const schedules = new ScheduleCalls(spool.call);
 
@@ -53,7 +68,7 @@ describe('The configuration of a schedule', () => {
       jitterMs: 0,
       overlap: 'skip',
       catchUp: 'all',
-      catchUpWindowMs: 3_600_000,
+      catchUpWindowMs: hourMs,
       paused: false,
       note: null,
       lastRuns: [],
@@ -180,8 +195,8 @@ describe('The configuration of a schedule', () => {
   it('shows the next times of a specification before it is stored', async () => {
     const specs = [{ cron: '0 12 24 12 *', timeZone: 'Europe/Berlin' }];
     const request = { specs, startAt: '2090-01-01T00:00:00Z', endAt: '2093-01-01T00:00:00Z' };
-    const answer = await spool.call('POST', '/v1/schedule-preview', request);
-    expect(parseResponse(previewResponse, 200, answer).items.map(({ dueAt }) => dueAt)).toEqual(
+    const response = await spool.call('POST', '/v1/schedule-preview', request);
+    expect(parseResponse(previewResponse, 200, response).items.map(({ dueAt }) => dueAt)).toEqual(
       ['2090', '2091', '2092'].map((year) => `${year}-12-24T11:00:00.000Z`),
     );
     const many = await spool.call('POST', '/v1/schedule-preview', { specs: [{ everyMs: 1_000 }] });
@@ -240,11 +255,10 @@ describe('A time of a schedule (R16)', () => {
     const name = await schedules.make({ queue });
     const dueAtMs = await makeDue(spool, schedules, name, 1);
     const endAt = dueAtMs + minuteMs;
-    await spool.database.write((sql) =>
-      sql.change(
-        "UPDATE schedules SET configuration = JSON_SET(configuration, '$.endAt', ?) WHERE name = ?",
-        [endAt, name],
-      ),
+    await byHand(
+      spool,
+      "UPDATE schedules SET configuration = JSON_SET(configuration, '$.endAt', ?) WHERE name = ?",
+      [endAt, name],
     );
     await run();
     expect((await schedules.get(name)).nextAt).toBeNull();
@@ -256,13 +270,12 @@ describe('A time of a schedule (R16)', () => {
     const name = await schedules.make({ queue });
     await makeDue(spool, schedules, name);
     // No call deletes it: a replica of an earlier version could.
-    await spool.database.write((sql) => sql.change('DELETE FROM queues WHERE name = ?', [queue]));
+    await byHand(spool, 'DELETE FROM queues WHERE name = ?', [queue]);
     await run();
-    const rows = await spool.database.read((sql) =>
-      sql.rows<{ outcome: number }>(
-        'SELECT r.outcome FROM schedule_runs r JOIN schedules s ON s.id = r.schedule_id WHERE s.name = ?',
-        [name],
-      ),
+    const rows = await readRows<{ outcome: number }>(
+      spool,
+      'SELECT r.outcome FROM schedule_runs r JOIN schedules s ON s.id = r.schedule_id WHERE s.name = ?',
+      [name],
     );
     expect(rows.map(({ outcome }) => outcome)).toEqual([4]);
   });
@@ -418,5 +431,101 @@ describe('An operator', () => {
     expect(made.map(({ dueAt }) => Date.parse(dueAt))).toEqual([dueAtMs - 2 * minuteMs, dueAtMs - minuteMs]);
     await run();
     expect(await schedules.runs(name)).toHaveLength(5);
+  });
+});
+
+/** Counts the reads, the transactions and the statements of a job. */
+class CountingDatabase extends Database {
+  reads = 0;
+  readonly statementsOf: number[] = [];
+
+  override read<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
+    this.reads += 1;
+    return super.read(work);
+  }
+
+  override write<Result>(work: (sql: Sql) => Promise<Result>, purpose?: TransactionPurpose): Promise<Result> {
+    return super.write((sql) => {
+      const place = this.statementsOf.push(0) - 1;
+      const count = (): void => void (this.statementsOf[place] = (this.statementsOf[place] ?? 0) + 1);
+      if (!(sql instanceof PipelinedSession)) throw new Error('The session is of another class.');
+      const send = sql.send.bind(sql);
+      const defer = sql.defer.bind(sql);
+      sql.send = (statement, parameters) => {
+        count();
+        return send(statement, parameters);
+      };
+      sql.defer = (statement, parameters) => {
+        count();
+        defer(statement, parameters);
+      };
+      return work(sql);
+    }, purpose);
+  }
+}
+
+const connect = () => {
+  const database = new CountingDatabase(store.database.dataSource);
+  const transactions = new TaskTransactions(database, new Notifier(), new QueueStatsRecorder(database));
+  return { database, job: new RunSchedules(database, transactions, pino({ level: 'silent' })) };
+};
+
+const {
+  queue: _queue,
+  task: reportTask,
+  ...times
+} = scheduleConfiguration.parse({
+  queue: 'orders',
+  task: { payload: null },
+  specs: [{ cron: '0 3 * * *', timeZone: 'Europe/Berlin' }],
+  overlap: 'queue',
+});
+const { payload: _payload, ...settings } = reportTask;
+const stored = JSON.stringify({ ...times, task: settings });
+
+const total = 10_000;
+const due = 1_000;
+
+const insertSome = `
+  INSERT INTO schedules (name, queue_id, configuration, payload, payload_bytes, tick_at, run_at, created_at, updated_at)
+  VALUES ?`;
+
+/** The last schedules are due at one second, and the others in an hour. */
+const rowOf = (number: number, queueId: number): unknown[] => {
+  const second = Math.floor(Date.now() / 1_000) * 1_000;
+  const tick = new Date(number < total - due ? second + hourMs : second);
+  return [`report-${number}`, queueId, stored, '{"report":true}', 15, tick, tick, tick, tick];
+};
+
+describe('Of ten thousand schedules, a thousand that are due at one second', () => {
+  beforeAll(async () => {
+    await store.database.write(async (sql) => {
+      const queue = await findQueue(sql, 'orders');
+      const rows = Array.from({ length: total }, (_, number) => rowOf(number, queue?.id ?? 0));
+      for (let from = 0; from < total; from += 1_000)
+        await sql.change(insertSome, [rows.slice(from, from + 1_000)]);
+    });
+  });
+
+  it('are run once each by replicas at the same time, a hundred with one transaction of few statements', async () => {
+    const replicas = [connect(), connect()];
+    // A run of the job is bounded in time.
+    for (let passed = 0; passed < due;) {
+      const decided = await Promise.all(replicas.map(({ job }) => job.run()));
+      passed += decided.reduce((sum, one) => sum + one, 0);
+    }
+    expect(await countRows(store, 'schedule_runs')).toBe(due);
+    expect(await countRows(store, 'tasks')).toBe(due);
+    const statements = replicas.flatMap(({ database }) => database.statementsOf);
+    // Each replica looks at each batch, and finds that the other has it.
+    expect(statements.length).toBeLessThanOrEqual(6 * (due / 100));
+    expect(Math.max(...statements)).toBeLessThanOrEqual(25);
+    await expectConsistent(store);
+  });
+
+  it('leave one read of the index to a turn in which none is due', async () => {
+    const { job, database } = connect();
+    expect(await job.run()).toBe(0);
+    expect([database.reads, database.statementsOf]).toEqual([1, []]);
   });
 });

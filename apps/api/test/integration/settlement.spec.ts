@@ -1,122 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
-import { type exchangeRequest, exchangeResponse, limits, type Problem } from '@spool/contracts';
+import { type LeasedTask, limits, type Problem } from '@spool/contracts';
 import * as fc from 'fast-check';
-import type { z } from 'zod';
-import { eventually } from '../support/eventually.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, parseResponse, setUpReplica, TaskCalls, type TaskLease } from '../support/task-calls.js';
+import { hourMs, idsOf, leasesOf, noBackoff, setUpReplica, type TaskLease } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
-const spanMs = (from: string | undefined, to: string | null | undefined): number =>
-  Date.parse(to ?? '') - Date.parse(from ?? '');
-
-describe('A lease', () => {
-  it('lasts for the requested time, else for the queue’s timeout, from each call on', async () => {
-    const queue = await here.makeQueue({ keepaliveTimeoutMs: 20_000 });
-    const { id } = await here.enqueue(queue);
-    const held = await here.takeOne(queue, { keepaliveTimeoutMs: 5_000 });
-    const { lease } = await here.task(id);
-    expect(held.leaseExpiresAt).toBe(lease?.expiresAt);
-    expect(spanMs(lease?.startedAt, lease?.expiresAt)).toBe(5_000);
-
-    const [byQueue] = await here.keepalive([held]);
-    const expiresAt = byQueue?.status === 'ok' ? byQueue.leaseExpiresAt : '';
-    expect(spanMs(lease?.startedAt, expiresAt)).toBeGreaterThanOrEqual(20_000);
-    const [extended] = await here.keepalive([held], { extendMs: 3_600_000 });
-    const extendedTo = extended?.status === 'ok' ? extended.leaseExpiresAt : '';
-    expect(spanMs(lease?.startedAt, extendedTo)).toBeGreaterThanOrEqual(3_600_000);
-    const { lease: later } = await here.task(id);
-    expect(later).toEqual({ ...lease, heardAt: later?.heardAt, expiresAt: extendedTo });
-    expect(spanMs(lease?.heardAt, later?.heardAt ?? '')).toBeGreaterThan(0);
-    await here.complete([held]);
-  });
-
-  it('lapses at maxRunMs despite keepalives', async () => {
-    const queue = await here.makeQueue({ maxRunMs: 1_500, maxAttempts: 1 });
-    const { id } = await here.enqueue(queue);
-    const held = await here.takeOne(queue, { keepaliveTimeoutMs: 60_000 });
-    const { lease } = await here.task(id);
-    expect(spanMs(lease?.startedAt, held.leaseExpiresAt)).toBe(1_500);
-    const lost = await eventually('a keepalive that is refused', async () => {
-      const [kept] = await here.keepalive([held], { extendMs: 3_600_000 });
-      return kept?.status === 'ok' && kept.leaseExpiresAt === held.leaseExpiresAt ? null : kept;
-    });
-    expect(lost).toMatchObject({ status: 'error', code: 'lease_lost' });
-    const { state, history } = await here.task(id);
-    expect(state).toBe('DEAD');
-    expect(history).toMatchObject([{ attempt: 1, outcome: 'lapsed', error: { type: 'KEEPALIVE_LAPSED' } }]);
-    expect(spanMs(lease?.startedAt, history[0]?.endedAt)).toBeGreaterThanOrEqual(1_500);
-  });
-
-  it('shows the last progress, in the task and in lists, until it ends', async () => {
-    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 0 } });
-    const { id } = await here.enqueue(queue);
-    const held = await here.takeOne(queue);
-    const shown = async () => {
-      const [listed] = await here.tasks({ queue, state: 'IN_PROGRESS' });
-      const { lease } = await here.task(id);
-      expect(listed?.lease).toEqual(lease);
-      return lease;
-    };
-    expect(await shown()).not.toHaveProperty('progress');
-    const progress = { done: 3, of: 10, __proto__x: null, nested: ['ü', '\u2028'] };
-    await here.keepalive([held], { progress });
-    await here.keepalive([held]);
-    expect(await shown()).toMatchObject({ workerId: 'worker-1', progress });
-    await here.keepalive([held], { progress: null });
-    expect(await shown()).toHaveProperty('progress', null);
-    await here.keepalive([held], { progress: 1 });
-    await here.fail([held]);
-    const again = await here.takeOne(queue);
-    expect(await shown()).not.toHaveProperty('progress');
-    await here.complete([again]);
-    expect(await here.task(id)).not.toHaveProperty('lease');
-  });
-
-  it('accepts progress up to 8 KiB, and a rejected one extends nothing', async () => {
-    const queue = await here.makeQueue();
-    const { id } = await here.enqueue(queue);
-    const held = await here.takeOne(queue);
-    const { lease } = await here.task(id);
-    const keepalive = (progress: string) =>
-      here.call<Problem>('POST', `/v1/tasks/${id}/keepalive`, { leaseToken: held.leaseToken, progress });
-    const refused = await keepalive('x'.repeat(8 * 1024 - 1));
-    expect([refused.status, refused.body.errors?.map(({ path }) => path)]).toEqual([413, ['/progress']]);
-    expect((await here.task(id)).lease).toEqual(lease);
-    expect((await keepalive('x'.repeat(8 * 1024 - 2))).status).toBe(200);
-    await here.complete([held]);
-  });
-
-  it('takes both items of a task in one keepalive', async () => {
-    const queue = await here.makeQueue();
-    const { id } = await here.enqueue(queue);
-    const { leaseToken } = await here.takeOne(queue);
-    const items = [
-      { id, leaseToken, extendMs: 60_000, progress: 'half' },
-      { id, leaseToken, extendMs: 120_000 },
-    ];
-    const { body } = await here.call<{ results: { status: string; leaseExpiresAt: string }[] }>(
-      'POST',
-      '/v1/tasks/keepalive',
-      { items },
-    );
-    expect(body.results.map(({ status }) => status)).toEqual(['ok', 'ok']);
-    const { lease } = await here.task(id);
-    expect(lease).toMatchObject({ progress: 'half', expiresAt: body.results[1]?.leaseExpiresAt });
-    await here.complete([{ id, leaseToken }]);
-  });
-});
-
 describe('A token that has settled its task', () => {
-  const atOnceAgain = { type: 'fixed', initialMs: 0 } as const;
-
   it('R12: gets its outcome from every repeated call until retention ends', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain });
+    const queue = await here.makeQueue({ backoff: noBackoff });
     const endings = {
-      completed: (held: Parameters<TaskCalls['complete']>[0]) => here.complete(held),
-      retrying: (held: Parameters<TaskCalls['complete']>[0]) => here.fail(held),
-      dead: (held: Parameters<TaskCalls['complete']>[0]) => here.fail(held, { retryable: false }),
+      completed: (held: TaskLease[]) => here.complete(held),
+      retrying: (held: TaskLease[]) => here.fail(held),
+      dead: (held: TaskLease[]) => here.fail(held, { retryable: false }),
     };
     for (const [outcome, end] of Object.entries(endings)) {
       const { id } = await here.enqueue(queue);
@@ -139,7 +35,7 @@ describe('A token that has settled its task', () => {
   });
 
   it('R12: gets its outcome after the task was retried, died, and was restarted', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain, maxAttempts: 2 });
+    const queue = await here.makeQueue({ backoff: noBackoff, maxAttempts: 2 });
     const { id } = await here.enqueue(queue);
     const first = await here.takeOne(queue);
     await here.fail([first]);
@@ -206,16 +102,13 @@ describe('Settling in batches', () => {
   });
 });
 
-const exchange = async (queue: string, request: z.input<typeof exchangeRequest>) =>
-  parseResponse(exchangeResponse, 200, await spool.call('POST', `/v1/queues/${queue}/exchange`, request));
-
 const completeAndTake = async (
   queue: string,
   held: readonly TaskLease[],
   wanted: { max: number; types?: string[] },
 ) => {
-  const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
-  return (await exchange(queue, { complete, dequeue: { workerId: 'w', ...wanted } })).tasks;
+  return (await here.exchange(queue, { complete: leasesOf(held), dequeue: { workerId: 'w', ...wanted } }))
+    .tasks;
 };
 
 describe('An exchange', () => {
@@ -226,7 +119,7 @@ describe('An exchange', () => {
         threadId: fc.constantFrom(null, null, ...'abcdefgh'.split('')),
         priority: fc.constantFrom(4, 5, 5),
         type: fc.constantFrom('mail', 'bill'),
-        delayMs: fc.constantFrom(0, 0, 0, 0, 3_600_000),
+        delayMs: fc.constantFrom(0, 0, 0, 0, hourMs),
       });
       const given = fc.sample(task, { numRuns: 70, seed: 1 }).map((one, payload) => ({ ...one, payload }));
       const drain = async (step: typeof completeAndTake) => {
@@ -270,7 +163,7 @@ describe('An exchange', () => {
   });
 
   it.each([
-    ['its queue is paused', (queue: string) => spool.call('POST', `/v1/queues/${queue}/pause`, {})],
+    ['its queue is paused', (queue: string) => here.pause(queue)],
     [
       'its thread is held',
       (queue: string) => spool.call('POST', `/v1/threads/${queue}/hold`, { reason: 'audit' }),
@@ -296,72 +189,72 @@ describe('An exchange', () => {
   it('completes a thread’s task and claims the next one in one call', async () => {
     const queue = await here.makeQueue();
     const [first, second] = await here.enqueueBatch(queue, [{ threadId: queue }, { threadId: queue }]);
-    const { tasks: held } = await exchange(queue, { dequeue: { workerId: 'w' } });
-    expect(held.map(({ id }) => id)).toEqual([first?.id]);
-    const next = await exchange(queue, {
-      complete: held.map(({ id, leaseToken }) => ({ id, leaseToken })),
+    const { tasks: held } = await here.exchange(queue, { dequeue: { workerId: 'w' } });
+    expect(idsOf(held)).toEqual([first?.id]);
+    const next = await here.exchange(queue, {
+      complete: leasesOf(held),
       dequeue: { workerId: 'w', max: 10 },
     });
     expect(next.complete).toEqual([{ id: first?.id, status: 'ok', promoted: second?.id }]);
-    expect(next.tasks.map(({ id }) => id)).toEqual([second?.id]);
+    expect(idsOf(next.tasks)).toEqual([second?.id]);
     expect(BigInt(next.tasks[0]?.leaseToken ?? 0)).toBeGreaterThan(BigInt(held[0]?.leaseToken ?? 0));
   });
 
   it('fails one task, completes another, and claims the retried one', async () => {
-    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 0 } });
+    const queue = await here.makeQueue({ backoff: noBackoff });
     await here.enqueueBatch(queue, [{}, {}]);
-    const { tasks: held } = await exchange(queue, { dequeue: { workerId: 'w', max: 2 } });
+    const { tasks: held } = await here.exchange(queue, { dequeue: { workerId: 'w', max: 2 } });
     const [good, bad] = held;
-    const answer = await exchange(queue, {
+    const response = await here.exchange(queue, {
       complete: [{ id: good?.id ?? '', leaseToken: good?.leaseToken ?? '' }],
       fail: [{ id: bad?.id ?? '', leaseToken: bad?.leaseToken ?? '', error: { message: 'again' } }],
       dequeue: { workerId: 'w', max: 2 },
     });
-    expect(answer.complete).toEqual([{ id: good?.id, status: 'ok' }]);
-    expect(answer.fail).toMatchObject([{ id: bad?.id, status: 'ok', outcome: 'retrying' }]);
-    expect(answer.tasks).toMatchObject([{ id: bad?.id, attempt: 2 }]);
+    expect(response.complete).toEqual([{ id: good?.id, status: 'ok' }]);
+    expect(response.fail).toMatchObject([{ id: bad?.id, status: 'ok', outcome: 'retrying' }]);
+    expect(response.tasks).toMatchObject([{ id: bad?.id, attempt: 2 }]);
   });
 
   it('waits only when it settles nothing', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue);
-    const { tasks: held } = await exchange(queue, { dequeue: { workerId: 'w' } });
+    const { tasks: held } = await here.exchange(queue, { dequeue: { workerId: 'w' } });
     const dequeue = { workerId: 'w', waitMs: 20_000 };
-    const items = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
-    expect((await exchange(queue, { complete: items, dequeue })).tasks).toEqual([]);
+    const items = leasesOf(held);
+    expect((await here.exchange(queue, { complete: items, dequeue })).tasks).toEqual([]);
 
-    const waiting = exchange(queue, { complete: items, dequeue });
+    const waiting = here.exchange(queue, { complete: items, dequeue });
     const late = await here.enqueue(queue);
-    const answer = await waiting;
-    expect(answer.complete).toMatchObject([
+    const response = await waiting;
+    expect(response.complete).toMatchObject([
       { status: 'error', code: 'already_settled', outcome: 'completed' },
     ]);
-    expect(answer.tasks.map(({ id }) => id)).toEqual([late.id]);
+    expect(idsOf(response.tasks)).toEqual([late.id]);
   });
 
   it('settles in a paused queue, and claims nothing from it', async () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, [{}, {}]);
-    const { tasks: held } = await exchange(queue, { dequeue: { workerId: 'w' } });
-    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
-    const answer = await exchange(queue, {
-      complete: held.map(({ id, leaseToken }) => ({ id, leaseToken })),
+    const { tasks: held } = await here.exchange(queue, { dequeue: { workerId: 'w' } });
+    await here.pause(queue);
+    const response = await here.exchange(queue, {
+      complete: leasesOf(held),
       dequeue: { workerId: 'w' },
     });
-    expect(answer).toMatchObject({ complete: [{ status: 'ok' }], tasks: [] });
+    expect(response).toMatchObject({ complete: [{ status: 'ok' }], tasks: [] });
   });
 
   it('settles nothing when its queue does not exist', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue);
-    const { tasks: held } = await exchange(queue, { dequeue: { workerId: 'w' } });
-    const items = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
+    const { tasks: held } = await here.exchange(queue, { dequeue: { workerId: 'w' } });
+    const items = leasesOf(held);
     const lost = await spool.call('POST', '/v1/queues/no-such-queue/exchange', {
       complete: items,
       dequeue: { workerId: 'w' },
     });
     expect(lost).toMatchObject({ status: 404, body: { code: 'queue_not_found' } });
-    expect((await exchange(queue, { complete: items })).complete).toMatchObject([{ status: 'ok' }]);
+    expect((await here.exchange(queue, { complete: items })).complete).toMatchObject([{ status: 'ok' }]);
   });
 
   it('rejects no items and too many items', async () => {
@@ -382,20 +275,21 @@ describe('An exchange', () => {
       threadId: `${queue}-${index % 8}`,
     }));
     await here.enqueueBatch(queue, tasks);
-    const inHand = new Set<string>();
+    const inHand = new Set<string | null>();
     const taken: string[] = [];
     const work = async (workerId: string): Promise<void> => {
-      let held: { id: string; leaseToken: string; threadId: string | null }[] = [];
-      while (taken.length < tasks.length || held.length > 0) {
+      for (let held: LeasedTask[] = []; taken.length < tasks.length || held.length > 0;) {
         // From here on another worker can claim from the thread.
-        for (const { threadId } of held) inHand.delete(threadId ?? '');
-        const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
-        const answer = await exchange(queue, { complete, dequeue: { workerId, waitMs: 50 } });
-        expect(answer.complete.map(({ status }) => status)).toEqual(held.map(() => 'ok'));
-        held = answer.tasks;
+        for (const { threadId } of held) inHand.delete(threadId);
+        const response = await here.exchange(queue, {
+          complete: leasesOf(held),
+          dequeue: { workerId, waitMs: 400 },
+        });
+        expect(response.complete.map(({ status }) => status)).toEqual(held.map(() => 'ok'));
+        held = response.tasks;
         for (const { threadId, id } of held) {
-          expect(inHand.has(threadId ?? '')).toBe(false);
-          inHand.add(threadId ?? '');
+          expect(inHand.has(threadId)).toBe(false);
+          inHand.add(threadId);
           taken.push(id);
         }
       }

@@ -1,11 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { LeasedTask } from '@spool/contracts';
+import { expireLeases } from '../support/eventually.js';
+import { workOff } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, setUpReplicas } from '../support/task-calls.js';
+import { idsOf, noBackoff, okOf, setUpReplicas } from '../support/task-calls.js';
 
-const { here, elsewhere } = setUpReplicas();
+const { spool, here, elsewhere } = setUpReplicas();
 
-const atOnceAgain = { type: 'fixed', initialMs: 0 } as const;
 const longAgo = '2026-01-01T00:00:00.000Z';
 
 const sorted = (ids: Iterable<string>): string[] => [...ids].sort();
@@ -20,7 +21,7 @@ const inRunningOrder = async (ids: readonly string[]): Promise<string[]> => {
 
 describe('A thread in single file', () => {
   it('T1: a dequeue claims one member of a thread with two due members, beside other heads and free tasks', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain });
+    const queue = await here.makeQueue({ backoff: noBackoff });
     const [threadId, otherThread] = [freshName('thread'), freshName('thread')];
     const retried = await here.enqueue(queue, { threadId });
     await here.fail([await here.takeOne(queue)]);
@@ -38,6 +39,134 @@ describe('A thread in single file', () => {
     await here.complete(next);
   });
 
+  it('T3: no other member becomes dequeuable while one is IN_PROGRESS', async () => {
+    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 500 }, maxAttempts: 2 });
+    const threadId = freshName('thread');
+    const expectNobody = async (): Promise<void> => {
+      expect(await elsewhere.dequeue(queue, { max: 10 })).toEqual([]);
+      expect(await here.dequeue(queue, { max: 10 })).toEqual([]);
+    };
+    const dead = await here.enqueue(queue, { threadId });
+    await here.fail([await here.takeOne(queue)], { retryable: false });
+    const backedOff = await here.enqueue(queue, { threadId });
+    await here.fail([await here.takeOne(queue)]);
+    const holder = await here.enqueue(queue, { threadId, scheduledAt: longAgo });
+    const held = await here.takeOne(queue);
+    expect(held.id).toBe(holder.id);
+
+    const scheduled = await here.enqueue(queue, { threadId, delayMs: 400 });
+    await expectNobody();
+    const { newId: restartedId } = okOf(await here.restart({ ids: [dead.id] }));
+    await expectNobody();
+    const early = await here.enqueueBatch(
+      queue,
+      ['2026-01-01T00:00:01.000Z', '2025-12-31T00:00:00.000Z', '2025-12-31T00:00:00.000Z'].map(
+        (scheduledAt) => ({ threadId, scheduledAt }),
+      ),
+    );
+    await expectNobody();
+    const [first, second, third] = idsOf(early);
+    await here.delete([second ?? '']);
+    await expectNobody();
+    const { status } = await here.call('PATCH', `/v1/tasks/${first}`, {
+      scheduledAt: '2025-12-30T00:00:00.000Z',
+    });
+    expect(status).toBe(200);
+    // Long enough for the schedule and the backoff to become due.
+    expect(await elsewhere.dequeue(queue, { max: 10, waitMs: 700 })).toEqual([]);
+    for (const id of [backedOff.id, scheduled.id]) expect((await here.task(id)).phase).toBe('waiting');
+
+    const line = await inRunningOrder([first ?? '', third ?? '', restartedId, backedOff.id, scheduled.id]);
+    expect(line.slice(0, 2)).toEqual([first, third]);
+    expect(await here.complete([held])).toEqual([{ id: holder.id, status: 'ok', promoted: first }]);
+    expect(await workOff(elsewhere, queue)).toEqual(line);
+    expect(await here.thread(threadId)).toBeNull();
+  });
+});
+
+/** Enqueues three members whose times are a second apart; returns their ids. */
+const enqueueThree = async (queue: string): Promise<string[]> =>
+  idsOf(
+    await here.enqueueBatch(
+      queue,
+      [0, 1, 2].map((second) => ({ threadId: queue, scheduledAt: `2026-01-01T00:00:0${second}Z` })),
+    ),
+  );
+
+describe('A failed member', () => {
+  it('T4: runs after its siblings during a backoff of 60 s', async () => {
+    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 60_000 } });
+    const [a, b, c] = await enqueueThree(queue);
+    const [failed] = await here.fail([await here.takeOne(queue)]);
+    expect(failed).toMatchObject({ id: a, outcome: 'retrying', promoted: b });
+    for (const expected of [b, c]) {
+      const taken = await here.dequeue(queue, { max: 10 });
+      expect(idsOf(taken)).toEqual([expected]);
+      await here.complete(taken);
+    }
+    const returning = await here.task(a ?? '');
+    const [attempt] = returning.history;
+    expect(returning).toMatchObject({ state: 'ENQUEUED', phase: 'backoff', attempt: 1 });
+    expect(Date.parse(returning.scheduledAt) - Date.parse(attempt?.endedAt ?? '')).toBe(60_000);
+    expect(await here.dequeue(queue, { max: 10 })).toEqual([]);
+    await here.delete([a ?? '']);
+  });
+
+  it('T4: does not overtake an earlier sibling without a backoff', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    const [a, b, c] = await enqueueThree(queue);
+    await here.fail([await here.takeOne(queue)]);
+    expect(await workOff(here, queue)).toEqual([b, c, a]);
+  });
+
+  it('T4: runs before a later sibling', async () => {
+    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 1_000 } });
+    const threadId = freshName('thread');
+    const [a, b] = await here.enqueueBatch(queue, [
+      { threadId, scheduledAt: longAgo },
+      { threadId },
+      { threadId, delayMs: 10_000 },
+    ]);
+    const { scheduledAt: retryAt } = okOf(await here.fail([await here.takeOne(queue)]));
+    await here.complete(await here.dequeue(queue, { max: 10 }));
+    expect((await here.task(b?.id ?? '')).state).toBe('COMPLETED');
+    const back = await elsewhere.takeOne(queue, { waitMs: 5_000 });
+    expect(back).toMatchObject({ id: a?.id, attempt: 2 });
+    const { lease } = await here.task(back.id);
+    const lateMs = Date.parse(lease?.startedAt ?? '') - Date.parse(retryAt ?? '');
+    expect(lateMs).toBeGreaterThanOrEqual(0);
+    expect(lateMs).toBeLessThan(1_000);
+    await here.complete([back]);
+  });
+
+  it('T5: runs after its siblings of the same time after a lapse, in 100 threads', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    const threads = Array.from({ length: 100 }, () => freshName('thread'));
+    const tasks = await here.enqueueBatch(
+      queue,
+      ['A', 'B', 'C'].flatMap((payload) =>
+        threads.map((threadId) => ({ threadId, payload, scheduledAt: longAgo })),
+      ),
+    );
+    const waves: string[][] = [];
+    const takeWave = async (): Promise<LeasedTask[]> => {
+      const wave: LeasedTask[] = [];
+      while (wave.length < 100) {
+        const taken = await elsewhere.dequeue(queue, { max: 100, waitMs: 5_000 });
+        if (taken.length === 0) throw new Error(`Only ${wave.length} of 100 threads offered a head.`);
+        wave.push(...taken);
+      }
+      waves.push(sorted(idsOf(wave)));
+      return wave;
+    };
+    await expireLeases(spool, idsOf(await takeWave()));
+    for (let left = 3; left > 0; left -= 1) await here.complete(await takeWave());
+    const expected = [0, 100, 200, 0].map((from) => sorted(idsOf(tasks.slice(from, from + 100))));
+    expect(waves).toEqual(expected);
+  });
+});
+
+describe('The last member of a thread', () => {
   const endings = {
     completed: (task: LeasedTask) => here.complete([task]),
     deleted: (task: LeasedTask) => here.delete([task.id]),
@@ -71,58 +200,6 @@ describe('A thread in single file', () => {
       }
     },
   );
-
-  it('T3: no other member becomes dequeuable while one is IN_PROGRESS', async () => {
-    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 500 }, maxAttempts: 2 });
-    const threadId = freshName('thread');
-    const expectNobody = async (): Promise<void> => {
-      expect(await elsewhere.dequeue(queue, { max: 10 })).toEqual([]);
-      expect(await here.dequeue(queue, { max: 10 })).toEqual([]);
-    };
-    const dead = await here.enqueue(queue, { threadId });
-    await here.fail([await here.takeOne(queue)], { retryable: false });
-    const backedOff = await here.enqueue(queue, { threadId });
-    await here.fail([await here.takeOne(queue)]);
-    const holder = await here.enqueue(queue, { threadId, scheduledAt: longAgo });
-    const held = await here.takeOne(queue);
-    expect(held.id).toBe(holder.id);
-
-    const scheduled = await here.enqueue(queue, { threadId, delayMs: 400 });
-    await expectNobody();
-    const [restarted] = await here.restart({ ids: [dead.id] });
-    expect(restarted).toMatchObject({ status: 'ok' });
-    await expectNobody();
-    const early = await here.enqueueBatch(
-      queue,
-      ['2026-01-01T00:00:01.000Z', '2025-12-31T00:00:00.000Z', '2025-12-31T00:00:00.000Z'].map(
-        (scheduledAt) => ({ threadId, scheduledAt }),
-      ),
-    );
-    await expectNobody();
-    const [first, second, third] = idsOf(early);
-    await here.delete([second ?? '']);
-    await expectNobody();
-    const { status } = await here.call('PATCH', `/v1/tasks/${first}`, {
-      scheduledAt: '2025-12-30T00:00:00.000Z',
-    });
-    expect(status).toBe(200);
-    // Long enough for the schedule and the backoff to become due.
-    expect(await elsewhere.dequeue(queue, { max: 10, waitMs: 700 })).toEqual([]);
-    for (const id of [backedOff.id, scheduled.id]) expect((await here.task(id)).phase).toBe('waiting');
-
-    const restartedId = restarted?.status === 'ok' ? restarted.newId : '';
-    const line = await inRunningOrder([first ?? '', third ?? '', restartedId, backedOff.id, scheduled.id]);
-    expect(line.slice(0, 2)).toEqual([first, third]);
-    expect(await here.complete([held])).toEqual([{ id: holder.id, status: 'ok', promoted: first }]);
-    const taken: string[] = [];
-    while (taken.length < line.length) {
-      const task = await elsewhere.takeOne(queue);
-      taken.push(task.id);
-      await here.complete([task]);
-    }
-    expect(taken).toEqual(line);
-    expect(await here.thread(threadId)).toBeNull();
-  });
 });
 
 describe('100 threads at once', () => {
@@ -137,115 +214,18 @@ describe('100 threads at once', () => {
     );
     let heads = await here.dequeue(queue, { max: 100 });
     for (const turn of everyTurn.slice(1)) {
-      const promoted = await Promise.all(
+      const promoted: string[] = [];
+      // A dequeue follows each completion at once: one of them finds no task if a promotion is late.
+      heads = await Promise.all(
         heads.map(async (head) => {
-          const [completed] = await here.complete([head]);
-          const nextId = completed?.status === 'ok' ? (completed.promoted ?? '') : '';
-          expect(await elsewhere.task(nextId)).toMatchObject({ threadId: head.threadId, phase: 'ready' });
-          return nextId;
+          promoted.push(okOf(await here.complete([head])).promoted ?? '');
+          return await elsewhere.takeOne(queue);
         }),
       );
-      heads = await elsewhere.dequeue(queue, { max: 500 });
       expect(sorted(idsOf(heads))).toEqual(sorted(promoted));
       expect(heads.map(({ payload }) => payload)).toEqual(threads.map(() => turn));
     }
     await here.complete(heads);
     expect(await here.tasks({ queue, state: 'ENQUEUED' })).toEqual([]);
-  });
-});
-
-const enqueueThree = (queue: string, threadId: string, times: readonly [string, string, string]) =>
-  here.enqueueBatch(
-    queue,
-    times.map((scheduledAt) => ({ threadId, scheduledAt })),
-  );
-
-const oneAfterAnother: [string, string, string] = [
-  '2026-01-01T00:00:00.000Z',
-  '2026-01-01T00:00:01.000Z',
-  '2026-01-01T00:00:02.000Z',
-];
-
-describe('A failed member', () => {
-  it('T4: runs after its siblings during a backoff of 60 s', async () => {
-    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 60_000 } });
-    const threadId = freshName('thread');
-    const [a, b, c] = idsOf(await enqueueThree(queue, threadId, oneAfterAnother));
-    const [failed] = await here.fail([await here.takeOne(queue)]);
-    expect(failed).toMatchObject({ id: a, outcome: 'retrying', promoted: b });
-    for (const expected of [b, c]) {
-      const taken = await here.dequeue(queue, { max: 10 });
-      expect(idsOf(taken)).toEqual([expected]);
-      await here.complete(taken);
-    }
-    const returning = await here.task(a ?? '');
-    const [attempt] = returning.history;
-    expect(returning).toMatchObject({ state: 'ENQUEUED', phase: 'backoff', attempt: 1 });
-    expect(Date.parse(returning.scheduledAt) - Date.parse(attempt?.endedAt ?? '')).toBe(60_000);
-    expect(await here.dequeue(queue, { max: 10 })).toEqual([]);
-    await here.delete([a ?? '']);
-  });
-
-  it('T4: does not overtake an earlier sibling without a backoff', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain });
-    const threadId = freshName('thread');
-    const order = idsOf(await enqueueThree(queue, threadId, oneAfterAnother));
-    const [a, b, c] = order;
-    await here.fail([await here.takeOne(queue)]);
-    const taken: string[] = [];
-    for (let left = 3; left > 0; left -= 1) {
-      const task = await here.takeOne(queue);
-      taken.push(task.id);
-      await here.complete([task]);
-    }
-    expect(taken).toEqual([b, c, a]);
-  });
-
-  it('T4: runs before a later sibling', async () => {
-    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 1_000 } });
-    const threadId = freshName('thread');
-    const [a, b] = await here.enqueueBatch(queue, [
-      { threadId, scheduledAt: longAgo },
-      { threadId },
-      { threadId, delayMs: 10_000 },
-    ]);
-    const [failed] = await here.fail([await here.takeOne(queue)]);
-    await here.complete(await here.dequeue(queue, { max: 10 }));
-    expect((await here.task(b?.id ?? '')).state).toBe('COMPLETED');
-    const back = await elsewhere.takeOne(queue, { waitMs: 5_000 });
-    expect(back).toMatchObject({ id: a?.id, attempt: 2 });
-    const retryAt = failed?.status === 'ok' ? failed.scheduledAt : undefined;
-    const { lease } = await here.task(back.id);
-    const lateMs = Date.parse(lease?.startedAt ?? '') - Date.parse(retryAt ?? '');
-    expect(lateMs).toBeGreaterThanOrEqual(0);
-    expect(lateMs).toBeLessThan(1_000);
-    await here.complete([back]);
-  });
-
-  it('T5: runs after its siblings of the same time after a lapse, in 100 threads', async () => {
-    const queue = await here.makeQueue({ backoff: atOnceAgain, keepaliveTimeoutMs: 1_000 });
-    const threads = Array.from({ length: 100 }, () => freshName('thread'));
-    const tasks = await here.enqueueBatch(
-      queue,
-      ['A', 'B', 'C'].flatMap((payload) =>
-        threads.map((threadId) => ({ threadId, payload, scheduledAt: longAgo })),
-      ),
-    );
-    const waves: string[][] = [];
-    const takeWave = async (): Promise<LeasedTask[]> => {
-      const wave: LeasedTask[] = [];
-      while (wave.length < 100) {
-        const keepaliveTimeoutMs = waves.length === 0 ? 1_000 : 30_000;
-        const taken = await elsewhere.dequeue(queue, { max: 100, waitMs: 5_000, keepaliveTimeoutMs });
-        if (taken.length === 0) throw new Error(`Only ${wave.length} of 100 threads offered a head.`);
-        wave.push(...taken);
-      }
-      waves.push(sorted(idsOf(wave)));
-      return wave;
-    };
-    await takeWave();
-    for (let left = 3; left > 0; left -= 1) await here.complete(await takeWave());
-    const expected = [0, 100, 200, 0].map((from) => sorted(idsOf(tasks.slice(from, from + 100))));
-    expect(waves).toEqual(expected);
   });
 });

@@ -8,15 +8,16 @@ import {
   type StatisticsPoint,
 } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
-import { migrations } from '../../src/database/migrations/index.js';
 import { QueueStatsRecorder } from '../../src/core/task-transactions.js';
+import { migrations } from '../../src/database/migrations/index.js';
 import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
 import { addStatistics, emptyHistogram } from '../../src/store/queue-stats.js';
 import { findQueue } from '../../src/store/queues.js';
 import { readClock } from '../../src/store/sql.js';
 import { callerForQueues } from '../support/callers.js';
+import { byHand, readRows } from '../support/database-faults.js';
 import { freshName } from '../support/spool.js';
-import { parseResponse, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { hourMs, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 
@@ -72,7 +73,7 @@ describe('Statistics', () => {
     await record();
     const from = new Date(Date.now() - 86_400_000).toISOString();
     const result = await read(`queue=${queue}&from=${from}&step=1h`);
-    expect(result.stepMs).toBe(3_600_000);
+    expect(result.stepMs).toBe(hourMs);
     expect(totalsOf(result)).toEqual({ enqueued: 5, completed: 1, failed: 2, died: 1 });
   });
 
@@ -90,8 +91,8 @@ describe('Statistics', () => {
   });
 
   it('count only committed transactions', async () => {
-    const queue = freshName('queue');
-    await here.putQueue(queue);
+    const queue = await here.makeQueue();
+
     const refused = await here.call('POST', `/v1/queues/${queue}/tasks/batch`, {
       tasks: [{ payload: 1 }, {}],
     });
@@ -160,9 +161,6 @@ describe('The activity of queues', () => {
   });
 });
 
-const hourMs = 3_600_000;
-const calls = new TaskCalls(spool.call);
-
 const numbersOf = async (queue: string) => {
   const { queues } = await spool.database.read(readInstallationNumbers);
   return queues.find(({ name }) => name === queue);
@@ -170,17 +168,16 @@ const numbersOf = async (queue: string) => {
 
 describe('The numbers of the database for metrics', () => {
   it('are a queue’s tasks by phase, its oldest ready task, a blocked thread and its workers', async () => {
-    const queue = freshName('queue');
+    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: hourMs } });
     const threadId = freshName('thread');
-    await calls.putQueue(queue, { backoff: { type: 'fixed', initialMs: hourMs } });
-    await calls.enqueueBatch(queue, [{}, {}, { maxAttempts: 1 }, { threadId }, { threadId }, { threadId }]);
-    const [completed, retried, dead] = await calls.dequeue(queue, { max: 4 });
+    await here.enqueueBatch(queue, [{}, {}, { maxAttempts: 1 }, { threadId }, { threadId }, { threadId }]);
+    const [completed, retried, dead] = await here.dequeue(queue, { max: 4 });
     if (completed === undefined || retried === undefined || dead === undefined)
       throw new Error('Four tasks were ready.');
-    await calls.complete([completed]);
-    await calls.fail([retried, dead]);
+    await here.complete([completed]);
+    await here.fail([retried, dead]);
     const late = { scheduledAt: '2001-01-01T00:00:00Z' };
-    await calls.enqueueBatch(queue, [{ delayMs: hourMs }, { delayMs: hourMs }, late]);
+    await here.enqueueBatch(queue, [{ delayMs: hourMs }, { delayMs: hourMs }, late]);
     // The list of workers writes the buffered calls.
     await spool.call('GET', '/v1/workers');
 
@@ -195,28 +192,16 @@ describe('The numbers of the database for metrics', () => {
   });
 
   it('ignore a thread without waiting members', async () => {
-    const queue = freshName('queue');
-    await calls.putQueue(queue);
-    await calls.enqueueBatch(queue, [{ threadId: freshName('thread') }, {}]);
-    await calls.dequeue(queue, { max: 2 });
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, [{ threadId: freshName('thread') }, {}]);
+    await here.dequeue(queue, { max: 2 });
     expect(await numbersOf(queue)).toMatchObject({ heldThreadMs: 0, oldestReadyAgeMs: 0 });
   });
 
-  it('are exact beyond the first page', async () => {
-    const queue = freshName('queue');
-    await calls.putQueue(queue);
-    const batch = (given: object) => Array.from({ length: 1_000 }, () => given);
-    for (let count = 0; count < 3; count += 1) {
-      await calls.enqueueBatch(queue, batch({}));
-      await calls.enqueueBatch(queue, batch({ delayMs: hourMs }));
-    }
-    expect((await numbersOf(queue))?.tasks).toMatchObject({ ready: 3_000, scheduled: 3_000, backoff: 0 });
-  });
-
   it('are paused queues, and the last migration', async () => {
-    const queue = freshName('queue');
-    await calls.putQueue(queue);
-    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
+    const queue = await here.makeQueue();
+
+    await here.pause(queue);
     expect((await numbersOf(queue))?.isPaused).toBe(true);
     const { schemaVersion } = await spool.database.read(readInstallationNumbers);
     const times = migrations.map((migration) => Number(/\d{13}$/.exec(new migration().name)?.[0]));
@@ -237,7 +222,7 @@ describe('Health', () => {
   it('names the missing migrations', async () => {
     const name = 'CreateAccessTables1764460800001';
     const rename = (from: string, to: string) =>
-      spool.database.write((sql) => sql.change('UPDATE migrations SET name = ? WHERE name = ?', [to, from]));
+      byHand(spool, 'UPDATE migrations SET name = ? WHERE name = ?', [to, from]);
     await rename(name, 'Other1');
     const { status, body, headers } = await spool.callAnonymously('GET', '/health/ready');
     await rename('Other1', name);
@@ -266,13 +251,13 @@ describe('A pause', () => {
     const queue = await here.makeQueue();
     const reader = await callerForQueues(spool, [queue], ['read']);
     await spool.call('POST', `/v1/queues/${queue}/pause`, { reason: 'repairs' });
-    await spool.call('POST', `/v1/queues/${queue}/resume`);
-    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
+    await here.resume(queue);
+    await here.pause(queue);
     expect((await read(`queue=${queue}`, reader)).pauses).toMatchObject([
       { to: expect.any(String), reason: 'repairs' },
       { to: null, reason: null },
     ]);
-    const earlier = new Date(Date.now() - 3_600_000).toISOString();
+    const earlier = new Date(Date.now() - hourMs).toISOString();
     expect((await read(`queue=${queue}&to=${earlier}`)).pauses).toEqual([]);
     await spool.call('DELETE', `/v1/queues/${queue}`);
     await here.putQueue(queue);
@@ -295,7 +280,7 @@ describe('A deploy', () => {
     expect(await notesOf('')).toEqual(['one', 'all']);
     expect(await notesOf(`queue=${queue}`)).toEqual(['one', 'all']);
     expect(await notesOf('', stranger)).toEqual(['all']);
-    expect(await notesOf(`to=${new Date(Date.now() - 3_600_000).toISOString()}`)).toEqual([]);
+    expect(await notesOf(`to=${new Date(Date.now() - hourMs).toISOString()}`)).toEqual([]);
   });
 
   it('is listed among the latest hundred, and deletes those older than eight days', async () => {
@@ -303,13 +288,18 @@ describe('A deploy', () => {
       new Date(Date.now() - days * 86_400_000),
       `${days} days`,
     ]);
-    await spool.database.write((sql) => sql.change('INSERT INTO deploys (at, note) VALUES ?', [rows]));
+    await byHand(spool, 'INSERT INTO deploys (at, note) VALUES ?', [rows]);
     await note({ note: 'latest' });
     const notes = await notesOf('');
     expect([notes[0], notes.length]).toEqual(['latest', 100]);
-    const old = await spool.database.read((sql) =>
-      sql.rows('SELECT note FROM deploys WHERE at < NOW() - INTERVAL 1 DAY'),
-    );
+    const old = await readRows(spool, 'SELECT note FROM deploys WHERE at < NOW() - INTERVAL 1 DAY');
     expect(old).toEqual([{ note: '7 days' }]);
   });
+});
+
+it('the numbers of a queue are exact beyond the first page of a walk', async () => {
+  const queue = await here.makeQueue();
+  for (const given of [{}, {}, {}, ...repeat(3, { delayMs: hourMs })])
+    await here.enqueueBatch(queue, repeat(700, given));
+  expect((await numbersOf(queue))?.tasks).toMatchObject({ ready: 2_100, scheduled: 2_100, backoff: 0 });
 });

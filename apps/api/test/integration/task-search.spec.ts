@@ -10,8 +10,9 @@ import { searchTasks, type TaskSelection } from '../../src/store/task-search.js'
 import { findTagged } from '../../src/store/task-tags.js';
 import { setUpStore } from '../support/bare-store.js';
 import { callerForQueues, makeOperator, signInAdmin, signInNew } from '../support/callers.js';
+import { byHand, readRows } from '../support/database-faults.js';
 import { sweepOnce, until } from '../support/eventually.js';
-import { fillTables } from '../support/filled-tables.js';
+import { fillTasks } from '../support/filled-tables.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { idsOf, invalidAt, refusedEnqueues, repeat, TaskCalls } from '../support/task-calls.js';
@@ -20,21 +21,10 @@ const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);
 const store = setUpStore();
 
-beforeAll(async () => {
-  await fillTables(store, 20_000);
-});
+beforeAll(() => fillTasks(store, 20_000));
 
-const allIds = async (query: string, limit: number, path = '/v1/tasks'): Promise<string[]> => {
-  const ids: string[] = [];
-  let cursor = '';
-  for (;;) {
-    const { body } = await spool.call('GET', `${path}?limit=${limit}&${query}${cursor}`);
-    const { items, nextCursor } = pageOf(taskSummary).parse(body);
-    ids.push(...items.map(({ id }) => id));
-    if (nextCursor === null) return ids;
-    cursor = `&cursor=${nextCursor}`;
-  }
-};
+const allIds = async (query: string, limit: number, path = '/v1/tasks'): Promise<string[]> =>
+  idsOf((await calls.pages(pageOf(taskSummary), `${path}?limit=${limit}&${query}`)).flat());
 
 const newestFirst = (ids: readonly string[]): string[] =>
   [...ids].sort((left, right) => Number(right) - Number(left));
@@ -52,7 +42,7 @@ describe('A list of tasks', () => {
       { delayMs: 600_000 },
       { type: 'mail', threadId },
     ]);
-    const [a, b, c, d, e, f] = made.map(({ id }) => id);
+    const [a, b, c, d, e, f] = idsOf(made);
     const held = await calls.dequeue(queue, { max: 3, workerId: 'searcher' });
     await calls.complete(held.filter(({ id }) => id === a));
     await calls.fail(held.filter(({ id }) => id === b));
@@ -102,8 +92,9 @@ describe('A list of tasks', () => {
   });
 
   it('finds a phase of all queues by the ready index, in one call', async () => {
-    const [task] = await store.database.read((sql) =>
-      sql.rows<{ id: string }>('SELECT id FROM tasks WHERE ready_at > NOW(3) ORDER BY id LIMIT 1'),
+    const [task] = await readRows<{ id: string }>(
+      store,
+      'SELECT id FROM tasks WHERE ready_at > NOW(3) ORDER BY id LIMIT 1',
     );
     await store.byHand('DELETE FROM leases WHERE task_id = ?', [task?.id]);
     await store.byHand('UPDATE tasks SET attempt = 1 WHERE id = ?', [task?.id]);
@@ -115,10 +106,9 @@ describe('A list of tasks', () => {
   it('finds tasks in progress by their leases, however many newer tasks there are', async () => {
     await store.byHand("UPDATE leases SET worker_id = 'first' WHERE task_id = 3");
     const aroundStep = idsOf(
-      await store.database.read((sql) =>
-        sql.rows<{ id: string }>(
-          'SELECT task_id AS id FROM leases ORDER BY task_id DESC LIMIT 2 OFFSET 4999',
-        ),
+      await readRows<{ id: string }>(
+        store,
+        'SELECT task_id AS id FROM leases ORDER BY task_id DESC LIMIT 2 OFFSET 4999',
       ),
     );
     const marked = [...aroundStep, '3'];
@@ -176,11 +166,10 @@ describe('A list of tasks', () => {
         if (before === null) return found;
       }
     };
-    const [order] = await store.database.read((sql) =>
-      sql.rows<{ ids: string }>(
-        'SELECT GROUP_CONCAT(id ORDER BY died_at DESC, id DESC) AS ids FROM dead_tasks WHERE id IN (?)',
-        [rare],
-      ),
+    const [order] = await readRows<{ ids: string }>(
+      store,
+      'SELECT GROUP_CONCAT(id ORDER BY died_at DESC, id DESC) AS ids FROM dead_tasks WHERE id IN (?)',
+      [rare],
     );
     expect((await pages(301)).join(',')).toBe(order?.ids);
     expect((await pages(1)).join(',')).toBe(order?.ids);
@@ -190,12 +179,11 @@ describe('A list of tasks', () => {
     const { rows } = await store.database.read((sql) =>
       searchTasks(sql, { queueIds: [1], threadKeys: null, belowId: null, rows: 51 }),
     );
-    const [top] = await store.database.read((sql) =>
-      sql.rows<{ ids: string }>(
-        'SELECT GROUP_CONCAT(id ORDER BY id DESC) AS ids FROM (SELECT id FROM finished_tasks WHERE queue_id = 1 ORDER BY id DESC LIMIT 51) newest',
-      ),
+    const [top] = await readRows<{ ids: string }>(
+      store,
+      'SELECT GROUP_CONCAT(id ORDER BY id DESC) AS ids FROM (SELECT id FROM finished_tasks WHERE queue_id = 1 ORDER BY id DESC LIMIT 51) newest',
     );
-    expect(rows.map(({ id }) => id).join(',')).toBe(top?.ids);
+    expect(idsOf(rows).join(',')).toBe(top?.ids);
   });
 });
 
@@ -208,7 +196,7 @@ describe('The search', () => {
       { type: 'print-label' },
       { threadId: 'depot:south', delayMs: 600_000 },
     ]);
-    const [done = '', dead = '', running = '', later = ''] = made.map(({ id }) => id);
+    const [done = '', dead = '', running = '', later = ''] = idsOf(made);
     const first = await calls.dequeue('parcels', { max: 3, workerId: 'early' });
     await calls.fail(
       first.filter(({ id }) => id === dead),
@@ -268,7 +256,7 @@ describe('The search', () => {
     for (const { searchedDownTo } of pages)
       if (searchedDownTo !== null) pages.push(await search(invoices, searchedDownTo));
     expect(pages[0]?.searchedDownTo).toBe('2011501');
-    expect(pages.flatMap(({ rows }) => rows.map(({ id }) => id))).toEqual(rare);
+    expect(pages.flatMap(({ rows }) => idsOf(rows))).toEqual(rare);
   });
 
   it('suggests a task, queues and five threads, of the queues that the caller covers', async () => {
@@ -326,7 +314,7 @@ describe('A saved view', () => {
     expect(await namesFor(ann.call)).toEqual(['Bills', 'Mine']);
 
     await spool.call('DELETE', `/v1/operators/${ann.operator.id}`);
-    expect(await spool.database.read((sql) => sql.rows('SELECT id FROM saved_views'))).toEqual([]);
+    expect(await readRows(spool, 'SELECT id FROM saved_views')).toEqual([]);
   });
 
   it('is refused beyond 50 of an operator and 200 shared ones, also in concurrent calls', async () => {
@@ -338,9 +326,7 @@ describe('A saved view', () => {
       '',
       1,
     ]);
-    await spool.database.write((sql) =>
-      sql.change('INSERT INTO saved_views (operator_id, name, filter, shared) VALUES ?', [rows]),
-    );
+    await byHand(spool, 'INSERT INTO saved_views (operator_id, name, filter, shared) VALUES ?', [rows]);
     expect((await save(call, 'a', true)).body.detail).toContain('At most 200 views are shared');
     const both = await Promise.all([save(call, 'a'), save(call, 'b')]);
     expect(both.filter(({ status }) => status !== 200).map(({ body }) => body.detail)).toEqual([

@@ -11,14 +11,14 @@ import { repair } from '../../src/core/repair.js';
 import { TaskTransactions } from '../../src/core/task-transactions.js';
 import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads.js';
 import { callerForQueues } from '../support/callers.js';
+import { byHand } from '../support/database-faults.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { idsOf, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { hourMs, idsOf, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
-const hourMs = 3_600_000;
 const longAgo = '2001-01-01T00:00:00.000Z';
 const audit = { reason: 'audit' };
 const fatal = { retryable: false, error: { type: 'HTTP_503', message: 'Away' } };
@@ -85,9 +85,7 @@ describe('R22: a hold', () => {
     expect(await here.thread(threadId)).toBeNull();
     expect((await holdsOf(`threadId=${threadId}`)).items).toMatchObject([{ size: 0 }]);
     expect(await here.enqueue(queue, { threadId, payload: 'D' })).toMatchObject({ phase: 'waiting' });
-    await spool.database.write((sql) =>
-      sql.change('UPDATE thread_holds SET expires_at = NOW(3) WHERE expires_at IS NOT NULL'),
-    );
+    await byHand(spool, 'UPDATE thread_holds SET expires_at = NOW(3) WHERE expires_at IS NOT NULL');
     expect(await here.takeOne(queue, { waitMs: 30_000 })).toMatchObject({ payload: 'D' });
     expect(await refusalOf(`${threadId}/hold`, { ...audit, until: longAgo })).toBe('validation_failed');
   });
@@ -253,11 +251,7 @@ describe('The four combinations, where A fails twice and dies', () => {
 
 describe('A look ahead', () => {
   const nextOf = async (queue: string) => {
-    const { items, later } = parseResponse(
-      nextTasks,
-      200,
-      await here.call('GET', `/v1/queues/${queue}/next`),
-    );
+    const { items, later } = await here.read(nextTasks, `/v1/queues/${queue}/next`);
     return {
       ids: idsOf(items),
       reasons: later.map(({ reason, at }) => (at === null ? reason : `${reason} until`)),

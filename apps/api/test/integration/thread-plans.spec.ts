@@ -1,9 +1,8 @@
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Outcome } from '../../src/core/locked-tasks.js';
-import { expectConsistent } from '../support/consistency.js';
 import { setUpStore } from '../support/bare-store.js';
-
-jest.setTimeout(60_000);
+import { expectConsistent } from '../support/consistency.js';
+import { readRows } from '../support/database-faults.js';
 
 const store = setUpStore();
 let first: string;
@@ -17,12 +16,14 @@ const moved = (id: string, scheduledAtMs: number): Outcome => ({
   attempt: 0,
 });
 
-const nextOne = async (): Promise<string | undefined> => (await store.take(10))[0]?.id;
+/** Checks the rows, and claims the next task. */
+const nextOne = async (): Promise<string | undefined> => {
+  await expectConsistent(store);
+  return (await store.take(10))[0]?.id;
+};
 
 const decisions = async (): Promise<number> => {
-  const [row] = await store.database.read((sql) =>
-    sql.rows<{ decisions: number | string }>('SELECT decisions FROM threads'),
-  );
+  const [row] = await readRows<{ decisions: number | string }>(store, 'SELECT decisions FROM threads');
   return Number(row?.decisions);
 };
 
@@ -33,9 +34,7 @@ beforeEach(async () => {
   );
 });
 
-afterEach(async () => {
-  await expectConsistent(store);
-});
+afterEach(() => expectConsistent(store));
 
 describe('The row of a thread', () => {
   it.each([
@@ -61,25 +60,21 @@ describe('A member that gets another time', () => {
     ['an earlier one', 1],
   ])('stays the head with %s', async (_, scheduledAtMs) => {
     await store.settle([moved(first, scheduledAtMs)]);
-    await expectConsistent(store);
     expect(await nextOne()).toBe(first);
   });
 
   it('runs after its sibling with a later time', async () => {
     expect(await store.settle([moved(first, 2_500)])).toEqual([second]);
-    await expectConsistent(store);
     expect(await nextOne()).toBe(second);
   });
 
   it('displaces the head with an earlier time (R3)', async () => {
     await store.settle([moved(third, 500)]);
-    await expectConsistent(store);
     expect(await nextOne()).toBe(third);
   });
 
   it('is elected with the whole batch', async () => {
     await store.settle([moved(first, 9_000), moved(third, 700), moved(second, 600)]);
-    await expectConsistent(store);
     expect(await nextOne()).toBe(second);
   });
 
@@ -95,7 +90,6 @@ describe('A member that gets another time', () => {
     await store.take(1);
     const [early] = await store.enqueue([{ thread: 'a', scheduledAtMs: 1 }]);
     expect(await store.settle([moved(first, 1_000)])).toEqual([early]);
-    await expectConsistent(store);
     expect(await nextOne()).toBe(early);
   });
 });

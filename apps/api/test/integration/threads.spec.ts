@@ -1,18 +1,29 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import {
-  type Page,
   pageOf,
   type Problem,
   thread,
+  threadHistory,
   threadMember,
+  type ThreadRun,
   threadSummary,
-  type ThreadSummary,
   worker,
 } from '@spool/contracts';
+import { findQueue } from '../../src/store/queues.js';
+import { latestRun, readReach } from '../../src/store/thread-runs.js';
 import { callerForQueues } from '../support/callers.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { enqueueMany, idsOf, parseResponse, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import {
+  enqueueMany,
+  idsOf,
+  noBackoff,
+  okOf,
+  parseResponse,
+  repeat,
+  setUpReplica,
+  TaskCalls,
+} from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 
@@ -92,8 +103,7 @@ describe('A queue with threads of its own', () => {
     const { id } = await here.enqueue(own, { threadId });
     await here.fail([await here.takeOne(own)]);
     const waiting = await here.enqueue(own, { threadId });
-    const [restarted] = await here.restart({ ids: [id] });
-    const newId = restarted?.status === 'ok' ? restarted.newId : '';
+    const { newId } = okOf(await here.restart({ ids: [id] }));
     expect(await readThread(`/v1/threads/${threadId}?queue=${own}`)).toMatchObject({
       queue: own,
       size: 2,
@@ -127,8 +137,8 @@ describe('A thread that spans queues of which a caller may read one', () => {
     return { open, secret, threadId, front, behind, call, path: `/v1/threads/${threadId}` };
   };
 
-  const expectNothingOf = (answer: unknown, ...secrets: readonly string[]): void => {
-    const text = JSON.stringify(answer);
+  const expectNothingOf = (response: unknown, ...secrets: readonly string[]): void => {
+    const text = JSON.stringify(response);
     for (const secret of secrets) expect(text).not.toContain(JSON.stringify(secret));
   };
 
@@ -157,7 +167,7 @@ describe('A thread that spans queues of which a caller may read one', () => {
 
   it('explains that a hidden task is before the caller’s task', async () => {
     const { secret, front, behind, call } = await makeSpanning();
-    await here.call('POST', `/v1/queues/${secret}/pause`, {});
+    await here.pause(secret);
     const explain = async () => (await call('GET', `/v1/tasks/${behind.id}/explain`)).body;
     const paused = await explain();
     expect(paused).toMatchObject({
@@ -170,7 +180,7 @@ describe('A thread that spans queues of which a caller may read one', () => {
       next: { code: 'after_resume' },
     });
     expectNothingOf(paused, front.id, secret);
-    await here.call('POST', `/v1/queues/${secret}/resume`);
+    await here.resume(secret);
     const held = await here.takeOne(secret, { workerId: 'a secret worker' });
     const running = await explain();
     expect(running).toMatchObject({ next: { code: 'after_task' } });
@@ -289,11 +299,14 @@ describe('A caller for some queues', () => {
     const { own, foreign } = await span();
     const forwardTo = async (queue: string) => {
       const configuration = { deadLetter: { mode: 'forward', queue } };
-      const answers = [
+      const responses = [
         await mine.call<Problem>('PUT', `/v1/queues/${own}`, configuration),
         await mine.call<Problem>('PATCH', `/v1/queues/${own}`, configuration),
       ];
-      return JSON.stringify(answers.map(({ status, body }) => [status, body.errors])).replaceAll(queue, '?');
+      return JSON.stringify(responses.map(({ status, body }) => [status, body.errors])).replaceAll(
+        queue,
+        '?',
+      );
     };
     expect(await forwardTo(foreign)).toContain('create it first');
     expect(await forwardTo(foreign)).toBe(await forwardTo('nowhere'));
@@ -303,29 +316,294 @@ describe('A caller for some queues', () => {
   });
 });
 
+const makeQueue = (configuration: Parameters<TaskCalls['makeQueue']>[0] = {}): Promise<string> =>
+  here.makeQueue({ backoff: noBackoff, ...configuration });
+
+const readHistory = async (path: string, call = spool.call) =>
+  parseResponse(threadHistory, 200, await call('GET', path));
+const historyOf = (threadId: string, query = '', call = spool.call) =>
+  readHistory(`/v1/threads/${encodeURIComponent(threadId)}/history?${query}`, call);
+
+/** Every run of a history, and the number of its pages. */
+const wholeHistory = async (threadId: string, limit: number) => {
+  const pages = await here.pages(threadHistory, `/v1/threads/${threadId}/history?limit=${limit}`);
+  return { runs: pages.flat(), pages: pages.length };
+};
+
+const shortly = (runs: readonly ThreadRun[]) =>
+  runs.map(({ taskId, attempt, outcome }) => [taskId, attempt, outcome]);
+
+describe('The history of a thread', () => {
+  it('has the runs, newest first: running, failed and completed', async () => {
+    const queue = await makeQueue({ maxAttempts: 2 });
+    const threadId = freshName('thread');
+    const [first, second, third] = await here.enqueueBatch(queue, [{ threadId }, { threadId }, { threadId }]);
+    const error = { type: 'HTTP_503', message: 'busy', stack: 'at receiver' };
+    await here.complete([await here.takeOne(queue, { workerId: 'worker-1' })]);
+    await here.fail([await here.takeOne(queue)], { error, retryable: false });
+    await here.takeOne(queue, { workerId: 'worker-3' });
+
+    const { items, nextCursor, lookedBackTo } = await historyOf(threadId);
+
+    expect(shortly(items)).toEqual([
+      [third?.id, 1, null],
+      [second?.id, 1, 'failed'],
+      [first?.id, 1, 'completed'],
+    ]);
+    expect(items[0]).toMatchObject({ workerId: 'worker-3', endedAt: null, queue });
+    expect(items[1]?.error).toEqual({ type: 'HTTP_503', message: 'busy' });
+    expect(items[2]).toMatchObject({ workerId: 'worker-1', queue });
+    expect([nextCursor, lookedBackTo]).toEqual([null, null]);
+  });
+
+  it('R1: has no overlapping runs, over retries, deaths, restarts and queues', async () => {
+    const queues = [await makeQueue({ maxAttempts: 2 }), await makeQueue({ maxAttempts: 2 })];
+    const threadId = freshName('thread');
+    for (const queue of queues) await here.enqueueBatch(queue, repeat(8, { threadId }));
+    let turn = 0;
+    for (let idle = 0; idle < 2;) {
+      const [taken] = await here.dequeue(queues[turn % 2] ?? '', { workerId: `worker-${turn % 3}` });
+      idle = taken === undefined ? idle + 1 : 0;
+      turn += 1;
+      if (taken === undefined) continue;
+      if (turn % 3 === 0) await here.fail([taken]);
+      else await here.complete([taken]);
+    }
+    const dead = await here.deadTasks({ threadId });
+    await here.restart({ ids: idsOf(dead) });
+
+    const { runs, pages } = await wholeHistory(threadId, 5);
+
+    expect(pages).toBeGreaterThan(3);
+    const restarted = runs.filter(({ taskId }) => dead.some(({ id }) => id === taskId));
+    expect(restarted.length).toBeGreaterThanOrEqual(dead.length);
+    expect(new Set(shortly(runs).map(String)).size).toBe(runs.length);
+    const oldestFirst = runs.toReversed();
+    const overlapping = oldestFirst.filter(
+      ({ startedAt }, index) => startedAt < (oldestFirst[index - 1]?.endedAt ?? ''),
+    );
+    expect(overlapping).toEqual([]);
+    expect(await wholeHistory(threadId, 200)).toEqual({ runs, pages: 1 });
+  });
+
+  it('has pages from the running task on', async () => {
+    const queue = await makeQueue();
+    const threadId = freshName('thread');
+    const [first, second] = await here.enqueueBatch(queue, [{ threadId }, { threadId }]);
+    await here.complete([await here.takeOne(queue)]);
+    await here.takeOne(queue);
+
+    const { runs, pages } = await wholeHistory(threadId, 1);
+
+    expect(shortly(runs)).toEqual([
+      [second?.id, 1, null],
+      [first?.id, 1, 'completed'],
+    ]);
+    expect(pages).toBe(2);
+  });
+
+  it('R10: remains after the last member, and is empty for an unknown thread', async () => {
+    const queue = await makeQueue();
+    const threadId = freshName('thread');
+    const { id } = await here.enqueue(queue, { threadId });
+    await here.complete([await here.takeOne(queue)]);
+
+    expect(await here.thread(threadId)).toBeNull();
+    expect(shortly((await historyOf(threadId)).items)).toEqual([[id, 1, 'completed']]);
+    expect(await historyOf(freshName('nobody'))).toEqual({ items: [], nextCursor: null, lookedBackTo: null });
+  });
+
+  it('has only the running task and the later runs from a time on', async () => {
+    const queue = await makeQueue();
+    const threadId = freshName('thread');
+    const [, second, third] = await here.enqueueBatch(queue, [{ threadId }, { threadId }, { threadId }]);
+    await here.complete([await here.takeOne(queue)]);
+    const [first] = (await historyOf(threadId)).items;
+    await here.fail([await here.takeOne(queue)], { error: { message: 'busy' }, retryable: false });
+    await here.takeOne(queue);
+    const from = new Date(Date.parse(first?.endedAt ?? '') + 1).toISOString();
+
+    const { items, nextCursor, lookedBackTo } = await historyOf(threadId, `from=${from}`);
+
+    expect(shortly(items)).toEqual([
+      [third?.id, 1, null],
+      [second?.id, 1, 'failed'],
+    ]);
+    expect([nextCursor, lookedBackTo]).toEqual([null, null]);
+  });
+
+  it('separates queues with their own threads, and takes ids that no path can have', async () => {
+    const [wide, own] = [await makeQueue(), await makeQueue({ threadScope: 'queue' })];
+    const ids: Record<string, string> = {};
+    for (const queue of [wide, own]) {
+      ids[queue] = (await here.enqueue(queue, { threadId: '..' })).id;
+      await here.complete([await here.takeOne(queue)]);
+    }
+
+    const inWide = await readHistory('/v1/thread-history?threadId=..');
+    const inOwn = await readHistory(`/v1/thread-history?threadId=..&queue=${own}`);
+
+    expect(inWide.items.map(({ taskId }) => taskId)).toEqual([ids[wide]]);
+    expect(inOwn.items.map(({ taskId }) => taskId)).toEqual([ids[own]]);
+  });
+
+  it('excludes runs in queues that the caller does not cover', async () => {
+    const { own, foreign, threadId } = await span();
+    for (const queue of [own, foreign]) {
+      await here.enqueue(queue, { threadId });
+      await here.complete([await here.takeOne(queue)]);
+    }
+    const { call } = mine;
+    const { items } = await historyOf(threadId, '', call);
+
+    expect(items.map(({ queue }) => queue)).toEqual([own]);
+    const response = await call<Problem>('GET', `/v1/threads/${threadId}/history?queue=${foreign}`);
+    expect([response.status, response.body.code]).toEqual([404, 'queue_not_found']);
+  });
+});
+
+describe('The reach of a page', () => {
+  it('is bounded by completions of all threads, divided by the queues, and null at the end', async () => {
+    const queues = [await makeQueue(), await makeQueue()];
+    for (const queue of queues) {
+      await here.enqueueBatch(queue, repeat(6));
+      for (let number = 0; number < 6; number += 1) await here.complete([await here.takeOne(queue)]);
+    }
+    const [first = '', second = ''] = queues;
+    const finished = (await here.tasks({ queue: second, state: 'COMPLETED' })).map(
+      ({ finishedAt }) => finishedAt,
+    );
+    const reach = (completions: number, fromMs = 0) =>
+      spool.database.read(async (sql) => {
+        const queueIds = [];
+        for (const name of [first, second]) queueIds.push((await findQueue(sql, name))?.id ?? 0);
+        return await readReach(sql, { queueIds, fromMs, beforeMs: latestRun.endedAtMs, completions });
+      });
+
+    expect(await reach(6)).toBe(Date.parse(finished[2] ?? ''));
+    expect(await reach(14)).toBeNull();
+    expect(await reach(6, Date.parse(finished[2] ?? '') + 1)).toBeNull();
+  });
+});
+
+describe('A thread with a running task', () => {
+  const forecastOf = async (threadId: string) => (await here.thread(threadId))?.ifItFails;
+
+  it('R5: forecasts the next attempt by the task’s own backoff', async () => {
+    const queue = await makeQueue({ backoff: { type: 'fixed', initialMs: 5_000 } });
+    const threadId = freshName('thread');
+    await here.enqueue(queue, { threadId, backoff: { type: 'fixed', initialMs: 60_000 } });
+    expect(await forecastOf(threadId)).toBeUndefined();
+    await here.takeOne(queue);
+
+    const forecast = await forecastOf(threadId);
+
+    if (forecast?.outcome !== 'retrying') throw new Error('A retry was expected.');
+    expect(forecast.attempt).toBe(2);
+    const { lease } = (await here.tasks({ threadId }))[0] ?? {};
+    const waitMs = Date.parse(forecast.at) - Date.parse(lease?.startedAt ?? '');
+    expect(waitMs).toBeGreaterThanOrEqual(60_000);
+    expect(waitMs).toBeLessThan(90_000);
+  });
+
+  it('R6: forecasts the death after the last attempt', async () => {
+    const queue = await makeQueue({ maxAttempts: 1 });
+    const threadId = freshName('thread');
+    await here.enqueue(queue, { threadId });
+    await here.takeOne(queue);
+
+    expect(await forecastOf(threadId)).toEqual({ outcome: 'dead' });
+  });
+});
+
+const isoTime = expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
+
+describe('The history of a task', () => {
+  it('has its failures, its running attempt and its completion', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    const { id } = await here.enqueue(queue, { payload: { order: 7 } });
+    const waiting = await here.task(id);
+    expect(waiting.history).toEqual([]);
+    expect(waiting).not.toHaveProperty('error');
+
+    const error = { type: 'HTTP_503', message: 'busy', stack: 'at receiver' };
+    await here.fail([await here.takeOne(queue, { workerId: 'first' })], { error });
+    const failed = {
+      attempt: 1,
+      workerId: 'first',
+      startedAt: isoTime,
+      endedAt: isoTime,
+      outcome: 'failed',
+      error,
+    };
+    const retrying = await here.task(id);
+    expect(retrying).toMatchObject({ state: 'ENQUEUED', error: { type: 'HTTP_503', message: 'busy' } });
+    expect(retrying.error).not.toHaveProperty('stack');
+    expect(retrying.history).toEqual([failed]);
+
+    const held = await here.takeOne(queue, { workerId: 'second' });
+    const running = { attempt: 2, workerId: 'second', startedAt: isoTime, endedAt: null, outcome: null };
+    expect((await here.task(id)).history).toEqual([failed, running]);
+    await here.release([held]);
+    expect((await here.task(id)).history).toEqual([failed]);
+
+    const again = await here.takeOne(queue, { workerId: 'third' });
+    await here.complete([again], { result: { delivered: true } });
+    const completed = await here.task(id);
+    expect(completed).toMatchObject({
+      state: 'COMPLETED',
+      phase: null,
+      attempt: 2,
+      result: { delivered: true },
+      payload: { order: 7 },
+    });
+    const { startedAt } = completed.history[1] ?? {};
+    expect(completed.history).toEqual([
+      failed,
+      { attempt: 2, workerId: 'third', startedAt, endedAt: completed.finishedAt, outcome: 'completed' },
+    ]);
+  });
+
+  it('shows the last error in lists of live and dead tasks, and every attempt of a dead task', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff, maxAttempts: 2 });
+    const threadId = freshName('thread');
+    const { id } = await here.enqueue(queue, { threadId, type: 'send' });
+    await here.fail([await here.takeOne(queue)], { error: { type: 'First', message: 'once' } });
+    const [listed] = await here.tasks({ queue });
+    expect(listed).toMatchObject({ id, state: 'ENQUEUED', error: { type: 'First', message: 'once' } });
+    expect(listed).not.toHaveProperty('payload');
+    const secondError = { message: 'twice' };
+    await here.fail([await here.takeOne(queue)], { error: secondError });
+    const shown = { type: null, message: 'twice' };
+    const dead = await here.task(id);
+    expect(dead).toMatchObject({ state: 'DEAD', attempt: 2, error: shown });
+    expect(dead.history).toMatchObject([
+      { attempt: 1, outcome: 'failed', error: { type: 'First', message: 'once' } },
+      { attempt: 2, outcome: 'failed', error: shown },
+    ]);
+    expect(await here.tasks({ queue, state: 'DEAD' })).toMatchObject([{ id, error: shown }]);
+    const [inDlq] = await here.deadTasks({ queue, threadId, type: 'send' });
+    expect(inDlq).toMatchObject({ id, error: shown, diedAt: dead.history[1]?.endedAt, threadId });
+    expect(await here.deadTasks({ queue, errorType: 'First' })).toEqual([]);
+  });
+});
+
 it('finds the threads of a large queue behind more threads than one call searches', async () => {
   const [other, large] = [await here.makeQueue(), await here.makeQueue()];
-  await enqueueMany(here, other, { count: 3_000, threadOf: (index) => `other-${index}` });
+  await enqueueMany(here, other, { count: 2_100, threadOf: (index) => `other-${index}` });
   await enqueueMany(here, large, {
     count: 5_001,
     threadOf: (index) => (index < 3 ? `large-${index}` : null),
   });
-  const pagesBy = async (sort: string): Promise<string[][]> => {
-    const pages: string[][] = [];
-    for (let cursor: string | null = ''; cursor !== null;) {
-      const path = `/v1/threads?queue=${large}&sort=${sort}&limit=2${cursor && `&cursor=${cursor}`}`;
-      const page: Page<ThreadSummary> = parseResponse(
-        pageOf(threadSummary),
-        200,
-        await spool.call('GET', path),
-      );
-      pages.push(page.items.map(({ threadId }) => threadId));
-      cursor = page.nextCursor;
-    }
-    return pages;
-  };
+  const pagesBy = (sort: string) =>
+    here.pages(pageOf(threadSummary), `/v1/threads?queue=${large}&sort=${sort}&limit=2`);
   const byAge = await pagesBy('oldest');
   expect(byAge[0]).toEqual([]);
   for (const pages of [byAge, await pagesBy('size')])
-    expect(pages.flat().sort()).toEqual(['large-0', 'large-1', 'large-2']);
+    expect(
+      pages
+        .flat()
+        .map(({ threadId }) => threadId)
+        .sort(),
+    ).toEqual(['large-0', 'large-1', 'large-2']);
 });
