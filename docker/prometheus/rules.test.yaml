@@ -102,7 +102,7 @@ tests:
       - { series: 'spool_lease_lapses_total{queue="mail"}', values: '0+3x20' }
       - { series: 'spool_lease_lapses_total{queue="calm"}', values: '0x20' }
       - { series: 'spool_job_failures_total{instance="a", name="expire-leases"}', values: '0+1x20' }
-      - { series: 'spool_job_failures_total{instance="a", name="prune-traces"}', values: '0 1 1 1x17' }
+      - { series: 'spool_job_failures_total{instance="a", name="prune-housekeeping"}', values: '0 1 1 1x17' }
       - { series: 'spool_reconciliation_repairs_total{kind="wrong_head"}', values: '0x5 1x20' }
       - { series: 'spool_reconciliation_repairs_total{kind="wrong_size"}', values: '0x25' }
       - { series: 'spool_refused_leases_total{instance="a"}', values: '0x5 2x20' }

@@ -37,13 +37,11 @@ import { type Job, JOBS, JobScheduler } from './jobs/job-scheduler.js';
 import { PruneFinished, PruneHousekeeping } from './jobs/prune.js';
 import { ReconcileThreads } from './jobs/reconcile-threads.js';
 import { RunSchedules } from './jobs/run-schedules.js';
-import { OperationStepper, StepOperations, VerifyOperations } from './jobs/step-operations.js';
+import { OperationStepper, StepOperations } from './jobs/step-operations.js';
 import { DequeueService, ExchangeService } from './leases/dequeue.service.js';
-import { KeepaliveService } from './leases/keepalive.service.js';
-import { LeaseCheckService } from './leases/lease-check.service.js';
+import { KeepaliveService, LeaseCheckService } from './leases/keepalive.service.js';
 import { ClaimController, LeasesController } from './leases/leases.controller.js';
-import { SettleService } from './leases/settle.service.js';
-import { TakeBackService } from './leases/take-back.service.js';
+import { SettleService, TakeBackService } from './leases/settle.service.js';
 import { HealthController, Readiness } from './monitoring/health.controller.js';
 import { LOGGER } from './monitoring/logger.js';
 import { InstallationCache, MetricsController } from './monitoring/metrics.controller.js';
@@ -56,9 +54,8 @@ import { OperatorsController } from './operators/operators.controller.js';
 import { OperatorsService } from './operators/operators.service.js';
 import { ProblemsController } from './problems/problems.controller.js';
 import { ProblemFactsCache, ProblemsService } from './problems/problems.service.js';
-import { QueueCountsService } from './queues/queue-counts.service.js';
 import { QueuesController } from './queues/queues.controller.js';
-import { QueuesService } from './queues/queues.service.js';
+import { QueueCountsService, QueuesService } from './queues/queues.service.js';
 import { ScheduleRunsService } from './schedules/schedule-runs.service.js';
 import { SchedulesController } from './schedules/schedules.controller.js';
 import { SchedulesService } from './schedules/schedules.service.js';
@@ -194,7 +191,6 @@ const jobs = [
   ReconcileThreads,
   RunSchedules,
   StepOperations,
-  VerifyOperations,
 ];
 
 /** The scheduled jobs. Those that are one call of a service have no class of their own. */

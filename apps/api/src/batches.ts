@@ -12,20 +12,27 @@ export const countWithin = <Item>(
   return excess === -1 ? items.length : excess;
 };
 
-/** Divides items, in order, into batches whose total size is within a limit; a larger item is a batch of its own. */
-export const batchesWithin = <Item>(
-  items: readonly Item[],
+/**
+ * Divides items, in order, into batches whose total size is within a limit; a larger item is a batch of its own. It
+ * reads the items as the batches are taken.
+ */
+export const batchesWithin = function* <Item>(
+  items: Iterable<Item>,
   limit: number,
   sizeOf: (item: Item) => number,
-  largestCount = items.length,
-): Item[][] => {
-  const batches: Item[][] = [];
-  let from = 0;
-  while (from < items.length) {
-    const next = items.slice(from, from + largestCount);
-    const batch = next.slice(0, countWithin(next, limit, sizeOf));
-    batches.push(batch);
-    from += batch.length;
+  largestCount = Infinity,
+): Generator<Item[]> {
+  let batch: Item[] = [];
+  let size = 0;
+  for (const item of items) {
+    const added = sizeOf(item);
+    if (batch.length === largestCount || (batch.length > 0 && size + added > limit)) {
+      yield batch;
+      batch = [];
+      size = 0;
+    }
+    batch.push(item);
+    size += added;
   }
-  return batches;
+  if (batch.length > 0) yield batch;
 };

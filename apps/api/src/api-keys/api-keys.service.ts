@@ -1,24 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import type { ApiKey, CreatedApiKey, NewApiKey, Page } from '@spool/contracts';
 import { ApiKeyAccess } from '../auth/access-control.js';
-import { generateApiKey, hashSecret, writeApiKey } from '../auth/credentials.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../auth/caller.js';
+import { generateApiKey, hashSecret, writeApiKey } from '../auth/credentials.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue, timeValue } from '../http/cursor.js';
 import { writeOnce } from '../http/idempotency.js';
 import { SpoolError } from '../spool-error.js';
-import {
-  type ApiKeyRecord,
-  deleteApiKey,
-  findApiKey,
-  insertApiKey,
-  listApiKeys,
-  lockApiKey,
-  storeNewSecret,
-} from '../store/api-keys.js';
+import { type ApiKeyRecord, deleteApiKey, findApiKey, insertApiKey, listApiKeys, lockApiKey, storeNewSecret } from '../store/api-keys.js';
 import { recordAudit } from '../store/audit-log.js';
-import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { isoTime, isoTimeOrNull } from '../time.js';
 
 const keyIdValue = textValue(/^[a-z0-9]{1,32}$/);
 

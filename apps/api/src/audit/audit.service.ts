@@ -4,10 +4,10 @@ import { compareTaskIds } from '@spool/thread-engine';
 import { type Caller, requireEveryQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { idValue, Cursors, timeValue } from '../http/cursor.js';
+import { Cursors, idValue, timeValue } from '../http/cursor.js';
 import { type AuditRecord, selectAudit } from '../store/audit-log.js';
 import { selectOperationsOfTask } from '../store/operation-tasks.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 
 /** Reads the audit log. */
 @Injectable()

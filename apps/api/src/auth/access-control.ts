@@ -4,20 +4,13 @@ import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../config/config.js';
 import { CallBatcher } from '../core/call-batcher.js';
 import { UrgentDatabase } from '../database/database.js';
-import { withDeadline } from '../deadline.js';
 import { LOGGER } from '../monitoring/logger.js';
 import { SpoolError, unavailable } from '../spool-error.js';
 import { type ApiKeyRecord, findApiKeys, touchApiKey } from '../store/api-keys.js';
 import { findSession, findSessions, type SessionRecord, touchSession } from '../store/sessions.js';
+import { withDeadline } from '../time.js';
 import { type Caller, operatorCaller } from './caller.js';
-import {
-  bearerToken,
-  hashSecret,
-  parseApiKey,
-  type ParsedApiKey,
-  readSessionToken,
-  secretMatches,
-} from './credentials.js';
+import { bearerToken, hashSecret, parseApiKey, type ParsedApiKey, readSessionToken, secretMatches } from './credentials.js';
 
 const keysPerStatement = 200;
 
@@ -263,7 +256,7 @@ export class LastKnownCallers {
     const hash = hashSecret(authorization).toString('hex');
     try {
       const caller = await withDeadline(this.access.authenticate(request), scrapeTimeoutMs);
-      this.remember(hash, caller);
+      this.keep(hash, caller);
       return caller;
     } catch (error) {
       if (isRefusal(error)) {
@@ -277,7 +270,7 @@ export class LastKnownCallers {
     }
   }
 
-  private remember(hash: string, caller: Caller): void {
+  private keep(hash: string, caller: Caller): void {
     this.known.delete(hash);
     this.known.set(hash, { caller, atMs: this.readClockMs() });
     dropOldest(this.known, mostScrapers);

@@ -1,17 +1,5 @@
-import { type Cause, type LaterTask, type LimitUsage, limits } from '@spool/contracts';
-import {
-  admitByKey,
-  allowanceOf,
-  breakerAllowance,
-  type Bucket,
-  freeSlots,
-  type Limit,
-  nextProbeAtMs,
-  rateFreeAtMs,
-  startProbe,
-  takeTokens,
-  type Usage,
-} from '@spool/thread-engine';
+import { type Cause, type LaterTask, limits, type LimitUsage } from '@spool/contracts';
+import { admitByKey, allowanceOf, breakerAllowance, type Bucket, freeSlots, type Limit, nextProbeAtMs, rateFreeAtMs, startProbe, takeTokens, type Usage } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { type BreakerNow, readBreaker, storeBreaker } from '../store/breakers.js';
 import { findLanes, type Lane } from '../store/lanes.js';
@@ -19,7 +7,7 @@ import { countLeases, findSlotHolders, readBuckets, storeBuckets, wholeQueue } f
 import type { QueueRecord } from '../store/queues.js';
 import { firstPosition } from '../store/ready-index.js';
 import { groupBy, readClock } from '../store/sql.js';
-import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { isoTime, isoTimeOrNull } from '../time.js';
 import { causeOfBreaker } from './breakers.js';
 
 interface Keyed {

@@ -1,33 +1,14 @@
 import type { DeadLetterRecord } from '@spool/contracts';
-import {
-  type DeadRoute,
-  decideDeadRoute,
-  decideDeathHold,
-  decideEligibleAtMs,
-  decideFailure,
-  decideForward,
-  decideReturn,
-  eligibleAtMsAfter,
-  overtakeOf,
-  rankOf,
-  type ReturnCause,
-  type ThreadChange,
-} from '@spool/thread-engine';
+import { type DeadRoute, decideDeadRoute, decideDeathHold, decideEligibleAtMs, decideFailure, decideForward, decideReturn, eligibleAtMsAfter, overtakeOf, rankOf, type ReturnCause, type ThreadChange } from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../auth/caller.js';
 import type { TaskStep } from '../monitoring/tracing.js';
-import { type AwaitedEnding, insertAwaitedEndings } from '../store/awaited-endings.js';
-import { insertCancelled } from '../store/cancelled-tasks.js';
+import { type AwaitedOutcome, insertAwaitedOutcomes } from '../store/awaited-outcomes.js';
 import { insertDead } from '../store/dead-tasks.js';
 import { fingerprintOf } from '../store/error-groups.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../store/failed-attempts.js';
-import { insertCompletedWithoutResult, insertFinished, type TaskEnding } from '../store/finished-tasks.js';
+import { type FinishedInsert, insertCancelled, insertCompletedWithoutResult, insertFinished } from '../store/finished-tasks.js';
 import { deleteLeases } from '../store/leases.js';
-import {
-  type CountKind,
-  readRestartedFrom,
-  storeOutcomes,
-  type SubjectOutcome,
-} from '../store/operation-tasks.js';
+import { type CountKind, readRestartedFrom, storeOutcomes, type SubjectOutcome } from '../store/operation-tasks.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { deleteTags } from '../store/task-tags.js';
@@ -38,20 +19,12 @@ import { insertCopies, type TaskCopy } from './insert.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import { inheritPriorities } from './priorities.js';
 import type { TaskTransaction } from './task-transactions.js';
-import {
-  demotedMembers,
-  memberOf,
-  type PlannedMember,
-  planThreads,
-  type ThreadBatch,
-  type ThreadPlans,
-  writePins,
-} from './thread-plans.js';
+import { demotedMembers, memberOf, type PlannedMember, planThreads, type ThreadBatch, type ThreadPlans, writePins } from './thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
 type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord };
 type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kind }>;
-type Ending = ChangeTo<'completed' | 'dead' | 'deleted'>;
+type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
 /** The options of {@link changeTasks}. */
 export interface ChangeOptions {
@@ -184,7 +157,7 @@ const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
 const staysLive = (change: Change): change is ChangeTo<'retrying' | 'returned'> =>
   change.kind === 'retrying' || change.kind === 'returned';
 
-const isEnding = (change: Change): change is Ending => !staysLive(change);
+const isFinal = (change: Change): change is FinalChange => !staysLive(change);
 
 const isCancellation = (change: Change): boolean => change.kind === 'deleted' && change.isCancelled === true;
 
@@ -289,7 +262,7 @@ const forwardDead = async (
   await insertFinished(
     transaction.sql,
     deaths.map((death, index) => ({
-      ...endingOf(locked, death.task),
+      ...finishedInsertOf(locked, death.task),
       state: 'FORWARDED',
       token: settledTokenOf(death),
       successorId: newIds[index] ?? null,
@@ -332,7 +305,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
   };
 };
 
-const endingOf = ({ nowMs }: LockedTasks, { id, lease }: LockedTask): Omit<TaskEnding, 'state'> => ({
+const finishedInsertOf = ({ nowMs }: LockedTasks, { id, lease }: LockedTask): Omit<FinishedInsert, 'state'> => ({
   id,
   endedAtMs: nowMs,
   result: null,
@@ -366,15 +339,15 @@ const insertCompletions = async ({
     sql,
     retained
       .filter((completion) => !isPlain(completion))
-      .map(({ task, result }) => ({ state: 'COMPLETED', ...endingOf(locked, task), result })),
+      .map(({ task, result }) => ({ state: 'COMPLETED', ...finishedInsertOf(locked, task), result })),
   );
 };
 
 /** Keeps the outcomes that reads wait for, whatever the queues retain. Other tasks cost no statement. */
 const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
-  const endings = changes
+  const awaited = changes
     .filter(({ task }) => task.isAwaited)
-    .flatMap((change): AwaitedEnding[] => {
+    .flatMap((change): AwaitedOutcome[] => {
       const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, error: null };
       if (change.kind === 'completed') return [{ ...ended, state: 'COMPLETED', result: change.result }];
       if (isCancellation(change)) return [{ ...ended, state: 'CANCELLED' }];
@@ -382,7 +355,7 @@ const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void
       const { type, message } = change.failure;
       return [{ ...ended, state: 'DEAD', error: { type, message } }];
     });
-  if (endings.length > 0) await insertAwaitedEndings(transaction.sql, endings);
+  if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
 };
 
 /** Whether a task is gone without a record, so that its history goes with it. */
@@ -412,13 +385,13 @@ const countOut = ({ counters }: TaskTransaction, { queueId, lease, eligibleAtMs 
 
 /** Deletes ended tasks from the live table, and the history of those that leave no record. */
 const deleteEnded = ({ transaction, locked, changes }: Work): void => {
-  const ended = changes.filter(isEnding);
+  const ended = changes.filter(isFinal);
   for (const { task } of ended) {
     transaction.counters.add(task.queueId, 'live', -1);
     countOut(transaction, task);
   }
   deleteTasks(transaction.sql, idsOf(ended));
-  transaction.remembered.forgetLocations(idsOf(ended));
+  transaction.cache.forgetLocations(idsOf(ended));
   const forgotten = ended.filter((change) => isForgotten(locked, change));
   deleteFailedAttempts(transaction.sql, idsOf(forgotten));
   deleteTags(
@@ -463,14 +436,14 @@ interface RestartEnd {
   readonly newGroup: string | null;
 }
 
-const restartEndOf = (ending: Ending, groupBefore: string | null): RestartEnd => {
-  switch (ending.kind) {
+const restartEndOf = (change: FinalChange, groupBefore: string | null): RestartEnd => {
+  switch (change.kind) {
     case 'completed':
       return { outcome: 'passed', kind: 'passed', newGroup: null };
     case 'deleted':
       return { outcome: 'removed', kind: 'removed', newGroup: null };
     case 'dead': {
-      const { group } = ending.failure;
+      const { group } = change.failure;
       const kind = group === groupBefore ? 'failedAgainAlike' : 'failedAgainAnew';
       return { outcome: 'failed_again', kind, newGroup: group };
     }
@@ -479,21 +452,21 @@ const restartEndOf = (ending: Ending, groupBefore: string | null): RestartEnd =>
 
 /** Records the ends of restarted tasks for the operations that restarted them. Other tasks cost nothing here. */
 const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> => {
-  const endings = changes.filter(isEnding).filter(({ task }) => task.restartedFrom !== null);
-  if (endings.length === 0) return;
+  const ended = changes.filter(isFinal).filter(({ task }) => task.restartedFrom !== null);
+  if (ended.length === 0) return;
   const restarted = await readRestartedFrom(
     transaction.sql,
-    endings.flatMap(({ task }) => task.restartedFrom ?? []),
+    ended.flatMap(({ task }) => task.restartedFrom ?? []),
   );
   const outcomes: SubjectOutcome[] = [];
-  for (const ending of endings) {
-    const covered = restarted.get(ending.id);
+  for (const change of ended) {
+    const covered = restarted.get(change.id);
     if (covered === undefined) continue;
     const { operationId, place } = covered;
-    const { outcome, kind, newGroup } = restartEndOf(ending, covered.group);
-    const code = isCancellation(ending) ? 'task_cancelled' : null;
-    outcomes.push({ operationId, place, outcome, code, newId: ending.id, newGroup });
-    transaction.operationCounts.add({ operationId, kind, group: newGroup, sampleId: ending.id });
+    const { outcome, kind, newGroup } = restartEndOf(change, covered.group);
+    const code = isCancellation(change) ? 'task_cancelled' : null;
+    outcomes.push({ operationId, place, outcome, code, newId: change.id, newGroup });
+    transaction.operationCounts.add({ operationId, kind, group: newGroup, sampleId: change.id });
   }
   storeOutcomes(transaction.sql, outcomes);
 };

@@ -8,9 +8,9 @@ import { findQueue, type QueueNow, type QueueRecord } from '../store/queues.js';
 import { markClaimed, type ReadyTask } from '../store/ready-index.js';
 import { idsOf } from '../store/sql.js';
 import { lockWithinLimits } from './limited-claim.js';
-import { type Demand, type LockedReady, lockInMainLane } from './ready-tasks.js';
+import { type ReadySelection, type LockedReady, lockInMainLane } from './ready-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
-import type { TypeFilter } from './type-walks.js';
+import type { TypeFilter } from './type-search.js';
 
 /** A caller's request for tasks of a queue. */
 export interface ClaimRequest {
@@ -82,11 +82,11 @@ export const claimTasks = async (
   const seen = await seeQueue(transaction, queueName);
   if (seen === null || seen.isPaused || requests.length === 0) return noTasks(seen, requests);
   const lock = seen.hasHadLimits ? lockWithinLimits : lockInMainLane;
-  return await claimLocked(transaction, seen, await lock(transaction, demandOf(seen, requests)), requests);
+  return await claimLocked(transaction, seen, await lock(transaction, selectionOf(seen, requests)), requests);
 };
 
-/** The combined demand of several requests on a queue. */
-export const demandOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): Demand => ({
+/** The combined selection of several requests on a queue. */
+export const selectionOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): ReadySelection => ({
   queue,
   wanted: requests.reduce((sum, { max }) => sum + max, 0),
   types: requests[0]?.types,
@@ -99,12 +99,12 @@ export const claimLocked = async (
   { tasks, queueNow, ...next }: LockedReady,
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
-  const { remembered } = transaction;
+  const { cache } = transaction;
   if (queueNow?.queue.id !== seen.id) {
-    remembered.forgetQueue(seen.name);
+    cache.forgetQueue(seen.name);
     throw new TransactionConflict(`Queue ${seen.name} was deleted.`);
   }
-  remembered.noteQueue(queueNow.queue);
+  cache.noteQueue(queueNow.queue);
   if (queueNow.queue.hasHadLimits && queueNow.queue.version !== seen.version)
     throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
   if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
@@ -114,7 +114,7 @@ export const claimLocked = async (
 
 /** Gives locked tasks to the requests, each with a lease. */
 const leaseTasks = async (
-  { sql, remembered, counters, stats, steps }: TaskTransaction,
+  { sql, cache, counters, stats, steps }: TaskTransaction,
   queueNow: QueueNow,
   tasks: readonly ReadyTask[],
   requests: readonly ClaimRequest[],
@@ -125,7 +125,7 @@ const leaseTasks = async (
   // The successors of an exchange were never eligible: their promotion has counted the attempt.
   markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
   const leasesByTask = await insertLeases(sql, leases);
-  remembered.noteLocations(tasks);
+  cache.noteLocations(tasks);
   for (const [index, { audit, workerId }] of requests.entries()) {
     if (audit === undefined) continue;
     const ids = idsOf(shares[index] ?? []);
@@ -172,13 +172,13 @@ const noTasks = (queue: QueueRecord | null, requests: readonly ClaimRequest[]): 
 
 /** A queue as it was seen last, unless it was paused; null when there is none. */
 const seeQueue = async (
-  { sql, remembered }: TaskTransaction,
+  { sql, cache }: TaskTransaction,
   queueName: string,
 ): Promise<QueueRecord | null> => {
-  const known = remembered.queueNamed(queueName);
+  const known = cache.queueNamed(queueName);
   if (known !== undefined && !known.isPaused) return known;
   const queue = await findQueue(sql, queueName);
-  if (queue !== null) remembered.noteQueue(queue);
+  if (queue !== null) cache.noteQueue(queue);
   return queue;
 };
 

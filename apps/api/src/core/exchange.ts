@@ -5,9 +5,9 @@ import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../st
 import { idsOf } from '../store/sql.js';
 import { lockSuccessors, type Successor } from '../store/threads.js';
 import type { Promotions } from './change-tasks.js';
-import { type Claim, claimLocked, type ClaimRequest, claimTasks, demandOf } from './claim.js';
+import { type Claim, claimLocked, type ClaimRequest, claimTasks, selectionOf } from './claim.js';
 import { type LocatedTasks, locateLeased, type LockedTasks, lockLocated } from './locked-tasks.js';
-import { type Demand, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
+import { type ReadySelection, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
 import { settle, type SettleItem, settleLocked, type SettleResult } from './settle.js';
 import type { TaskTransaction } from './task-transactions.js';
 
@@ -21,7 +21,7 @@ export const exchangeTasks = async (
   items: readonly SettleItem[],
   requests: readonly ClaimRequest[],
 ): Promise<{ readonly results: SettleResult[]; readonly claim: Claim }> => {
-  const seen = transaction.remembered.queueNamed(queueName);
+  const seen = transaction.cache.queueNamed(queueName);
   const onlyCompletes = items.every(({ kind }) => kind === 'complete');
   if (seen === undefined || !claimsByPosition(seen) || !onlyCompletes || requests.length === 0) {
     const results = await settle(transaction, items);
@@ -31,7 +31,7 @@ export const exchangeTasks = async (
   const complete = located.locations.some(({ threadKey }) => threadKey !== null)
     ? completeMembers
     : completeFree;
-  const { results, ready } = await complete(transaction, located, items, demandOf(seen, requests));
+  const { results, ready } = await complete(transaction, located, items, selectionOf(seen, requests));
   return { results, claim: await claimLocked(transaction, seen, ready, requests) };
 };
 
@@ -44,14 +44,14 @@ type Completion = (
   transaction: TaskTransaction,
   located: LocatedTasks,
   items: readonly SettleItem[],
-  demand: Demand,
+  selection: ReadySelection,
 ) => Promise<{ readonly results: SettleResult[]; readonly ready: LockedReady }>;
 
 /** The end of a free task makes no other ready, so the claim need not wait for it. */
-const completeFree: Completion = async (transaction, located, items, demand) => {
+const completeFree: Completion = async (transaction, located, items, selection) => {
   const [locked, ready] = await Promise.all([
     lockLocated(transaction, located),
-    lockInMainLane(transaction, demand),
+    lockInMainLane(transaction, selection),
   ]);
   // A corrupt task can be both leased and ready, and a claim does not skip the locks of its own transaction.
   const tasks = ready.tasks.filter(({ id }) => (locked.tasks.get(id)?.lease ?? null) === null);
@@ -59,28 +59,28 @@ const completeFree: Completion = async (transaction, located, items, demand) => 
 };
 
 /** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
-const completeMembers: Completion = async (transaction, located, items, demand) => {
-  const step = { queueId: demand.queue.id, after: firstPosition, entries: demand.wanted };
+const completeMembers: Completion = async (transaction, located, items, selection) => {
+  const step = { queueId: selection.queue.id, after: firstPosition, entries: selection.wanted };
   const [locked, firstReady] = await Promise.all([
     lockLocated(transaction, located, lockSuccessors),
     findReady(transaction.sql, step),
   ]);
-  const queue = locked.queues.get(demand.queue.id);
-  if (queue?.name !== demand.queue.name || !claimsByPosition(queue)) {
+  const queue = locked.queues.get(selection.queue.id);
+  if (queue?.name !== selection.queue.name || !claimsByPosition(queue)) {
     const results = await settleLocked(transaction, locked, items);
-    return { results, ready: await lockInMainLane(transaction, demand) };
+    return { results, ready: await lockInMainLane(transaction, selection) };
   }
-  let candidates: readonly Candidate[] = firstReady;
+  let claimables: readonly Claimable[] = firstReady;
   let successors: readonly ReadyTask[] = [];
   const results = await settleLocked(transaction, locked, items, {
     claimPromoted: (promotions) => {
-      candidates = [...firstReady, ...candidatesOf(promotions, locked, demand)].sort(comparePositions);
-      successors = fittingResponse(candidates.slice(0, demand.wanted)).filter(isWhole);
+      claimables = [...firstReady, ...claimablesOf(promotions, locked, selection)].sort(comparePositions);
+      successors = fittingResponse(claimables.slice(0, selection.wanted)).filter(isWhole);
       return new Set(idsOf(successors));
     },
   });
-  const needsOthers = successors.length < Math.min(demand.wanted, candidates.length);
-  if (needsOthers) return { results, ready: await lockInMainLane(transaction, { successors, ...demand }) };
+  const needsOthers = successors.length < Math.min(selection.wanted, claimables.length);
+  if (needsOthers) return { results, ready: await lockInMainLane(transaction, { successors, ...selection }) };
   return {
     results,
     ready: { tasks: successors, queueNow: { queue, nowMs: locked.nowMs }, isUnfinished: false },
@@ -88,17 +88,17 @@ const completeMembers: Completion = async (transaction, located, items, demand) 
 };
 
 /** A task that competes for the claim. One that was not read whole is claimed from the ready index. */
-type Candidate = ReadyEntry | ReadyTask;
+type Claimable = ReadyEntry | ReadyTask;
 
-const isWhole = (candidate: Candidate): candidate is ReadyTask => 'payload' in candidate;
+const isWhole = (claimable: Claimable): claimable is ReadyTask => 'payload' in claimable;
 
-/** The promoted members that the demand may take now, with the positions that they would get in the ready index. */
-const candidatesOf = (
+/** The promoted members that the claim may take now, with the positions that they would get in the ready index. */
+const claimablesOf = (
   promotions: Promotions,
   { earliestOthers, nowMs }: LockedTasks<Successor>,
-  { queue, types }: Demand,
-): Candidate[] =>
-  [...promotions].flatMap(([threadKey, { member, eligibleAtMs }]): Candidate | [] => {
+  { queue, types }: ReadySelection,
+): Claimable[] =>
+  [...promotions].flatMap(([threadKey, { member, eligibleAtMs }]): Claimable | [] => {
     if (member.queueId !== queue.id || eligibleAtMs > nowMs) return [];
     const { id, priority } = member;
     const rank = rankOf(priority, eligibleAtMs);

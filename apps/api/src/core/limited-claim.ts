@@ -7,7 +7,7 @@ import { findQueueNow, hasLimits, type QueueRecord } from '../store/queues.js';
 import { firstPosition, lockReady, type ReadyTask } from '../store/ready-index.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { Allowances } from './allowances.js';
-import { type Demand, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
+import { type ReadySelection, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 const parkedPerStep = 1_000;
@@ -22,18 +22,18 @@ const mostMerges = 5;
  */
 export const lockWithinLimits = async (
   transaction: TaskTransaction,
-  demand: Demand,
+  selection: ReadySelection,
 ): Promise<LockedReady> => {
   const { sql } = transaction;
-  const { queue } = demand;
+  const { queue } = selection;
   if (!hasLimits(queue.configuration) && !(await hasLanes(sql, queue)))
-    return await lockInMainLane(transaction, demand);
+    return await lockInMainLane(transaction, selection);
   lockBreaker(sql, queue);
   lockLimits(sql, queue.id);
   const allowances = await Allowances.read(sql, queue);
-  const wanted = Math.min(demand.wanted, allowances.of(wholeQueue));
+  const wanted = Math.min(selection.wanted, allowances.of(wholeQueue));
   const tasks =
-    wanted === 0 ? [] : await new LaneMerge(transaction, { ...demand, wanted }, allowances).lock();
+    wanted === 0 ? [] : await new LaneMerge(transaction, { ...selection, wanted }, allowances).lock();
   const queueNow = await findQueueNow(sql, queue.name);
   if (tasks !== null && queueNow !== null) allowances.spend(tasks, queueNow.nowMs);
   return { tasks: tasks ?? [], queueNow, isUnfinished: tasks === null, retryInMs: allowances.retryInMs };
@@ -60,7 +60,7 @@ class LaneMerge {
 
   constructor(
     private readonly transaction: TaskTransaction,
-    private readonly demand: Demand,
+    private readonly selection: ReadySelection,
     private readonly allowances: Allowances,
   ) {}
 
@@ -71,7 +71,7 @@ class LaneMerge {
       await this.readOpenLanes();
       const chosen = fittingResponse(this.chosen);
       const parkedIds = idsOf(chosen.filter((task) => !isLocked(task)));
-      const parked = await lockReady(this.transaction.sql, this.demand.queue.id, parkedIds);
+      const parked = await lockReady(this.transaction.sql, this.selection.queue.id, parkedIds);
       if (parked.length === parkedIds.length || merges === mostMerges)
         return [...chosen.filter(isLocked), ...parked].sort(comparePositions);
       const lockedIds = new Set(idsOf(parked));
@@ -83,7 +83,7 @@ class LaneMerge {
     const newLanes = [...this.parkedKeys].map((limitKey) => ({ limitKey }));
     await this.allowances.load(newLanes);
     await this.readLanes(this.allowances.admit(newLanes));
-    for await (const lanes of this.allowances.openLanes(this.demand.wanted)) {
+    for await (const lanes of this.allowances.openLanes(this.selection.wanted)) {
       await this.readLanes(lanes.filter((lane) => this.hasRoomAfter(lane)));
       if (!lanes.every((lane) => this.hasRoomAfter(lane))) break;
     }
@@ -92,7 +92,7 @@ class LaneMerge {
   /** Chooses the first tasks of the main lane, once none of them is refused. Returns whether it got that far. */
   private async readMainLane(): Promise<boolean> {
     for (let step = 0; step < parkingSteps; step += 1) {
-      const { tasks, isUnfinished } = await lockInMainLane(this.transaction, this.demand);
+      const { tasks, isUnfinished } = await lockInMainLane(this.transaction, this.selection);
       await this.allowances.load(tasks);
       const admitted = this.allowances.admit(tasks);
       const refused = tasks.find((task, index) => task !== admitted[index]);
@@ -108,7 +108,7 @@ class LaneMerge {
   /** Parks a task and those with keys behind it, so that no claim passes them again. */
   private async parkFrom(first: ReadyPosition): Promise<void> {
     const { sql, lanes } = this.transaction;
-    const queueId = this.demand.queue.id;
+    const queueId = this.selection.queue.id;
     const behind = await findKeyed(sql, { queueId, after: first, entries: parkedPerStep });
     for (const limitKey of await parkTasks(sql, queueId, [first.id, ...behind])) {
       this.parkedKeys.add(limitKey);
@@ -118,7 +118,7 @@ class LaneMerge {
 
   /** Reads an even share from each lane, then more from those whose next tasks may be among the first. */
   private async readLanes(lanes: readonly { readonly limitKey: string }[]): Promise<void> {
-    const { queue, wanted, types } = this.demand;
+    const { queue, wanted, types } = this.selection;
     let keys = lanes.map(({ limitKey }) => limitKey);
     // A lane without tasks of some types need not be empty.
     if (types === undefined) for (const key of keys) this.transaction.lanes.add(queue.id, key);
@@ -141,12 +141,12 @@ class LaneMerge {
     const byId = new Map([...found, ...this.chosen].map((task) => [task.id, task]));
     this.chosen = this.allowances
       .admit([...byId.values()].sort(comparePositions))
-      .slice(0, this.demand.wanted);
+      .slice(0, this.selection.wanted);
   }
 
   /** Whether a task right after a position would be among the chosen ones. */
   private hasRoomAfter(position: ReadyPosition): boolean {
-    const last = this.chosen[this.demand.wanted - 1];
+    const last = this.chosen[this.selection.wanted - 1];
     return last === undefined || comparePositions(position, last) < 0;
   }
 }

@@ -117,7 +117,7 @@ export const loadLockedTasks = async (
 ): Promise<LockedTasks> => {
   if (areLeased)
     return await lockLocated(transaction, await locateLeased(transaction, ids), lockEarliestOthers);
-  const locations = await locateOrRemember(transaction, ids);
+  const locations = await locateCached(transaction, ids);
   return await lockLocated(transaction, { locations, forwardTargets: null });
 };
 
@@ -133,7 +133,7 @@ export const locateLeased = async (
   transaction: TaskTransaction,
   ids: readonly string[],
 ): Promise<LocatedTasks> => {
-  const locations = await locateOrRemember(transaction, ids);
+  const locations = await locateCached(transaction, ids);
   const queueIds = [...new Set(locations.map(({ queueId }) => queueId))];
   return { locations, forwardTargets: await lockForwardTargets(transaction, queueIds) };
 };
@@ -144,7 +144,7 @@ export const lockLocated = async <Other extends ThreadMember>(
   { locations, forwardTargets }: LocatedTasks,
   lockOthers?: EarliestSearch<Other>,
 ): Promise<LockedTasks<Other>> => {
-  const { sql, remembered } = transaction;
+  const { sql, cache } = transaction;
   const queueIds = locations.map(({ queueId }) => queueId);
   const exclusions: MemberExclusion[] = [];
   for (const [threadKey, members] of groupBy(locations, (location) => location.threadKey))
@@ -158,7 +158,7 @@ export const lockLocated = async <Other extends ThreadMember>(
     lockLeases(sql, leaseKeys),
     readQueuesNow(sql, queueIds),
   ]);
-  remembered.noteQueues(queues.values());
+  cache.noteQueues(queues.values());
   if (forwardTargets !== null) checkForwardTargets(queues.values(), forwardTargets);
   checkLocations(transaction, locations, tasks);
   return {
@@ -186,14 +186,14 @@ export const withLeases = (
 };
 
 /** Where live tasks belong. The tasks that this replica handed out need no read. */
-const locateOrRemember = async (
-  { sql, remembered }: TaskTransaction,
+const locateCached = async (
+  { sql, cache }: TaskTransaction,
   ids: readonly string[],
 ): Promise<TaskLocation[]> => {
   const known: TaskLocation[] = [];
   const unknownIds: string[] = [];
   for (const id of new Set(ids)) {
-    const location = remembered.locationOf(id);
+    const location = cache.locationOf(id);
     if (location === undefined) unknownIds.push(id);
     else known.push(location);
   }
@@ -202,14 +202,14 @@ const locateOrRemember = async (
 
 /** A task that was moved, or an id that names another task since a backup was restored, leads to rows that were not locked. */
 const checkLocations = (
-  { remembered }: TaskTransaction,
+  { cache }: TaskTransaction,
   locations: readonly TaskLocation[],
   tasks: ReadonlyMap<string, LiveTask>,
 ): void => {
   for (const { id, queueId, threadKey } of locations) {
     const task = tasks.get(id);
     if (task === undefined || (task.queueId === queueId && task.threadKey === threadKey)) continue;
-    remembered.forgetLocations(idsOf(locations));
+    cache.forgetLocations(idsOf(locations));
     throw new TransactionConflict(`Task ${id} belongs elsewhere than it did.`);
   }
 };
@@ -224,15 +224,15 @@ const forwardTargetNames = (queues: Iterable<QueueRecord>): string[] => {
 /** The queues that some queues forward to, by name; null for one that does not exist. */
 type ForwardTargets = ReadonlyMap<string, QueueRecord | null>;
 
-/** Locks the queues that these queues forwarded to when they were read last. Queues that are not remembered are read. */
+/** Locks the queues that these queues forwarded to when they were read last. Queues that are not cached are read. */
 const lockForwardTargets = async (
-  { sql, remembered }: TaskTransaction,
+  { sql, cache }: TaskTransaction,
   queueIds: readonly number[],
 ): Promise<ForwardTargets> => {
-  const unknownIds = queueIds.filter((id) => remembered.queueOf(id) === undefined);
-  remembered.noteQueues((await readQueues(sql, unknownIds)).values());
+  const unknownIds = queueIds.filter((id) => cache.queueOf(id) === undefined);
+  cache.noteQueues((await readQueues(sql, unknownIds)).values());
   const targets = new Map<string, QueueRecord | null>();
-  const queues = queueIds.flatMap((id) => remembered.queueOf(id) ?? []);
+  const queues = queueIds.flatMap((id) => cache.queueOf(id) ?? []);
   for (const name of forwardTargetNames(queues)) targets.set(name, await lockQueueShared(sql, name));
   return targets;
 };

@@ -8,11 +8,10 @@ import { currentTraces, inTraces } from '../monitoring/tracing.js';
 import { Shutdown } from '../shutdown.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { readReadyTypes, readWaits } from '../store/ready-index.js';
-import type { ClaimRequest, ClaimedTask, ClaimResult } from './claim.js';
+import type { ClaimedTask, ClaimRequest, ClaimResult } from './claim.js';
 import { findOpening } from './limited-claim.js';
 import { Notifier } from './notifier.js';
-import { TypeSearch } from './type-search.js';
-import { includesFor, type TypeFilter } from './type-walks.js';
+import { includesFor, type TypeFilter, TypeSearch } from './type-search.js';
 
 /** The response to a caller of dequeue: tasks, none when its wait ended, null when the queue does not exist. */
 export type Share = readonly ClaimedTask[] | null;

@@ -1,5 +1,37 @@
 import { Injectable } from '@nestjs/common';
-import type { ReadyTypes } from './type-walks.js';
+
+
+/** Where tasks became eligible: the first rank of each type. `undefined` stands for tasks of an unknown type. */
+export type ReadyTypes = ReadonlyMap<string | null | undefined, number>;
+
+/** Stands for tasks of every type that are in the index already, as of a queue that was resumed. */
+export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
+
+/** The tasks that a transaction made eligible, now or at a later time, by queue and type. */
+export class ReadyNotices {
+  private readonly byQueue = new Map<number, Map<string | null | undefined, number>>();
+
+  /** Adds a task; `type` is undefined where the transaction has not read it. */
+  add(queueId: number, type: string | null | undefined, rank: number): void {
+    let types = this.byQueue.get(queueId);
+    if (types === undefined) {
+      types = new Map();
+      this.byQueue.set(queueId, types);
+    }
+    const firstRank = types.get(type);
+    if (firstRank === undefined || rank < firstRank) types.set(type, rank);
+  }
+
+  /** Adds a slot that a task has freed: a task of any type may have waited for it (L6). */
+  addFreedSlot(queueId: number): void {
+    this.add(queueId, undefined, Infinity);
+  }
+
+  entries(): Iterable<readonly [queueId: number, ready: ReadyTypes]> {
+    return this.byQueue;
+  }
+}
+
 
 type Listener<Arguments extends unknown[]> = (...given: Arguments) => void;
 

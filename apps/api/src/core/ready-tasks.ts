@@ -3,23 +3,15 @@ import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { findQueueNow, type QueueNow, type QueueRecord } from '../store/queues.js';
-import {
-  envelopeBytes,
-  findReadyOfTypes,
-  firstPosition,
-  lockReady,
-  lockStep,
-  type ReadyEntry,
-  type ReadyTask,
-} from '../store/ready-index.js';
+import { envelopeBytes, findReadyOfTypes, firstPosition, lockReady, lockStep, type ReadyEntry, type ReadyTask } from '../store/ready-index.js';
 import { idsOf } from '../store/sql.js';
 import type { TaskTransaction } from './task-transactions.js';
-import { exactTasks, type TypeFilter, type TypeWalk } from './type-walks.js';
+import { exactTasks, type TypeFilter, type TypeWalk } from './type-search.js';
 
 const smallestPage = 20;
 
-/** The tasks that a claim asks for. */
-export interface Demand {
+/** The ready tasks that a claim is to take. */
+export interface ReadySelection {
   /** The queue as it was last read. */
   readonly queue: QueueRecord;
   readonly wanted: number;
@@ -39,9 +31,9 @@ export interface LockedReady {
 }
 
 /** Locks the first ready tasks of a queue's main lane, as many as are wanted and fit into a response. */
-export const lockInMainLane = (transaction: TaskTransaction, demand: Demand): Promise<LockedReady> => {
-  const locks = new ReadyLocks(transaction.sql, demand);
-  return demand.types === undefined ? lockByPages(locks) : lockReadyOfTypes(transaction, locks, demand.types);
+export const lockInMainLane = (transaction: TaskTransaction, selection: ReadySelection): Promise<LockedReady> => {
+  const locks = new ReadyLocks(transaction.sql, selection);
+  return selection.types === undefined ? lockByPages(locks) : lockReadyOfTypes(transaction, locks, selection.types);
 };
 
 /** The first of these tasks, as far as they fit into a response. */
@@ -60,7 +52,7 @@ class ReadyLocks {
 
   constructor(
     readonly sql: Sql,
-    { queue, wanted, successors = [] }: Demand,
+    { queue, wanted, successors = [] }: ReadySelection,
   ) {
     this.queue = queue;
     this.wanted = wanted;
@@ -140,7 +132,7 @@ const mostPassed = 20_000;
  * unfinished, and the next one goes on.
  */
 const lockReadyOfTypes = async (
-  { ready, remembered: { typeWalks } }: TaskTransaction,
+  { ready, cache: { typeWalks } }: TaskTransaction,
   locks: ReadyLocks,
   types: TypeFilter,
 ): Promise<LockedReady> => {

@@ -1,7 +1,6 @@
 import { TransactionConflict } from '../database/database-error.js';
-import { deleteAwaitedEndings } from '../store/awaited-endings.js';
-import { type CancelledTask, insertRestored, readCancelled } from '../store/cancelled-tasks.js';
-import { deleteFinished, lockFinished } from '../store/finished-tasks.js';
+import { deleteAwaitedOutcomes } from '../store/awaited-outcomes.js';
+import { type CancelledTask, deleteFinished, insertRestored, lockFinished, readCancelled } from '../store/finished-tasks.js';
 import { lockQueuesShared, threadScopeOf } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { lockOrCreateThreads, threadKeyOf } from '../store/threads.js';
@@ -45,7 +44,7 @@ export const restoreCancelled = async (
   const finished = await lockFinished(sql, ids);
   if (ids.some((id) => !locked.tasks.has(id) || finished.get(id)?.state !== 'CANCELLED'))
     throw new TransactionConflict('A task to be restored moved meanwhile.');
-  deleteAwaitedEndings(sql, ids);
+  deleteAwaitedOutcomes(sql, ids);
   await deleteFinished(sql, ids);
   return new Set(ids);
 };

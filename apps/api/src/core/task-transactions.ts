@@ -5,18 +5,12 @@ import type { TaskStep } from '../monitoring/tracing.js';
 import { addToCounters, CounterDelta, counterShards } from '../store/counters.js';
 import { ChangedLanes } from '../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../store/operation-tasks.js';
-import {
-  addStatistics,
-  type Depths,
-  everyQueueId,
-  readDepths,
-  type StatisticsRow,
-  QueueStats,
-} from '../store/queue-stats.js';
+import { addStatistics, type Depths, everyQueueId, QueueStats, readDepths, type StatisticsRow } from '../store/queue-stats.js';
+import type { QueueRecord } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
-import { Notifier } from './notifier.js';
-import { RememberedRows } from './remembered-rows.js';
-import { ReadyNotices } from './type-walks.js';
+import type { TaskLocation } from '../store/tasks.js';
+import { Notifier, ReadyNotices } from './notifier.js';
+import { TypeWalks } from './type-search.js';
 
 /**
  * A running transaction that changes tasks. Its work runs statements over `sql` and records here what follows from
@@ -33,13 +27,13 @@ export class TaskTransaction {
 
   constructor(
     readonly sql: Sql,
-    readonly remembered = new RememberedRows(),
+    readonly cache = new RowCache(),
   ) {}
 }
 
 /** Runs every transaction that changes tasks. */
 export class TaskTransactions {
-  private readonly remembered = new RememberedRows();
+  private readonly cache = new RowCache();
 
   constructor(
     private readonly database: Database,
@@ -47,7 +41,7 @@ export class TaskTransactions {
     private readonly recorder: QueueStatsRecorder,
     private readonly shards = new CounterShards(Math.random()),
   ) {
-    notifier.onReady((queueId, ready) => this.remembered.typeWalks.notice(queueId, ready));
+    notifier.onReady((queueId, ready) => this.cache.typeWalks.notice(queueId, ready));
   }
 
   /**
@@ -60,7 +54,7 @@ export class TaskTransactions {
   ): Promise<Result> {
     const { transaction, result } = await this.shards.withShard((shard) =>
       this.database.write(async (sql) => {
-        const running = new TaskTransaction(sql, this.remembered);
+        const running = new TaskTransaction(sql, this.cache);
         const done = await work(running);
         if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
         addToCounters(sql, shard, running.counters);
@@ -171,4 +165,70 @@ const rowsOf = (stats: QueueStats, depths: ReadonlyMap<number, Depths>): Statist
   const sum = (name: keyof Depths): number => rows.reduce((total, row) => total + row[name], 0);
   const all = { depth: sum('depth'), inProgress: sum('inProgress'), dead: sum('dead') };
   return [{ queueId: everyQueueId, ...stats.total(), ...all }, ...rows];
+};
+
+const maxQueues = 10_000;
+const maxLocations = 100_000;
+
+/**
+ * Caches the queues that this replica read last, and the locations of the tasks that it handed out. With them one
+ * packet can lock every row that a decision needs. No decision depends on the cache: the transaction reads each row
+ * again under its locks, and starts over if an entry was stale.
+ */
+class RowCache {
+  readonly typeWalks = new TypeWalks();
+  private readonly queuesById = new Map<number, QueueRecord>();
+  private readonly queuesByName = new Map<string, QueueRecord>();
+  private readonly locations = new Map<string, TaskLocation>();
+
+  /** Caches a queue as it was just read. */
+  noteQueue(queue: QueueRecord): void {
+    makeRoom(this.queuesById, maxQueues);
+    makeRoom(this.queuesByName, maxQueues);
+    this.queuesById.set(queue.id, queue);
+    this.queuesByName.set(queue.name, queue);
+  }
+
+  /** Caches queues as they were just read. */
+  noteQueues(queues: Iterable<QueueRecord>): void {
+    for (const queue of queues) this.noteQueue(queue);
+  }
+
+  /** Forgets the queue of a name, which is gone. */
+  forgetQueue(name: string): void {
+    this.queuesByName.delete(name);
+  }
+
+  /** The queue of a name, or undefined. */
+  queueNamed(name: string): QueueRecord | undefined {
+    return this.queuesByName.get(name);
+  }
+
+  /** The queue of an id, or undefined. */
+  queueOf(id: number): QueueRecord | undefined {
+    return this.queuesById.get(id);
+  }
+
+  /** Caches where tasks belong. */
+  noteLocations(tasks: readonly TaskLocation[]): void {
+    for (const { id, queueId, threadKey } of tasks) {
+      makeRoom(this.locations, maxLocations);
+      this.locations.set(id, { id, queueId, threadKey });
+    }
+  }
+
+  /** Forgets tasks that have ended. */
+  forgetLocations(ids: readonly string[]): void {
+    for (const id of ids) this.locations.delete(id);
+  }
+
+  /** Where a task belongs, or undefined. */
+  locationOf(id: string): TaskLocation | undefined {
+    return this.locations.get(id);
+  }
+}
+
+/** Empties a full map. To drop only its first entry, V8 would walk over all that were deleted before it. */
+const makeRoom = <Key>(map: Map<Key, unknown>, size: number): void => {
+  if (map.size > size) map.clear();
 };

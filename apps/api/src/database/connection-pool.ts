@@ -1,7 +1,7 @@
 import type { PoolConnection } from 'mysql2';
 import { type DataSource, QueryFailedError, type QueryRunner } from 'typeorm';
 import type { Metrics, Sample } from '../monitoring/metrics.js';
-import { prepareSession } from '../store/server-settings.js';
+import { prepareSession } from '../store/server.js';
 import { isClustered, resetConnection, socketOf } from './data-source.js';
 import { DatabaseUnavailable, hasTimedOut, isConnectionLost, isServerError } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';

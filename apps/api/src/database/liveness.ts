@@ -22,7 +22,7 @@ export class CircuitBreaker {
   admit(): void {
     const now = this.readClockMs();
     if (this.isOpen && now - this.triedAtMs < trialIntervalMs)
-      throw new DatabaseUnavailable('The database does not answer: try again shortly.');
+      throw new DatabaseUnavailable('The database does not respond: try again shortly.');
     this.triedAtMs = now;
   }
 
@@ -49,7 +49,7 @@ export class CircuitBreaker {
   }
 }
 
-/** How long a connection may be silent before the server is asked about it, and how long the server has to respond. */
+/** How long a connection may be silent before a probe, and how long the server has to respond. */
 export interface ProbeTimeouts {
   readonly silenceMs: number;
   readonly probeMs: number;
@@ -58,8 +58,8 @@ export interface ProbeTimeouts {
 const defaultTimeouts: ProbeTimeouts = { silenceMs: 5_000, probeMs: 3_000 };
 
 /**
- * Tells a slow statement from a connection that will never respond. A frozen server and a broken path send no error.
- * After a silence the server is asked over a new connection; while it runs the statement, the caller waits on, however
+ * Distinguishes a slow statement from a connection that will never respond. A frozen server and a broken path send no error.
+ * After a silence it probes the server over a new connection; while that runs the statement, the caller waits on, however
  * long that takes.
  */
 export class LivenessProbe {

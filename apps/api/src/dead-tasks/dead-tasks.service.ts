@@ -1,14 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type DeadTask,
-  type DeadTaskQuery,
-  type DeleteResult,
-  type ItemRefusal,
-  limits,
-  type Page,
-  type RestartRequest,
-  type RestartResult,
-} from '@spool/contracts';
+import { type DeadTask, type DeadTaskQuery, type DeleteResult, type ItemRefusal, limits, type Page, type RestartRequest, type RestartResult } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { deleteDeadTasks } from '../core/delete.js';
@@ -16,7 +7,7 @@ import { lockForRestart, readDeparted, restartDead } from '../core/restart.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { idValue, Cursors, timeValue } from '../http/cursor.js';
+import { Cursors, idValue, timeValue } from '../http/cursor.js';
 import { Redaction } from '../http/redaction.js';
 import { toDeadTaskResponse } from '../http/task-presenter.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
@@ -25,7 +16,7 @@ import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../store/dead-t
 import { readVisibleQueues, threadKeysOf, visibleQueueIds } from '../store/queues.js';
 import { readHolds } from '../store/thread-holds.js';
 import { threadKeyOf } from '../store/threads.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 
 /** Lists, restarts and deletes dead tasks. */
 @Injectable()

@@ -189,7 +189,7 @@ const lineOf = (statusCode: number, elapsedTime: number, slowMs = 2_000): Line |
   return lines[0];
 };
 
-describe('The line of an answer', () => {
+describe('The log line of a response', () => {
   it('is for debugging', () => {
     expect(lineOf(200, 12)).toEqual({
       level: 'debug',
@@ -201,18 +201,18 @@ describe('The line of an answer', () => {
         ms: 12,
         caller: 'key:test',
       },
-      text: 'Answered',
+      text: 'A request ended',
     });
   });
 
   it('is there for everybody where a right was missing', () => {
     const line = lineOf(403, 12);
-    expect([line?.level, line?.text]).toEqual(['info', 'A call whose caller lacks the right was answered']);
+    expect([line?.level, line?.text]).toEqual(['info', 'A caller lacked a permission']);
     expect(line?.fields).toMatchObject({ caller: 'key:test', route: '/v1/queues/:queue/pause', status: 403 });
   });
 
   it('warns of what was slow', () => {
-    expect(lineOf(200, 2_000)).toMatchObject({ level: 'warn', text: 'A slow request was answered' });
+    expect(lineOf(200, 2_000)).toMatchObject({ level: 'warn', text: 'A request was slow' });
     expect(lineOf(403, 2_000)).toMatchObject({ level: 'warn' });
   });
 });

@@ -8,11 +8,10 @@ import type { Metrics } from '../monitoring/metrics.js';
 import type { Shutdown } from '../shutdown.js';
 import { SpoolError, unavailable } from '../spool-error.js';
 import { addressGroupOf, clientAddressOf } from './client-address.js';
-import type { OpenConnections, OpenResponse } from './connections.js';
 import { writeJson } from './json.js';
 import type { Redaction } from './redaction.js';
 import { checkAccept } from './responses.js';
-import { checkHead } from './server.js';
+import { checkHead, type OpenConnections, type OpenResponse } from './server.js';
 import type { UnknownRoutes } from './unknown-routes.js';
 
 declare module 'fastify' {
@@ -343,9 +342,9 @@ const isWaitingRoute = ({ routeOptions: { config }, url }: FastifyRequest): bool
 const forbidden = 403;
 
 const lineOf = (isSlow: boolean, status: number): readonly ['debug' | 'info' | 'warn', string] => {
-  if (isSlow) return ['warn', 'A slow request was answered'];
-  if (status === forbidden) return ['info', 'A call whose caller lacks the right was answered'];
-  return ['debug', 'Answered'];
+  if (isSlow) return ['warn', 'A request was slow'];
+  if (status === forbidden) return ['info', 'A caller lacked a permission'];
+  return ['debug', 'A request ended'];
 };
 
 /** Logs a response: slow ones as a warning, those to callers without the permission as information, others for debugging. */

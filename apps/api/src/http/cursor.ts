@@ -53,7 +53,7 @@ const parseJson = (text: string): unknown => {
 };
 
 /**
- * Encrypts positions in lists with a key that all replicas have, so that a cursor tells its holder nothing, not even
+ * Encrypts positions in lists with a key that all replicas have, so that a cursor reveals nothing to its holder, not even
  * about an item that the list hides. A cursor is valid only for its list and its filters.
  */
 @Injectable()

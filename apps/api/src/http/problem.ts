@@ -108,7 +108,7 @@ export const sendProblem = (request: FastifyRequest, reply: FastifyReply, error:
   } else if (isFailedStatement(known.cause)) {
     request.log.error({ err: known.cause }, 'The database refused a statement');
   } else if (known.code === 'unavailable' && known.cause !== undefined) {
-    request.log.warn({ err: known.cause }, 'Given up: the caller was told to try again');
+    request.log.warn({ err: known.cause }, 'A request was given up with 503');
   }
   if (reply.sent) return;
   const problem = problemOf(known, request.id);

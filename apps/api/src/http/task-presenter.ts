@@ -1,14 +1,4 @@
-import type {
-  DeadLetterRecord,
-  DeadTask,
-  ItemRefusal,
-  LeasedTask,
-  NextStep,
-  ScheduledBy,
-  TaskAttempt,
-  TaskSummary,
-  ThreadHold,
-} from '@spool/contracts';
+import type { DeadLetterRecord, DeadTask, ItemRefusal, LeasedTask, NextStep, ScheduledBy, TaskAttempt, TaskSummary, ThreadHold } from '@spool/contracts';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import type { ClaimedTask } from '../core/claim.js';
 import { SpoolError } from '../spool-error.js';
@@ -17,7 +7,7 @@ import { parseTags } from '../store/task-tags.js';
 import type { TaskRecord, TaskTexts } from '../store/task-views.js';
 import type { HoldRecord } from '../store/thread-holds.js';
 import type { ThreadView } from '../store/thread-views.js';
-import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { isoTime, isoTimeOrNull } from '../time.js';
 import { RawJson, RedactedJson } from './json.js';
 
 /** A property that is left out of the response when its value is null. */

@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Inject, Injectable } from '@nestjs/common';
@@ -7,7 +8,30 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AccessControl } from '../auth/access-control.js';
 import { type Config, CONFIG } from '../config/config.js';
 import { SpoolError } from '../spool-error.js';
-import { sendDocsPage } from './openapi.js';
+
+
+const ownFolder = fileURLToPath(new URL('./docs-page', import.meta.url));
+const swaggerFolder = path.dirname(createRequire(import.meta.url).resolve('swagger-ui-dist/package.json'));
+
+const docsFiles: ReadonlyMap<string, readonly [folder: string, name: string]> = new Map([
+  ['/docs', [ownFolder, 'index.html']],
+  ['/docs/', [ownFolder, 'index.html']],
+  ['/docs/start.js', [ownFolder, 'start.js']],
+  ['/docs/swagger-ui.css', [swaggerFolder, 'swagger-ui.css']],
+  ['/docs/swagger-ui-bundle.js', [swaggerFolder, 'swagger-ui-bundle.js']],
+]);
+
+/**
+ * Sends a page that shows the API's description; false for any other path. The pages are public, also where the
+ * description itself is not.
+ */
+const sendDocsPage = async (urlPath: string, reply: FastifyReply): Promise<boolean> => {
+  const file = docsFiles.get(urlPath);
+  if (file === undefined) return false;
+  const [folder, name] = file;
+  await reply.header('cache-control', 'no-cache').sendFile(name, folder, { cacheControl: false });
+  return true;
+};
 
 const builtConsole = fileURLToPath(new URL('../../../admin/dist', import.meta.url));
 const consolePage = 'index.html';

@@ -4,20 +4,13 @@ import { TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { pruneAudit } from '../store/audit-log.js';
-import { pruneAwaitedEndings } from '../store/awaited-endings.js';
+import { pruneAwaitedOutcomes } from '../store/awaited-outcomes.js';
 import { pruneCommitMarkers } from '../store/commit-markers.js';
 import { deleteDead, findExpiredDead } from '../store/dead-tasks.js';
 import { pruneDedupKeys } from '../store/dedup-keys.js';
 import { pruneGroupHours, pruneGroups } from '../store/error-groups.js';
 import { deleteFailedAttempts } from '../store/failed-attempts.js';
-import {
-  deletedQueuesOfFinished,
-  deleteFinished,
-  findExpiredFinished,
-  finishedState,
-  type FinishedState,
-  lockFinished,
-} from '../store/finished-tasks.js';
+import { deletedQueuesOfFinished, deleteFinished, findExpiredFinished, finishedState, type FinishedState, lockFinished } from '../store/finished-tasks.js';
 import { pruneIdempotencyKeys } from '../store/idempotency-keys.js';
 import { pruneBuckets } from '../store/limit-usage.js';
 import { pruneOperations } from '../store/operations.js';
@@ -136,7 +129,7 @@ const rowsPerTransaction = 1_000;
 @Injectable()
 export class PruneHousekeeping implements Job {
   // The earlier name of the job, as metrics and alert rules have it.
-  readonly name = 'prune-traces';
+  readonly name = 'prune-housekeeping';
   readonly intervalMs = 5_000;
 
   constructor(
@@ -150,7 +143,7 @@ export class PruneHousekeeping implements Job {
     for (const prune of [
       pruneDedupKeys,
       pruneIdempotencyKeys,
-      pruneAwaitedEndings,
+      pruneAwaitedOutcomes,
       pruneBuckets,
       pruneCommitMarkers,
       pruneWorkers,

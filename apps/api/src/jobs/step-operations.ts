@@ -25,11 +25,12 @@ const pageSize = 100;
 const longestPauseMs = 200;
 /** A run ends after this time, so that a stop does not wait for a long operation. The next run continues. */
 const longestRunMs = 1_000;
+const verifyIntervalMs = 1_000;
 
-/** A page of operations, and those of them that have a step to take. */
+/** The operations of a page that have a step to take, and the last id of a full page. */
 const findDue = async (sql: Sql, kind: number, afterId: string) => {
   const page = await findOperations(sql, { attention: kind, afterId, limit: pageSize });
-  return { page, due: await withStepsToTake(sql, page) };
+  return { lastId: page[pageSize - 1]?.id, due: await withStepsToTake(sql, page) };
 };
 
 /** Takes single steps of operations, and counts their results. */
@@ -87,8 +88,10 @@ export class OperationStepper {
  */
 @Injectable()
 export class StepOperations implements Job {
-  readonly name = 'carry-out-operations';
+  readonly name = 'step-operations';
   readonly intervalMs = 200;
+  /** The position and the time of the next page of ended operations. */
+  private verification = { afterId: '0', atMs: 0 };
 
   constructor(
     private readonly database: Database,
@@ -102,6 +105,7 @@ export class StepOperations implements Job {
 
   /** Takes the steps that are due, for a second at most; returns how many were taken. */
   async run(): Promise<number> {
+    if (performance.now() >= this.verification.atMs) await this.verifyPage();
     const deadline = performance.now() + longestRunMs;
     let steps = 0;
     for (;;) {
@@ -111,45 +115,26 @@ export class StepOperations implements Job {
     }
   }
 
+  /** Takes the last step of ended operations: they are verified once all their restarted tasks have ended. */
+  private async verifyPage(): Promise<void> {
+    const { afterId } = this.verification;
+    const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.verify, afterId));
+    this.verification = { afterId: lastId ?? '0', atMs: performance.now() + verifyIntervalMs };
+    for (const { id, action } of due) await this.stepper.stepGently(id, action);
+  }
+
   /** Takes one step of each operation; returns how many advanced. */
   private async stepEach(deadline: number): Promise<number> {
     let taken = 0;
     for (let afterId = '0'; ;) {
-      const { page, due } = await this.database.read((sql) => findDue(sql, attention.work, afterId));
+      const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.work, afterId));
       for (const { id, action } of due) {
         if (performance.now() > deadline) return taken;
         if ((await this.stepper.stepGently(id, action)) !== 'idle') taken += 1;
       }
-      const last = page.at(-1);
-      if (last === undefined || page.length < pageSize) return taken;
-      afterId = last.id;
+      if (lastId === undefined) return taken;
+      afterId = lastId;
     }
   }
 }
 
-/** Marks ended operations as verified once the last of their restarted tasks has ended. */
-@Injectable()
-export class VerifyOperations implements Job {
-  readonly name = 'verify-operations';
-  readonly intervalMs = 1_000;
-  private afterId = '0';
-
-  constructor(
-    private readonly database: Database,
-    private readonly transactions: TaskTransactions,
-  ) {}
-
-  /** Checks the next page of operations; returns how many are newly verified. */
-  async run(): Promise<number> {
-    const { page, due } = await this.database.read((sql) => findDue(sql, attention.verify, this.afterId));
-    this.afterId = page.length < pageSize ? '0' : (page.at(-1)?.id ?? '0');
-    let verified = 0;
-    for (const { id } of due) {
-      const progress = await this.transactions.run({ kind: 'operation' }, (transaction) =>
-        stepOperation(transaction, id, 1),
-      );
-      if (progress !== 'idle') verified += 1;
-    }
-    return verified;
-  }
-}

@@ -1,29 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import type {
-  CompleteResult,
-  DequeueRequest,
-  ExchangeRequest,
-  FailResult,
-  ItemRefusal,
-} from '@spool/contracts';
+import type { CompleteResult, DequeueRequest, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
 import { decideRelease } from '@spool/thread-engine';
 import type { AuditContext } from '../auth/caller.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../core/call-batcher.js';
 import { changeTasks } from '../core/change-tasks.js';
-import {
-  type ClaimedTask,
-  type ClaimRequest,
-  type ClaimResult,
-  claimTasks,
-  QueuePausedMeanwhile,
-} from '../core/claim.js';
+import { type ClaimedTask, type ClaimRequest, type ClaimResult, claimTasks, QueuePausedMeanwhile } from '../core/claim.js';
 import { exchangeTasks } from '../core/exchange.js';
 import { loadLockedTasks, type Outcome } from '../core/locked-tasks.js';
 import { LongPollQueues, Waiter } from '../core/long-poll-queue.js';
 import { RefusedLeases } from '../core/repair.js';
 import type { SettleItem, SettleResult } from '../core/settle.js';
 import { TaskTransactions } from '../core/task-transactions.js';
-import { TypeFilter } from '../core/type-walks.js';
+import { TypeFilter } from '../core/type-search.js';
 import { queueNotFound, SpoolError } from '../spool-error.js';
 import { WorkersSeen } from '../store/workers.js';
 import { completeItems, completeResultOf, failItems, failResultOf } from './settle.service.js';

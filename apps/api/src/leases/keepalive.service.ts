@@ -1,17 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { type ItemRefusal, type KeepaliveItem, type KeepaliveResult, limits } from '@spool/contracts';
+import { type ItemRefusal, type KeepaliveItem, type KeepaliveResult, type LeaseCheck, limits } from '@spool/contracts';
 import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
-import type { AuditContext } from '../auth/caller.js';
+import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
 import { CallBatcher, divideByCall } from '../core/call-batcher.js';
 import { type LeaseHolder, refusalOf, withTokenStates } from '../core/settle.js';
-import { mayBeOneCallersFault, UrgentDatabase } from '../database/database.js';
+import { Database, mayBeOneCallersFault, UrgentDatabase } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
-import { extendLeases, type LeaseExtension, leaseKeyOf, lockLeases } from '../store/leases.js';
+import { extendLeases, type LeaseExtension, leaseKeyOf, lockLeases, readLeasedTasks } from '../store/leases.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { idsOf, readClock } from '../store/sql.js';
 import { locateTasks } from '../store/tasks.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 
 type Result = KeepaliveResult | ItemRefusal;
 
@@ -125,3 +125,38 @@ const extensionOf = (item: KeepaliveItem, { holders, queues, nowMs }: LockedHold
   });
   return { key: holder.lease.key, expiresAtMs, progress: item.progress ?? null };
 };
+
+interface CheckCall extends LeaseCheck {
+  readonly caller: Caller;
+}
+
+/** Finds lost leases between keepalives. It writes and locks nothing, and calls that arrive together share one read. */
+@Injectable()
+export class LeaseCheckService {
+  private readonly batcher = new CallBatcher((calls: readonly CheckCall[]) => this.findAll(calls), {
+    sizeOf: ({ items }) => items.length,
+    batchSize: limits.batchItems,
+    batchesAtOnce: 1,
+    largeBatchesAtOnce: 1,
+    mayRepeat: () => false,
+  });
+
+  constructor(private readonly database: Database) {}
+
+  /** The ids of the tasks whose tokens are not current (R12), or whose queues the caller does not cover. */
+  findLost({ items }: LeaseCheck, caller: Caller): Promise<string[]> {
+    return this.batcher.submit({ items, caller });
+  }
+
+  private async findAll(calls: readonly CheckCall[]): Promise<string[][]> {
+    const tokens = calls.flatMap(({ items }) => items.map(({ leaseToken }) => leaseToken));
+    const leased = await this.database.read((sql) => readLeasedTasks(sql, tokens));
+    return calls.map(({ items, caller }) => {
+      const lost = items.filter(({ id, leaseToken }) => {
+        const task = leased.get(leaseToken);
+        return task?.id !== id || !coversQueue(caller, task.queue);
+      });
+      return idsOf(lost);
+    });
+  }
+}

@@ -1,13 +1,11 @@
 import { Controller } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { AccessControl } from '../auth/access-control.js';
-import { type ResponseOf, type Call, Serves } from '../http/serves.js';
-import { toLeasedTaskResponse, onlyResult } from '../http/task-presenter.js';
-import { DequeueService, ExchangeService, type Claimant } from './dequeue.service.js';
-import { KeepaliveService } from './keepalive.service.js';
-import { LeaseCheckService } from './lease-check.service.js';
-import { SettleService } from './settle.service.js';
-import { TakeBackService } from './take-back.service.js';
+import { type Call, type ResponseOf, Serves } from '../http/serves.js';
+import { onlyResult, toLeasedTaskResponse } from '../http/task-presenter.js';
+import { type Claimant, DequeueService, ExchangeService } from './dequeue.service.js';
+import { KeepaliveService, LeaseCheckService } from './keepalive.service.js';
+import { SettleService, TakeBackService } from './settle.service.js';
 
 /** The calls about tasks that workers hold. */
 @Controller()

@@ -1,18 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type CompleteItem,
-  type CompleteResult,
-  type FailItem,
-  type FailResult,
-  type ItemRefusal,
-  type ReleaseItem,
-  type ReleaseResult,
-} from '@spool/contracts';
+import type { CompleteItem, CompleteResult, FailItem, FailResult, ItemRefusal, ReleaseItem, ReleaseResult, TakeBackBatch, TakeBackResult } from '@spool/contracts';
 import type { AuditContext } from '../auth/caller.js';
 import { CallBatcher, divideByCall, taskBatches } from '../core/call-batcher.js';
 import { settle, type SettleItem, type SettleResult } from '../core/settle.js';
+import { takeBack } from '../core/take-back.js';
 import { TaskTransactions } from '../core/task-transactions.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 
 /** The items of a complete call. */
 export const completeItems = (items: readonly CompleteItem[], audit: AuditContext): SettleItem[] =>
@@ -74,5 +67,34 @@ export class SettleService {
   /** Hands tasks back without counting the attempt (R11); one result an item. */
   async release(items: readonly ReleaseItem[], audit: AuditContext) {
     return (await this.batcher.submit(releaseItems(items, audit))).map(releaseResultOf);
+  }
+}
+
+type Results = readonly (TakeBackResult | ItemRefusal)[];
+
+/** Rolls back the transaction of a dry run, and carries its results. */
+class Previewed extends Error {
+  constructor(readonly results: Results) {
+    super('A preview was rolled back.');
+  }
+}
+
+/** Takes tasks back from workers. */
+@Injectable()
+export class TakeBackService {
+  constructor(private readonly transactions: TaskTransactions) {}
+
+  /** Ends the leases of tasks; one result an item. With `dryRun` it returns the results and changes nothing. */
+  async takeBack({ dryRun, ...request }: TakeBackBatch, audit: AuditContext): Promise<Results> {
+    try {
+      return await this.transactions.run({ kind: 'settle' }, async (transaction) => {
+        const results = await takeBack(transaction, request, audit);
+        if (dryRun) throw new Previewed(results);
+        return results;
+      });
+    } catch (error) {
+      if (error instanceof Previewed) return error.results;
+      throw error;
+    }
   }
 }

@@ -2,12 +2,12 @@ import { Controller, Injectable } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { adviceOn, errorKindOf } from '../database/database-error.js';
 import { Database, UrgentDatabase } from '../database/database.js';
-import { withDeadline } from '../deadline.js';
-import { type ResponseOf, type Call, Serves } from '../http/serves.js';
+import { type Call, type ResponseOf, Serves } from '../http/serves.js';
 import { Shutdown } from '../shutdown.js';
 import { SpoolError } from '../spool-error.js';
 import { readSchema, type Schema } from '../store/schema.js';
-import { requireSuitableServer } from '../store/server-settings.js';
+import { requireSuitableServer } from '../store/server.js';
+import { withDeadline } from '../time.js';
 
 /** Whether the service can work, with the state of each check. */
 export interface ReadinessReport {

@@ -4,15 +4,11 @@ import { type Caller, coversQueue } from '../auth/caller.js';
 import { type Config, CONFIG } from '../config/config.js';
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
-import { withDeadline } from '../deadline.js';
 import { type Call, Serves } from '../http/serves.js';
 import { ProblemsService } from '../problems/problems.service.js';
-import {
-  type InstallationNumbers,
-  type QueueNumbers,
-  readInstallationNumbers,
-} from '../store/installation-numbers.js';
+import { type InstallationNumbers, type QueueNumbers, readInstallationNumbers } from '../store/installation-numbers.js';
 import { type Measured, type QueueStats, type StatsOfQueue, upperBoundsMs } from '../store/queue-stats.js';
+import { withDeadline } from '../time.js';
 import { Metrics } from './metrics.js';
 
 /** One sample of a metric. No label's value contains a quote, a backslash or a line break. */

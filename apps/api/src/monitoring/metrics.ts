@@ -51,7 +51,7 @@ export class Metrics implements DatabaseObserver {
   });
   private readonly givenUp = this.counter({
     name: 'spool_transactions_given_up_total',
-    help: 'Transactions and reads whose caller was told to try again later, by what the database said.',
+    help: 'Transactions and reads that were given up, by kind of error.',
     labels: ['trouble'],
   });
 

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { CreatedOperator, NewOperator, Operator, OperatorPatch, Page, Role } from '@spool/contracts';
 import { type AuditContext, type Caller, requireEveryQueue } from '../auth/caller.js';
-import { FirstCredentialsFile } from '../auth/first-credentials.js';
 import { generatePassword, hashPassword, weaknessOf } from '../auth/credentials.js';
+import { FirstCredentialsFile } from '../auth/first-credentials.js';
 import { errorKindOf } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -10,19 +10,10 @@ import { Cursors, textValue } from '../http/cursor.js';
 import { writeOnce } from '../http/idempotency.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import {
-  deleteOperator,
-  findOperatorById,
-  insertOperator,
-  listOperators,
-  lockOperators,
-  type OperatorRecord,
-  storePassword,
-  storeRights,
-} from '../store/operators.js';
+import { deleteOperator, findOperatorById, insertOperator, listOperators, lockOperators, type OperatorRecord, storePassword, storeRights } from '../store/operators.js';
 import { deleteViews, readOwnViews } from '../store/saved-views.js';
 import { deleteSessionsOf } from '../store/sessions.js';
-import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { isoTime, isoTimeOrNull } from '../time.js';
 
 const nameValue = textValue(/^[^]+$/);
 

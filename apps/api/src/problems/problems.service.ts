@@ -6,7 +6,7 @@ import { Database } from '../database/database.js';
 import { queueNotFound } from '../spool-error.js';
 import { type ProblemFacts, readProblemFacts, readRunP95 } from '../store/problem-facts.js';
 import { findQueue, listQueues } from '../store/queues.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 import { findProblems, leaseBoundsOf } from './problem-checks.js';
 
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */

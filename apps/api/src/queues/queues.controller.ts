@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { routes } from '@spool/contracts';
-import { entityTagOf, readPrecondition } from '../http/preconditions.js';
+import { entityTagOf, readPrecondition } from '../http/responses.js';
 import { type Call, Serves } from '../http/serves.js';
 import { QueuesService } from './queues.service.js';
 

@@ -10,16 +10,10 @@ import { Cursors, timeValue } from '../http/cursor.js';
 import { runOnce } from '../http/idempotency.js';
 import { queueNotFound, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import {
-  latestMs,
-  listRuns,
-  readRunsAt,
-  type ScheduleRecord,
-  type ScheduleRunRecord,
-} from '../store/schedules.js';
+import { latestMs, listRuns, readRunsAt, type ScheduleRecord, type ScheduleRunRecord } from '../store/schedules.js';
 import { readClock } from '../store/sql.js';
 import { readTaskStates } from '../store/task-views.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 import { findVisible, lockVisible } from './schedules.service.js';
 
 const purpose = { kind: 'schedule' } as const;

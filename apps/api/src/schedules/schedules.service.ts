@@ -1,54 +1,23 @@
 import { Injectable } from '@nestjs/common';
-import {
-  limits,
-  type Page,
-  type PreviewRequest,
-  type Schedule,
-  scheduleConfiguration,
-  type ScheduleConfiguration,
-  type SchedulePatch,
-  type ScheduleQuery,
-} from '@spool/contracts';
+import { limits, type Page, type PreviewRequest, type Schedule, scheduleConfiguration, type ScheduleConfiguration, type SchedulePatch, type ScheduleQuery } from '@spool/contracts';
 import { scheduledThreadId } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { recurrenceOf, tickOf } from '../core/schedule-runs.js';
 import { issuesOfSpecs, nextTimeOf } from '../core/schedule-times.js';
-import { TransactionConflict, errorKindOf } from '../database/database-error.js';
+import { errorKindOf, TransactionConflict } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue } from '../http/cursor.js';
 import { RedactedJson } from '../http/json.js';
-import { checkPrecondition, type Precondition } from '../http/preconditions.js';
 import { Redaction } from '../http/redaction.js';
+import { checkPrecondition, type Precondition } from '../http/responses.js';
 import { validate } from '../http/serves.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import {
-  lockQueueShared,
-  type QueueRecord,
-  readQueues,
-  threadScopeOf,
-  visibleQueueIds,
-} from '../store/queues.js';
-import {
-  createSchedule,
-  findSchedule,
-  listSchedules,
-  lockSchedule,
-  readLatestRuns,
-  readSchedulePayloads,
-  removeSchedule,
-  type SchedulePause,
-  type ScheduleRecord,
-  type ScheduleRunRecord,
-  type ScheduleSettings,
-  type ScheduleTick,
-  storeSchedulePaused,
-  storeSettings,
-  type StoredScheduleConfiguration,
-} from '../store/schedules.js';
+import { lockQueueShared, type QueueRecord, readQueues, threadScopeOf, visibleQueueIds } from '../store/queues.js';
+import { createSchedule, findSchedule, listSchedules, lockSchedule, readLatestRuns, readSchedulePayloads, removeSchedule, type SchedulePause, type ScheduleRecord, type ScheduleRunRecord, type ScheduleSettings, type ScheduleTick, type StoredScheduleConfiguration, storeSchedulePaused, storeSettings } from '../store/schedules.js';
 import { readClock } from '../store/sql.js';
-import { isoTime, isoTimeOrNull } from '../time-text.js';
+import { isoTime, isoTimeOrNull } from '../time.js';
 
 const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
 const latestRuns = 5;

@@ -1,35 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { Credentials, OwnSession, Page, PasswordChange, Session } from '@spool/contracts';
-import { hashPassword, hashSecret, passwordMatches, weaknessOf } from '../auth/credentials.js';
 import { type AuditContext, operatorCaller, permissionsOfRole, unverifiedCaller } from '../auth/caller.js';
+import { hashPassword, hashSecret, passwordMatches, weaknessOf } from '../auth/credentials.js';
 import { FirstCredentialsFile } from '../auth/first-credentials.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { hexValue, Cursors, timeValue } from '../http/cursor.js';
+import { Cursors, hexValue, timeValue } from '../http/cursor.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import {
-  findOperator,
-  lockUnchanged,
-  noteSignedIn,
-  type OperatorRecord,
-  storePassword,
-} from '../store/operators.js';
-import {
-  deleteExpiredSessions,
-  deleteSession,
-  deleteSessionById,
-  deleteSessionsOf,
-  findSession,
-  insertSession,
-  listSessions,
-  type OwnSessionRecord,
-  replaceToken,
-  sessionIdOf,
-  type SessionRecord,
-} from '../store/sessions.js';
-import { isoTime } from '../time-text.js';
+import { findOperator, lockUnchanged, noteSignedIn, type OperatorRecord, storePassword } from '../store/operators.js';
+import { deleteExpiredSessions, deleteSession, deleteSessionById, deleteSessionsOf, findSession, insertSession, listSessions, type OwnSessionRecord, replaceToken, sessionIdOf, type SessionRecord } from '../store/sessions.js';
+import { isoTime } from '../time.js';
 import { SignInThrottle } from './sign-in-throttle.js';
 
 /** The client of a request to sign in. */

@@ -2,7 +2,7 @@ import { type AuditAction, type AuditActor, type AuditTarget, limits } from '@sp
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { AuditContext } from '../auth/caller.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime } from '../time-text.js';
+import { sqlTime } from '../time.js';
 import { BytesTextColumn, EntityRows, JsonColumn, TimeColumn } from './columns.js';
 import { bytesOrNull, type Condition, valuesOf, whereOf } from './sql.js';
 

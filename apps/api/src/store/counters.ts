@@ -121,7 +121,7 @@ export interface CounterDrift {
 }
 
 /** Above this number the dead and completed tasks of a queue are not recounted. */
-const recountedEndings = 10_000;
+const mostRecounted = 10_000;
 /** A shard that no transaction counts in: its row is the lock under which counters are corrected. */
 const correctionShard = counterShards;
 
@@ -138,9 +138,9 @@ const selectDrift = `
     (SELECT COUNT(*) FROM tasks t FORCE INDEX (tasks_ready) WHERE t.queue_id = q.id) AS live,
     (SELECT COUNT(*) FROM tasks t FORCE INDEX (tasks_ready) WHERE t.queue_id = q.id AND t.ready_at IS NULL) AS not_ready,
     COALESCE(h.held, 0) AS held, COALESCE(h.held_not_ready, 0) AS held_not_ready,
-    CASE WHEN COALESCE(c.dead, 0) > ${recountedEndings} THEN NULL
+    CASE WHEN COALESCE(c.dead, 0) > ${mostRecounted} THEN NULL
       ELSE (SELECT COUNT(*) FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue) WHERE d.queue_id = q.id) END AS dead,
-    CASE WHEN COALESCE(c.completed, 0) > ${recountedEndings} THEN NULL
+    CASE WHEN COALESCE(c.completed, 0) > ${mostRecounted} THEN NULL
       ELSE (SELECT COUNT(*) FROM finished_tasks f FORCE INDEX (finished_tasks_by_end)
         WHERE f.queue_id = q.id AND f.state = 1) END AS completed
   FROM queues q

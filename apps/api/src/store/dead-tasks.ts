@@ -1,5 +1,5 @@
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime } from '../time-text.js';
+import { sqlTime } from '../time.js';
 import { noteDeaths, noteRemovals } from './error-groups.js';
 import { idList, idsOf, idTable, rowLists, rowTable, textOrNull } from './sql.js';
 import type { TaggedTask } from './task-tags.js';

@@ -1,10 +1,10 @@
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime, sqlTimeOrNull } from '../time-text.js';
+import { sqlTime, sqlTimeOrNull } from '../time.js';
 import { noteReturns } from './error-groups.js';
 import { leaseKeyOfTask } from './leases.js';
-import { deferRows, idList, idsOf, idTable, idValues, rowLists, rowTable } from './sql.js';
+import { deferRows, idList, idsOf, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
 import type { TaggedTask } from './task-tags.js';
-import { carriedFrom, carriedInto } from './tasks.js';
+import { carriedColumns, carriedFrom, carriedInto } from './tasks.js';
 
 /** How a task ended: by completion, out of the DLQ, or by cancellation. The number is stored. */
 export const finishedState = { COMPLETED: 1, RESTARTED: 2, FORWARDED: 3, CANCELLED: 4 } as const;
@@ -18,7 +18,7 @@ export const finishedStateOf = (stored: number): FinishedState => {
 };
 
 /** The end of a live task that completed, or was forwarded when it died. */
-export interface TaskEnding {
+export interface FinishedInsert {
   readonly id: string;
   readonly state: 'COMPLETED' | 'FORWARDED';
   readonly endedAtMs: number;
@@ -32,7 +32,7 @@ export interface TaskEnding {
   readonly errorMessage: string | null;
 }
 
-const endingColumns = {
+const finishedColumns = {
   id: 'BIGINT',
   state: 'INT',
   ended: 'DATETIME(3)',
@@ -50,7 +50,7 @@ const copyLiveToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns})
   SELECT t.id, ${carriedFrom('t')}, j.state, j.ended, j.result, j.worker, j.started, j.token, j.successor,
     j.error_type, j.error_message
-  FROM ${rowTable(endingColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+  FROM ${rowTable(finishedColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 /** A task that completed without a result: its lease has all that is kept. */
 const copyCompletedToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, worker_id, started_at, settled_token)
@@ -119,18 +119,18 @@ export const insertCompletedWithoutResult = (sql: Sql, ids: readonly string[], n
 };
 
 /** Inserts tasks that completed or were forwarded; the payload never leaves the database. */
-export const insertFinished = async (sql: Sql, endings: readonly TaskEnding[]): Promise<void> => {
-  const rows = endings.map((ending) => ({
-    id: ending.id,
-    state: finishedState[ending.state],
-    ended: sqlTime(ending.endedAtMs),
-    result: ending.result,
-    worker: ending.workerId,
-    started: sqlTimeOrNull(ending.startedAtMs),
-    token: ending.token,
-    successor: ending.successorId,
-    error_type: ending.errorType,
-    error_message: ending.errorMessage,
+export const insertFinished = async (sql: Sql, tasks: readonly FinishedInsert[]): Promise<void> => {
+  const rows = tasks.map((task) => ({
+    id: task.id,
+    state: finishedState[task.state],
+    ended: sqlTime(task.endedAtMs),
+    result: task.result,
+    worker: task.workerId,
+    started: sqlTimeOrNull(task.startedAtMs),
+    token: task.token,
+    successor: task.successorId,
+    error_type: task.errorType,
+    error_message: task.errorMessage,
   }));
   await deferRows(sql, copyLiveToFinished, rows);
 };
@@ -190,3 +190,58 @@ const selectDeletedQueues = `
 /** The deleted queues that still have finished tasks. */
 export const deletedQueuesOfFinished = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectDeletedQueues)).map((row) => row.queue_id);
+
+/** A cancelled task as its restoration needs it. */
+export interface CancelledTask {
+  readonly id: string;
+  readonly queueId: number;
+  readonly threadId: string | null;
+  /** Whether it was in front of its thread whatever its time (R23, R24). */
+  readonly wasPinned: boolean;
+}
+
+/** Whether a live task `t` is the pinned member of its thread. */
+export const isPinnedTask = `(
+  SELECT h.pinned AND h.front_task_id = t.id FROM threads h FORCE INDEX (PRIMARY) WHERE h.thread_key = t.thread_key) IS TRUE`;
+const copyLiveToCancelled = `
+  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, pinned)
+  SELECT t.id, ${carriedFrom('t')}, ${finishedState.CANCELLED}, ?, ${isPinnedTask}
+  FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+const joinCancelled = `
+  STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id WHERE f.state = ${finishedState.CANCELLED}`;
+const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned FROM ${idTable} j ${joinCancelled}`;
+const restoredColumns = carriedColumns.map((name) => (name === 'thread_key' ? 'UNHEX(j.hex)' : `f.${name}`));
+const copyCancelledToLive = `
+  INSERT INTO tasks (id, ${carriedInto}, ready_priority)
+  SELECT f.id, ${restoredColumns.join(', ')}, f.priority
+  FROM ${rowTable({ id: 'BIGINT', hex: 'CHAR(32) CHARACTER SET ascii' })} j ${joinCancelled}
+  ON DUPLICATE KEY UPDATE tasks.id = tasks.id`;
+
+/** Keeps live tasks as CANCELLED; the payload never leaves the database. */
+export const insertCancelled = (sql: Sql, ids: readonly string[], nowMs: number): void => {
+  if (ids.length > 0) sql.defer(copyLiveToCancelled, [new Date(nowMs), idList(ids)]);
+};
+
+/** Reads cancelled tasks in the order of their ids, without a lock. */
+export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<CancelledTask[]> => {
+  const rows = await sql.rows<{ id: string; queue_id: number; thread_id: Buffer | null; pinned: number }>(
+    selectCancelled,
+    [idList(ids)],
+  );
+  return rows.map((row) => ({
+    id: row.id,
+    queueId: row.queue_id,
+    threadId: textOrNull(row.thread_id),
+    wasPinned: row.pinned === 1,
+  }));
+};
+
+/** Inserts cancelled tasks as waiting members of these threads. A task that is live already stays as it is. */
+export const insertRestored = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly threadKey: string | null }[],
+): void => {
+  sql.defer(copyCancelledToLive, [
+    JSON.stringify(tasks.map(({ id, threadKey }) => ({ id, hex: threadKey }))),
+  ]);
+};

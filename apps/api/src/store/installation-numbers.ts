@@ -9,7 +9,7 @@ import { fromFirstReady, readOldestReady } from './ready-index.js';
 import { countLateSchedules } from './schedules.js';
 import { readClock, selectEach } from './sql.js';
 import { countHolds, type HoldCounts, noHolds } from './thread-holds.js';
-import { readUnhandledTypes } from './unhandled-types.js';
+import { readUnhandledTypes } from './workers.js';
 
 /** The number of a queue's tasks in each phase, as metrics name them. */
 export interface PhaseCounts {

@@ -1,14 +1,7 @@
-import {
-  actionTraits,
-  type OperationAction,
-  type OperationFilter,
-  type OperationParameters,
-  type OperationPreview,
-} from '@spool/contracts';
+import { actionTraits, type OperationAction, type OperationFilter, type OperationParameters, type OperationPreview } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { isPinnedTask } from './cancelled-tasks.js';
 import { deadTaskSearch } from './dead-task-search.js';
-import { finishedState } from './finished-tasks.js';
+import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
 import { liveConditions, sharedConditions } from './task-search.js';

@@ -4,7 +4,7 @@ import { type DatabaseServer, openConnection } from '../database/data-source.js'
 import { errorKindOf, errorNumberOf } from '../database/database-error.js';
 import { migrations } from '../database/migrations/index.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { requireSuitableServer } from './server-settings.js';
+import { requireSuitableServer } from './server.js';
 
 /** The schema of the database, compared with this version. */
 export interface Schema {

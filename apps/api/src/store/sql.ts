@@ -56,25 +56,17 @@ export const rowTable = (columns: Readonly<Record<string, DerivedColumn>>): stri
 /** Escaping may double a list, and servers accept 16 MiB by default. A list of this size blocks the event loop briefly. */
 const listBytes = 1024 * 1024;
 
+const jsonTextsOf = function* (rows: readonly object[]): Generator<string> {
+  for (const row of rows) yield JSON.stringify(row);
+};
+
 /**
  * Rows in order, as parameters of {@link rowTable}: as many lists as keep each statement small enough for the servers.
- * Each list is written when it is asked for.
+ * Each list is written when it is taken.
  */
 export const rowLists = function* (rows: readonly object[]): Generator<string> {
-  let texts: string[] = [];
-  let bytes = 0;
-  for (const row of rows) {
-    const text = JSON.stringify(row);
-    const length = Buffer.byteLength(text) + 1;
-    if (texts.length > 0 && bytes + length > listBytes) {
-      yield `[${texts.join(',')}]`;
-      texts = [];
-      bytes = 0;
-    }
-    texts.push(text);
-    bytes += length;
-  }
-  if (texts.length > 0) yield `[${texts.join(',')}]`;
+  for (const texts of batchesWithin(jsonTextsOf(rows), listBytes, (text) => Buffer.byteLength(text) + 1))
+    yield `[${texts.join(',')}]`;
 };
 
 /**
@@ -141,7 +133,7 @@ export const selectEach = async <Row>(
   select: string,
   parameters: readonly (readonly unknown[])[],
 ): Promise<Row[]> => {
-  const statements = batchesWithin(parameters, selectsAtOnce, () => 1, selectsAtOnce).map((batch) =>
+  const statements = Array.from(batchesWithin(parameters, selectsAtOnce, () => 1), (batch) =>
     sql.rows<Row>(batch.map(() => select).join(' UNION ALL '), batch.flat()),
   );
   return (await Promise.all(statements)).flat();

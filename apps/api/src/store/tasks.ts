@@ -3,21 +3,8 @@ import { compareTaskIds } from '@spool/thread-engine';
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { sqlTime, sqlTimeOrNull } from '../time-text.js';
-import {
-  deferRows,
-  deletionById,
-  hexOrNull,
-  idList,
-  idTable,
-  idValues,
-  indexBy,
-  insertGenerating,
-  insertGeneratingAtEnd,
-  msOrNull,
-  rowTable,
-  textOrNull,
-} from './sql.js';
+import { sqlTime, sqlTimeOrNull } from '../time.js';
+import { deferRows, deletionById, hexOrNull, idList, idTable, idValues, indexBy, insertGenerating, insertGeneratingAtEnd, msOrNull, rowTable, textOrNull } from './sql.js';
 import { insertTags } from './task-tags.js';
 
 /** The columns that a task carries unchanged from table to table. */
@@ -294,13 +281,13 @@ const bytesOf = ({ payloadBytes, deadLetter, tags }: TaskInsert): number =>
 
 /** The ids of inserted tasks, in order. */
 export interface InsertedIds {
-  /** Null while only the database knows them: they come with the commit. */
+  /** Null where they come with the commit. */
   readonly known: readonly string[] | null;
   /** Resolves to the ids, at the latest once the transaction has ended. */
   readonly all: () => Promise<readonly string[]>;
 }
 
-/** Ids that the service knows already. */
+/** Ids that have been read already. */
 export const knownIds = (ids: readonly string[]): InsertedIds => ({
   known: ids,
   all: () => Promise.resolve(ids),

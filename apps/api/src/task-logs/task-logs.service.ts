@@ -12,7 +12,7 @@ import { taskNotFound } from '../spool-error.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { readTaskLog, storeTaskLog } from '../store/task-logs.js';
 import { readTask } from '../store/task-views.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 
 /** A log with further lines, without the oldest ones that exceed its limits. */
 const withLines = (log: TaskLog, added: readonly LogLine[]): TaskLog => {

@@ -12,22 +12,15 @@ import { RawJson } from '../http/json.js';
 import { toTaskResponse } from '../http/task-presenter.js';
 import { queueNotFound } from '../spool-error.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
-import { markAwaited, mayLoseEndings } from '../store/awaited-endings.js';
+import { markAwaited, mayLoseOutcomes } from '../store/awaited-outcomes.js';
 import { markChanged } from '../store/changes.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
-import { storedTags } from '../store/task-tags.js';
 import { idsOf } from '../store/sql.js';
+import { storedTags } from '../store/task-tags.js';
 import { readWholeTask } from '../store/task-views.js';
 import { insertTaskRows, insertTaskRowsAtEnd, knownIds, type TaskInsert } from '../store/tasks.js';
-import { isoTime } from '../time-text.js';
-import {
-  type AcceptedTask,
-  applyDedupKeys,
-  isReplacing,
-  openWindows,
-  threadOf,
-  withLastReplacements,
-} from './deduplication.js';
+import { isoTime } from '../time.js';
+import { type AcceptedTask, applyDedupKeys, isReplacing, openWindows, threadOf, withLastReplacements } from './deduplication.js';
 
 interface EnqueueCall {
   readonly tasks: readonly NewTask[];
@@ -120,9 +113,9 @@ const enqueueAtOnce = async (
   queueName: string,
   calls: readonly EnqueueCall[],
 ): Promise<() => Promise<EnqueuedTask[][]>> => {
-  const { sql, remembered } = transaction;
+  const { sql, cache } = transaction;
   const locking = lockQueue(transaction, queueName, calls);
-  const seen = remembered.queueNamed(queueName) ?? (await locking);
+  const seen = cache.queueNamed(queueName) ?? (await locking);
   const tasks = calls.flatMap((call) => call.tasks);
   const inserts = tasks.map((task) => toThreadInsert(task, seen));
   const inserting = insertTasks(transaction, inserts, async (placed) => {
@@ -149,16 +142,16 @@ const enqueueAtOnce = async (
 
 /** Locks a queue against deletion, and checks that callers may use its threads. Throws `queue_not_found`, `forbidden`. */
 const lockQueue = async (
-  { sql, remembered }: TaskTransaction,
+  { sql, cache }: TaskTransaction,
   queueName: string,
   calls: readonly EnqueueCall[],
 ): Promise<QueueRecord> => {
   const queue = await lockQueueShared(sql, queueName);
   if (queue === null) {
-    remembered.forgetQueue(queueName);
+    cache.forgetQueue(queueName);
     throw queueNotFound(queueName);
   }
-  remembered.noteQueue(queue);
+  cache.noteQueue(queue);
   for (const call of calls) requireThreads(call, queue);
   return queue;
 };
@@ -188,7 +181,7 @@ const enqueueStepwise = async (
     ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placements, index) })),
   ];
   openWindows(sql, queue, stored);
-  if (mayLoseEndings(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
+  if (mayLoseOutcomes(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
   if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
 
   const idOf = (source: AcceptedTask): string =>

@@ -9,7 +9,7 @@ import type { Call } from '../http/serves.js';
 import { toAttemptResponses, toTaskResponse } from '../http/task-presenter.js';
 import { Shutdown } from '../shutdown.js';
 import { SpoolError } from '../spool-error.js';
-import { markAwaited, mayLoseEndings, readAwaitedEnding } from '../store/awaited-endings.js';
+import { markAwaited, mayLoseOutcomes, readAwaitedOutcome } from '../store/awaited-outcomes.js';
 import { readVisibleQueues } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
 import { locateTasks } from '../store/tasks.js';
@@ -120,7 +120,7 @@ export class TaskWaitService {
       return (await readVisibleQueues(sql, queueIds, caller)).values();
     });
     if (queue === undefined) return false;
-    if (mayLoseEndings(queue)) await this.database.write(async (sql) => markAwaited(sql, [id]));
+    if (mayLoseOutcomes(queue)) await this.database.write(async (sql) => markAwaited(sql, [id]));
     return true;
   }
 
@@ -129,7 +129,7 @@ export class TaskWaitService {
       return await this.tasks.get(id, caller);
     } catch (error) {
       if (!(error instanceof SpoolError) || error.code !== 'task_not_found') throw error;
-      const ended = await this.database.read((sql) => readAwaitedEnding(sql, id));
+      const ended = await this.database.read((sql) => readAwaitedOutcome(sql, id));
       if (ended === null || !coversQueue(caller, ended.task.queue)) throw error;
       return { ...toTaskResponse(ended.task, ended.texts), history: toAttemptResponses(ended.task, []) };
     }

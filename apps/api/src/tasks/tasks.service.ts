@@ -1,18 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type {
-  Cause,
-  DeleteResult,
-  Explanation,
-  ItemRefusal,
-  NextStep,
-  Page,
-  RescheduleRequest,
-  Task,
-  TaskDetail,
-  TaskQuery,
-  TaskState,
-  TaskSummary,
-} from '@spool/contracts';
+import type { Cause, DeleteResult, Explanation, ItemRefusal, NextStep, Page, RescheduleRequest, Task, TaskDetail, TaskQuery, TaskState, TaskSummary } from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { Allowances } from '../core/allowances.js';
 import { changeTasks, promotedFor, queueOf } from '../core/change-tasks.js';
@@ -22,14 +9,8 @@ import { changePriorities } from '../core/priorities.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { idValue, Cursors } from '../http/cursor.js';
-import {
-  toAttemptResponses,
-  toHoldResponse,
-  toNextStepResponse,
-  toTaskResponse,
-  toTaskSummaryResponse,
-} from '../http/task-presenter.js';
+import { Cursors, idValue } from '../http/cursor.js';
+import { toAttemptResponses, toHoldResponse, toNextStepResponse, toTaskResponse, toTaskSummaryResponse } from '../http/task-presenter.js';
 import { readTraceparent } from '../monitoring/tracing.js';
 import { SpoolError, taskNotFound } from '../spool-error.js';
 import { recordAudit, recordAuditOfTasks } from '../store/audit-log.js';
@@ -40,9 +21,8 @@ import { searchTasks } from '../store/task-search.js';
 import { readTask, readWholeTask, type TaskRecord } from '../store/task-views.js';
 import { readThread, type ThreadView } from '../store/thread-views.js';
 import { threadKeyOf } from '../store/threads.js';
-import { readTypesAskedFor } from '../store/unhandled-types.js';
-import { WorkersSeen } from '../store/workers.js';
-import { isoTime } from '../time-text.js';
+import { readRequestedTypes, WorkersSeen } from '../store/workers.js';
+import { isoTime } from '../time.js';
 
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()
@@ -176,9 +156,9 @@ const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
   if (current.phase === 'backoff') causes.push({ code: 'backoff', taskId, until });
   if (current.phase === 'scheduled') causes.push({ code: 'not_due', taskId, until });
   if (current.phase === 'ready') causes.push(...(await causesOfLimits(sql, current)));
-  const askedFor = await readTypesAskedFor(sql, current.queueId);
-  if (askedFor === 'none') causes.push({ code: 'no_worker_seen', queue: current.queue });
-  else if (askedFor !== 'all' && !askedFor.has(current.type))
+  const requested = await readRequestedTypes(sql, current.queueId);
+  if (requested === 'none') causes.push({ code: 'no_worker_seen', queue: current.queue });
+  else if (requested !== 'all' && !requested.has(current.type))
     causes.push({ code: 'no_worker_for_type', taskId, queue: current.queue });
   return causes;
 };

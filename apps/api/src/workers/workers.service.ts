@@ -5,7 +5,7 @@ import { Database } from '../database/database.js';
 import { Cursors, textValue } from '../http/cursor.js';
 import { findVisibleQueue, listQueues } from '../store/queues.js';
 import { readWorkersSeen, WorkersSeen } from '../store/workers.js';
-import { isoTime } from '../time-text.js';
+import { isoTime } from '../time.js';
 
 const workerIdValue = textValue(/^[^]{0,400}$/);
 

@@ -1,14 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import {
-  dequeueRequest,
-  exchangeRequest,
-  newTask,
-  type NewTaskInput,
-  operationRequest,
-  queueConfiguration,
-  restartRequest,
-  scheduleConfiguration,
-} from '@spool/contracts';
+import { dequeueRequest, exchangeRequest, newTask, type NewTaskInput, operationRequest, queueConfiguration, restartRequest, scheduleConfiguration } from '@spool/contracts';
 import { pino } from 'pino';
 import { z } from 'zod';
 import { changeTasks, failedOutcome } from '../../src/core/change-tasks.js';
@@ -34,8 +25,7 @@ import { KeepaliveService } from '../../src/leases/keepalive.service.js';
 import { SettleService } from '../../src/leases/settle.service.js';
 import { Metrics } from '../../src/monitoring/metrics.js';
 import { OperationsService } from '../../src/operations/operations.service.js';
-import { QueueCountsService } from '../../src/queues/queue-counts.service.js';
-import { QueuesService } from '../../src/queues/queues.service.js';
+import { QueueCountsService, QueuesService } from '../../src/queues/queues.service.js';
 import { ScheduleRunsService } from '../../src/schedules/schedule-runs.service.js';
 import { SchedulesService } from '../../src/schedules/schedules.service.js';
 import { Shutdown } from '../../src/shutdown.js';

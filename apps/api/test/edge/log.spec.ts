@@ -106,7 +106,7 @@ describe('The log at level trace', () => {
       status: 201,
       requestId: expect.any(String),
       caller: expect.stringMatching(/^key:/),
-      msg: 'A slow request was answered',
+      msg: 'A request was slow',
     });
   });
 });

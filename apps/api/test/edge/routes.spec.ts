@@ -6,8 +6,8 @@ import { permission, type Permission, type Problem, type Role, type Route, route
 import type { Call } from '@spool/test-bed/caller.js';
 import { AccessControl, LastKnownCallers } from '../../src/auth/access-control.js';
 import { LoadShedder, RateLimits, useHooks } from '../../src/http/admission.js';
-import { OpenConnections } from '../../src/http/connections.js';
 import { Redaction } from '../../src/http/redaction.js';
+import { OpenConnections } from '../../src/http/server.js';
 import { UnknownRoutes } from '../../src/http/unknown-routes.js';
 import { callerForQueues, callerWithCookie, signIn, signInAdmin, signInNew } from '../support/callers.js';
 import { addressOf, catalogue, type CatalogueEntry, encoded, sampleAddress } from '../support/route-calls.js';

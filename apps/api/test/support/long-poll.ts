@@ -1,5 +1,5 @@
 import { LongPollQueues } from '../../src/core/long-poll-queue.js';
-import { TypeFilter } from '../../src/core/type-walks.js';
+import { TypeFilter } from '../../src/core/type-search.js';
 import { until } from './eventually.js';
 import type { TestSibling } from './spool.js';
 

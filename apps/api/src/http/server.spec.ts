@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { connect, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { SpoolError } from '../spool-error.js';
-import { OpenConnections, type OpenResponse } from './connections.js';
+import { OpenConnections, type OpenResponse } from './server.js';
 
 interface Arrived {
   readonly open: OpenResponse | SpoolError;

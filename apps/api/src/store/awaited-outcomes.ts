@@ -6,19 +6,19 @@ import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.j
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
 const markById = 'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.awaited = 1 WHERE t.id IN (?)';
-const copyLiveToEndings = `
+const copyLiveToOutcomes = `
   INSERT INTO awaited_endings (id, expires_at, record, payload, result)
   SELECT t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record, t.payload, j.result
   FROM ${rowTable({ id: 'BIGINT', record: json, result: json })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
-const selectEnding = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
+const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
 const selectExpired = `
   SELECT id FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
-const deleteEndings = deletionById('awaited_endings');
+const deleteOutcomes = deletionById('awaited_endings');
 
 /** Whether an ended task of a queue may be gone before a waiting read finds it. */
-export const mayLoseEndings = ({ configuration: { retention, deadLetter } }: QueueRecord): boolean =>
+export const mayLoseOutcomes = ({ configuration: { retention, deadLetter } }: QueueRecord): boolean =>
   deadLetter.mode === 'discard' || Math.min(retention.completedMs, retention.deadMs) < limits.awaitedEndingMs;
 
 /** Marks live tasks as awaited: the transaction that ends one keeps its outcome. */
@@ -27,39 +27,39 @@ export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
 };
 
 /** The end of an awaited task. */
-export type AwaitedEnding = Pick<TaskRecord, 'id' | 'state' | 'error' | 'endedAtMs'> &
+export type AwaitedOutcome = Pick<TaskRecord, 'id' | 'state' | 'error' | 'endedAtMs'> &
   Pick<TaskTexts, 'result'>;
 
 /** Copies locked tasks that are about to leave the live table, with their outcomes. */
-export const insertAwaitedEndings = async (sql: Sql, endings: readonly AwaitedEnding[]): Promise<void> => {
-  const live = new Map((await selectLiveTasks(sql, idsOf(endings))).map((task) => [task.id, task]));
-  const rows = endings.map(({ result, ...ending }) => {
-    const task = live.get(ending.id);
-    if (task === undefined) throw new Error(`Task ${ending.id} ends but is not live.`);
-    const completion = ending.state === 'COMPLETED' ? task.lease : null;
-    const record: TaskRecord = { ...task, ...ending, phase: null, lease: null, completion };
+export const insertAwaitedOutcomes = async (sql: Sql, outcomes: readonly AwaitedOutcome[]): Promise<void> => {
+  const live = new Map((await selectLiveTasks(sql, idsOf(outcomes))).map((task) => [task.id, task]));
+  const rows = outcomes.map(({ result, ...outcome }) => {
+    const task = live.get(outcome.id);
+    if (task === undefined) throw new Error(`Task ${outcome.id} ends but is not live.`);
+    const completion = outcome.state === 'COMPLETED' ? task.lease : null;
+    const record: TaskRecord = { ...task, ...outcome, phase: null, lease: null, completion };
     return { id: task.id, record: JSON.stringify(record), result };
   });
-  await deferRows(sql, copyLiveToEndings, rows);
+  await deferRows(sql, copyLiveToOutcomes, rows);
 };
 
 /** An awaited task as it ended; null where no copy is kept. */
-export const readAwaitedEnding = async (
+export const readAwaitedOutcome = async (
   sql: Sql,
   id: string,
 ): Promise<{ readonly task: TaskRecord; readonly texts: TaskTexts } | null> => {
-  const [row] = await sql.rows<TaskTexts & { record: string }>(selectEnding, [id]);
+  const [row] = await sql.rows<TaskTexts & { record: string }>(selectOutcome, [id]);
   return row === undefined ? null : { task: JSON.parse(row.record) as TaskRecord, texts: row };
 };
 
 /** Deletes the copies of tasks that are live again. */
-export const deleteAwaitedEndings = (sql: Sql, ids: readonly string[]): void => {
-  if (ids.length > 0) sql.defer(...deleteEndings(ids));
+export const deleteAwaitedOutcomes = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(...deleteOutcomes(ids));
 };
 
 /** Deletes up to `limit` expired copies; returns how many. */
-export const pruneAwaitedEndings = async (sql: Sql, limit: number): Promise<number> => {
+export const pruneAwaitedOutcomes = async (sql: Sql, limit: number): Promise<number> => {
   const ids = idsOf(await sql.rows<{ id: string }>(selectExpired, [limit]));
-  deleteAwaitedEndings(sql, ids);
+  deleteAwaitedOutcomes(sql, ids);
   return ids.length;
 };

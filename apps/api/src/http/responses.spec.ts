@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { SpoolError } from '../spool-error.js';
-import { checkPrecondition, entityTagOf, readPrecondition } from './preconditions.js';
+import { checkPrecondition, entityTagOf, readPrecondition } from './responses.js';
 
 const outcomeOf = (headers: Record<string, string>, version: number | null): string => {
   try {
