@@ -7,7 +7,11 @@ import type { Logger } from 'pino';
 import 'reflect-metadata';
 import { type ApplicationParts, AppModule } from './app.module.js';
 import { AccessControl, LastKnownCallers } from './auth/access-control.js';
-import { type FirstCredentials, FirstCredentialsFile, makeFirstCredentials } from './auth/first-credentials.js';
+import {
+  type FirstCredentials,
+  FirstCredentialsFile,
+  makeFirstCredentials,
+} from './auth/first-credentials.js';
 import { type Config, ConfigError } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import type { Database } from './database/database.js';
@@ -17,7 +21,13 @@ import { ProblemFilter } from './http/problem.js';
 import { Redaction } from './http/redaction.js';
 import { useBodyParser } from './http/request-body.js';
 import { useResponseHeaders } from './http/responses.js';
-import { admitExpectations, fastifyOptions, OpenConnections, useCors, useSecurityHeaders } from './http/server.js';
+import {
+  admitExpectations,
+  fastifyOptions,
+  OpenConnections,
+  useCors,
+  useSecurityHeaders,
+} from './http/server.js';
 import { UnknownRoutes } from './http/unknown-routes.js';
 import { createLogger, NestLogger } from './monitoring/logger.js';
 import { Metrics } from './monitoring/metrics.js';

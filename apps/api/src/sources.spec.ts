@@ -64,7 +64,6 @@ describe('The sources', () => {
   });
 });
 
-
 const statement =
   /^\s*(?:\/\*.*?\*\/\s*)?(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|WITH|SET|SHOW|KILL|LOCK|ALTER|CREATE|DROP|TRUNCATE|EXPLAIN|CALL)\s+[\w(`*@'/]/;
 const transactionControl = /^\s*(?:START TRANSACTION|BEGIN|COMMIT|ROLLBACK|SAVEPOINT)\b/;

@@ -8,7 +8,15 @@ import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, textValue, timeValue } from '../http/cursor.js';
 import { writeOnce } from '../http/idempotency.js';
 import { SpoolError } from '../spool-error.js';
-import { type ApiKeyRecord, deleteApiKey, findApiKey, insertApiKey, listApiKeys, lockApiKey, storeNewSecret } from '../store/api-keys.js';
+import {
+  type ApiKeyRecord,
+  deleteApiKey,
+  findApiKey,
+  insertApiKey,
+  listApiKeys,
+  lockApiKey,
+  storeNewSecret,
+} from '../store/api-keys.js';
 import { recordAudit } from '../store/audit-log.js';
 import { isoTime, isoTimeOrNull } from '../time.js';
 

@@ -10,7 +10,14 @@ import { type ApiKeyRecord, findApiKeys, touchApiKey } from '../store/api-keys.j
 import { findSession, findSessions, type SessionRecord, touchSession } from '../store/sessions.js';
 import { withDeadline } from '../time.js';
 import { type Caller, operatorCaller } from './caller.js';
-import { bearerToken, hashSecret, parseApiKey, type ParsedApiKey, readSessionToken, secretMatches } from './credentials.js';
+import {
+  bearerToken,
+  hashSecret,
+  parseApiKey,
+  type ParsedApiKey,
+  readSessionToken,
+  secretMatches,
+} from './credentials.js';
 
 const keysPerStatement = 200;
 

@@ -1,5 +1,17 @@
 import { type Cause, type LaterTask, limits, type LimitUsage } from '@spool/contracts';
-import { admitByKey, allowanceOf, breakerAllowance, type Bucket, freeSlots, type Limit, nextProbeAtMs, rateFreeAtMs, startProbe, takeTokens, type Usage } from '@spool/thread-engine';
+import {
+  admitByKey,
+  allowanceOf,
+  breakerAllowance,
+  type Bucket,
+  freeSlots,
+  type Limit,
+  nextProbeAtMs,
+  rateFreeAtMs,
+  startProbe,
+  takeTokens,
+  type Usage,
+} from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { type BreakerNow, readBreaker, storeBreaker } from '../store/breakers.js';
 import { findLanes, type Lane } from '../store/lanes.js';

@@ -1,10 +1,25 @@
 import type { BreakerStatus, Cause } from '@spool/contracts';
-import { type Breaker, closeBreaker, decideBreaker, type EndedAttempt, nextProbeAtMs, openBreaker, rampOf } from '@spool/thread-engine';
+import {
+  type Breaker,
+  closeBreaker,
+  decideBreaker,
+  type EndedAttempt,
+  nextProbeAtMs,
+  openBreaker,
+  rampOf,
+} from '@spool/thread-engine';
 import { type AuditContext, systemAuditContext } from '../auth/caller.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { SpoolError } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import { type BreakerNow, hasBreaker, lockBreaker, readBreaker, refundAttempts, storeBreaker } from '../store/breakers.js';
+import {
+  type BreakerNow,
+  hasBreaker,
+  lockBreaker,
+  readBreaker,
+  refundAttempts,
+  storeBreaker,
+} from '../store/breakers.js';
 import type { QueueRecord } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time.js';

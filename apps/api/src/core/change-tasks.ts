@@ -1,14 +1,37 @@
 import type { DeadLetterRecord } from '@spool/contracts';
-import { type DeadRoute, decideDeadRoute, decideDeathHold, decideEligibleAtMs, decideFailure, decideForward, decideReturn, eligibleAtMsAfter, overtakeOf, rankOf, type ReturnCause, type ThreadChange } from '@spool/thread-engine';
+import {
+  type DeadRoute,
+  decideDeadRoute,
+  decideDeathHold,
+  decideEligibleAtMs,
+  decideFailure,
+  decideForward,
+  decideReturn,
+  eligibleAtMsAfter,
+  overtakeOf,
+  rankOf,
+  type ReturnCause,
+  type ThreadChange,
+} from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../auth/caller.js';
 import type { TaskStep } from '../monitoring/tracing.js';
 import { type AwaitedOutcome, insertAwaitedOutcomes } from '../store/awaited-outcomes.js';
 import { insertDead } from '../store/dead-tasks.js';
 import { fingerprintOf } from '../store/error-groups.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../store/failed-attempts.js';
-import { type FinishedInsert, insertCancelled, insertCompletedWithoutResult, insertFinished } from '../store/finished-tasks.js';
+import {
+  type FinishedInsert,
+  insertCancelled,
+  insertCompletedWithoutResult,
+  insertFinished,
+} from '../store/finished-tasks.js';
 import { deleteLeases } from '../store/leases.js';
-import { type CountKind, readRestartedFrom, storeOutcomes, type SubjectOutcome } from '../store/operation-tasks.js';
+import {
+  type CountKind,
+  readRestartedFrom,
+  storeOutcomes,
+  type SubjectOutcome,
+} from '../store/operation-tasks.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { deleteTags } from '../store/task-tags.js';
@@ -19,7 +42,15 @@ import { insertCopies, type TaskCopy } from './insert.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import { inheritPriorities } from './priorities.js';
 import type { TaskTransaction } from './task-transactions.js';
-import { demotedMembers, memberOf, type PlannedMember, planThreads, type ThreadBatch, type ThreadPlans, writePins } from './thread-plans.js';
+import {
+  demotedMembers,
+  memberOf,
+  type PlannedMember,
+  planThreads,
+  type ThreadBatch,
+  type ThreadPlans,
+  writePins,
+} from './thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
 type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord };
@@ -305,7 +336,10 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
   };
 };
 
-const finishedInsertOf = ({ nowMs }: LockedTasks, { id, lease }: LockedTask): Omit<FinishedInsert, 'state'> => ({
+const finishedInsertOf = (
+  { nowMs }: LockedTasks,
+  { id, lease }: LockedTask,
+): Omit<FinishedInsert, 'state'> => ({
   id,
   endedAtMs: nowMs,
   result: null,

@@ -171,10 +171,7 @@ const noTasks = (queue: QueueRecord | null, requests: readonly ClaimRequest[]): 
 });
 
 /** A queue as it was seen last, unless it was paused; null when there is none. */
-const seeQueue = async (
-  { sql, cache }: TaskTransaction,
-  queueName: string,
-): Promise<QueueRecord | null> => {
+const seeQueue = async ({ sql, cache }: TaskTransaction, queueName: string): Promise<QueueRecord | null> => {
   const known = cache.queueNamed(queueName);
   if (known !== undefined && !known.isPaused) return known;
   const queue = await findQueue(sql, queueName);

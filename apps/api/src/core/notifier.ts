@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 
-
 /** Where tasks became eligible: the first rank of each type. `undefined` stands for tasks of an unknown type. */
 export type ReadyTypes = ReadonlyMap<string | null | undefined, number>;
 
@@ -31,7 +30,6 @@ export class ReadyNotices {
     return this.byQueue;
   }
 }
-
 
 type Listener<Arguments extends unknown[]> = (...given: Arguments) => void;
 

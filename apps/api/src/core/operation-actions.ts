@@ -6,7 +6,13 @@ import { type DeadTaskRecord, lockDead } from '../store/dead-tasks.js';
 import { readFinished } from '../store/finished-tasks.js';
 import { type CoveredTask, noTaskId, storeUndone, type SubjectOutcome } from '../store/operation-tasks.js';
 import type { OperationRecord } from '../store/operations.js';
-import { findQueue, lockQueueShared, lockQueuesShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
+import {
+  findQueue,
+  lockQueueShared,
+  lockQueuesShared,
+  type QueueRecord,
+  threadScopeOf,
+} from '../store/queues.js';
 import { updateQueuesOfTasks } from '../store/tasks.js';
 import type { HoldRecord } from '../store/thread-holds.js';
 import { type ThreadIdentity, threadKeyOf } from '../store/threads.js';
@@ -41,10 +47,7 @@ export interface Action {
 }
 
 /** The outcome of a subject. */
-const outcomeOf = (
-  { operationId, place }: CoveredTask,
-  outcome: OperationOutcome,
-): SubjectOutcome => ({
+const outcomeOf = ({ operationId, place }: CoveredTask, outcome: OperationOutcome): SubjectOutcome => ({
   operationId,
   place,
   outcome,

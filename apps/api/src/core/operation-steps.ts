@@ -1,10 +1,37 @@
 import { actionTraits, type OperationAction } from '@spool/contracts';
-import { consumeRate, decideOperation, newRateLimit, type OperationSnapshot, type RateLimit } from '@spool/thread-engine';
+import {
+  consumeRate,
+  decideOperation,
+  newRateLimit,
+  type OperationSnapshot,
+  type RateLimit,
+} from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { type CoveredTask, noTaskId, readOperationCounts, readPending, readProcessedBelow, storeOutcomes, type SubjectOutcome, type SummedCounts } from '../store/operation-tasks.js';
-import { lockOperationUnlessBusy, markOperationChanged, type OperationRecord, storeOperation } from '../store/operations.js';
+import {
+  type CoveredTask,
+  noTaskId,
+  readOperationCounts,
+  readPending,
+  readProcessedBelow,
+  storeOutcomes,
+  type SubjectOutcome,
+  type SummedCounts,
+} from '../store/operation-tasks.js';
+import {
+  lockOperationUnlessBusy,
+  markOperationChanged,
+  type OperationRecord,
+  storeOperation,
+} from '../store/operations.js';
 import { idsOf, readClock } from '../store/sql.js';
-import { type Action, deadTaskActions, failureOf, liveTaskActions, type Step, threadActions } from './operation-actions.js';
+import {
+  type Action,
+  deadTaskActions,
+  failureOf,
+  liveTaskActions,
+  type Step,
+  threadActions,
+} from './operation-actions.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 const actions: Readonly<Record<OperationAction, Action>> = {

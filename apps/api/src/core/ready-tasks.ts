@@ -3,7 +3,15 @@ import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { findQueueNow, type QueueNow, type QueueRecord } from '../store/queues.js';
-import { envelopeBytes, findReadyOfTypes, firstPosition, lockReady, lockStep, type ReadyEntry, type ReadyTask } from '../store/ready-index.js';
+import {
+  envelopeBytes,
+  findReadyOfTypes,
+  firstPosition,
+  lockReady,
+  lockStep,
+  type ReadyEntry,
+  type ReadyTask,
+} from '../store/ready-index.js';
 import { idsOf } from '../store/sql.js';
 import type { TaskTransaction } from './task-transactions.js';
 import { exactTasks, type TypeFilter, type TypeWalk } from './type-search.js';
@@ -31,9 +39,14 @@ export interface LockedReady {
 }
 
 /** Locks the first ready tasks of a queue's main lane, as many as are wanted and fit into a response. */
-export const lockInMainLane = (transaction: TaskTransaction, selection: ReadySelection): Promise<LockedReady> => {
+export const lockInMainLane = (
+  transaction: TaskTransaction,
+  selection: ReadySelection,
+): Promise<LockedReady> => {
   const locks = new ReadyLocks(transaction.sql, selection);
-  return selection.types === undefined ? lockByPages(locks) : lockReadyOfTypes(transaction, locks, selection.types);
+  return selection.types === undefined
+    ? lockByPages(locks)
+    : lockReadyOfTypes(transaction, locks, selection.types);
 };
 
 /** The first of these tasks, as far as they fit into a response. */

@@ -1,6 +1,12 @@
 import { TransactionConflict } from '../database/database-error.js';
 import { deleteAwaitedOutcomes } from '../store/awaited-outcomes.js';
-import { type CancelledTask, deleteFinished, insertRestored, lockFinished, readCancelled } from '../store/finished-tasks.js';
+import {
+  type CancelledTask,
+  deleteFinished,
+  insertRestored,
+  lockFinished,
+  readCancelled,
+} from '../store/finished-tasks.js';
 import { lockQueuesShared, threadScopeOf } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { lockOrCreateThreads, threadKeyOf } from '../store/threads.js';

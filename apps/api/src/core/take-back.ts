@@ -5,7 +5,13 @@ import { recordAuditOfTasks } from '../store/audit-log.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { isoTime } from '../time.js';
 import { changeTasks, failedOutcome, promotedFor } from './change-tasks.js';
-import { type Failure, loadLockedTasks, type LockedTask, type LockedTasks, type Outcome } from './locked-tasks.js';
+import {
+  type Failure,
+  loadLockedTasks,
+  type LockedTask,
+  type LockedTasks,
+  type Outcome,
+} from './locked-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /** The failure of an attempt that an operator ended. No worker reported it, so it counts as a lapse for its token. */

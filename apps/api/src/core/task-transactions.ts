@@ -5,7 +5,14 @@ import type { TaskStep } from '../monitoring/tracing.js';
 import { addToCounters, CounterDelta, counterShards } from '../store/counters.js';
 import { ChangedLanes } from '../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../store/operation-tasks.js';
-import { addStatistics, type Depths, everyQueueId, QueueStats, readDepths, type StatisticsRow } from '../store/queue-stats.js';
+import {
+  addStatistics,
+  type Depths,
+  everyQueueId,
+  QueueStats,
+  readDepths,
+  type StatisticsRow,
+} from '../store/queue-stats.js';
 import type { QueueRecord } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import type { TaskLocation } from '../store/tasks.js';

@@ -6,7 +6,15 @@ import { SpoolError } from '../spool-error.js';
 import { isMigrationRowLocked, MigrationLock, readSchema, type Schema } from '../store/schema.js';
 import { prepareSession } from '../store/server.js';
 import { connectDataSource, type DatabaseServer, isClustered } from './data-source.js';
-import { adviceOn, DatabaseUnavailable, errorKindOf, isConnectionRefused, isDriverError, transientErrorKinds, UnsuitableServer } from './database-error.js';
+import {
+  adviceOn,
+  DatabaseUnavailable,
+  errorKindOf,
+  isConnectionRefused,
+  isDriverError,
+  transientErrorKinds,
+  UnsuitableServer,
+} from './database-error.js';
 import { Database } from './database.js';
 import { migrations } from './migrations/index.js';
 

@@ -1,5 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { type DeadTask, type DeadTaskQuery, type DeleteResult, type ItemRefusal, limits, type Page, type RestartRequest, type RestartResult } from '@spool/contracts';
+import {
+  type DeadTask,
+  type DeadTaskQuery,
+  type DeleteResult,
+  type ItemRefusal,
+  limits,
+  type Page,
+  type RestartRequest,
+  type RestartResult,
+} from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { deleteDeadTasks } from '../core/delete.js';

@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { type DeadTaskGroup, type DeadTaskGroupPatch, type DeadTaskGroupQuery, type DeadTaskGroupStatus, limits, type Page } from '@spool/contracts';
+import {
+  type DeadTaskGroup,
+  type DeadTaskGroupPatch,
+  type DeadTaskGroupQuery,
+  type DeadTaskGroupStatus,
+  limits,
+  type Page,
+} from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
 import { ErrorGroupFolding, hourMs } from '../core/error-groups.js';
 import { Database } from '../database/database.js';
@@ -8,7 +15,13 @@ import { Cursors, hexValue, numberValue, timeValue } from '../http/cursor.js';
 import { SpoolError } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { markChanged } from '../store/changes.js';
-import { type ErrorGroupRecord, readErrorGroup, readGroupHours, selectErrorGroups, storeGroupStatus } from '../store/error-groups.js';
+import {
+  type ErrorGroupRecord,
+  readErrorGroup,
+  readGroupHours,
+  selectErrorGroups,
+  storeGroupStatus,
+} from '../store/error-groups.js';
 import { visibleQueueIds } from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time.js';

@@ -1,6 +1,22 @@
 import { Injectable } from '@nestjs/common';
-import { type Forecast, type ForecastRequest, type LaterTask, limits, type NextTasks, type ThreadForecast } from '@spool/contracts';
-import { compareMembers, comparePositions, forecastThread, inheritedPriority, phaseOf, type Proposal, rankOf, type ReadyPosition } from '@spool/thread-engine';
+import {
+  type Forecast,
+  type ForecastRequest,
+  type LaterTask,
+  limits,
+  type NextTasks,
+  type ThreadForecast,
+} from '@spool/contracts';
+import {
+  compareMembers,
+  comparePositions,
+  forecastThread,
+  inheritedPriority,
+  phaseOf,
+  type Proposal,
+  rankOf,
+  type ReadyPosition,
+} from '@spool/thread-engine';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import { Allowances } from '../core/allowances.js';
 import { Database } from '../database/database.js';
@@ -10,7 +26,15 @@ import { SpoolError, threadNotFound } from '../spool-error.js';
 import { selectDeadTasks } from '../store/dead-task-search.js';
 import { findLanes, findParked } from '../store/lanes.js';
 import { wholeQueue } from '../store/limit-usage.js';
-import { findVisibleQueue, type QueueRecord, readQueues, threadKeysOf, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../store/queues.js';
+import {
+  findVisibleQueue,
+  type QueueRecord,
+  readQueues,
+  threadKeysOf,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
 import { findNotReady, findReady, firstPosition } from '../store/ready-index.js';
 import { groupBy, idsOf, readClock } from '../store/sql.js';
 import { searchTasks } from '../store/task-search.js';

@@ -56,10 +56,7 @@ const describeSchema = (schema: z.core.$ZodType, direction: Direction): JsonSche
 };
 
 /** The JSON Merge Patch (RFC 7396) of a schema: no member is required, and null resets those that `isNullable` names. */
-const mergePatchOf = (
-  schema: JsonSchema,
-  isNullable: (name: string) => boolean = () => true,
-): JsonSchema => {
+const mergePatchOf = (schema: JsonSchema, isNullable: (name: string) => boolean = () => true): JsonSchema => {
   const { default: _default, ...value } = schema;
   if (schema.properties === undefined) return value;
   const { title: _title, required: _required, ...object } = value;
@@ -430,4 +427,3 @@ export class OpenApiController {
     return this.document;
   }
 }
-

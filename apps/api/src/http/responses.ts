@@ -14,8 +14,8 @@ export type Precondition =
   | { readonly kind: 'present' }
   | { readonly kind: 'versions'; readonly tags: readonly string[] };
 
-const tag = String.raw`(?:W/)?"[\x21\x23-\x7e]*"`;
-const listOfTags = new RegExp(`^${tag}(?:[ \\t]*,[ \\t]*${tag})*$`);
+const tagForm = String.raw`(?:W/)?"[\x21\x23-\x7e]*"`;
+const listOfTags = new RegExp(`^${tagForm}(?:[ \\t]*,[ \\t]*${tagForm})*$`);
 const opaquePart = /"[^"]*"/g;
 
 /** A version as the `ETag` header writes it. */

@@ -1,4 +1,14 @@
-import type { DeadLetterRecord, DeadTask, ItemRefusal, LeasedTask, NextStep, ScheduledBy, TaskAttempt, TaskSummary, ThreadHold } from '@spool/contracts';
+import type {
+  DeadLetterRecord,
+  DeadTask,
+  ItemRefusal,
+  LeasedTask,
+  NextStep,
+  ScheduledBy,
+  TaskAttempt,
+  TaskSummary,
+  ThreadHold,
+} from '@spool/contracts';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import type { ClaimedTask } from '../core/claim.js';
 import { SpoolError } from '../spool-error.js';

@@ -9,7 +9,6 @@ import { AccessControl } from '../auth/access-control.js';
 import { type Config, CONFIG } from '../config/config.js';
 import { SpoolError } from '../spool-error.js';
 
-
 const ownFolder = fileURLToPath(new URL('./docs-page', import.meta.url));
 const swaggerFolder = path.dirname(createRequire(import.meta.url).resolve('swagger-ui-dist/package.json'));
 

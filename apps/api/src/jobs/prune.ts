@@ -10,7 +10,14 @@ import { deleteDead, findExpiredDead } from '../store/dead-tasks.js';
 import { pruneDedupKeys } from '../store/dedup-keys.js';
 import { pruneGroupHours, pruneGroups } from '../store/error-groups.js';
 import { deleteFailedAttempts } from '../store/failed-attempts.js';
-import { deletedQueuesOfFinished, deleteFinished, findExpiredFinished, finishedState, type FinishedState, lockFinished } from '../store/finished-tasks.js';
+import {
+  deletedQueuesOfFinished,
+  deleteFinished,
+  findExpiredFinished,
+  finishedState,
+  type FinishedState,
+  lockFinished,
+} from '../store/finished-tasks.js';
 import { pruneIdempotencyKeys } from '../store/idempotency-keys.js';
 import { pruneBuckets } from '../store/limit-usage.js';
 import { pruneOperations } from '../store/operations.js';

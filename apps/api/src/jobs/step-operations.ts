@@ -137,4 +137,3 @@ export class StepOperations implements Job {
     }
   }
 }
-

@@ -1,10 +1,22 @@
 import { Injectable } from '@nestjs/common';
-import type { CompleteResult, DequeueRequest, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
+import type {
+  CompleteResult,
+  DequeueRequest,
+  ExchangeRequest,
+  FailResult,
+  ItemRefusal,
+} from '@spool/contracts';
 import { decideRelease } from '@spool/thread-engine';
 import type { AuditContext } from '../auth/caller.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../core/call-batcher.js';
 import { changeTasks } from '../core/change-tasks.js';
-import { type ClaimedTask, type ClaimRequest, type ClaimResult, claimTasks, QueuePausedMeanwhile } from '../core/claim.js';
+import {
+  type ClaimedTask,
+  type ClaimRequest,
+  type ClaimResult,
+  claimTasks,
+  QueuePausedMeanwhile,
+} from '../core/claim.js';
 import { exchangeTasks } from '../core/exchange.js';
 import { loadLockedTasks, type Outcome } from '../core/locked-tasks.js';
 import { LongPollQueues, Waiter } from '../core/long-poll-queue.js';

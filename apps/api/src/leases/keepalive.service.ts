@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type ItemRefusal, type KeepaliveItem, type KeepaliveResult, type LeaseCheck, limits } from '@spool/contracts';
+import {
+  type ItemRefusal,
+  type KeepaliveItem,
+  type KeepaliveResult,
+  type LeaseCheck,
+  limits,
+} from '@spool/contracts';
 import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
 import { CallBatcher, divideByCall } from '../core/call-batcher.js';
@@ -7,7 +13,13 @@ import { type LeaseHolder, refusalOf, withTokenStates } from '../core/settle.js'
 import { Database, mayBeOneCallersFault, UrgentDatabase } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
-import { extendLeases, type LeaseExtension, leaseKeyOf, lockLeases, readLeasedTasks } from '../store/leases.js';
+import {
+  extendLeases,
+  type LeaseExtension,
+  leaseKeyOf,
+  lockLeases,
+  readLeasedTasks,
+} from '../store/leases.js';
 import { type QueueRecord, readQueues } from '../store/queues.js';
 import { idsOf, readClock } from '../store/sql.js';
 import { locateTasks } from '../store/tasks.js';

@@ -1,5 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import type { CompleteItem, CompleteResult, FailItem, FailResult, ItemRefusal, ReleaseItem, ReleaseResult, TakeBackBatch, TakeBackResult } from '@spool/contracts';
+import type {
+  CompleteItem,
+  CompleteResult,
+  FailItem,
+  FailResult,
+  ItemRefusal,
+  ReleaseItem,
+  ReleaseResult,
+  TakeBackBatch,
+  TakeBackResult,
+} from '@spool/contracts';
 import type { AuditContext } from '../auth/caller.js';
 import { CallBatcher, divideByCall, taskBatches } from '../core/call-batcher.js';
 import { settle, type SettleItem, type SettleResult } from '../core/settle.js';

@@ -6,7 +6,11 @@ import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
 import { type Call, Serves } from '../http/serves.js';
 import { ProblemsService } from '../problems/problems.service.js';
-import { type InstallationNumbers, type QueueNumbers, readInstallationNumbers } from '../store/installation-numbers.js';
+import {
+  type InstallationNumbers,
+  type QueueNumbers,
+  readInstallationNumbers,
+} from '../store/installation-numbers.js';
 import { type Measured, type QueueStats, type StatsOfQueue, upperBoundsMs } from '../store/queue-stats.js';
 import { withDeadline } from '../time.js';
 import { Metrics } from './metrics.js';

@@ -1,11 +1,36 @@
-import { type Context, diag, DiagLogLevel, type Link, ROOT_CONTEXT, type Span, SpanKind, SpanStatusCode, trace, type Tracer } from '@opentelemetry/api';
+import {
+  type Context,
+  diag,
+  DiagLogLevel,
+  type Link,
+  ROOT_CONTEXT,
+  type Span,
+  SpanKind,
+  SpanStatusCode,
+  trace,
+  type Tracer,
+} from '@opentelemetry/api';
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources';
-import { BatchSpanProcessor, ParentBasedSampler, TraceIdRatioBasedSampler, TracerProvider } from '@opentelemetry/sdk-trace';
+import {
+  BatchSpanProcessor,
+  ParentBasedSampler,
+  TraceIdRatioBasedSampler,
+  TracerProvider,
+} from '@opentelemetry/sdk-trace';
 import type { Logger } from 'pino';
 import type { TransactionPurpose } from '../database/database.js';
 import { withDeadline } from '../time.js';
-import { type CallSpan, currentTraces, inTraces, readTraceparent, type TaskStep, type TraceContext, type TracedCall, type Tracing } from './tracing.js';
+import {
+  type CallSpan,
+  currentTraces,
+  inTraces,
+  readTraceparent,
+  type TaskStep,
+  type TraceContext,
+  type TracedCall,
+  type Tracing,
+} from './tracing.js';
 
 /** The destination and the sampling of spans. */
 export interface TracingOptions {

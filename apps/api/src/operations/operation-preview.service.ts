@@ -1,13 +1,33 @@
 import { Injectable } from '@nestjs/common';
-import { actionTraits, limits, type OperationAction, type OperationPreview, type OperationRequest, type PreviewedThread, type PreviewPaging } from '@spool/contracts';
+import {
+  actionTraits,
+  limits,
+  type OperationAction,
+  type OperationPreview,
+  type OperationRequest,
+  type PreviewedThread,
+  type PreviewPaging,
+} from '@spool/contracts';
 import type { Caller } from '../auth/caller.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, hexValue } from '../http/cursor.js';
 import { readLeases } from '../store/leases.js';
-import { countByQueue, countThreadsTouched, type OperationSelection, type SelectedOfQueue, selectSample } from '../store/operation-subjects.js';
+import {
+  countByQueue,
+  countThreadsTouched,
+  type OperationSelection,
+  type SelectedOfQueue,
+  selectSample,
+} from '../store/operation-subjects.js';
 import { listQueues, visibleQueueIds } from '../store/queues.js';
-import { countRanPast, readSurroundings, type SelectedThread, selectFirstOfThreads, selectThreadsTouched } from '../store/restart-previews.js';
+import {
+  countRanPast,
+  readSurroundings,
+  type SelectedThread,
+  selectFirstOfThreads,
+  selectThreadsTouched,
+} from '../store/restart-previews.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { readReach } from '../store/thread-runs.js';
 import { readThreads, threadKeyOf } from '../store/threads.js';

@@ -1,5 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { actionTraits, limits, type Operation, type OperationDetail, type OperationFilter, type OperationFilterOut, type OperationParameters, type OperationQuery, type OperationRequest, type OperationTask, type OperationTaskQuery, type Page, unitOf } from '@spool/contracts';
+import {
+  actionTraits,
+  limits,
+  type Operation,
+  type OperationDetail,
+  type OperationFilter,
+  type OperationFilterOut,
+  type OperationParameters,
+  type OperationQuery,
+  type OperationRequest,
+  type OperationTask,
+  type OperationTaskQuery,
+  type Page,
+  unitOf,
+} from '@spool/contracts';
 import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { Notifier } from '../core/notifier.js';
@@ -11,10 +25,40 @@ import { writeOnce } from '../http/idempotency.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
 import { narrowByTag } from '../store/dead-task-search.js';
-import { addCoveredQueues, countByQueue, countSelected, coverSelected, type OperationSelection, storeCoveredQueues } from '../store/operation-subjects.js';
-import { failureCodes, noQueueName, readOperationCounts, readRepeatedFailures, selectOperationTasks } from '../store/operation-tasks.js';
-import { insertOperation, lockCreation, lockOperation, markOperationChanged, type OperationRecord, readCoveredQueues, readOperation, selectOperations, storeOperation } from '../store/operations.js';
-import { findQueue, listQueues, type QueueRecord, threadKeysOf, threadScopeOf, visibleQueueIds } from '../store/queues.js';
+import {
+  addCoveredQueues,
+  countByQueue,
+  countSelected,
+  coverSelected,
+  type OperationSelection,
+  storeCoveredQueues,
+} from '../store/operation-subjects.js';
+import {
+  failureCodes,
+  noQueueName,
+  readOperationCounts,
+  readRepeatedFailures,
+  selectOperationTasks,
+} from '../store/operation-tasks.js';
+import {
+  insertOperation,
+  lockCreation,
+  lockOperation,
+  markOperationChanged,
+  type OperationRecord,
+  readCoveredQueues,
+  readOperation,
+  selectOperations,
+  storeOperation,
+} from '../store/operations.js';
+import {
+  findQueue,
+  listQueues,
+  type QueueRecord,
+  threadKeysOf,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time.js';
 

@@ -10,7 +10,16 @@ import { Cursors, textValue } from '../http/cursor.js';
 import { writeOnce } from '../http/idempotency.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import { deleteOperator, findOperatorById, insertOperator, listOperators, lockOperators, type OperatorRecord, storePassword, storeRights } from '../store/operators.js';
+import {
+  deleteOperator,
+  findOperatorById,
+  insertOperator,
+  listOperators,
+  lockOperators,
+  type OperatorRecord,
+  storePassword,
+  storeRights,
+} from '../store/operators.js';
 import { deleteViews, readOwnViews } from '../store/saved-views.js';
 import { deleteSessionsOf } from '../store/sessions.js';
 import { isoTime, isoTimeOrNull } from '../time.js';

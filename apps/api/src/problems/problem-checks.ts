@@ -1,5 +1,16 @@
-import { type HealthProblem, healthProblemKind, type HealthProblemKind, type HealthProblemSeverity } from '@spool/contracts';
-import type { ErrorFacts, LeaseBounds, LeaseFacts, ProblemFacts, QueueFacts } from '../store/problem-facts.js';
+import {
+  type HealthProblem,
+  healthProblemKind,
+  type HealthProblemKind,
+  type HealthProblemSeverity,
+} from '@spool/contracts';
+import type {
+  ErrorFacts,
+  LeaseBounds,
+  LeaseFacts,
+  ProblemFacts,
+  QueueFacts,
+} from '../store/problem-facts.js';
 import { lowerBoundOf } from '../store/queue-stats.js';
 import { groupBy } from '../store/sql.js';
 import { isoTime } from '../time.js';

@@ -1,5 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { isObject, limits, type Page, type Queue, queueConfiguration, type QueueConfiguration, type QueueDetail, type QueuePatch } from '@spool/contracts';
+import {
+  isObject,
+  limits,
+  type Page,
+  type Queue,
+  queueConfiguration,
+  type QueueConfiguration,
+  type QueueDetail,
+  type QueuePatch,
+} from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue } from '../auth/caller.js';
 import { Allowances } from '../core/allowances.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../core/breakers.js';
@@ -18,7 +27,22 @@ import { markChanged } from '../store/changes.js';
 import { type CountedQueue, countQueues, removeCounters } from '../store/counters.js';
 import { removeLanes } from '../store/lanes.js';
 import { removeBucket } from '../store/limit-usage.js';
-import { createQueue, findQueue, hasLimits, hasLiveTasks, hasTasks, listQueues, lockAllQueues, lockQueue, lockQueueShared, pausedSinceMs, type QueueRecord, removeQueue, storeConfiguration, storePaused } from '../store/queues.js';
+import {
+  createQueue,
+  findQueue,
+  hasLimits,
+  hasLiveTasks,
+  hasTasks,
+  listQueues,
+  lockAllQueues,
+  lockQueue,
+  lockQueueShared,
+  pausedSinceMs,
+  type QueueRecord,
+  removeQueue,
+  storeConfiguration,
+  storePaused,
+} from '../store/queues.js';
 import { findScheduleOfQueue } from '../store/schedules.js';
 import { deleteHoldsOfScope } from '../store/thread-holds.js';
 import { readUnhandledTypes } from '../store/workers.js';
@@ -332,14 +356,14 @@ const recordConfiguration = (
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
 export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
-  const { backoff, deadLetter, retention, limits = {}, breaker, ...others } = patch;
+  const { backoff, deadLetter, retention, limits: limitsPatch = {}, breaker, ...others } = patch;
   return validate(queueConfiguration, {
     ...current,
     ...others,
     backoff: { ...current.backoff, ...backoff },
     deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
     retention: { ...current.retention, ...retention },
-    limits: mergeLimits(current.limits, limits) ?? {},
+    limits: mergeLimits(current.limits, limitsPatch) ?? {},
     breaker: breaker === undefined ? current.breaker : mergeLimits(current.breaker, breaker),
   });
 };

@@ -10,7 +10,13 @@ import { Cursors, timeValue } from '../http/cursor.js';
 import { runOnce } from '../http/idempotency.js';
 import { queueNotFound, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import { latestMs, listRuns, readRunsAt, type ScheduleRecord, type ScheduleRunRecord } from '../store/schedules.js';
+import {
+  latestMs,
+  listRuns,
+  readRunsAt,
+  type ScheduleRecord,
+  type ScheduleRunRecord,
+} from '../store/schedules.js';
 import { readClock } from '../store/sql.js';
 import { readTaskStates } from '../store/task-views.js';
 import { isoTime } from '../time.js';

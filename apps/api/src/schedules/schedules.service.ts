@@ -1,5 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { limits, type Page, type PreviewRequest, type Schedule, scheduleConfiguration, type ScheduleConfiguration, type SchedulePatch, type ScheduleQuery } from '@spool/contracts';
+import {
+  limits,
+  type Page,
+  type PreviewRequest,
+  type Schedule,
+  scheduleConfiguration,
+  type ScheduleConfiguration,
+  type SchedulePatch,
+  type ScheduleQuery,
+} from '@spool/contracts';
 import { scheduledThreadId } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { recurrenceOf, tickOf } from '../core/schedule-runs.js';
@@ -14,8 +23,30 @@ import { checkPrecondition, type Precondition } from '../http/responses.js';
 import { validate } from '../http/serves.js';
 import { queueNotFound, SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import { lockQueueShared, type QueueRecord, readQueues, threadScopeOf, visibleQueueIds } from '../store/queues.js';
-import { createSchedule, findSchedule, listSchedules, lockSchedule, readLatestRuns, readSchedulePayloads, removeSchedule, type SchedulePause, type ScheduleRecord, type ScheduleRunRecord, type ScheduleSettings, type ScheduleTick, type StoredScheduleConfiguration, storeSchedulePaused, storeSettings } from '../store/schedules.js';
+import {
+  lockQueueShared,
+  type QueueRecord,
+  readQueues,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
+import {
+  createSchedule,
+  findSchedule,
+  listSchedules,
+  lockSchedule,
+  readLatestRuns,
+  readSchedulePayloads,
+  removeSchedule,
+  type SchedulePause,
+  type ScheduleRecord,
+  type ScheduleRunRecord,
+  type ScheduleSettings,
+  type ScheduleTick,
+  type StoredScheduleConfiguration,
+  storeSchedulePaused,
+  storeSettings,
+} from '../store/schedules.js';
 import { readClock } from '../store/sql.js';
 import { isoTime, isoTimeOrNull } from '../time.js';
 

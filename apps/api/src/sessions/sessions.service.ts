@@ -9,8 +9,26 @@ import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, hexValue, timeValue } from '../http/cursor.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit } from '../store/audit-log.js';
-import { findOperator, lockUnchanged, noteSignedIn, type OperatorRecord, storePassword } from '../store/operators.js';
-import { deleteExpiredSessions, deleteSession, deleteSessionById, deleteSessionsOf, findSession, insertSession, listSessions, type OwnSessionRecord, replaceToken, sessionIdOf, type SessionRecord } from '../store/sessions.js';
+import {
+  findOperator,
+  lockUnchanged,
+  noteSignedIn,
+  type OperatorRecord,
+  storePassword,
+} from '../store/operators.js';
+import {
+  deleteExpiredSessions,
+  deleteSession,
+  deleteSessionById,
+  deleteSessionsOf,
+  findSession,
+  insertSession,
+  listSessions,
+  type OwnSessionRecord,
+  replaceToken,
+  sessionIdOf,
+  type SessionRecord,
+} from '../store/sessions.js';
 import { isoTime } from '../time.js';
 import { SignInThrottle } from './sign-in-throttle.js';
 

@@ -1,5 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import { type Deploy, limits, type NewDeploy, type Page, type PauseSpan, type QueueActivity, type Statistics, type StatisticsPoint, type StatisticsQuery } from '@spool/contracts';
+import {
+  type Deploy,
+  limits,
+  type NewDeploy,
+  type Page,
+  type PauseSpan,
+  type QueueActivity,
+  type Statistics,
+  type StatisticsPoint,
+  type StatisticsQuery,
+} from '@spool/contracts';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../auth/caller.js';
 import { QueueStatsRecorder } from '../core/task-transactions.js';
 import { Database } from '../database/database.js';
@@ -9,7 +19,19 @@ import { writeOnce } from '../http/idempotency.js';
 import { SpoolError, validationFailed } from '../spool-error.js';
 import { recordAudit, selectAudit } from '../store/audit-log.js';
 import { type DeployRecord, insertDeploy, readDeploys } from '../store/deploys.js';
-import { type Activity, emptyHistogram, everyQueueId, fineStatisticsKeptMs, type Histogram, quantileOf, readActivity, readStatistics, type StatisticsBucket, type StatisticsWidth, statisticsWidths } from '../store/queue-stats.js';
+import {
+  type Activity,
+  emptyHistogram,
+  everyQueueId,
+  fineStatisticsKeptMs,
+  type Histogram,
+  quantileOf,
+  readActivity,
+  readStatistics,
+  type StatisticsBucket,
+  type StatisticsWidth,
+  statisticsWidths,
+} from '../store/queue-stats.js';
 import { listQueues, visibleQueueIds } from '../store/queues.js';
 import { groupBy, readClock } from '../store/sql.js';
 import { isoTime } from '../time.js';

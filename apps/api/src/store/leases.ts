@@ -1,7 +1,15 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { sqlTime } from '../time.js';
-import { deferRows, deletionByKey, idValues, indexBy, insertGeneratingAtEnd, keyValues, rowTable } from './sql.js';
+import {
+  deferRows,
+  deletionByKey,
+  idValues,
+  indexBy,
+  insertGeneratingAtEnd,
+  keyValues,
+  rowTable,
+} from './sql.js';
 
 const keyBytes = 16;
 

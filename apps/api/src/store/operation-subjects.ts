@@ -1,4 +1,10 @@
-import { actionTraits, type OperationAction, type OperationFilter, type OperationParameters, type OperationPreview } from '@spool/contracts';
+import {
+  actionTraits,
+  type OperationAction,
+  type OperationFilter,
+  type OperationParameters,
+  type OperationPreview,
+} from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';

@@ -2,7 +2,14 @@ import type { RunOutcome, ScheduleConfiguration } from '@spool/contracts';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime, sqlTimeOrNull } from '../time.js';
-import { EntityRows, FlagColumn, JsonColumn, NumberedColumn, SafeBigintColumn, TimeColumn } from './columns.js';
+import {
+  EntityRows,
+  FlagColumn,
+  JsonColumn,
+  NumberedColumn,
+  SafeBigintColumn,
+  TimeColumn,
+} from './columns.js';
 import { groupBy, rowTable } from './sql.js';
 
 /** A configuration as stored: the queue, the payload and the pause have columns of their own. */

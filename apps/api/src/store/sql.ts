@@ -133,8 +133,9 @@ export const selectEach = async <Row>(
   select: string,
   parameters: readonly (readonly unknown[])[],
 ): Promise<Row[]> => {
-  const statements = Array.from(batchesWithin(parameters, selectsAtOnce, () => 1), (batch) =>
-    sql.rows<Row>(batch.map(() => select).join(' UNION ALL '), batch.flat()),
+  const statements = Array.from(
+    batchesWithin(parameters, selectsAtOnce, () => 1),
+    (batch) => sql.rows<Row>(batch.map(() => select).join(' UNION ALL '), batch.flat()),
   );
   return (await Promise.all(statements)).flat();
 };

@@ -4,7 +4,20 @@ import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { sqlTime, sqlTimeOrNull } from '../time.js';
-import { deferRows, deletionById, hexOrNull, idList, idTable, idValues, indexBy, insertGenerating, insertGeneratingAtEnd, msOrNull, rowTable, textOrNull } from './sql.js';
+import {
+  deferRows,
+  deletionById,
+  hexOrNull,
+  idList,
+  idTable,
+  idValues,
+  indexBy,
+  insertGenerating,
+  insertGeneratingAtEnd,
+  msOrNull,
+  rowTable,
+  textOrNull,
+} from './sql.js';
 import { insertTags } from './task-tags.js';
 
 /** The columns that a task carries unchanged from table to table. */
@@ -279,6 +292,9 @@ const valuesOf = (task: TaskInsert): unknown[] => [
 const bytesOf = ({ payloadBytes, deadLetter, tags }: TaskInsert): number =>
   payloadBytes + Buffer.byteLength(deadLetter ?? '') + Buffer.byteLength(tags ?? '');
 
+const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
+  batchesWithin(tasks, statementBytes, bytesOf, statementRows);
+
 /** The ids of inserted tasks, in order. */
 export interface InsertedIds {
   /** Null where they come with the commit. */
@@ -298,10 +314,9 @@ export const knownIds = (ids: readonly string[]): InsertedIds => ({
  * is inserted, {@link insertedAt} names their ids in SQL.
  */
 export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
-  const batches = batchesWithin(tasks, statementBytes, bytesOf, statementRows);
+  const fitsOneStatement = [...batchesOf(tasks)].length === 1;
   const needsIds = tasks.some(({ tags }) => tags !== null);
-  if (sql.marker === null || batches.length !== 1 || needsIds)
-    return knownIds(await insertTaskRows(sql, tasks));
+  if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
   return { known: null, all: await insertGeneratingAtEnd(sql, insertRows, tasks.map(valuesOf)) };
 };
 
@@ -310,7 +325,7 @@ export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Pr
   const ids = await insertGenerating(
     sql,
     insertRows,
-    batchesWithin(tasks, statementBytes, bytesOf, statementRows).map((batch) => batch.map(valuesOf)),
+    Array.from(batchesOf(tasks), (batch) => batch.map(valuesOf)),
   );
   insertTags(
     sql,

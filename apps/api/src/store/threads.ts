@@ -3,7 +3,18 @@ import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { sqlTimeOrNull } from '../time.js';
-import { deletionByKey, hexOrNull, idValues, indexBy, insertedAt, keyValues, msOrNull, type Prepared, rowTable, selectEach } from './sql.js';
+import {
+  deletionByKey,
+  hexOrNull,
+  idValues,
+  indexBy,
+  insertedAt,
+  keyValues,
+  msOrNull,
+  type Prepared,
+  rowTable,
+  selectEach,
+} from './sql.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /** The owner of a thread id: a queue whose thread ids are its own, or 0 for the whole installation. */

@@ -20,7 +20,14 @@ import { storedTags } from '../store/task-tags.js';
 import { readWholeTask } from '../store/task-views.js';
 import { insertTaskRows, insertTaskRowsAtEnd, knownIds, type TaskInsert } from '../store/tasks.js';
 import { isoTime } from '../time.js';
-import { type AcceptedTask, applyDedupKeys, isReplacing, openWindows, threadOf, withLastReplacements } from './deduplication.js';
+import {
+  type AcceptedTask,
+  applyDedupKeys,
+  isReplacing,
+  openWindows,
+  threadOf,
+  withLastReplacements,
+} from './deduplication.js';
 
 interface EnqueueCall {
   readonly tasks: readonly NewTask[];

@@ -1,5 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import type { Cause, DeleteResult, Explanation, ItemRefusal, NextStep, Page, RescheduleRequest, Task, TaskDetail, TaskQuery, TaskState, TaskSummary } from '@spool/contracts';
+import type {
+  Cause,
+  DeleteResult,
+  Explanation,
+  ItemRefusal,
+  NextStep,
+  Page,
+  RescheduleRequest,
+  Task,
+  TaskDetail,
+  TaskQuery,
+  TaskState,
+  TaskSummary,
+} from '@spool/contracts';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
 import { Allowances } from '../core/allowances.js';
 import { changeTasks, promotedFor, queueOf } from '../core/change-tasks.js';
@@ -10,7 +23,13 @@ import { type TaskTransaction, TaskTransactions } from '../core/task-transaction
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, idValue } from '../http/cursor.js';
-import { toAttemptResponses, toHoldResponse, toNextStepResponse, toTaskResponse, toTaskSummaryResponse } from '../http/task-presenter.js';
+import {
+  toAttemptResponses,
+  toHoldResponse,
+  toNextStepResponse,
+  toTaskResponse,
+  toTaskSummaryResponse,
+} from '../http/task-presenter.js';
 import { readTraceparent } from '../monitoring/tracing.js';
 import { SpoolError, taskNotFound } from '../spool-error.js';
 import { recordAudit, recordAuditOfTasks } from '../store/audit-log.js';

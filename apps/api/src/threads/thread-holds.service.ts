@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import type { HeldThreadPage, HeldThreadQuery, HoldRequest, HoldResult, ResolveRequest, ThreadReleaseRequest } from '@spool/contracts';
+import type {
+  HeldThreadPage,
+  HeldThreadQuery,
+  HoldRequest,
+  HoldResult,
+  ResolveRequest,
+  ThreadReleaseRequest,
+} from '@spool/contracts';
 import { decideRequestedHold, hasExpired } from '@spool/thread-engine';
 import { type AuditContext, type Caller, requireSharedThreads, systemAuditContext } from '../auth/caller.js';
 import { deleteDeadTasks } from '../core/delete.js';
@@ -14,7 +21,13 @@ import { toHoldResponse } from '../http/task-presenter.js';
 import { SpoolError, threadNotFound, validationFailed } from '../spool-error.js';
 import { type AuditedAction, recordAudit } from '../store/audit-log.js';
 import { markChanged } from '../store/changes.js';
-import { readQueues, threadKeysOf, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../store/queues.js';
+import {
+  readQueues,
+  threadKeysOf,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
 import { findExpiredHolds, type HoldRecord, readHolds, selectHolds } from '../store/thread-holds.js';
 import { findQueueOfMember } from '../store/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../store/threads.js';

@@ -1,5 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { type HistoryByThreadQuery, limits, type MemberByThreadQuery, type Page, type Thread, type ThreadHistory, type ThreadMember, type ThreadQuery, type ThreadRun, type ThreadSummary } from '@spool/contracts';
+import {
+  type HistoryByThreadQuery,
+  limits,
+  type MemberByThreadQuery,
+  type Page,
+  type Thread,
+  type ThreadHistory,
+  type ThreadMember,
+  type ThreadQuery,
+  type ThreadRun,
+  type ThreadSummary,
+} from '@spool/contracts';
 import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import { Database } from '../database/database.js';
@@ -7,12 +18,33 @@ import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, hexValue, idValue, numberValue, timeValue } from '../http/cursor.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../http/task-presenter.js';
 import { threadNotFound } from '../spool-error.js';
-import { listQueues, type QueueRecord, readQueues, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../store/queues.js';
+import {
+  listQueues,
+  type QueueRecord,
+  readQueues,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../store/queues.js';
 import { readClock } from '../store/sql.js';
 import { selectThreadMembers, type TaskRecord } from '../store/task-views.js';
 import { readOwnBackoff } from '../store/tasks.js';
-import { latestRun, readOrigins, readReach, readRunning, type RunPosition, selectThreadRuns, type ThreadRunRecord } from '../store/thread-runs.js';
-import { countDeadOfThread, hasMemberIn, readThread, searchThreads, type ThreadView } from '../store/thread-views.js';
+import {
+  latestRun,
+  readOrigins,
+  readReach,
+  readRunning,
+  type RunPosition,
+  selectThreadRuns,
+  type ThreadRunRecord,
+} from '../store/thread-runs.js';
+import {
+  countDeadOfThread,
+  hasMemberIn,
+  readThread,
+  searchThreads,
+  type ThreadView,
+} from '../store/thread-views.js';
 import { threadKeyOf } from '../store/threads.js';
 import { isoTime, isoTimeOrNull } from '../time.js';
 

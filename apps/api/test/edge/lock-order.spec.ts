@@ -1,5 +1,14 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { dequeueRequest, exchangeRequest, newTask, type NewTaskInput, operationRequest, queueConfiguration, restartRequest, scheduleConfiguration } from '@spool/contracts';
+import {
+  dequeueRequest,
+  exchangeRequest,
+  newTask,
+  type NewTaskInput,
+  operationRequest,
+  queueConfiguration,
+  restartRequest,
+  scheduleConfiguration,
+} from '@spool/contracts';
 import { pino } from 'pino';
 import { z } from 'zod';
 import { changeTasks, failedOutcome } from '../../src/core/change-tasks.js';
