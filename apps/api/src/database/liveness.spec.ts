@@ -18,7 +18,7 @@ describe('An open circuit', () => {
     expect(() => circuitBreaker.admit()).toThrow(DatabaseUnavailable);
     nowMs += 1;
     expect(() => circuitBreaker.admit()).not.toThrow();
-    expect(() => circuitBreaker.admit()).toThrow('does not answer');
+    expect(() => circuitBreaker.admit()).toThrow('does not respond');
   });
 
   it('closes with the first response', () => {
