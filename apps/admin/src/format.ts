@@ -8,9 +8,15 @@ export const formatCounted = (count: number, singular: string, plural = `${singu
   `${formatCount(count)} ${count === 1 ? singular : plural}`;
 
 const secondMs = 1_000;
-const minuteMs = 60 * secondMs;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
+
+/** A minute in milliseconds. */
+export const minuteMs = 60 * secondMs;
+
+/** An hour in milliseconds. */
+export const hourMs = 60 * minuteMs;
+
+/** A day in milliseconds. */
+export const dayMs = 24 * hourMs;
 
 /** Formats a duration in its two largest units, such as `3 min 20 s`. */
 export const formatDuration = (durationMs: number): string => {

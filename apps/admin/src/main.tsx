@@ -10,8 +10,7 @@ import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createQueryClient } from './api/client.js';
-import { LiveUpdatesContext, RefreshScheduler } from './live/live-updates.js';
-import { Screen } from './live/screen.js';
+import { LiveUpdatesContext, RefreshScheduler, Screen } from './live/live-updates.js';
 import { createAppRouter } from './routes/router.js';
 import { cssVariablesResolver, theme } from './theme/theme.js';
 

@@ -10,7 +10,7 @@ import {
   type UseMutationOptions,
   type UseMutationResult,
 } from '@tanstack/react-query';
-import type { LiveScope } from '../live/screen.js';
+import type { LiveScope } from '../live/live-updates.js';
 
 /** The client of the API that served this page, authenticated by the session cookie. It does not retry. */
 export const client = new SpoolClient({ url: '', retry: false });
@@ -23,6 +23,10 @@ export const bodyWithPayload = (others: object, payloadText: string): JsonBody =
 
 /** Returns the id of a row. */
 export const idOf = ({ id }: { readonly id: string }): string => id;
+
+/** A thrown value as an Error. */
+export const errorOf = (thrown: unknown): Error =>
+  thrown instanceof Error ? thrown : new Error(String(thrown));
 
 /** Whether an error is the response to a call without a session. */
 export const isSignedOut = (error: unknown): boolean =>

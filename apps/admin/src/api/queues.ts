@@ -1,10 +1,7 @@
-import type { Queue, QueueActivity, QueueConfiguration } from '@spool/contracts';
-import { useQuery } from '@tanstack/react-query';
-import { useMemo } from 'react';
+import type { Queue, QueueConfiguration } from '@spool/contracts';
 import { useLiveList } from '../live/live-list.js';
-import { pollIntervalMs } from '../live/live-updates.js';
-import { isUnreachable, type LiveScope } from '../live/screen.js';
-import { client, type PauseChange, useChange, useRead } from './client.js';
+import type { LiveScope } from '../live/live-updates.js';
+import { client, useChange, useRead, type PauseChange } from './client.js';
 
 const nameOf = ({ name }: Queue): string => name;
 
@@ -26,7 +23,8 @@ export const useQueue = (name: string) =>
     queue: name,
   });
 
-const maxQueues = 200;
+/** The number of queues that a page reads at once. */
+export const maxQueues = 200;
 
 const useFirstQueues = (scope: LiveScope) =>
   useRead(['queues', 'all'], (options) => client.queues.list({ limit: maxQueues }, options), scope);
@@ -73,43 +71,6 @@ export const useSetBreaker = (queue: string) =>
   useChange((isOpen: boolean) =>
     isOpen ? client.queues.openBreaker(queue) : client.queues.closeBreaker(queue),
   );
-
-/** The time that statistics cover, in milliseconds: up to now, or between two times. */
-export type StatisticsSpan =
-  | { readonly kind: 'latest'; readonly spanMs: number; readonly stepMs: number }
-  | { readonly kind: 'fixed'; readonly fromMs: number; readonly toMs: number };
-
-const queryOf = (span: StatisticsSpan) =>
-  span.kind === 'fixed'
-    ? { from: new Date(span.fromMs).toISOString(), to: new Date(span.toMs).toISOString() }
-    : { from: new Date(Date.now() - span.spanMs).toISOString(), step: `${span.stepMs / 1_000}s` };
-
-/** More frequent polls add little to steps of a minute or more. */
-const minStatisticsPollMs = 10_000;
-const pollsPerStep = 6;
-
-/** Rates, latencies and depths over time, of one queue or of all. */
-export const useStatistics = (span: StatisticsSpan, queue?: string) =>
-  useQuery({
-    queryKey: ['statistics', queue, span],
-    queryFn: ({ signal }) => client.statistics.get({ queue, ...queryOf(span) }, { signal }),
-    refetchInterval: ({ state }) => {
-      if (isUnreachable(state.error)) return pollIntervalMs;
-      return span.kind === 'latest' && Math.max(minStatisticsPollMs, span.stepMs / pollsPerStep);
-    },
-    meta: { isLive: false },
-  });
-
-/** The rates and depths of the first 200 queues, by queue. */
-export const useQueueActivity = (): ReadonlyMap<string, QueueActivity> | undefined => {
-  const { data } = useQuery({
-    queryKey: ['statistics', 'queues'],
-    queryFn: ({ signal }) => client.statistics.queues({ limit: maxQueues }, { signal }),
-    refetchInterval: minStatisticsPollMs,
-    meta: { isLive: false },
-  });
-  return useMemo(() => data && new Map(data.items.map((activity) => [activity.queue, activity])), [data]);
-};
 
 /** The next tasks of a queue, and those that it holds back. */
 export const useNextTasks = (queue: string) =>

@@ -1,8 +1,8 @@
 import type { Schedule } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/screen.js';
-import { client, type PauseChange, useAction, useChange, useRead } from './client.js';
+import type { LiveScope } from '../live/live-updates.js';
+import { client, useAction, useChange, useRead, type PauseChange } from './client.js';
 
 const nameOf = ({ name }: Schedule): string => name;
 
@@ -47,7 +47,7 @@ export const useSetSchedulePaused = (name: string) =>
 export const useTrigger = (name: string) => useChange(() => client.schedules.trigger(name));
 
 /** The times of a backfill: from (included) to (not included). */
-export interface Range {
+interface Range {
   readonly from: string;
   readonly to: string;
 }

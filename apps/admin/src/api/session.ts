@@ -1,7 +1,7 @@
 import type { Permission, Session, SignInWays } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
-import { client, idOf, useAction, useChange } from './client.js';
+import { client, errorOf, idOf, useAction, useChange } from './client.js';
 
 const sessionStaleMs = 60_000;
 
@@ -62,7 +62,7 @@ export const finishProviderSignIn = async (
     queryClient.setQueryData(sessionQuery.queryKey, session);
     return { from };
   } catch (error) {
-    return { failure: error instanceof Error ? error : new Error(String(error)) };
+    return { failure: errorOf(error) };
   }
 };
 

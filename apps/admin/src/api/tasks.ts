@@ -1,7 +1,17 @@
 import type { BodyOf, SpoolClient } from '@spool/client';
-import type { routes } from '@spool/contracts';
+import {
+  compileFilter,
+  formatFilterPart,
+  limits,
+  taskId,
+  type NewView,
+  type Page,
+  type routes,
+  type TaskSummary,
+} from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
-import { bodyWithPayload, client, useChange, useRead } from './client.js';
+import { pageSize, useLiveList } from '../live/live-list.js';
+import { bodyWithPayload, client, idOf, useChange, useRead } from './client.js';
 
 /** A task with payload and history. */
 export const useTask = (id: string) =>
@@ -56,3 +66,74 @@ export const useTakeBack = (id: string) =>
 
 /** Deletes a task in any state. */
 export const useDeleteTask = (id: string) => useChange(() => client.tasks.delete(id));
+
+/** A response may contain few matches: so many calls are made for one page, and more until a text has a match. */
+const maxCalls = { usual: 5, withoutMatch: 15 };
+/** A search for a text reads many rows, so it is repeated less often. */
+const textRefreshMs = 15_000;
+
+const hasTexts = (q: string): boolean => compileFilter(q).texts.length > 0;
+
+/**
+ * Fetches until a page is full, the list ends or enough was searched. The cursor continues the search. The task whose
+ * id is the filter comes first, however old it is.
+ */
+const searchPage = async (
+  q: string,
+  cursor: string | undefined,
+  signal: AbortSignal,
+): Promise<Page<TaskSummary>> => {
+  const isFirstOfId = cursor === undefined && taskId.safeParse(q).success;
+  const task = isFirstOfId ? (await client.search.suggestions(q, { signal })).task : null;
+  const items = task === null ? [] : [task];
+  for (let calls = 1, from = cursor; ; calls += 1) {
+    const request = { q, limit: pageSize - items.length, cursor: from };
+    const { items: found, nextCursor } = await client.search.tasks(request, { signal });
+    items.push(...found.filter(({ id }) => id !== q));
+    const most = items.length === 0 && hasTexts(q) ? maxCalls.withoutMatch : maxCalls.usual;
+    if (nextCursor === null || items.length >= pageSize || calls >= most) return { items, nextCursor };
+    from = nextCursor;
+  }
+};
+
+/** The tasks that match a filter, newest first. */
+export const useTasks = (q: string) => {
+  const { queue, state } = compileFilter(q).values;
+  return useLiveList(['tasks', 'list', q], ({ cursor }, { signal }) => searchPage(q, cursor, signal), idOf, {
+    changes: ['tasks'],
+    queue,
+    minIntervalMs: hasTexts(q) && state !== 'IN_PROGRESS' ? textRefreshMs : undefined,
+  });
+};
+
+/** The task, queues and threads that a text may mean: read once, and not for an empty text. */
+export const useSuggestions = (text: string) =>
+  useQuery({
+    queryKey: ['search', 'suggestions', text],
+    queryFn: ({ signal }) => client.search.suggestions(text, { signal }),
+    enabled: text !== '',
+    meta: { isLive: false },
+  });
+
+/** A typed text as a filter: itself if it is one, else one word, such as the id `order:7`. */
+export const filterOf = (text: string): string =>
+  compileFilter(text).issues.length === 0 ? text : formatFilterPart({ key: '', value: text });
+
+/** The newest tasks that one call finds for a typed text: read once, and not for an empty text. */
+export const useFirstMatches = (text: string) =>
+  useQuery({
+    queryKey: ['search', 'first', text],
+    queryFn: ({ signal }) =>
+      client.search.tasks({ q: filterOf(text), limit: limits.suggestions }, { signal }),
+    enabled: text !== '',
+    meta: { isLive: false },
+  });
+
+/** The operator's saved views, and those that others share. */
+export const useViews = () => useRead(['views'], (options) => client.views.list(options), { changes: [] });
+
+/** Saves a view, or replaces the operator's view of that name. */
+export const useSaveView = () => useChange((view: NewView) => client.views.save(view));
+
+/** Deletes a saved view. */
+export const useDeleteView = (id: string) => useChange(() => client.views.delete(id));

@@ -1,4 +1,4 @@
-import type { CallOptions, BodyOf } from '@spool/client';
+import type { BodyOf, CallOptions } from '@spool/client';
 import {
   limits,
   type Resolution,
@@ -11,7 +11,7 @@ import {
 import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { pageSize, useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/screen.js';
+import type { LiveScope } from '../live/live-updates.js';
 import { client, useChange, useRead } from './client.js';
 
 interface ThreadFilter {
@@ -82,7 +82,7 @@ export const useHeldThreads = (queue: string | undefined) =>
   );
 
 /** The hold of a thread without members; null for none. */
-export const useHoldOfEnded = ({ threadId, queue }: ThreadKey) =>
+export const useEmptyThreadHold = ({ threadId, queue }: ThreadKey) =>
   useRead(
     ['threads', 'hold', threadId, queue],
     async (options) => {

@@ -1,8 +1,7 @@
 import type { DeadTaskGroup, DeadTaskGroupStatus } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { formatCount } from '../format.js';
-import { countColumn, timeColumn, type Column } from '../table/column.js';
-import { DataTable } from '../table/data-table.js';
+import { countColumn, DataTable, timeColumn, type Column } from '../table/data-table.js';
 import { StatusBadge, type TaskStatus } from './task-status.js';
 import { IsolatedText, UntrustedText } from './text.js';
 import './charts.css';

@@ -5,8 +5,8 @@ import { useNextTasks } from '../api/queues.js';
 import { useForecast } from '../api/threads.js';
 import { formatCount } from '../format.js';
 import { DialogAction } from './buttons.js';
-import { PartResult } from './error-notice.js';
 import { TaskLink, ThreadLink } from './links.js';
+import { PartResult } from './query-result.js';
 import { UntrustedText } from './text.js';
 import { RelativeTime } from './time.js';
 

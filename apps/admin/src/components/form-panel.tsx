@@ -5,8 +5,8 @@ import type { FormEvent, FormEventHandler, ReactNode } from 'react';
 import { useForm, type DefaultValues, type FieldPath, type FieldValues } from 'react-hook-form';
 import type { z } from 'zod';
 import { CopyText } from './buttons.js';
-import { describeError } from './error-notice.js';
-import { SidePanel } from './side-panel.js';
+import { SidePanel } from './page.js';
+import { describeError } from './query-result.js';
 import { UntrustedBlock } from './text.js';
 import './form-panel.css';
 

@@ -1,15 +1,19 @@
 import { Group } from '@mantine/core';
 import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import type { Column } from '../table/column.js';
+import type { Column } from '../table/data-table.js';
 import { StatusBadge, statusOf } from './task-status.js';
 import { Dash, UntrustedText } from './text.js';
 
-export const TaskLink = ({ id }: { readonly id: string }) => (
-  <Link to="/tasks/$taskId" params={{ taskId: id }} className="untrusted">
-    {id}
-  </Link>
-);
+/** A link to a task; a dash for none. */
+export const TaskLink = ({ id }: { readonly id: string | null }) =>
+  id === null ? (
+    <Dash />
+  ) : (
+    <Link to="/tasks/$taskId" params={{ taskId: id }} className="untrusted">
+      {id}
+    </Link>
+  );
 
 interface ThreadLinkProps {
   readonly threadId: string | null;
@@ -39,11 +43,23 @@ export const threadColumn = <Row extends ThreadRow>(options: Partial<Column<Row>
   ...options,
 });
 
-export const QueueLink = ({ queue }: { readonly queue: string }) => (
-  <Link to="/queues/$queue" params={{ queue }}>
-    <bdi>{queue}</bdi>
-  </Link>
-);
+/** A link to a queue; a dash for none. */
+export const QueueLink = ({ queue }: { readonly queue: string | null }) =>
+  queue === null ? (
+    <Dash />
+  ) : (
+    <Link to="/queues/$queue" params={{ queue }}>
+      <bdi>{queue}</bdi>
+    </Link>
+  );
+
+/** A column of queues, which a phone does not show. */
+export const queueColumn = <Row extends { readonly queue: string | null }>(width: number): Column<Row> => ({
+  name: 'Queue',
+  width,
+  showsOnPhone: false,
+  cell: ({ queue }) => <QueueLink queue={queue} />,
+});
 
 /** Links from tags to all their tasks. */
 export const TagLinks = ({ tags }: { readonly tags: readonly string[] }) => (

@@ -1,4 +1,7 @@
-import { useEffect, type ReactNode } from 'react';
+import { CloseButton } from '@mantine/core';
+import { createContext, useContext, useEffect, useRef, type ReactNode } from 'react';
+import { useKeyCommands } from '../keys.js';
+import { observable, useObservable } from '../observable.js';
 import { Scroller } from '../table/scroller.js';
 import { IsolatedText } from './text.js';
 import './page.css';
@@ -74,3 +77,77 @@ export const Facts = ({ facts }: { readonly facts: Readonly<Record<string, React
       ))}
   </dl>
 );
+
+/** An action of the page that the palette offers too. */
+interface PageCommand {
+  readonly label: string;
+  readonly run: () => void;
+}
+
+const pageCommands = observable<readonly PageCommand[]>([]);
+const IsPageAction = createContext(false);
+
+/** The actions on what a page shows, in its heading. The palette offers those that are possible. */
+export const PageActions = ({ children }: { readonly children: ReactNode }) => (
+  <IsPageAction value={true}>
+    <div className="page-heading-actions">{children}</div>
+  </IsPageAction>
+);
+
+/** The content of a dialog, whose buttons are no actions of the page. */
+export const DialogContent = ({ children }: { readonly children: ReactNode }) => (
+  <IsPageAction value={false}>{children}</IsPageAction>
+);
+
+/** Offers an action of the page in the palette while its button is mounted; null while it is not possible. */
+export const usePageCommand = (label: string, run: (() => void) | null): void => {
+  const isOffered = useContext(IsPageAction) && run !== null;
+  const latest = useRef(run);
+  useEffect(() => {
+    latest.current = run;
+  });
+  useEffect(() => {
+    if (!isOffered) return undefined;
+    const command: PageCommand = { label, run: () => latest.current?.() };
+    pageCommands.set([...pageCommands.get(), command]);
+    return () => pageCommands.set(pageCommands.get().filter((other) => other !== command));
+  }, [isOffered, label]);
+};
+
+/** The possible actions of the page. */
+export const usePageCommands = (): readonly PageCommand[] => useObservable(pageCommands);
+
+interface SidePanelProps {
+  readonly title: ReactNode;
+  readonly label: string;
+  readonly aside?: ReactNode;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+const openRowSelector = '.table-row[data-open=true]';
+
+/**
+ * The panel of one row, to the right of its list. The list stays usable: `j` and `k` move, Escape closes the panel. On
+ * a small screen the panel covers the list.
+ */
+export const SidePanel = ({ title, label, aside, onClose, children }: SidePanelProps) => {
+  const close = () => {
+    document.querySelector<HTMLElement>(openRowSelector)?.focus();
+    onClose();
+  };
+  useKeyCommands('Panel', [{ keys: 'Escape', description: 'Close the panel', run: close }]);
+  return (
+    <aside className="side-panel" aria-label={label}>
+      <header className="side-panel-head">
+        <h2>{title}</h2>
+        {aside}
+        <CloseButton size="sm" aria-label="Close the panel" onClick={close} />
+      </header>
+      {/* The key scrolls the panel of another row to its top. */}
+      <Scroller className="side-panel-body" key={label}>
+        {children}
+      </Scroller>
+    </aside>
+  );
+};

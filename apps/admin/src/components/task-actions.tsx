@@ -1,25 +1,150 @@
-import { Button, Group, NativeSelect, Textarea, TextInput } from '@mantine/core';
-import { actionTraits, defaultPriority, limits, type Operation, type TaskDetail } from '@spool/contracts';
+import { Button, Group, NativeSelect, Radio, Textarea, TextInput } from '@mantine/core';
+import {
+  actionTraits,
+  defaultPriority,
+  limits,
+  type Operation,
+  type TakeBackResult,
+  type TaskDetail,
+  type TaskSummary,
+} from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useRestartWithPayload } from '../api/dead-tasks.js';
-import { type RestartResult, undoRestart, useCancelOrRestore, useRestartTasks } from '../api/operations.js';
+import { undoRestart, useCancelOrRestore, useRestartTasks, type RestartResult } from '../api/operations.js';
 import { useMissingPermission } from '../api/session.js';
-import { useDeleteTask, useReschedule, useSetPriority } from '../api/tasks.js';
+import {
+  useDeleteTask,
+  useReschedule,
+  useSetPriority,
+  useTakeBack,
+  useTakeBackPreview,
+} from '../api/tasks.js';
 import { toDateField } from '../format.js';
 import {
   ActionButton,
   ConfirmedAction,
   DialogAction,
-  DialogButtons,
+  DialogForm,
   type ActionButtonProps,
 } from './buttons.js';
 import { Forecast } from './forecast.js';
 import { TaskLink } from './links.js';
-import { PageActions } from './page-actions.js';
-import { TakeBackAction } from './take-back.js';
-import { zoneName } from './time.js';
+import { PageActions, restoreFocus } from './page.js';
+import { PartResult } from './query-result.js';
+import { UntrustedText } from './text.js';
+import { RelativeTime, useNow, zoneName } from './time.js';
 import { showFailure, showRefusals, showSuccess, showUndoable } from './toasts.js';
+
+type Lease = NonNullable<TaskSummary['lease']>;
+
+interface HeldTask {
+  readonly id: string;
+  readonly attempt: number;
+  readonly maxAttempts: number;
+  readonly lease: Lease;
+}
+
+/** The effect on the task, and the task that runs next. */
+const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: TakeBackResult }) => {
+  const { outcome, promoted, scheduledAt } = result;
+  const isDue = Date.parse(scheduledAt ?? '') - useNow() < 1_000;
+  return (
+    <ul className="dialog-text" aria-label="Effect">
+      <li>
+        <UntrustedText text={result.workerId} /> loses the lease: its next call on the task is refused. Code
+        that it runs now is not stopped.
+      </li>
+      {outcome === 'dead' && <li>It was the last attempt: the task dies.</li>}
+      {outcome === 'retrying' && (
+        <li>
+          Attempt {task.attempt + 1} of {task.maxAttempts} is due{' '}
+          {isDue ? 'at once' : <RelativeTime at={scheduledAt} />}.
+        </li>
+      )}
+      {outcome === 'returned' && <li>The task may be dequeued again at once, as attempt {task.attempt}.</li>}
+      {promoted !== undefined && (
+        <li>
+          <TaskLink id={promoted} /> runs next in the thread.
+          {outcome === 'retrying' && (
+            <strong> Every member that is due before the next attempt overtakes this task.</strong>
+          )}
+        </li>
+      )}
+    </ul>
+  );
+};
+
+const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onClose: () => void }) => {
+  const { id, lease } = task;
+  const [countsAttempt, setCountsAttempt] = useState(true);
+  const [reason, setReason] = useState('');
+  const request = { countsAttempt, leaseStartedAt: lease.startedAt };
+  const preview = useTakeBackPreview(id, request);
+  const takeBack = useTakeBack(id);
+  const submit = () =>
+    takeBack.run(
+      { ...request, ...(reason.trim() === '' ? {} : { reason: reason.trim() }) },
+      {
+        onSuccess: onClose,
+        notify: () => showSuccess(`Took ${id} back`),
+        notifyFailure: (error) => showFailure(`${id} was not taken back`, error),
+      },
+    );
+  return (
+    <DialogForm
+      submitLabel="Take back"
+      isBusy={takeBack.isPending}
+      isDisabled={preview.data === undefined}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <p className="dialog-text">
+        It runs on <UntrustedText text={lease.workerId} />, last heard <RelativeTime at={lease.heardAt} />.
+      </p>
+      <Radio.Group
+        label="The attempt"
+        value={countsAttempt ? 'counts' : 'not'}
+        onChange={(value) => setCountsAttempt(value === 'counts')}
+      >
+        <Radio value="counts" label="counts, as after a lapse" my={6} />
+        <Radio value="not" label="does not count, and the task keeps its place" my={6} />
+      </Radio.Group>
+      <PartResult query={preview} name="Effect">
+        {(result) => <Effect task={task} result={result} />}
+      </PartResult>
+      <TextInput
+        label="Reason"
+        description="For the audit log; optional"
+        maxLength={limits.reasonCharacters}
+        value={reason}
+        onChange={(event) => setReason(event.currentTarget.value)}
+      />
+    </DialogForm>
+  );
+};
+
+interface TakeBackActionProps extends Pick<ActionButtonProps, 'size'> {
+  readonly task: Omit<HeldTask, 'lease'> & { readonly lease?: Lease | undefined };
+}
+
+/** Takes a task back from its worker, after a preview. */
+export const TakeBackAction = ({ task, size = 'xs' }: TakeBackActionProps) => {
+  const missing = useMissingPermission('operate');
+  const { lease } = task;
+  // The button goes with the lease.
+  useEffect(() => restoreFocus, []);
+  return (
+    <DialogAction
+      label="Take back"
+      title={`Take task ${task.id} back?`}
+      size={size}
+      disabledReason={missing ?? (lease === undefined ? 'No worker holds this task.' : null)}
+    >
+      {(close) => lease !== undefined && <TakeBackForm task={{ ...task, lease }} onClose={close} />}
+    </DialogAction>
+  );
+};
 
 const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): string => {
   if (ids.length === 1) {
@@ -132,11 +257,12 @@ const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly 
       notifyFailure: (error) => showFailure(`${id} was not restarted`, error),
     });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (issue === null) submit();
-      }}
+    <DialogForm
+      submitLabel="Restart with this payload"
+      isBusy={restart.isPending}
+      isDisabled={issue !== null}
+      onSubmit={submit}
+      onClose={onClose}
     >
       <Textarea
         label="Payload"
@@ -152,12 +278,7 @@ const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly 
         onChange={(event) => setText(event.currentTarget.value)}
       />
       <Forecast request={{ action: 'restart', ids: [id] }} />
-      <DialogButtons onCancel={onClose}>
-        <Button type="submit" loading={restart.isPending} disabled={issue !== null}>
-          Restart with this payload
-        </Button>
-      </DialogButtons>
-    </form>
+    </DialogForm>
   );
 };
 
@@ -257,17 +378,14 @@ const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonl
   const [value, setValue] = useState(priority);
   const change = useSetPriority(id);
   const undo = () => change.runAsync(priority).then(() => `${id} has priority ${priority} again`);
+  const submit = () =>
+    change.run(value, {
+      onSuccess: onClose,
+      notify: () => showUndoable({ message: `${id} has priority ${value}`, undo }),
+      notifyFailure: (error) => showFailure(`${id} was not changed`, error),
+    });
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        change.run(value, {
-          onSuccess: onClose,
-          notify: () => showUndoable({ message: `${id} has priority ${value}`, undo }),
-          notifyFailure: (error) => showFailure(`${id} was not changed`, error),
-        });
-      }}
-    >
+    <DialogForm submitLabel="Set priority" isBusy={change.isPending} onSubmit={submit} onClose={onClose}>
       <NativeSelect
         label="Priority"
         description="It counts among the ready tasks of the queue, not within a thread"
@@ -277,12 +395,7 @@ const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonl
         onChange={(event) => setValue(Number(event.currentTarget.value))}
       />
       <Forecast request={{ action: 'priority', ids: [id], priority: value }} />
-      <DialogButtons onCancel={onClose}>
-        <Button type="submit" loading={change.isPending}>
-          Set priority
-        </Button>
-      </DialogButtons>
-    </form>
+    </DialogForm>
   );
 };
 

@@ -44,7 +44,7 @@ export const IsolatedText = ({ text, ...attributes }: IsolatedTextProps) => (
   </bdi>
 );
 
-/** Ids longer than this are cut in the middle where they do not fit: their ends tell them apart. */
+/** Ids longer than this are cut in the middle where they do not fit: they differ in their ends. */
 const maxWholeCharacters = 24;
 const endCharacters = 10;
 

@@ -1,9 +1,5 @@
 /** Ticks, spans and labels of charts over time. */
-import { formatExactDuration, formatTimeOfDay, formatTime } from '../format.js';
-
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
+import { dayMs, formatExactDuration, formatTime, formatTimeOfDay, hourMs, minuteMs } from '../format.js';
 
 /** The kind of values of an axis: numbers, or durations in milliseconds. */
 export type ValueKind = 'count' | 'duration';

@@ -3,8 +3,8 @@ import { notifications } from '@mantine/notifications';
 import type { ItemRefusal } from '@spool/contracts';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
-import { refreshAll } from '../api/client.js';
-import { describeError } from './error-notice.js';
+import { errorOf, refreshAll } from '../api/client.js';
+import { describeError } from './query-result.js';
 
 const toastMs = 8_000;
 const undoToastMs = 12_000;
@@ -48,7 +48,7 @@ const UndoButton = ({ undo, toastId }: Pick<UndoableAction, 'undo'> & { readonly
     try {
       notifications.update({ id: toastId, message: await undo(), autoClose: undoToastMs });
     } catch (error) {
-      showFailure('The undo failed', error instanceof Error ? error : new Error(String(error)));
+      showFailure('The undo failed', errorOf(error));
     } finally {
       setBusy(false);
       refreshAll(queryClient);

@@ -1,5 +1,6 @@
 import {
   ActionIcon,
+  Button,
   SegmentedControl,
   UnstyledButton,
   useMantineColorScheme,
@@ -17,18 +18,21 @@ import {
   IconSearch,
   IconX,
 } from '@tabler/icons-react';
-import { Link, Outlet, useNavigate } from '@tanstack/react-router';
+import { useQuery } from '@tanstack/react-query';
+import { Link, Outlet, useNavigate, useRouter, type ErrorComponentProps } from '@tanstack/react-router';
 import { lazy, Suspense, useEffect, useId } from 'react';
 import { z } from 'zod';
+import { client, errorOf } from '../api/client.js';
 import { useSession, useSignOut } from '../api/session.js';
+import { Page } from '../components/page.js';
 import { PopoverAction, PopoverList } from '../components/popover-list.js';
+import { ErrorNotice, FactSkeletons } from '../components/query-result.js';
 import { setZone, useNow, useZone, zoneName } from '../components/time.js';
 import { showFailure } from '../components/toasts.js';
 import { formatDuration } from '../format.js';
-import { KeyHelp, openKeyHelp, useKeyListener } from '../keys.js';
-import { type LiveState, useLive, useLiveUpdates } from '../live/live-updates.js';
+import { keepEarlyKeys, KeyHelp, openKeyHelp, takeEarlyKeys, useKeyListener } from '../keys.js';
+import { pollIntervalMs, useLive, useLiveUpdates, type LiveState } from '../live/live-updates.js';
 import { observable, useObservable } from '../observable.js';
-import { keepEarlyKeys, takeEarlyKeys } from './early-keys.js';
 import { Navigation, useNavigationKeys } from './navigation.js';
 import './layout.css';
 
@@ -239,4 +243,69 @@ export const Root = () => (
     <Notifications position="bottom-right" />
     <Outlet />
   </>
+);
+
+/** The code of a page could not be loaded: the service is not reachable, or was updated. */
+export class PageLoadError extends Error {
+  override readonly name = 'PageLoadError';
+}
+
+/** A file that is missing although the service responds must not cause a loop of reloads. */
+const minReloadIntervalMs = 60_000;
+const storageKey = 'spool-loaded-anew-at';
+
+const reload = (): void => window.location.reload();
+
+const reloadOnce = (): void => {
+  const reloadedAtMs = Number(sessionStorage.getItem(storageKey) ?? 0);
+  if (Date.now() - reloadedAtMs < minReloadIntervalMs) return;
+  sessionStorage.setItem(storageKey, String(Date.now()));
+  reload();
+};
+
+/** Reloads the window once the service responds. */
+const PageLoadNotice = () => {
+  const { isSuccess } = useQuery({
+    queryKey: ['liveness'],
+    queryFn: ({ signal }) => client.health.live({ signal }),
+    refetchInterval: pollIntervalMs,
+    gcTime: 0,
+  });
+  useEffect(() => {
+    if (isSuccess) reloadOnce();
+  }, [isSuccess]);
+  return (
+    <div className="notice" role="alert">
+      <h2>This page could not be loaded</h2>
+      <p>Spool is not reachable, or was updated. The page reloads as soon as Spool responds.</p>
+      <Button variant="default" onClick={reload}>
+        Reload
+      </Button>
+    </div>
+  );
+};
+
+/** Replaces a page that failed. */
+export const ErrorPage = ({ error, reset }: ErrorComponentProps) => {
+  const router = useRouter();
+  const retry = () => {
+    reset();
+    void router.invalidate();
+  };
+  if (error instanceof PageLoadError) return <PageLoadNotice />;
+  return <ErrorNotice error={errorOf(error)} onRetry={retry} />;
+};
+
+/** Replaces the page before while the code of the next one is loaded. */
+export const LoadingPage = () => (
+  <div className="page" aria-busy="true">
+    <FactSkeletons />
+  </div>
+);
+
+/** The page of an address that has no route. */
+export const NotFoundPage = () => (
+  <Page title="Page not found">
+    <p className="page-text">There is no page at this address.</p>
+  </Page>
 );

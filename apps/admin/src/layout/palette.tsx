@@ -10,15 +10,13 @@ import { formatFilterPart, type SuggestedThread, type TaskSummary } from '@spool
 import { IconSearch } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
-import { filterOf, useFirstMatches, useSuggestions } from '../api/search.js';
-import { restoreFocus } from '../components/page.js';
-import { usePageCommands } from '../components/page-actions.js';
-import { setZone, useZone, zoneName } from '../components/time.js';
+import { filterOf, useFirstMatches, useSuggestions } from '../api/tasks.js';
+import { restoreFocus, usePageCommands } from '../components/page.js';
 import { statusOf } from '../components/task-status.js';
+import { setZone, useZone, zoneName } from '../components/time.js';
 import { formatCounted } from '../format.js';
-import { openKeyHelp } from '../keys.js';
+import { openKeyHelp, takeEarlyKeys } from '../keys.js';
 import { useLive } from '../live/live-updates.js';
-import { takeEarlyKeys } from './early-keys.js';
 import { navigationItems } from './navigation.js';
 import '@mantine/spotlight/styles.css';
 
@@ -35,7 +33,7 @@ const action = (label: string, onClick: () => void, description?: string): Actio
   ...(description === undefined ? {} : { description }),
 });
 
-const useOpening = () => {
+const useOpenActions = () => {
   const navigate = useNavigate();
   return {
     task: (id: string) => () => void navigate({ to: '/tasks/$taskId', params: { taskId: id } }),
@@ -57,7 +55,7 @@ const isMeantTag = (tag: string, text: string): boolean =>
 
 /** The results of the service for a text: those that it names, threads that it may mean, and tasks that match it. */
 const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', Action[]> => {
-  const opening = useOpening();
+  const opening = useOpenActions();
   const [paused] = useDebouncedValue(text, typingPauseMs);
   const searched = paused === text ? text : '';
   const { data: suggested } = useSuggestions(searched);
@@ -89,7 +87,7 @@ const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', A
 
 /** Pages for a text as an id, whether or not it exists: a deleted task and a finished thread have pages too. */
 const useIdActions = (text: string, found: readonly Action[]): Action[] => {
-  const opening = useOpening();
+  const opening = useOpenActions();
   if (text === '') return [];
   const all = [
     ...(taskIdPattern.test(text) ? [action(`Task ${text}`, opening.task(text))] : []),

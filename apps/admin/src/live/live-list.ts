@@ -1,7 +1,7 @@
 import type { Page } from '@spool/contracts';
 import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
 import { useEffect, useMemo, useRef } from 'react';
-import type { LiveScope } from './screen.js';
+import type { LiveScope } from './live-updates.js';
 
 /** The number of rows in a page of a list. */
 export const pageSize = 100;

@@ -8,8 +8,7 @@ import {
 } from '@tanstack/react-router';
 import { isSignedOut } from '../api/client.js';
 import { finishProviderSignIn, sessionQuery, signInWaysQuery } from '../api/session.js';
-import { AppLayout, Root } from '../layout/layout.js';
-import { ErrorPage, LoadingPage, NotFoundPage, PageLoadError } from '../layout/page-errors.js';
+import { AppLayout, ErrorPage, LoadingPage, NotFoundPage, PageLoadError, Root } from '../layout/layout.js';
 import * as search from './search.js';
 
 /**
@@ -112,7 +111,7 @@ const threadRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/threads/line',
   validateSearch: search.threadSearch,
-  component: lazyPage(() => import('../pages/thread/thread-page.js'), 'ThreadPage'),
+  component: lazyPage(() => import('../pages/threads/thread-page.js'), 'ThreadPage'),
 });
 
 const dlqRoute = createRoute({
@@ -125,7 +124,7 @@ const dlqRoute = createRoute({
 const bulkActionOptions = {
   getParentRoute: () => consoleRoute,
   validateSearch: search.bulkActionSearch,
-  component: lazyPage(() => import('../pages/bulk-action/bulk-action-page.js'), 'BulkActionPage'),
+  component: lazyPage(() => import('../pages/operations/bulk-action-page.js'), 'BulkActionPage'),
 };
 const dlqPlanRoute = createRoute({ ...bulkActionOptions, path: '/dlq/plan' });
 const operationPlanRoute = createRoute({ ...bulkActionOptions, path: '/operations/plan' });
@@ -158,7 +157,7 @@ const scheduleRoute = createRoute({
 const workersRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/workers',
-  component: lazyPage(() => import('../pages/workers/workers-page.js'), 'WorkersPage'),
+  component: lazyPage(() => import('../pages/workers-page.js'), 'WorkersPage'),
 });
 
 const auditRoute = createRoute({

@@ -1,6 +1,6 @@
 import { auditAction, consolePath, operationAction, taskPhase } from '@spool/contracts';
 import { z } from 'zod';
-import type { AuditFilter } from '../api/audit.js';
+import type { AuditFilter } from '../api/access.js';
 
 /** Parses search parameters as plain text: an id that looks like a number stays text. */
 export const parseSearch = (search: string): Record<string, string> =>

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
-import { ErrorNotice, StaleNotice } from '../components/error-notice.js';
+import { ErrorNotice, StaleNotice } from '../components/query-result.js';
 import { formatCounted } from '../format.js';
 import { pageSize, type LiveList } from '../live/live-list.js';
 import { DataTable, RowSkeletons, type DataTableProps } from './data-table.js';

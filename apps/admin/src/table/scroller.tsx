@@ -6,7 +6,7 @@ const ScrollerContext = createContext<HTMLElement | null>(null);
 export const useScroller = (): HTMLElement | null => use(ScrollerContext);
 
 /**
- * Tells when the mouse comes to an element and leaves it. By the browser's own events, because React misses a mouse that
+ * Reports when the mouse enters and leaves an element. It uses the browser's events, because React misses a mouse that
  * leaves from a disabled button.
  */
 export const useHover = (

@@ -3,8 +3,8 @@ import { Link } from '@tanstack/react-router';
 import { QueueLink, TaskLink } from '../../components/links.js';
 import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
-import type { Column } from '../../table/column.js';
-import { describeChange, diffStates } from './audit-changes.js';
+import type { Column } from '../../table/data-table.js';
+import { describeChange, diffStates } from './audit-text.js';
 
 /** The operator, API key or system that acted. */
 export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor }) => (

@@ -1,26 +1,23 @@
 import { auditAction, type AuditEntry } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import { readAuditPage, useAudit, type AuditFilter } from '../../api/audit.js';
+import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
+import { errorOf } from '../../api/client.js';
 import { ActionButton } from '../../components/buttons.js';
-import { ErrorNotice, FactSkeletons, FilterIssues } from '../../components/error-notice.js';
 import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../components/filters.js';
 import { QueueLink } from '../../components/links.js';
-import { Facts, Page, Section } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
-import { SidePanel } from '../../components/side-panel.js';
+import { Facts, Page, PageActions, Section, SidePanel } from '../../components/page.js';
+import { ErrorNotice, FactSkeletons, FilterIssues } from '../../components/query-result.js';
 import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, MinuteTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCounted } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
 import { auditFilterOf, auditIssuesOf, type AuditSearch } from '../../routes/search.js';
-import type { Column } from '../../table/column.js';
-import { DataTable } from '../../table/data-table.js';
+import { DataTable, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { diffStates, type Change } from './audit-changes.js';
 import { Actor, auditColumns, Target } from './audit-columns.js';
-import { formatCsv, formatJsonLines, readEntries } from './audit-export.js';
+import { diffStates, formatCsv, formatJsonLines, readEntries, type Change } from './audit-text.js';
 
 const Value = ({ text }: { readonly text: string | null }) =>
   text === null ? <Dash /> : <IsolatedText className="untrusted" text={text} />;
@@ -115,12 +112,12 @@ const ExportActions = ({ filter }: { readonly filter: AuditFilter }) => {
   const save = async ({ label, name, type, format }: (typeof exportFormats)[number]): Promise<void> => {
     setRunning(label);
     try {
-      const { entries, isCut } = await readEntries((page) => readAuditPage(filter, page));
+      const { entries, isTruncated } = await readEntries((page) => readAuditPage(filter, page));
       download(format(entries), name, type);
-      const older = isCut ? '; older ones are left out: narrow the filter to export them' : '';
+      const older = isTruncated ? '; older ones are left out: narrow the filter to export them' : '';
       showSuccess(`Exported ${formatCounted(entries.length, 'entry', 'entries')}${older}`);
     } catch (error) {
-      showFailure('Nothing was exported', error instanceof Error ? error : new Error(String(error)));
+      showFailure('Nothing was exported', errorOf(error));
     } finally {
       setRunning(null);
     }

@@ -1,38 +1,36 @@
 import {
   actionTraits,
+  operationOutcome,
+  unitOf,
   type Operation,
   type OperationDetail,
   type OperationFailureCode,
-  operationOutcome,
   type OperationOutcome,
   type OperationTask,
   type RepeatedFailure,
-  unitOf,
 } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import {
-  type OperationCommand,
   useOperation,
   useOperationCommand,
   useOperationTasks,
+  type OperationCommand,
 } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction, CopyLink } from '../../components/buttons.js';
-import { QueryResult } from '../../components/error-notice.js';
 import { ChoiceFilter } from '../../components/filters.js';
-import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
-import { Facts, Page, Section } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
+import { queueColumn, QueueLink, TaskLink, threadColumn } from '../../components/links.js';
+import { Facts, Page, PageActions, Section } from '../../components/page.js';
+import { QueryResult } from '../../components/query-result.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
-import { Dash, ErrorSummary, IsolatedText } from '../../components/text.js';
+import { ErrorSummary, IsolatedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
-import { type Column, countColumn } from '../../table/column.js';
-import { DataTable } from '../../table/data-table.js';
+import { countColumn, DataTable, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { OperationBadge, OperationFilter, OperationReport, ProgressBar } from './operation-progress.js';
-import { awaitsEnds, describeOperation, operationTitle, pendingCount } from './operation-status.js';
+import { awaitsEnds, describeOperation, operationTitle, pendingCount } from './operation-text.js';
 import './operations.css';
 
 const route = getRouteApi('/console/operations/$operationId');
@@ -248,13 +246,15 @@ const outcomesOf = ({ action }: Operation): readonly OperationOutcome[] => {
 const outcomeChoices = (operation: Operation) =>
   outcomesOf(operation).map((outcome) => ({ value: outcome, label: outcomes[outcome].label }));
 
-const taskCell = (id: string | null) => (id === null ? <Dash /> : <TaskLink id={id} />);
-
 const restartColumns: readonly Column<OperationTask>[] = [
-  { name: 'Dead task', width: 104, cell: ({ id }) => taskCell(id) },
-  { name: 'Restarted as', width: 110, cell: ({ newId }) => taskCell(newId) },
+  { name: 'Dead task', width: 104, cell: ({ id }) => <TaskLink id={id} /> },
+  { name: 'Restarted as', width: 110, cell: ({ newId }) => <TaskLink id={newId} /> },
 ];
-const taskColumn: Column<OperationTask> = { name: 'Task', width: 104, cell: ({ id }) => taskCell(id) };
+const taskColumn: Column<OperationTask> = {
+  name: 'Task',
+  width: 104,
+  cell: ({ id }) => <TaskLink id={id} />,
+};
 
 const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
   { name: 'Position', width: 64, align: 'end', showsOnPhone: false, cell: ({ place }) => formatCount(place) },
@@ -264,12 +264,7 @@ const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
     width: 130,
     cell: ({ outcome }) => <StatusBadge status={outcomes[outcome].icon} label={outcomes[outcome].label} />,
   },
-  {
-    name: 'Queue',
-    width: 150,
-    showsOnPhone: false,
-    cell: ({ queue }) => (queue === null ? <Dash /> : <QueueLink queue={queue} />),
-  },
+  queueColumn(150),
   threadColumn({ showsOnPhone: false }),
 ];
 

@@ -6,14 +6,19 @@ import {
 } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { actionWords } from '../../action-words.js';
 import { useErrorGroup } from '../../api/dead-tasks.js';
 import { QueueLink, ThreadLink } from '../../components/links.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
-import { awaitsEnds, operationStatus, type OperationStatus, pendingCount } from './operation-status.js';
+import {
+  actionWords,
+  awaitsEnds,
+  operationStatus,
+  pendingCount,
+  type OperationStatus,
+} from './operation-text.js';
 import './operations.css';
 
 interface OperationProps {

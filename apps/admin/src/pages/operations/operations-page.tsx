@@ -3,7 +3,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
 import { Page } from '../../components/page.js';
 import { Dash, IsolatedText } from '../../components/text.js';
-import { countColumn, timeColumn, type Column } from '../../table/column.js';
+import { countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { OperationBadge, OperationLink, ProgressBar } from './operation-progress.js';
 

@@ -13,10 +13,10 @@ import {
 } from '@spool/contracts';
 import { z } from 'zod';
 import { useEnqueue, useTask } from '../../api/tasks.js';
-import { QueryResult } from '../../components/error-notice.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { TaskLink } from '../../components/links.js';
-import { SidePanel } from '../../components/side-panel.js';
+import { SidePanel } from '../../components/page.js';
+import { QueryResult } from '../../components/query-result.js';
 import { findPayloadIssue, priorityChoices } from '../../components/task-actions.js';
 import { zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';

@@ -11,10 +11,10 @@ import { queueName, type Queue } from '@spool/contracts';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { FormProvider, useFormContext, useWatch, type FieldPath } from 'react-hook-form';
 import { useConfigureQueue, useCreateQueue, useQueueNames } from '../../api/queues.js';
-import { describeError } from '../../components/error-notice.js';
 import { Forecast } from '../../components/forecast.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
-import { SidePanel } from '../../components/side-panel.js';
+import { SidePanel } from '../../components/page.js';
+import { describeError } from '../../components/query-result.js';
 import { showSuccess } from '../../components/toasts.js';
 import {
   configurationForm,

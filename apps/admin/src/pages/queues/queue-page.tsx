@@ -5,6 +5,7 @@ import {
   type DeadTaskGroup,
   type Page as ListPage,
   type Queue,
+  type QueueBreaker,
   type QueueDetail,
   type QueueLimits,
   type Worker,
@@ -12,30 +13,110 @@ import {
 import type { UseQueryResult } from '@tanstack/react-query';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
-import { useDeleteQueue, useQueue, useSetPaused } from '../../api/queues.js';
+import { useAllWorkers } from '../../api/monitoring.js';
+import { useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
-import { useAllWorkers } from '../../api/workers.js';
-import { PurgeAction } from '../../components/bulk-actions.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
+import { ActionButton, ConfirmedAction, PauseButton } from '../../components/buttons.js';
 import { ErrorGroupTable } from '../../components/error-groups.js';
-import { PartResult, QueryResult } from '../../components/error-notice.js';
 import { LookAheadAction } from '../../components/forecast.js';
 import { QueueLink } from '../../components/links.js';
-import { Facts, Page, Section } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
-import { PauseButton } from '../../components/pause-button.js';
-import { QueueStatistics } from '../../components/statistics-section.js';
+import { Facts, Page, PageActions, Section } from '../../components/page.js';
+import { PartResult, QueryResult } from '../../components/query-result.js';
+import { QueueStatistics, TaskCountTiles } from '../../components/statistics.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { IsolatedText } from '../../components/text.js';
-import { TaskCountTiles } from '../../components/tiles.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
 import type { QueueSearch } from '../../routes/search.js';
-import { WorkerTable } from '../workers/workers-page.js';
-import { BreakerBanner, BreakerControl, describeBreaker } from './breaker.js';
+import { PurgeAction } from '../operations/bulk-menu.js';
+import { WorkerTable } from '../workers-page.js';
 import { EnqueuePanel } from './enqueue-panel.js';
 import { ConfigurePanel } from './queue-form.js';
+
+interface QueueProps {
+  readonly queue: Queue;
+}
+
+const percent = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 3 });
+
+/** Describes when a breaker opens and how it closes. */
+const describeBreaker = (breaker: QueueBreaker): string => {
+  const { failureRatio, minAttempts, windowMs, errorTypes, probeEveryMs, rampMs, refundAttempts } = breaker;
+  const failing = errorTypes.length === 0 ? 'fail' : `fail with ${errorTypes.join(' or ')}`;
+  return [
+    `opens when ${percent.format(failureRatio)} of ${formatCount(minAttempts)} or more attempts in ${formatExactDuration(windowMs)} ${failing}`,
+    `probes every ${formatExactDuration(probeEveryMs)}`,
+    ...(rampMs === 0 ? [] : [`ramps up for ${formatExactDuration(rampMs)}`]),
+    ...(refundAttempts ? ['refunds attempts'] : []),
+  ].join('; ');
+};
+
+/** Shown while the breaker of a queue is open. */
+const BreakerBanner = ({ queue: { breaker, breakerStatus } }: QueueProps) => {
+  if (!breakerStatus?.since || !breakerStatus.nextProbeAt) return null;
+  const { since, reason, nextProbeAt } = breakerStatus;
+  return (
+    <section className="banner" aria-label="Open breaker">
+      <span>
+        <strong>The breaker is open.</strong> It opened <RelativeTime at={since} />
+        {reason !== null && (
+          <>
+            : <IsolatedText text={reason} />
+          </>
+        )}
+        . Workers get only probes until one completes
+        {breaker?.refundAttempts === true && ', and failed attempts are refunded'}.
+      </span>
+      <span>
+        Next probe due <RelativeTime at={nextProbeAt} />
+      </span>
+    </section>
+  );
+};
+
+const breakerCommands = {
+  closed: {
+    verb: 'Open',
+    done: 'Opened',
+    effect: 'Workers get only probes until one completes. To hand out nothing at all, pause the queue.',
+  },
+  open: {
+    verb: 'Close',
+    done: 'Closed',
+    effect:
+      'Workers get the waiting tasks. If the outage lasts, tasks lose attempts until the breaker opens again.',
+  },
+} as const;
+
+/** Opens or closes the breaker of a queue that has one. */
+const BreakerControl = ({ queue: { name, breakerStatus } }: QueueProps) => {
+  const { run, isPending } = useSetBreaker(name);
+  const disabledReason = useMissingPermission('operate');
+  if (breakerStatus === undefined) return null;
+  const { state } = breakerStatus;
+  const { verb, done, effect } = breakerCommands[state];
+  return (
+    // The key ends the dialog when the state changes, so that its button never turns into the opposite command.
+    <ConfirmedAction
+      key={state}
+      label={`${verb} breaker`}
+      disabledReason={disabledReason}
+      title={`${verb} the breaker of ${name}?`}
+      confirmLabel={`${verb} it`}
+      isBusy={isPending}
+      onConfirm={(close) =>
+        run(state === 'closed', {
+          notify: () => showSuccess(`${done} the breaker of ${name}`),
+          notifyFailure: (error) => showFailure(`The breaker of ${name} was not changed`, error),
+          onSettled: close,
+        })
+      }
+    >
+      {effect}
+    </ConfirmedAction>
+  );
+};
 
 interface PauseControlProps extends Pick<ButtonProps, 'variant' | 'size'> {
   readonly queue: Queue;
@@ -63,10 +144,6 @@ export const PauseControl = ({ queue: { name, paused, pauseReason }, ...look }: 
 );
 
 const route = getRouteApi('/console/queues/$queue');
-
-interface QueueProps {
-  readonly queue: Queue;
-}
 
 /** Completed tasks are deleted with their queue; live and dead tasks prevent it. */
 const hasTasks = ({ counts }: Queue): boolean =>

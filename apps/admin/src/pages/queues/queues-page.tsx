@@ -1,21 +1,20 @@
 import type { Queue, QueueActivity, Worker } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import { useQueueActivity, useQueueList } from '../../api/queues.js';
+import { useAllWorkers, useQueueActivity } from '../../api/monitoring.js';
+import { useQueueList } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
-import { useAllWorkers } from '../../api/workers.js';
 import { ActionButton } from '../../components/buttons.js';
 import { QueueLink } from '../../components/links.js';
-import { Page } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
+import { Page, PageActions } from '../../components/page.js';
+import { DepthSparkline } from '../../components/statistics.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { DepthSparkline } from '../../components/statistics-section.js';
 import { Count, Dash, IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
-import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/column.js';
+import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { PauseControl } from './queue-page.js';
 import { CreatePanel } from './queue-form.js';
+import { PauseControl } from './queue-page.js';
 
 const route = getRouteApi('/console/queues');
 
@@ -23,7 +22,7 @@ const countWidth = 66;
 const rateWidth = 54;
 
 /** The facts about queues beside their counts. */
-interface Surroundings {
+interface QueueExtras {
   readonly activity: ReadonlyMap<string, QueueActivity> | undefined;
   readonly workers: readonly Worker[] | undefined;
 }
@@ -33,7 +32,7 @@ const formatRate = (perSecond: number): string =>
 
 const rateColumn = (
   name: string,
-  { activity }: Surroundings,
+  { activity }: QueueExtras,
   rateOf: (activity: QueueActivity) => number,
 ): Column<Queue> => ({
   name,
@@ -74,36 +73,36 @@ const deadColumn: Column<Queue> = {
     ),
 };
 
-const activityColumns = (surroundings: Surroundings): readonly Column<Queue>[] => [
+const activityColumns = (extras: QueueExtras): readonly Column<Queue>[] => [
   {
     name: 'Depth, 1 h',
     width: 94,
     showsOnPhone: false,
     showsWhenNarrow: true,
     cell: ({ name }) => {
-      const found = surroundings.activity?.get(name);
+      const found = extras.activity?.get(name);
       return found !== undefined && <DepthSparkline depths={found.depths} />;
     },
   },
-  rateColumn('In/s', surroundings, ({ enqueuedPerSecond }) => enqueuedPerSecond),
-  rateColumn('Out/s', surroundings, ({ finishedPerSecond }) => finishedPerSecond),
+  rateColumn('In/s', extras, ({ enqueuedPerSecond }) => enqueuedPerSecond),
+  rateColumn('Out/s', extras, ({ finishedPerSecond }) => finishedPerSecond),
   {
     name: 'Workers',
     width: 66,
     align: 'end',
     showsOnPhone: false,
     cell: ({ name }) =>
-      surroundings.workers === undefined ? (
+      extras.workers === undefined ? (
         <Dash />
       ) : (
-        <Count count={surroundings.workers.filter(({ queues }) => queues.includes(name)).length} />
+        <Count count={extras.workers.filter(({ queues }) => queues.includes(name)).length} />
       ),
   },
 ];
 
-const columnsOf = (surroundings: Surroundings): readonly Column<Queue>[] => [
+const columnsOf = (extras: QueueExtras): readonly Column<Queue>[] => [
   nameColumn,
-  ...activityColumns(surroundings),
+  ...activityColumns(extras),
   countColumn('Ready', ({ counts }) => counts.ready, { width: countWidth }),
   countColumn('Running', ({ counts }) => counts.inProgress, { width: countWidth, showsOnPhone: false }),
   countColumn('Waiting', ({ counts }) => counts.waiting, { width: countWidth }),

@@ -1,23 +1,181 @@
-import type { Schedule, ScheduleRun } from '@spool/contracts';
-import { getRouteApi, Link } from '@tanstack/react-router';
-import { useNextTimes, useSchedule, useScheduleRuns } from '../../api/schedules.js';
-import { QueryResult } from '../../components/error-notice.js';
+import { TextInput, type ButtonProps } from '@mantine/core';
+import { limits, type Schedule, type ScheduleRun } from '@spool/contracts';
+import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import {
+  useBackfill,
+  useBackfillPreview,
+  useDeleteSchedule,
+  useNextTimes,
+  useSchedule,
+  useScheduleRuns,
+  useSetSchedulePaused,
+  useTrigger,
+} from '../../api/schedules.js';
+import { useMissingPermission } from '../../api/session.js';
+import {
+  ActionButton,
+  ConfirmedAction,
+  DialogAction,
+  DialogForm,
+  PauseButton,
+} from '../../components/buttons.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, Section } from '../../components/page.js';
+import { describeError, QueryResult } from '../../components/query-result.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime, useZone, zoneName } from '../../components/time.js';
-import { formatExactDuration, formatTime } from '../../format.js';
-import { timeColumn, type Column } from '../../table/column.js';
-import { DataTable } from '../../table/data-table.js';
-import { ScheduleActions } from './schedule-actions.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
+import { formatCounted, formatExactDuration, formatTime, fromDateField } from '../../format.js';
+import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { describeSpec, zoneOf } from './schedule-text.js';
-
-const route = getRouteApi('/console/schedules/$schedule');
+import '../../components/form-panel.css';
+import './schedules.css';
 
 interface ScheduleProps {
   readonly schedule: Schedule;
 }
+
+/** Pauses a schedule, with a note, or resumes it. */
+export const SchedulePauseControl = ({
+  schedule: { name, paused, note },
+  ...look
+}: ScheduleProps & Pick<ButtonProps, 'variant' | 'size'>) => (
+  <PauseButton
+    name={name}
+    isPaused={paused}
+    reason={note}
+    action={useSetSchedulePaused(name)}
+    texts={{
+      effect: 'The times of the pause have no runs, and are not made up for when the schedule is resumed.',
+      reasonLabel: 'Note',
+      reasonCharacters: limits.noteCharacters,
+      submitLabel: 'Pause schedule',
+    }}
+    {...look}
+  />
+);
+
+const BackfillPlan = ({ runs }: { readonly runs: readonly ScheduleRun[] }) => (
+  <>
+    <p className="dialog-text">
+      {formatCounted(runs.filter(({ taskId }) => taskId === null).length, 'task')} will be enqueued. Times
+      that have a task keep it.
+    </p>
+    <ul className="backfill-times">
+      {runs.map(({ dueAt, taskId }) => (
+        <li key={dueAt}>
+          <AbsoluteTime at={dueAt} /> {taskId !== null && <TaskLink id={taskId} />}
+        </li>
+      ))}
+    </ul>
+  </>
+);
+
+const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonly onClose: () => void }) => {
+  const [from, setFrom] = useState('');
+  const [to, setTo] = useState('');
+  const preview = useBackfillPreview(name);
+  const backfill = useBackfill(name);
+  const zone = useZone();
+  const planned = preview.data?.runs;
+  const change = (set: (text: string) => void) => (event: { currentTarget: { value: string } }) => {
+    set(event.currentTarget.value);
+    preview.reset();
+  };
+  const submit = () => {
+    const range = { from: fromDateField(from, zone), to: fromDateField(to, zone) };
+    if (planned === undefined) return preview.run(range);
+    backfill.run(range, {
+      onSuccess: onClose,
+      notify: ({ runs }) => showSuccess(`Made up for ${formatCounted(runs.length, 'time')} of ${name}`),
+      notifyFailure: (error) => showFailure(`${name} was not made up for`, error),
+    });
+  };
+  return (
+    <DialogForm
+      submitLabel={planned === undefined ? 'Show times' : 'Enqueue'}
+      isBusy={preview.isPending || backfill.isPending}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <TextInput
+        label="From"
+        description={zoneName(zone)}
+        type="datetime-local"
+        step={1}
+        required
+        value={from}
+        onChange={change(setFrom)}
+      />
+      <TextInput
+        label="To"
+        description="Not included"
+        type="datetime-local"
+        step={1}
+        required
+        value={to}
+        onChange={change(setTo)}
+      />
+      {preview.error !== null && (
+        <p className="form-failure" role="alert">
+          {describeError(preview.error)}
+        </p>
+      )}
+      {planned !== undefined && <BackfillPlan runs={planned} />}
+    </DialogForm>
+  );
+};
+
+/** The actions of a schedule's page. */
+const ScheduleActions = ({ schedule }: ScheduleProps) => {
+  const { name } = schedule;
+  const navigate = useNavigate();
+  const trigger = useTrigger(name);
+  const deletion = useDeleteSchedule(name);
+  const disabledReason = useMissingPermission('operate');
+  return (
+    <div className="page-heading-actions">
+      <ActionButton
+        label="Trigger"
+        disabledReason={disabledReason}
+        isBusy={trigger.isPending}
+        onClick={() =>
+          trigger.run(undefined, {
+            notify: ({ taskId }) =>
+              showSuccess(<span>Enqueued {taskId !== null && <TaskLink id={taskId} />}</span>),
+            notifyFailure: (error) => showFailure(`${name} was not triggered`, error),
+          })
+        }
+      />
+      <SchedulePauseControl schedule={schedule} variant="default" size="xs" />
+      <DialogAction label="Backfill" title={`Backfill ${name}`} disabledReason={disabledReason}>
+        {(close) => <BackfillForm schedule={schedule} onClose={close} />}
+      </DialogAction>
+      <ConfirmedAction
+        label="Delete"
+        isDestructive
+        disabledReason={useMissingPermission('admin')}
+        title={`Delete schedule ${name}?`}
+        confirmLabel="Delete schedule"
+        isBusy={deletion.isPending}
+        onConfirm={(close) =>
+          deletion.run(undefined, {
+            onSuccess: () => void navigate({ to: '/schedules' }),
+            notify: () => showSuccess(`Deleted ${name}`),
+            notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
+            onSettled: close,
+          })
+        }
+      >
+        The schedule and its runs are deleted permanently. The tasks that it enqueued stay.
+      </ConfirmedAction>
+    </div>
+  );
+};
+
+const route = getRouteApi('/console/schedules/$schedule');
 
 interface DueTime {
   readonly dueAt: string;
@@ -44,7 +202,7 @@ const outcomeColumns: readonly Column<ScheduleRun>[] = [
   {
     name: 'Task',
     width: 96,
-    cell: ({ taskId }) => (taskId === null ? <Dash /> : <TaskLink id={taskId} />),
+    cell: ({ taskId }) => <TaskLink id={taskId} />,
   },
   {
     name: 'State',

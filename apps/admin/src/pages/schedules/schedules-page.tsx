@@ -1,13 +1,13 @@
 import type { Schedule } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useScheduleList } from '../../api/schedules.js';
-import { QueueLink } from '../../components/links.js';
+import { queueColumn } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
-import { actionsColumn, timeColumn, type Column } from '../../table/column.js';
+import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { SchedulePauseControl } from './schedule-actions.js';
+import { SchedulePauseControl } from './schedule-page.js';
 import { describeSpec } from './schedule-text.js';
 import './schedules.css';
 
@@ -40,7 +40,7 @@ const scheduleColumns: readonly Column<Schedule>[] = [
     showsOnPhone: false,
     cell: ({ specs }) => <UntrustedText text={specs.map(describeSpec).join('; ')} />,
   },
-  { name: 'Queue', width: 140, showsOnPhone: false, cell: ({ queue }) => <QueueLink queue={queue} /> },
+  queueColumn(140),
   {
     name: 'Last runs',
     width: 84,

@@ -2,7 +2,7 @@ import { Checkbox, NativeSelect, TextInput } from '@mantine/core';
 import { newApiKey, permission, type ApiKey, type CreatedApiKey, type Permission } from '@spool/contracts';
 import { useState } from 'react';
 import { z } from 'zod';
-import { useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/api-keys.js';
+import { useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { CreateSecretPanel, SecretDialog, useSchemaForm } from '../../components/form-panel.js';
@@ -10,9 +10,10 @@ import { Section } from '../../components/page.js';
 import { IsolatedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
-import { actionsColumn, timeColumn, type Column } from '../../table/column.js';
+import { dayMs, hourMs } from '../../format.js';
+import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { queuePatternsText, QueuesField, type SettingsPartProps } from './rights.js';
+import { queuePatternsText, QueuesField, type SettingsPartProps } from './operator-settings.js';
 
 /** A new API key as texts of a form. They are parsed and then validated by the schema of the contract. */
 const keyForm = z
@@ -110,8 +111,6 @@ const RevokeAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => 
   );
 };
 
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 const overlaps = [
   { value: String(dayMs), label: 'for a day' },
   { value: String(7 * dayMs), label: 'for a week' },

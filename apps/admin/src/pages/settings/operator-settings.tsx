@@ -1,26 +1,87 @@
-import { TextInput } from '@mantine/core';
-import { type CreatedOperator, type Operator, username as usernameSchema } from '@spool/contracts';
+import { NativeSelect, TextInput } from '@mantine/core';
+import {
+  queuePatterns,
+  role as roleSchema,
+  username as usernameSchema,
+  type CreatedOperator,
+  type Operator,
+  type OperatorSource,
+  type Role,
+} from '@spool/contracts';
 import { useState } from 'react';
-import type { z } from 'zod';
+import type { UseFormRegisterReturn } from 'react-hook-form';
+import { z } from 'zod';
 import {
   useChangeOperator,
   useCreateOperator,
   useDeleteOperator,
   useOperator,
   useOperators,
-} from '../../api/operators.js';
+} from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { QueryResult } from '../../components/error-notice.js';
 import { CreateSecretPanel, PanelForm, SecretDialog, useSchemaForm } from '../../components/form-panel.js';
-import { Facts, Section } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
-import { SidePanel } from '../../components/side-panel.js';
+import { Facts, PageActions, Section, SidePanel } from '../../components/page.js';
+import { QueryResult } from '../../components/query-result.js';
 import { AbsoluteTime, RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
-import type { Column } from '../../table/column.js';
+import type { SettingsSearch } from '../../routes/search.js';
+import type { Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { QueuesField, rightsForm, RoleField, type SettingsPartProps, sourceLabels } from './rights.js';
+
+/** The address of the settings, and the function that changes it. */
+export interface SettingsPartProps {
+  readonly search: SettingsSearch;
+  readonly onSearch: (search: SettingsSearch) => void;
+}
+
+/** The labels of the ways to sign in. */
+export const sourceLabels: Readonly<Record<OperatorSource, string>> = {
+  local: 'password',
+  oidc: 'OpenID Connect',
+};
+
+const roleLabels: Readonly<Record<Role, string>> = {
+  viewer: 'viewer: reads everything',
+  operator: 'operator: also pauses, restarts, deletes',
+  admin: 'admin: also configures queues, keys and operators',
+};
+
+/** Parses names and patterns of queues, separated by commas or spaces. */
+export const queuePatternsText = z
+  .string()
+  .transform((text) => text.split(/[\s,]+/).filter((pattern) => pattern !== ''));
+
+/** The rights of an operator, as values of a form. */
+const rightsForm = z.object({ role: roleSchema, queues: queuePatternsText.pipe(queuePatterns) });
+
+interface FieldProps {
+  readonly field: UseFormRegisterReturn & { readonly error: string | undefined };
+}
+
+interface RoleFieldProps extends FieldProps {
+  /** Whether the identity provider decides the role. */
+  readonly isManaged?: boolean;
+}
+
+const RoleField = ({ field, isManaged = false }: RoleFieldProps) => (
+  <NativeSelect
+    label="Role"
+    description={isManaged ? 'Set by the groups at the identity provider, at each sign-in' : undefined}
+    disabled={isManaged}
+    data={roleSchema.options.map((value) => ({ value, label: roleLabels[value] }))}
+    {...field}
+  />
+);
+
+export const QueuesField = ({ field }: FieldProps) => (
+  <TextInput
+    label="Queues"
+    description="Names or patterns such as shop-*, separated by commas"
+    autoComplete="off"
+    {...field}
+  />
+);
 
 interface OperatorProps {
   readonly operator: Operator;

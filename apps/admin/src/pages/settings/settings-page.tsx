@@ -1,12 +1,153 @@
-import { Tabs } from '@mantine/core';
+import { Button, PasswordInput, Tabs } from '@mantine/core';
+import { SpoolProblem } from '@spool/client';
+import { passwordChange, type OwnSession } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { Page } from '../../components/page.js';
+import { z } from 'zod';
+import { useChangePassword, useEndSession, useOwnSessions, useSession } from '../../api/session.js';
+import { ActionButton } from '../../components/buttons.js';
+import { useSchemaForm } from '../../components/form-panel.js';
+import { Facts, Page, Section } from '../../components/page.js';
+import { describeError, QueryResult } from '../../components/query-result.js';
+import { UntrustedText } from '../../components/text.js';
+import { AbsoluteTime } from '../../components/time.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
 import type { SettingsPart, SettingsSearch } from '../../routes/search.js';
-import { AccountSettings } from './account-settings.js';
+import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
+import { LiveTable } from '../../table/live-table.js';
 import { KeyPanel, KeySettings } from './key-settings.js';
-import { OperatorPanels, OperatorSettings } from './operator-settings.js';
-import type { SettingsPartProps } from './rights.js';
+import {
+  OperatorPanels,
+  OperatorSettings,
+  sourceLabels,
+  type SettingsPartProps,
+} from './operator-settings.js';
+import './settings.css';
+
+/** The new password is entered twice. */
+const passwordForm = z
+  .object({ currentPassword: z.string(), newPassword: z.string(), again: z.string() })
+  .refine(({ newPassword, again }) => newPassword === again, {
+    path: ['again'],
+    message: 'The passwords differ.',
+  })
+  .transform(({ currentPassword, newPassword }) => ({ currentPassword, newPassword }))
+  .pipe(passwordChange);
+
+const emptyForm = { currentPassword: '', newPassword: '', again: '' };
+
+const isWrongPassword = (error: Error): boolean =>
+  error instanceof SpoolProblem && error.errors.some(({ path }) => path === '/currentPassword');
+
+const ChangePassword = () => {
+  const { form, field, submit } = useSchemaForm(passwordForm, emptyForm);
+  const { run, isPending, error } = useChangePassword();
+  const save = submit((change) =>
+    run(change, {
+      onSuccess: () => form.reset(emptyForm),
+      onError: (failure) => {
+        if (isWrongPassword(failure))
+          form.setError('currentPassword', { message: 'This is not your current password.' });
+      },
+      notify: () => showSuccess('Your password is changed; your other sessions have ended'),
+    }),
+  );
+  return (
+    <form className="password-form" aria-label="Change your password" onSubmit={save}>
+      <PasswordInput label="Current password" autoComplete="current-password" {...field('currentPassword')} />
+      <PasswordInput label="New password" autoComplete="new-password" {...field('newPassword')} />
+      <PasswordInput label="New password again" autoComplete="new-password" {...field('again')} />
+      {error !== null && !isWrongPassword(error) && (
+        <p className="form-failure" role="alert">
+          {describeError(error)}
+        </p>
+      )}
+      <Button type="submit" variant="default" size="xs" loading={isPending}>
+        Change password
+      </Button>
+    </form>
+  );
+};
+
+const EndSession = ({ session: { id, address, current } }: { readonly session: OwnSession }) => {
+  const { run, isPending } = useEndSession(id);
+  return (
+    <ActionButton
+      label="End"
+      name={`End the session from ${address ?? 'an unknown address'}`}
+      variant="subtle"
+      size="compact-xs"
+      isDestructive
+      disabledReason={current ? 'This is your current session: sign out to end it.' : null}
+      isBusy={isPending}
+      onClick={() =>
+        run(undefined, {
+          notify: () => showSuccess('The session has ended'),
+          notifyFailure: (error) => showFailure('The session has not ended', error),
+        })
+      }
+    />
+  );
+};
+
+const sessionColumns: readonly Column<OwnSession>[] = [
+  {
+    name: 'Browser',
+    cell: ({ userAgent }) =>
+      userAgent === null ? <span className="faint">unknown</span> : <UntrustedText text={userAgent} />,
+  },
+  {
+    name: 'Address',
+    width: 140,
+    showsOnPhone: false,
+    cell: ({ address }) => <span className="untrusted">{address ?? '–'}</span>,
+  },
+  { name: 'Current', width: 80, cell: ({ current }) => (current ? 'current' : '') },
+  timeColumn('Started', ({ createdAt }) => createdAt, { showsOnPhone: false }),
+  timeColumn('Last used', ({ lastUsedAt }) => lastUsedAt),
+  actionsColumn(60, (session) => <EndSession session={session} />),
+];
+
+const OwnSessions = () => (
+  <Section title="Sessions">
+    <LiveTable
+      label="Sessions"
+      columns={sessionColumns}
+      list={useOwnSessions()}
+      emptyText="There are no sessions."
+    />
+  </Section>
+);
+
+/** The operator's own account, password and sessions. */
+const AccountSettings = () => (
+  <QueryResult query={useSession()}>
+    {({ username, role, permissions, queues, source, expiresAt }) => (
+      <>
+        <Section title="Account">
+          <Facts
+            facts={{
+              Name: <bdi>{username}</bdi>,
+              Role: role,
+              Permissions: permissions.join(', '),
+              Queues: <bdi className="untrusted">{queues.join(', ')}</bdi>,
+              'Signs in with': sourceLabels[source],
+              'Session expires': <AbsoluteTime at={expiresAt} />,
+            }}
+          />
+        </Section>
+        <Section title="Password">
+          {source === 'local' ? (
+            <ChangePassword />
+          ) : (
+            <p className="section-text">You sign in with OpenID Connect: your password is not stored here.</p>
+          )}
+        </Section>
+        <OwnSessions />
+      </>
+    )}
+  </QueryResult>
+);
 
 const route = getRouteApi('/console/settings');
 

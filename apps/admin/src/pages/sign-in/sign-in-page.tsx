@@ -4,7 +4,7 @@ import type { SignInWays } from '@spool/contracts';
 import { getRouteApi, useRouter } from '@tanstack/react-router';
 import { useEffect, useRef, useState } from 'react';
 import { useBeginProviderSignIn, useSignIn } from '../../api/session.js';
-import { describeError } from '../../components/error-notice.js';
+import { describeError } from '../../components/query-result.js';
 import './sign-in.css';
 
 const describeFailure = (error: Error): string =>

@@ -1,28 +1,132 @@
 import { Tabs } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
-import type { TaskDetail, TaskError, TaskLog } from '@spool/contracts';
+import type { TaskAttempt, TaskDetail, TaskError, TaskLog } from '@spool/contracts';
 import { IconHelpCircle } from '@tabler/icons-react';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { useAudit } from '../../api/audit.js';
+import { useAudit } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useExplanation, useTask, useTaskLog } from '../../api/tasks.js';
-import { CopyText } from '../../components/buttons.js';
-import { describeError, QueryResult } from '../../components/error-notice.js';
-import { JsonView } from '../../components/json-view.js';
-import { Page, Section } from '../../components/page.js';
+import { CopyIcon, CopyText } from '../../components/buttons.js';
+import { QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/links.js';
+import { Facts, Page, Section, SidePanel } from '../../components/page.js';
+import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
-import { AttemptTable, lastErrorOf, TaskFacts } from '../../components/task-details.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
-import { ErrorText, IsolatedText, UntrustedBlock } from '../../components/text.js';
-import { useNow } from '../../components/time.js';
+import { ErrorText, IsolatedText, UntrustedBlock, UntrustedText } from '../../components/text.js';
+import { AbsoluteTime, RelativeTime, useNow } from '../../components/time.js';
 import { formatCurl, formatPreciseDuration } from '../../format.js';
 import type { TaskTab } from '../../routes/search.js';
+import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { auditColumns } from '../audit/audit-columns.js';
 import { describeExplanation, describeNextStep } from './explanation.js';
+import { JsonView } from './json-view.js';
 import { buildWaterfall, type Segment } from './waterfall.js';
 import './tasks.css';
+
+/** A time to the millisecond, and how long ago that is. */
+const PreciseTime = ({ at }: { readonly at: string }) => (
+  <span className="precise-time">
+    <AbsoluteTime at={at} />
+    <RelativeTime at={at} />
+  </span>
+);
+
+interface CopiedIdProps {
+  /** The kind of id, such as `thread`. */
+  readonly label: string;
+  readonly text: string;
+  readonly children?: ReactNode;
+}
+
+/** An id, and the button that copies it. */
+const CopiedId = ({ label, text, children }: CopiedIdProps) => (
+  <span className="copied-id">
+    {children ?? <UntrustedText text={text} />}
+    <CopyIcon text={text} label={`Copy the ${label}`} />
+  </span>
+);
+
+/** The facts of a task. */
+export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
+  const { lease, restartedFrom, restartedAs, forwardedAs, deadLetter, traceId, traceUrl } = task;
+  return (
+    <Facts
+      facts={{
+        Queue: <QueueLink queue={task.queue} />,
+        Thread: task.threadId !== null && (
+          <CopiedId label="thread" text={task.threadId}>
+            <ThreadLink threadId={task.threadId} queue={task.queue} />
+          </CopiedId>
+        ),
+        Type: task.type !== null && <UntrustedText text={task.type} />,
+        Tags: task.tags !== undefined && <TagLinks tags={task.tags} />,
+        Attempt: `${task.attempt} of ${task.maxAttempts}`,
+        'Refunded attempts': task.refundedAttempts,
+        Priority: task.priority,
+        'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
+        Scheduled: <PreciseTime at={task.scheduledAt} />,
+        Enqueued: <PreciseTime at={task.enqueuedAt} />,
+        Finished: task.finishedAt !== undefined && <PreciseTime at={task.finishedAt} />,
+        Worker: lease !== undefined && <CopiedId label="worker" text={lease.workerId} />,
+        Started: lease !== undefined && <PreciseTime at={lease.startedAt} />,
+        'Last heard': lease !== undefined && <PreciseTime at={lease.heardAt} />,
+        'Lease lapses': lease !== undefined && <PreciseTime at={lease.expiresAt} />,
+        'Restarted from': restartedFrom !== undefined && <TaskLink id={restartedFrom} />,
+        'Restarted as': restartedAs !== undefined && <TaskLink id={restartedAs} />,
+        'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,
+        'Dead letter of': deadLetter !== undefined && <TaskLink id={deadLetter.taskId} />,
+        Trace: traceId !== undefined && (
+          <CopiedId label="trace id" text={traceId}>
+            {traceUrl === undefined ? null : (
+              <a href={traceUrl} target="_blank" rel="noreferrer" title={traceId}>
+                Open the trace
+              </a>
+            )}
+          </CopiedId>
+        ),
+      }}
+    />
+  );
+};
+
+/** Returns the last error of a task. Only the history contains the stack. */
+export const lastErrorOf = (task: TaskDetail): TaskError | undefined =>
+  task.history.findLast((attempt) => attempt.error !== undefined)?.error ?? task.error;
+
+const attemptDuration = ({ startedAt, endedAt }: TaskAttempt): string =>
+  endedAt === null ? '–' : formatPreciseDuration(Date.parse(endedAt) - Date.parse(startedAt));
+
+const attemptColumns: readonly Column<TaskAttempt>[] = [
+  { name: 'Attempt', width: 70, cell: ({ attempt }) => attempt },
+  { name: 'Outcome', width: 90, cell: ({ outcome }) => outcome ?? 'running' },
+  {
+    name: 'Worker',
+    width: 150,
+    showsOnPhone: false,
+    cell: ({ workerId }) => <UntrustedText text={workerId} />,
+  },
+  {
+    name: 'Error',
+    cell: ({ error }) => error !== undefined && <IsolatedText title={error.message} text={error.message} />,
+  },
+  { name: 'Took', width: 80, align: 'end', showsOnPhone: false, cell: attemptDuration },
+  timeColumn('Started', ({ startedAt }) => startedAt),
+];
+
+/** The attempts of a task, in order. */
+const AttemptTable = ({ attempts }: { readonly attempts: readonly TaskAttempt[] }) =>
+  attempts.length === 0 ? (
+    <p className="faint section-text">It has not been dequeued yet.</p>
+  ) : (
+    <DataTable
+      label="Attempts"
+      columns={attemptColumns}
+      rows={attempts}
+      rowKey={({ attempt, startedAt }) => `${attempt} ${startedAt}`}
+    />
+  );
 
 interface TaskProps {
   readonly task: TaskDetail;
@@ -162,7 +266,7 @@ interface TaskViewProps extends TaskProps {
 }
 
 /** One task: its explanation, facts and waterfall, and tabs with its error, data, attempts and audit entries. */
-export const TaskView = ({ task, tab, onTab }: TaskViewProps) => {
+const TaskView = ({ task, tab, onTab }: TaskViewProps) => {
   const tabs = tabsOf(task);
   const open = tabs.find((candidate) => candidate.tab === tab) ?? tabs[0];
   return (
@@ -195,6 +299,40 @@ export const TaskView = ({ task, tab, onTab }: TaskViewProps) => {
         ))}
       </Tabs>
     </>
+  );
+};
+
+interface TaskPanelProps extends Omit<TaskViewProps, 'task'> {
+  readonly id: string;
+  readonly label: string;
+  readonly onClose: () => void;
+}
+
+/** The panel of a task beside its list. */
+export const TaskPanel = ({ id, label, onClose, ...view }: TaskPanelProps) => {
+  const query = useTask(id);
+  return (
+    <SidePanel
+      label={label}
+      title={
+        <>
+          Task <TaskLink id={id} />
+        </>
+      }
+      aside={query.data !== undefined && <StatusBadge status={statusOf(query.data)} />}
+      onClose={onClose}
+    >
+      <QueryResult query={query}>
+        {(task) => (
+          <>
+            <div className="panel-actions">
+              <TaskActions task={task} onDeleted={onClose} />
+            </div>
+            <TaskView task={task} {...view} />
+          </>
+        )}
+      </QueryResult>
+    </SidePanel>
   );
 };
 

@@ -1,23 +1,20 @@
 import { compileFilter, filterStates, formatFilter, parseFilter, type TaskSummary } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useEffect } from 'react';
+import { useWorkerIds } from '../../api/monitoring.js';
 import { useQueueNames } from '../../api/queues.js';
-import { useSuggestions, useTasks } from '../../api/search.js';
-import { useWorkerIds } from '../../api/workers.js';
-import { TaskBulkMenu } from '../../components/bulk-actions.js';
-import { FilterIssues } from '../../components/error-notice.js';
-import { FilterBar, type FilterField } from '../../components/filter-bar.js';
-import { QueueLink, threadColumn } from '../../components/links.js';
-import { Page } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
-import { TaskPanel } from '../../components/task-details.js';
+import { useSuggestions, useTasks } from '../../api/tasks.js';
+import { queueColumn, threadColumn } from '../../components/links.js';
+import { Page, PageActions } from '../../components/page.js';
+import { FilterIssues } from '../../components/query-result.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
 import { Dash, UntrustedText } from '../../components/text.js';
 import type { TasksSearch } from '../../routes/search.js';
-import { type Column, timeColumn } from '../../table/column.js';
+import { timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { TaskView } from './task-page.js';
-import { ViewsMenu } from './views-menu.js';
+import { TaskBulkMenu } from '../operations/bulk-menu.js';
+import { FilterBar, ViewsMenu, type FilterField } from './task-filter.js';
+import { TaskPanel } from './task-page.js';
 
 const route = getRouteApi('/console/tasks');
 
@@ -30,7 +27,7 @@ const OpenLink = ({ id }: { readonly id: string }) => (
 const columns: readonly Column<TaskSummary>[] = [
   { name: 'Task', width: 92, cell: ({ id }) => <OpenLink id={id} /> },
   { name: 'State', width: 108, cell: (task) => <StatusBadge status={statusOf(task)} /> },
-  { name: 'Queue', width: 130, showsOnPhone: false, cell: ({ queue }) => <QueueLink queue={queue} /> },
+  queueColumn(130),
   {
     name: 'Type',
     showsOnPhone: false,
@@ -50,7 +47,7 @@ const columns: readonly Column<TaskSummary>[] = [
 ];
 
 /** Links to the same filter with the threads that its first thread or word may mean. */
-const MeantThreads = ({ q }: { readonly q: string }) => {
+const SuggestedThreads = ({ q }: { readonly q: string }) => {
   const parts = parseFilter(q);
   const part = parts.find(({ key }) => key === 'thread' || key === '');
   const { data } = useSuggestions(part?.value ?? '');
@@ -130,9 +127,9 @@ export const TasksPage = () => {
             id={open}
             label={`Task ${open}`}
             onClose={() => show({ open: undefined, tab: undefined }, false)}
-          >
-            {(task) => <TaskView task={task} tab={tab} onTab={(next) => show({ tab: next }, true)} />}
-          </TaskPanel>
+            tab={tab}
+            onTab={(next) => show({ tab: next }, true)}
+          />
         )
       }
     >
@@ -158,7 +155,7 @@ export const TasksPage = () => {
           emptyText="No task was enqueued yet."
           openKey={open}
           onOpen={({ id }) => show({ open: id }, open !== undefined)}
-          noMatchHint={<MeantThreads q={q ?? ''} />}
+          noMatchHint={<SuggestedThreads q={q ?? ''} />}
         />
       )}
     </Page>

@@ -3,17 +3,16 @@ import type { HeldThread, ThreadSummary } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { z } from 'zod';
 import { useHeldThreads, useThreads } from '../../api/threads.js';
-import { BulkMenu } from '../../components/bulk-actions.js';
 import { QueueFilter, TextFilter } from '../../components/filters.js';
 import { Member, threadColumn, visibleTask } from '../../components/links.js';
-import { Page } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
+import { Page, PageActions } from '../../components/page.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import type { ThreadsSearch } from '../../routes/search.js';
-import { countColumn, timeColumn, type Column } from '../../table/column.js';
+import { countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
+import { BulkMenu } from '../operations/bulk-menu.js';
 
 const route = getRouteApi('/console/threads');
 

@@ -2,11 +2,11 @@ import { describe, expect, it } from '@jest/globals';
 import type { Cause, DeadTask, TaskSummary, ThreadRun } from '@spool/contracts';
 import { buildBars, moveSpan, positionOf, revealBar, ticksOf, wholeSpan, zoomSpan } from './run-bars.js';
 import {
-  describeOrder,
   describeCompletion,
   describeFailure,
   describeHeadStep,
   describeIdle,
+  describeOrder,
   threadTaskRows,
   type ThreadTaskRow,
 } from './thread-text.js';

@@ -3,7 +3,7 @@ import { SpoolProblem } from '@spool/client';
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { formatDuration } from '../format.js';
-import { isUnreachable } from '../live/screen.js';
+import { isUnreachable } from '../live/live-updates.js';
 import { useNow } from './time.js';
 
 /** Returns the message of an error; the messages of its fields, if it has any. */
@@ -109,7 +109,7 @@ interface PartResultProps<Data> {
   readonly children: (data: Data) => ReactNode;
 }
 
-/** The result of a query that is a part of a page. Without a response the part says that it is unknown. */
+/** The result of a query that is a part of a page. Without a response the part is shown as unknown. */
 export const PartResult = <Data,>({ name, query, children }: PartResultProps<Data>) => {
   const { data, error, dataUpdatedAt, refetch } = query;
   if (data === undefined && error === null)

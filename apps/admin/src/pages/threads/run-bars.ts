@@ -1,10 +1,6 @@
 import type { ThreadRun } from '@spool/contracts';
-
-/** A span of time. */
-export interface TimeSpan {
-  readonly fromMs: number;
-  readonly toMs: number;
-}
+import type { TimeSpan } from '../../components/time-axis.js';
+import { dayMs, hourMs, minuteMs } from '../../format.js';
 
 /** A run as a bar of the timeline. A run that has not ended ends now. */
 export interface RunBar extends TimeSpan {
@@ -69,13 +65,10 @@ export const revealBar = (span: TimeSpan, bar: TimeSpan, whole: TimeSpan): TimeS
   return span;
 };
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
 const steps = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000].concat(
-  [1, 2, 5, 10, 30].map((count) => count * minute),
-  [1, 2, 6, 12].map((count) => count * hour),
-  [1, 2, 7, 30].map((count) => count * day),
+  [1, 2, 5, 10, 30].map((count) => count * minuteMs),
+  [1, 2, 6, 12].map((count) => count * hourMs),
+  [1, 2, 7, 30].map((count) => count * dayMs),
 );
 
 /** Returns at most `max` round times for the axis, and the step between them. */
@@ -84,7 +77,7 @@ export const ticksOf = (
   max: number,
 ): { readonly atMs: number[]; readonly stepMs: number } => {
   const lengthMs = toMs - fromMs;
-  const stepMs = steps.find((step) => lengthMs / step <= max) ?? Math.ceil(lengthMs / max / day) * day;
+  const stepMs = steps.find((step) => lengthMs / step <= max) ?? Math.ceil(lengthMs / max / dayMs) * dayMs;
   const first = Math.ceil(fromMs / stepMs) * stepMs;
   const count = Math.max(0, Math.floor((toMs - first) / stepMs) + 1);
   return { atMs: Array.from({ length: count }, (_, index) => first + index * stepMs), stepMs };

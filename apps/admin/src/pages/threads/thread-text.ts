@@ -1,6 +1,6 @@
 import {
-  type Cause,
   compareTaskIds,
+  type Cause,
   type DeadTask,
   type FailureForecast,
   type NextStep,
@@ -8,7 +8,13 @@ import {
   type ThreadRun,
 } from '@spool/contracts';
 import type { MemberRow } from '../../api/threads.js';
-import { formatPreciseDuration, formatRelativeTime, formatTime, formatTimeOfDay } from '../../format.js';
+import {
+  formatPreciseDuration,
+  formatRelativeTime,
+  formatTime,
+  formatTimeOfDay,
+  minuteMs,
+} from '../../format.js';
 import { describeLimit } from '../tasks/explanation.js';
 
 /** The current time, and the name of the zone of times in sentences. */
@@ -16,8 +22,6 @@ export interface TimeContext {
   readonly nowMs: number;
   readonly zone: string;
 }
-
-const minuteMs = 60_000;
 
 const dateOf = (at: string, zone: string): string => formatTime(at, zone).slice(0, 10);
 

@@ -1,10 +1,10 @@
 import { Button, Menu } from '@mantine/core';
 import { actionTraits, compileFilter, type OperationAction } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
-import { actionWords } from '../action-words.js';
-import { useMissingPermission } from '../api/session.js';
-import type { BulkActionSearch } from '../routes/search.js';
-import { ActionButton } from './buttons.js';
+import { useMissingPermission } from '../../api/session.js';
+import { ActionButton } from '../../components/buttons.js';
+import type { BulkActionSearch } from '../../routes/search.js';
+import { actionWords } from './operation-text.js';
 
 interface BulkMenuProps {
   readonly actions: readonly OperationAction[];
@@ -46,7 +46,7 @@ const agoOf = (ageMs: number | undefined): string | undefined =>
   ageMs === undefined ? undefined : new Date(Date.now() - ageMs).toISOString();
 
 /** An operation must not select more than the list shows, so a filter that it does not have disables the menu. */
-const findObstacle = ({ values, texts, issues }: ReturnType<typeof compileFilter>): string | null => {
+const bulkDisabledReason = ({ values, texts, issues }: ReturnType<typeof compileFilter>): string | null => {
   const { state = 'ENQUEUED', minAgeMs, maxAgeMs } = values;
   if (issues.length > 0) return 'Correct the filter first.';
   if (texts.length > 0)
@@ -65,7 +65,7 @@ export const TaskBulkMenu = ({ text }: { readonly text: string }) => {
       actions={
         state === 'CANCELLED' ? ['restore'] : ['reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge']
       }
-      disabledReason={findObstacle(compiled)}
+      disabledReason={bulkDisabledReason(compiled)}
       filter={() => ({
         ...others,
         thread: threadId,

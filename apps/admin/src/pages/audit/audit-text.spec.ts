@@ -1,6 +1,35 @@
 import { describe, expect, it } from '@jest/globals';
 import type { AuditEntry } from '@spool/contracts';
-import { formatCsv, formatJsonLines, readEntries } from './audit-export.js';
+import { describeChange, diffStates, formatCsv, formatJsonLines, readEntries } from './audit-text.js';
+
+const textsOf = (...states: Parameters<typeof diffStates>) => diffStates(...states).map(describeChange);
+
+describe('the changes of an audit entry', () => {
+  it('are the differences between the states, at any depth', () => {
+    const before = { maxAttempts: 3, backoff: { type: 'fixed', maxMs: 1_000 }, description: null };
+    const after = { maxAttempts: 3, backoff: { type: 'fixed', maxMs: 5_000 }, description: 'Orders' };
+    expect(textsOf(before, after)).toEqual(['backoff.maxMs: 1000 → 5000', 'description: null → Orders']);
+  });
+
+  it('are all values of a created or deleted target', () => {
+    expect(textsOf(null, { role: 'viewer', queues: ['a', 'b'] })).toEqual(['role: viewer', 'queues: a, b']);
+    expect(textsOf({ role: 'viewer' }, null)).toEqual(['role: viewer, removed']);
+  });
+
+  it('include values that the earlier state does not have', () => {
+    expect(textsOf({ role: 'viewer' }, { role: 'viewer', passwordChanged: true })).toEqual([
+      'passwordChanged: true',
+    ]);
+  });
+
+  it('show nested values as JSON', () => {
+    expect(textsOf(null, { ids: [{ id: '1' }], nothing: {} })).toEqual(['ids: [{"id":"1"}]', 'nothing: {}']);
+  });
+
+  it('are none when the entry has no states', () => {
+    expect(textsOf(null, null)).toEqual([]);
+  });
+});
 
 const entryWith = (given: Partial<AuditEntry>): AuditEntry => ({
   id: '17',
@@ -42,14 +71,14 @@ describe('an exported audit log', () => {
   it('has the newest entries of all pages, up to a limit', async () => {
     const pages = [['5', '4'], ['3', '2'], ['1']].map((ids) => ids.map((id) => entryWith({ id })));
     const read = async (most: number) => {
-      const { entries, isCut } = await readEntries(
+      const { entries, isTruncated } = await readEntries(
         async ({ cursor = '0' }) => ({
           items: pages[Number(cursor)] ?? [],
           nextCursor: Number(cursor) < pages.length - 1 ? String(Number(cursor) + 1) : null,
         }),
         most,
       );
-      return [entries.map(({ id }) => id), isCut];
+      return [entries.map(({ id }) => id), isTruncated];
     };
     expect(await read(9)).toEqual([['5', '4', '3', '2', '1'], false]);
     expect(await read(3)).toEqual([['5', '4', '3'], true]);

@@ -3,31 +3,31 @@ import { useElementSize } from '@mantine/hooks';
 import type { ThreadRun } from '@spool/contracts';
 import { useRouter } from '@tanstack/react-router';
 import {
-  type KeyboardEvent,
-  type PointerEvent,
-  type RefObject,
   useEffect,
   useMemo,
   useRef,
   useState,
+  type KeyboardEvent,
+  type PointerEvent,
+  type RefObject,
 } from 'react';
-import { type ThreadKey, useThreadRuns } from '../../api/threads.js';
-import { ErrorNotice } from '../../components/error-notice.js';
+import { useThreadRuns, type ThreadKey } from '../../api/threads.js';
 import { TaskLink } from '../../components/links.js';
 import { Section } from '../../components/page.js';
+import { ErrorNotice } from '../../components/query-result.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
+import type { TimeSpan } from '../../components/time-axis.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../components/time.js';
-import { formatCount, formatTime } from '../../format.js';
+import { dayMs, formatCount, formatTime, minuteMs } from '../../format.js';
 import {
   buildBars,
   moveSpan,
   positionOf,
   revealBar,
-  type RunBar,
   ticksOf,
-  type TimeSpan,
   wholeSpan,
   zoomSpan,
+  type RunBar,
 } from './run-bars.js';
 import {
   describeOutcome,
@@ -225,8 +225,6 @@ const OutcomePatterns = () => (
   </defs>
 );
 
-const minuteMs = 60_000;
-const dayMs = 24 * 60 * minuteMs;
 const tickSpacing = 110;
 const labelMargin = 36;
 

@@ -1,8 +1,8 @@
 import { Button, Group, SegmentedControl } from '@mantine/core';
 import { useState, type ReactNode } from 'react';
-import { formatCount } from '../format.js';
-import { CopyText } from './buttons.js';
-import { UntrustedBlock, VisibleText } from './text.js';
+import { CopyText } from '../../components/buttons.js';
+import { UntrustedBlock, VisibleText } from '../../components/text.js';
+import { formatCount } from '../../format.js';
 import './json-view.css';
 
 const openLevels = 2;

@@ -1,15 +1,13 @@
 import { formatFilterPart, type Worker } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { useProblems } from '../../api/problems.js';
-import { useWorkerList } from '../../api/workers.js';
-import { QueueLink } from '../../components/links.js';
-import { Page } from '../../components/page.js';
-import { UntrustedText } from '../../components/text.js';
-import { RelativeTime, useNow } from '../../components/time.js';
-import { formatCount } from '../../format.js';
-import type { Column } from '../../table/column.js';
-import { DataTable } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
+import { useProblems, useWorkerList } from '../api/monitoring.js';
+import { QueueLink } from '../components/links.js';
+import { Page } from '../components/page.js';
+import { UntrustedText } from '../components/text.js';
+import { RelativeTime, useNow } from '../components/time.js';
+import { formatCount } from '../format.js';
+import { DataTable, type Column } from '../table/data-table.js';
+import { LiveTable } from '../table/live-table.js';
 
 /** The service reports no shorter silence, so the problems are not read for it. */
 const shortestSilenceMs = 60_000;
@@ -19,7 +17,7 @@ interface WorkerProps {
 }
 
 /** The time of a worker's last call, highlighted while the service reports the worker as silent. */
-const LongUnheard = ({ worker: { workerId, lastCallAt } }: WorkerProps) => {
+const SilentWorkerTime = ({ worker: { workerId, lastCallAt } }: WorkerProps) => {
   const problems = useProblems().data?.items ?? [];
   const isSilent = problems.some(({ kind, subject }) => kind === 'silent-worker' && subject.id === workerId);
   return (
@@ -34,9 +32,9 @@ const LongUnheard = ({ worker: { workerId, lastCallAt } }: WorkerProps) => {
 };
 
 const LastHeard = ({ worker }: WorkerProps) => {
-  const unheardMs = useNow() - Date.parse(worker.lastCallAt);
-  return worker.leases > 0 && unheardMs > shortestSilenceMs ? (
-    <LongUnheard worker={worker} />
+  const silenceMs = useNow() - Date.parse(worker.lastCallAt);
+  return worker.leases > 0 && silenceMs > shortestSilenceMs ? (
+    <SilentWorkerTime worker={worker} />
   ) : (
     <RelativeTime at={worker.lastCallAt} />
   );

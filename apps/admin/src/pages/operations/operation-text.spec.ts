@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Operation } from '@spool/contracts';
-import { describeOperation, operationStatus, pendingCount } from './operation-status.js';
+import { describeOperation, operationStatus, pendingCount } from './operation-text.js';
 
 const at = '2026-11-30T10:00:00.000Z';
 const nothing = { passed: 0, failedAgain: 0, deleted: 0, waiting: 0 };

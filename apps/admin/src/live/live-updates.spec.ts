@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import { concerns, Screen, type LiveScope } from './screen.js';
+import { concerns, Screen, type LiveScope } from './live-updates.js';
 
 describe('A change', () => {
   const inOrders = [{ kind: 'tasks', queues: ['orders'] }] as const;

@@ -1,12 +1,12 @@
-import { Button, Group, TextInput } from '@mantine/core';
+import { Group, TextInput } from '@mantine/core';
 import { limits, resolution, type ThreadHold } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
-import { type ThreadKey, useEndHold, useHold, useHoldOfEnded } from '../../api/threads.js';
-import { ConfirmedAction, DialogAction, DialogButtons } from '../../components/buttons.js';
-import { PartUnknown } from '../../components/error-notice.js';
+import { useEmptyThreadHold, useEndHold, useHold, type ThreadKey } from '../../api/threads.js';
+import { ConfirmedAction, DialogAction, DialogForm } from '../../components/buttons.js';
 import { Forecast } from '../../components/forecast.js';
 import { TaskLink } from '../../components/links.js';
+import { PartUnknown } from '../../components/query-result.js';
 import { IsolatedText } from '../../components/text.js';
 import { RelativeTime, zoneName } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
@@ -23,16 +23,13 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
   const [reason, setReason] = useState('');
   const [until, setUntil] = useState('');
   const hold = useHold(thread);
+  const submit = () =>
+    hold.run(
+      { reason, until: until === '' ? null : new Date(until).toISOString() },
+      { onSuccess: onClose, notifyFailure: (error) => showFailure('The thread was not held', error) },
+    );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        hold.run(
-          { reason, until: until === '' ? null : new Date(until).toISOString() },
-          { onSuccess: onClose, notifyFailure: (error) => showFailure('The thread was not held', error) },
-        );
-      }}
-    >
+    <DialogForm submitLabel="Hold thread" isBusy={hold.isPending} onSubmit={submit} onClose={onClose}>
       <p className="dialog-text">A running task continues. No other is dequeued until the hold ends.</p>
       <TextInput
         label="Reason"
@@ -52,12 +49,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
         onChange={(event) => setUntil(event.currentTarget.value)}
       />
       <Forecast request={{ action: 'hold', ...thread }} />
-      <DialogButtons onCancel={onClose}>
-        <Button type="submit" loading={hold.isPending}>
-          Hold thread
-        </Button>
-      </DialogButtons>
-    </form>
+    </DialogForm>
   );
 };
 
@@ -138,8 +130,8 @@ export const HoldBanner = ({ thread, hold }: HoldProps) => (
 );
 
 /** The hold of a thread without members, if it has one. */
-export const HoldOfEnded = ({ thread }: ThreadProps) => {
-  const { data, error } = useHoldOfEnded(thread);
+export const EmptyThreadHold = ({ thread }: ThreadProps) => {
+  const { data, error } = useEmptyThreadHold(thread);
   if (data === undefined) return error !== null && <PartUnknown name="Hold" error={error} />;
   return data !== null && <HoldBanner thread={thread} hold={data} />;
 };

@@ -1,39 +1,37 @@
 import { SpoolProblem, type ThreadView } from '@spool/client';
 import type { TaskSummary, ThreadMember } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import { type ReactNode, useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useExplanation } from '../../api/tasks.js';
 import {
-  type MemberRow,
-  type ThreadKey,
   useMembers,
   useThread,
   useThreadDeadTasks,
+  type MemberRow,
+  type ThreadKey,
 } from '../../api/threads.js';
-import { describeError, PartUnknown, QueryResult } from '../../components/error-notice.js';
 import { HiddenTask, QueueLink, TaskLink, visibleTask } from '../../components/links.js';
-import { Page, Section } from '../../components/page.js';
-import { PageActions } from '../../components/page-actions.js';
-import { TakeBackAction } from '../../components/take-back.js';
-import { RestartRowButton } from '../../components/task-actions.js';
+import { Page, PageActions, Section } from '../../components/page.js';
+import { describeError, PartUnknown, QueryResult } from '../../components/query-result.js';
+import { RestartRowButton, TakeBackAction } from '../../components/task-actions.js';
 import { StatusBadge, statusOf } from '../../components/task-status.js';
 import { UntrustedText } from '../../components/text.js';
+import type { TimeSpan } from '../../components/time-axis.js';
 import { RelativeTime, useNow, useZone, zoneName } from '../../components/time.js';
 import { formatCounted, formatDuration } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
-import { actionsColumn, type Column } from '../../table/column.js';
+import { actionsColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { HistorySection } from './history-section.js';
-import type { TimeSpan } from './run-bars.js';
-import { HoldAction, HoldBanner, HoldOfEnded } from './thread-hold.js';
+import { EmptyThreadHold, HoldAction, HoldBanner } from './thread-hold.js';
 import {
-  describeOrder,
   describeCompletion,
   describeFailure,
   describeHeadStep,
   describeIdle,
-  type ThreadTaskRow,
+  describeOrder,
   threadTaskRows,
+  type ThreadTaskRow,
   type TimeContext,
   type VisibleHead,
 } from './thread-text.js';
@@ -409,7 +407,7 @@ export const ThreadPage = () => {
     >
       {isNotFound(query.error) ? (
         <>
-          <HoldOfEnded thread={threadKey} />
+          <EmptyThreadHold thread={threadKey} />
           <p className="page-text">
             The thread has no members, so it does not exist now. The next task with its id begins it again.
           </p>

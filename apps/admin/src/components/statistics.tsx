@@ -1,10 +1,12 @@
-import type { Statistics, StatisticsPoint } from '@spool/contracts';
+import type { QueueCounts, Statistics, StatisticsPoint } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
+import { Link, type LinkProps } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
-import { useStatistics, type StatisticsSpan } from '../api/queues.js';
-import { formatCount } from '../format.js';
-import { PartResult } from './error-notice.js';
+import { useStatistics, type StatisticsSpan } from '../api/monitoring.js';
+import { formatCount, formatDuration, hourMs, minuteMs } from '../format.js';
 import { Section } from './page.js';
+import { PartResult } from './query-result.js';
+import { StatusIcon, type TaskStatus } from './task-status.js';
 import type { TimeSpan } from './time-axis.js';
 import {
   TimeChart,
@@ -13,10 +15,91 @@ import {
   type ChartSeries,
   type ChartSteps,
 } from './time-chart.js';
+import { useNow } from './time.js';
 import './charts.css';
+import './tiles.css';
 
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
+interface TileProps {
+  readonly label: string;
+  readonly status?: TaskStatus;
+  readonly value: string;
+  readonly link?: Pick<LinkProps, 'to' | 'search'>;
+  readonly isDimmed?: boolean;
+}
+
+const Tile = ({ label, status, value, link, isDimmed = false }: TileProps) => {
+  const content = (
+    <>
+      <span className="tile-label">
+        {status !== undefined && <StatusIcon status={status} />}
+        {label}
+      </span>
+      <span className="tile-value" data-dimmed={isDimmed} data-status={status}>
+        {value}
+      </span>
+    </>
+  );
+  return link === undefined ? (
+    <div className="tile">{content}</div>
+  ) : (
+    <Link {...link} className="tile">
+      {content}
+    </Link>
+  );
+};
+
+const countTiles: Readonly<
+  Record<keyof QueueCounts, { readonly label: string; readonly status: TaskStatus }>
+> = {
+  ready: { label: 'Ready', status: 'ready' },
+  inProgress: { label: 'Running', status: 'running' },
+  waiting: { label: 'Waiting', status: 'waiting' },
+  scheduled: { label: 'Scheduled', status: 'scheduled' },
+  backoff: { label: 'Backoff', status: 'backoff' },
+  dead: { label: 'Dead', status: 'dead' },
+  completed: { label: 'Completed', status: 'done' },
+};
+
+interface TaskCountTilesProps {
+  readonly counts: QueueCounts;
+  readonly shown: readonly (keyof QueueCounts)[];
+  /** The time of the oldest ready task in milliseconds; null for none. */
+  readonly oldestReadyMs: number | null;
+  /** The queue of the counts; all queues by default. */
+  readonly queue?: string;
+}
+
+/** The counts of tasks by status. Each links to the list of its tasks. */
+export const TaskCountTiles = ({ counts, shown, oldestReadyMs, queue }: TaskCountTilesProps) => {
+  const nowMs = useNow();
+  const filter = queue === undefined ? '' : `queue:${queue} `;
+  return (
+    <section className="tiles" aria-label="Task counts">
+      {shown.map((name) => {
+        const { label, status } = countTiles[name];
+        return (
+          <Tile
+            key={name}
+            label={label}
+            status={status}
+            value={formatCount(counts[name])}
+            isDimmed={counts[name] === 0}
+            link={
+              name === 'dead'
+                ? { to: '/dlq', search: { queue } }
+                : { to: '/tasks', search: { q: `${filter}state:${status}` } }
+            }
+          />
+        );
+      })}
+      <Tile
+        label="Oldest ready"
+        value={oldestReadyMs === null ? '–' : formatDuration(nowMs - oldestReadyMs)}
+        isDimmed={oldestReadyMs === null}
+      />
+    </section>
+  );
+};
 
 /** The ranges of the charts, with the step of each. */
 const ranges = {
@@ -26,11 +109,11 @@ const ranges = {
   '8d': { label: '8 d', title: 'The last 8 days', spanMs: 192 * hourMs, stepMs: 120 * minuteMs },
 } as const;
 /** The name of a range. */
-export type RangeName = keyof typeof ranges;
+type RangeName = keyof typeof ranges;
 const rangeNames = Object.keys(ranges) as RangeName[];
 
 /** The time of the charts: a range up to now, or a span that the operator has selected. */
-export interface ShownRange {
+interface ShownRange {
   readonly range?: RangeName | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;

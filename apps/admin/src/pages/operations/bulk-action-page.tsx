@@ -1,30 +1,206 @@
-import { Button } from '@mantine/core';
+import { zodResolver } from '@hookform/resolvers/zod';
+import { Button, NativeSelect, Textarea, TextInput } from '@mantine/core';
 import {
   actionTraits,
+  issueMessage,
+  limits,
+  unitOf,
+  type ActionTraits,
   type OperationAction,
   type OperationPreview,
   type PreviewedThread,
-  unitOf,
 } from '@spool/contracts';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { actionWords } from '../../action-words.js';
+import { useForm, type UseFormRegisterReturn } from 'react-hook-form';
+import { z } from 'zod';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
-import { usePreview, type NewOperation } from '../../api/operations.js';
-import { ErrorNotice, FactSkeletons } from '../../components/error-notice.js';
+import { useCreateOperation, usePreview, type NewOperation } from '../../api/operations.js';
+import { useQueueNames } from '../../api/queues.js';
+import { useMissingPermission } from '../../api/session.js';
+import { ActionButton } from '../../components/buttons.js';
 import { ChoiceFilter } from '../../components/filters.js';
 import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
+import { ErrorNotice, FactSkeletons } from '../../components/query-result.js';
+import { priorityChoices } from '../../components/task-actions.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { Dash } from '../../components/text.js';
-import { AbsoluteTime } from '../../components/time.js';
-import { formatCount } from '../../format.js';
-import { bulkActionSearch, type BulkActionSearch, deadTaskFilterOf } from '../../routes/search.js';
-import type { Column } from '../../table/column.js';
-import { DataTable } from '../../table/data-table.js';
-import { OperationFilter } from '../operations/operation-progress.js';
-import { BulkActionForm } from './bulk-action-form.js';
+import { AbsoluteTime, zoneName } from '../../components/time.js';
+import { showFailure } from '../../components/toasts.js';
+import { formatCount, formatCounted } from '../../format.js';
+import { bulkActionSearch, deadTaskFilterOf, type BulkActionSearch } from '../../routes/search.js';
+import { DataTable, type Column } from '../../table/data-table.js';
+import { OperationFilter } from './operation-progress.js';
+import { actionWords } from './operation-text.js';
 import './bulk-action.css';
+
+const optionalInteger = (max: number) =>
+  z
+    .string()
+    .trim()
+    .refine(
+      (text) => text === '' || (/^[0-9]{1,9}$/.test(text) && Number(text) >= 1 && Number(text) <= max),
+      `A whole number from 1 to ${formatCount(max)}, or empty.`,
+    );
+
+const formSchema = z.object({
+  /** The value that the action sets. */
+  value: z.string(),
+  canary: optionalInteger(limits.operationCanary),
+  ratePerSecond: optionalInteger(limits.operationRatePerSecond),
+  reason: z.string().trim().max(limits.reasonCharacters, `At most ${limits.reasonCharacters} characters.`),
+});
+type FormValues = z.output<typeof formSchema>;
+
+const schemaOf = ({ action }: NewOperation): typeof formSchema => {
+  const { reason, value } = formSchema.shape;
+  if (action === 'hold')
+    return formSchema.extend({ reason: reason.min(1, 'Each held thread shows the reason.') });
+  return actionTraits[action].parameter === undefined
+    ? formSchema
+    : formSchema.extend({ value: value.min(1, 'Choose the new value.') });
+};
+
+const defaultCanary = 5;
+
+/** The default is a small canary, when there are more tasks than that. */
+const defaultValues = ({ action }: NewOperation, { eligible }: OperationPreview): FormValues => ({
+  value: '',
+  canary: actionTraits[action].awaitsEnds === true && eligible > defaultCanary ? String(defaultCanary) : '',
+  ratePerSecond: '',
+  reason: '',
+});
+
+const parameterOf = ({ parameter }: ActionTraits, value: string): Partial<NewOperation> => {
+  if (parameter === undefined || value === '') return {};
+  if (parameter === 'priority') return { priority: Number(value) };
+  return parameter === 'toQueue' ? { toQueue: value } : { [parameter]: new Date(value).toISOString() };
+};
+
+const withOptions = (
+  operation: NewOperation,
+  { value, canary, ratePerSecond, reason }: FormValues,
+): NewOperation => ({
+  ...operation,
+  ...parameterOf(actionTraits[operation.action], value),
+  ...(canary === '' ? {} : { canary: Number(canary) }),
+  ...(ratePerSecond === '' ? {} : { ratePerSecond: Number(ratePerSecond) }),
+  ...(reason === '' ? {} : { reason }),
+});
+
+interface ValueFieldProps {
+  readonly parameter: NonNullable<ActionTraits['parameter']>;
+  readonly field: UseFormRegisterReturn;
+  readonly error: string | undefined;
+}
+
+const ValueField = ({ parameter, field, error }: ValueFieldProps) => {
+  const queues = useQueueNames();
+  const input = { ...field, error };
+  if (parameter === 'toQueue')
+    return (
+      <NativeSelect
+        {...input}
+        label="New queue"
+        description="Its workers take the tasks."
+        data={['', ...queues]}
+      />
+    );
+  if (parameter === 'priority')
+    return (
+      <NativeSelect
+        {...input}
+        label="New priority"
+        description="0 goes first."
+        data={['', ...priorityChoices]}
+      />
+    );
+  return (
+    <TextInput
+      {...input}
+      label={parameter === 'until' ? 'Until (optional)' : 'Run at'}
+      description={`Local time, ${zoneName('local')}`}
+      type="datetime-local"
+      step={1}
+    />
+  );
+};
+
+interface BulkActionFormProps {
+  readonly operation: NewOperation;
+  readonly preview: OperationPreview;
+}
+
+/** The options of a bulk action, and the button that starts it. */
+const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
+  const { action } = operation;
+  const { subject, parameter, awaitsEnds = false, isFinal = false } = actionTraits[action];
+  const navigate = useNavigate();
+  const missing = useMissingPermission('operate');
+  const create = useCreateOperation();
+  const { register, handleSubmit, formState } = useForm<FormValues>({
+    resolver: zodResolver(schemaOf(operation), { error: issueMessage }),
+    defaultValues: defaultValues(operation, preview),
+  });
+  const { errors } = formState;
+  const submit = handleSubmit((values) =>
+    create.run(withOptions(operation, values), {
+      onSuccess: ({ id }) => void navigate({ to: '/operations/$operationId', params: { operationId: id } }),
+      notifyFailure: (error) => showFailure('The operation was not started', error),
+    }),
+  );
+  return (
+    <Section title="3. Options">
+      <form className="bulk-action-form" onSubmit={(event) => void submit(event)}>
+        {parameter !== undefined && (
+          <ValueField parameter={parameter} field={register('value')} error={errors.value?.message} />
+        )}
+        {awaitsEnds && (
+          <TextInput
+            {...register('canary')}
+            label="Canary"
+            description="Tasks to restart first. The others follow when all of these have passed."
+            placeholder="none"
+            inputMode="numeric"
+            error={errors.canary?.message}
+          />
+        )}
+        <TextInput
+          {...register('ratePerSecond')}
+          label="Rate"
+          description="Per second; empty for no limit."
+          placeholder="no limit"
+          inputMode="numeric"
+          error={errors.ratePerSecond?.message}
+        />
+        <Textarea
+          {...register('reason')}
+          label="Reason"
+          description="Shown with the operation."
+          size="xs"
+          autosize
+          minRows={1}
+          error={errors.reason?.message}
+        />
+        <div className="bulk-action-start">
+          <ActionButton
+            label={`${actionWords[action].verb} ${formatCounted(preview.eligible, unitOf(action))}`}
+            variant="filled"
+            disabledReason={missing ?? (preview.eligible === 0 ? `The filter matches no ${subject}.` : null)}
+            isBusy={create.isPending}
+            isDestructive={isFinal}
+            onClick={() => void submit()}
+          />
+          <span className="faint">
+            {isFinal
+              ? 'The deletion is permanent.'
+              : 'It continues when you close this tab. It can be paused, cancelled and undone.'}
+          </span>
+        </div>
+      </form>
+    </Section>
+  );
+};
 
 const exclusionReasons = {
   in_another_operation: 'they are in another operation',
@@ -107,7 +283,7 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
     name: 'In progress',
     width: 100,
     showsOnPhone: false,
-    cell: ({ inProgress }) => (inProgress === null ? <Dash /> : <TaskLink id={inProgress} />),
+    cell: ({ inProgress }) => <TaskLink id={inProgress} />,
   },
   { name: 'Ahead', width: 72, align: 'end', cell: ({ ahead }) => <BoundedCount count={ahead} /> },
   { name: 'New order', cell: (thread) => <RestartOrder thread={thread} /> },
@@ -168,25 +344,23 @@ interface AffectedThreadsProps {
   readonly onLoadMore: () => void;
 }
 
-const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => {
-  return (
-    <Section title="Affected threads">
-      <DataTable
-        label="Affected threads"
-        columns={threadColumns}
-        rows={threads}
-        rowKey={({ threadId, queue }) => `${queue ?? ''} ${threadId}`}
-      />
-      {hasMore && (
-        <div className="load-more">
-          <Button variant="default" loading={isLoadingMore} onClick={onLoadMore}>
-            Load more
-          </Button>
-        </div>
-      )}
-    </Section>
-  );
-};
+const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => (
+  <Section title="Affected threads">
+    <DataTable
+      label="Affected threads"
+      columns={threadColumns}
+      rows={threads}
+      rowKey={({ threadId, queue }) => `${queue ?? ''} ${threadId}`}
+    />
+    {hasMore && (
+      <div className="load-more">
+        <Button variant="default" loading={isLoadingMore} onClick={onLoadMore}>
+          Load more
+        </Button>
+      </div>
+    )}
+  </Section>
+);
 
 const newOperationOf = (search: BulkActionSearch): NewOperation => {
   const { action = 'restart', ids, thread, error, priority, to, asOf, ...others } = search;
@@ -214,11 +388,11 @@ const useFixedTime = ({ asOf }: BulkActionSearch, preview: OperationPreview | un
 type Sample = NonNullable<OperationPreview['sample']>;
 
 const sampleColumns: readonly Column<Sample[number]>[] = [
-  { name: 'Task', width: 104, cell: ({ id }) => (id === null ? <Dash /> : <TaskLink id={id} />) },
+  { name: 'Task', width: 104, cell: ({ id }) => <TaskLink id={id} /> },
   {
     name: 'Queue',
     width: 150,
-    cell: ({ queue }) => (queue === null ? <Dash /> : <QueueLink queue={queue} />),
+    cell: ({ queue }) => <QueueLink queue={queue} />,
   },
   threadColumn(),
 ];

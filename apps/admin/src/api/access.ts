@@ -1,0 +1,49 @@
+import type { AuditAction } from '@spool/contracts';
+import { useLiveList } from '../live/live-list.js';
+import { client, idOf, useChange, useRead } from './client.js';
+
+/** API keys, without their secrets. */
+export const useApiKeys = () =>
+  useLiveList(['api-keys'], (page, options) => client.apiKeys.list(page, options), idOf, { changes: [] });
+
+export const useCreateKey = () =>
+  useChange((key: Parameters<typeof client.apiKeys.create>[0]) => client.apiKeys.create(key));
+
+/** Replaces the secret of a key. The old secret stays valid for the given milliseconds. */
+export const useRotateKey = (id: string) =>
+  useChange((overlapMs: number) => client.apiKeys.rotate(id, { overlapMs }));
+
+export const useRevokeKey = (id: string) => useChange(() => client.apiKeys.delete(id));
+
+/** Operators, by name. */
+export const useOperators = () =>
+  useLiveList(['operators'], (page, options) => client.operators.list(page, options), idOf, { changes: [] });
+
+export const useOperator = (id: string) =>
+  useRead(['operators', id], (options) => client.operators.get(id, options), { changes: [] });
+
+export const useCreateOperator = () =>
+  useChange((operator: Parameters<typeof client.operators.create>[0]) => client.operators.create(operator));
+
+export const useChangeOperator = (id: string) =>
+  useChange((patch: Parameters<typeof client.operators.update>[1]) => client.operators.update(id, patch));
+
+export const useDeleteOperator = (id: string) => useChange(() => client.operators.delete(id));
+
+export interface AuditFilter {
+  readonly actor?: string | undefined;
+  readonly action?: AuditAction | undefined;
+  readonly target?: string | undefined;
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+}
+
+/** Reads a page of audit entries. */
+export const readAuditPage = (
+  filter: AuditFilter,
+  page: { readonly limit: number; readonly cursor: string | undefined },
+) => client.audit.list({ ...filter, ...page });
+
+/** Audit entries, newest first. */
+export const useAudit = (filter: AuditFilter) =>
+  useLiveList(['audit', filter], (page, options) => client.audit.list({ ...filter, ...page }, options), idOf);

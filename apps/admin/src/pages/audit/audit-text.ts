@@ -1,0 +1,115 @@
+import { limits, type AuditEntry, type Page } from '@spool/contracts';
+
+/** One changed value, as text; null where the value did not exist. */
+export interface Change {
+  /** The path of the value, such as `backoff.maxMs`. */
+  readonly path: string;
+  readonly before: string | null;
+  readonly after: string | null;
+}
+
+type AuditState = Readonly<Record<string, unknown>> | null;
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const isPlain = (value: unknown): boolean => typeof value !== 'object' || value === null;
+
+const valueText = (value: unknown): string => {
+  if (typeof value === 'string') return value;
+  if (Array.isArray(value) && value.every(isPlain)) return value.map(String).join(', ');
+  return JSON.stringify(value);
+};
+
+const flatten = (state: Readonly<Record<string, unknown>>, parent = ''): [path: string, text: string][] =>
+  Object.entries(state).flatMap(([name, value]) =>
+    isObject(value) && Object.keys(value).length > 0
+      ? flatten(value, `${parent}${name}.`)
+      : [[`${parent}${name}`, valueText(value)] satisfies [string, string]],
+  );
+
+/** Returns the differences between two states; every value when one of the states is null. */
+export const diffStates = (before: AuditState, after: AuditState): Change[] => {
+  const [oldValues, newValues] = [new Map(flatten(before ?? {})), new Map(flatten(after ?? {}))];
+  const paths = new Set([...oldValues.keys(), ...newValues.keys()]);
+  return [...paths].flatMap((path) => {
+    const change = { path, before: oldValues.get(path) ?? null, after: newValues.get(path) ?? null };
+    // An entry lists after the action only what it changed, unless the target was deleted.
+    const isUnlisted = before !== null && after !== null && !newValues.has(path);
+    return change.before === change.after || isUnlisted ? [] : [change];
+  });
+};
+
+/** Describes a change in one line. */
+export const describeChange = ({ path, before, after }: Change): string => {
+  if (before === null) return `${path}: ${after ?? ''}`;
+  return after === null ? `${path}: ${before}, removed` : `${path}: ${before} → ${after}`;
+};
+
+const maxEntries = 10_000;
+
+type ReadPage = (paging: {
+  readonly limit: number;
+  readonly cursor: string | undefined;
+}) => Promise<Page<AuditEntry>>;
+
+/** Entries to export, and whether there are older ones that were left out. */
+export interface ExportedEntries {
+  readonly entries: readonly AuditEntry[];
+  readonly isTruncated: boolean;
+}
+
+/** Reads the newest entries page by page, 10,000 at most. */
+export const readEntries = async (readPage: ReadPage, max = maxEntries): Promise<ExportedEntries> => {
+  const entries: AuditEntry[] = [];
+  let cursor: string | undefined;
+  for (;;) {
+    const { items, nextCursor } = await readPage({ limit: limits.listItems, cursor });
+    entries.push(...items);
+    if (nextCursor === null || entries.length >= max)
+      return { entries: entries.slice(0, max), isTruncated: nextCursor !== null || entries.length > max };
+    cursor = nextCursor;
+  }
+};
+
+const jsonOrNull = (state: AuditEntry['before']): string | null =>
+  state === null ? null : JSON.stringify(state);
+
+/** The columns of the CSV file. */
+const cells: Readonly<Record<string, (entry: AuditEntry) => string | null>> = {
+  id: ({ id }) => id,
+  at: ({ at }) => at,
+  actorType: ({ actor }) => actor.type,
+  actorId: ({ actor }) => actor.id,
+  actorName: ({ actor }) => actor.name,
+  action: ({ action }) => action,
+  targetType: ({ target }) => target.type,
+  targetId: ({ target }) => target.id,
+  queue: ({ queue }) => queue,
+  reason: ({ reason }) => reason,
+  before: ({ before }) => jsonOrNull(before),
+  after: ({ after }) => jsonOrNull(after),
+  requestId: ({ requestId }) => requestId,
+  address: ({ address }) => address,
+};
+
+/** Spreadsheets run a cell that begins so as a formula; an apostrophe before it makes it a text. */
+const formulaStart = /^[=+\-@\t\r]/;
+const needsQuotes = /[",\r\n]/;
+
+const cellText = (text: string | null): string => {
+  const safe = text !== null && formulaStart.test(text) ? `'${text}` : (text ?? '');
+  return needsQuotes.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+};
+
+const lineOf = (texts: readonly (string | null)[]): string => `${texts.map(cellText).join(',')}\r\n`;
+
+/** Formats entries as CSV (RFC 4180). No cell is a formula for a spreadsheet. */
+export const formatCsv = (entries: readonly AuditEntry[]): string =>
+  [Object.keys(cells), ...entries.map((entry) => Object.values(cells).map((textOf) => textOf(entry)))]
+    .map(lineOf)
+    .join('');
+
+/** Formats entries as JSON, one in each line, as the API returns them. */
+export const formatJsonLines = (entries: readonly AuditEntry[]): string =>
+  entries.map((entry) => `${JSON.stringify(entry)}\n`).join('');
