@@ -1,6 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import {
-  type AuditEntry,
   auditEntry,
   dequeueResponse,
   enqueuedTask,
@@ -8,35 +7,36 @@ import {
   itemRefusal,
   leasedTask,
   operation,
-  type Operation,
   operationTask,
-  type OperationTask,
   pageOf,
   queue as queueSchema,
-  type QueueCounts,
+  routes,
   schedule as scheduleSchema,
-  type Schedule,
   task,
   taskDetail,
-  type TaskDetail,
   taskSummary,
+  type AuditEntry,
+  type Operation,
+  type OperationTask,
+  type QueueCounts,
+  type Schedule,
+  type TaskDetail,
   type TaskSummary,
-  routes,
 } from '@spool/contracts';
 import { z } from 'zod';
 import {
   emptyRequest,
   emptyResponse,
-  type EnqueuedTask,
-  type CallResponse,
+  nowMs,
   type CallRequest,
+  type CallResponse,
+  type ClaimedTask,
   type ClaimRequest,
+  type EnqueuedTask,
   type Entry,
   type Item,
-  nowMs,
   type QueueCommand,
   type SentTask,
-  type ClaimedTask,
   type ServiceResult,
 } from './history.js';
 import type { Installation } from './installation.js';
@@ -266,7 +266,7 @@ export class RecordingClient {
     return this.call({ ...emptyRequest, queue, queueCommand });
   }
 
-  /** Starts an operation on dead tasks. Returns its id; null if the call was not answered with one. */
+  /** Starts an operation on dead tasks. Returns its id; null without a response that has one. */
   async startOperation(request: object): Promise<string | null> {
     const { status, text } = (await this.post('/v1/operations', request)) ?? {};
     return status === 202 ? operation.parse(parseBody(text ?? '')).id : null;

@@ -4,28 +4,27 @@ import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { findGaleraPrograms, GaleraCluster } from '@spool/test-bed/galera.js';
 import { findClockEnvironment, findProgram, SmallDisk } from '@spool/test-bed/machine.js';
 import { createConnection } from 'mysql2/promise';
-import { BreakerTraffic } from './breaker-traffic.js';
 import {
   clientFaults,
   clusterFaults,
   cutEitherSide,
   databaseFaults,
   fewHangUps,
-  type Fault,
-  type FaultTarget,
   killedDatabase,
   killedReplica,
   networkFaults,
   replicaFaults,
+  type Fault,
+  type FaultTarget,
 } from './faults.js';
-import { countEntries, type Entry, nowMs } from './history.js';
+import { countEntries, nowMs, type Entry } from './history.js';
 import type { Installation, InstallationOptions } from './installation.js';
-import { LimitedTraffic } from './limited-traffic.js';
+import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
 import { Random } from './random.js';
 import {
-  type Finding,
   goesOn,
+  type Finding,
   type Outage,
   type Stage,
   type StageContext,

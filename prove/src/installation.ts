@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { checkConsistency } from '@spool/api/store/consistency-check.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
+import { checkConsistency } from '@spool/api/store/consistency-check.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
-import { type Replica, startReplica } from '@spool/test-bed/replica.js';
+import { startReplica, type Replica } from '@spool/test-bed/replica.js';
 import { createConnection } from 'mysql2/promise';
 import { Recorder, setClock } from './history.js';
 import type { Finding } from './stage.js';
@@ -194,7 +194,7 @@ export class Installation {
     return sumRecoveryCounts([...now, ...this.places.flatMap(({ counts }) => counts)]);
   }
 
-  /** Runs the consistency check with the tasks that clients know of. Returns its findings. */
+  /** Runs the consistency check with the tasks that responses have named. Returns its findings. */
   async audit(): Promise<readonly string[]> {
     const deleted = this.recorder.deletedIds();
     const possiblyDeleted = this.recorder.possiblyDeletedIds();

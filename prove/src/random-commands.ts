@@ -1,16 +1,16 @@
 import type { Backoff, DeadLetter, Queue } from '@spool/oracle/installation.js';
 import type { LeaseProof } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
+import { longWaitMs, type ModelWorld } from './comparison.js';
 import {
-  type CallRequest,
-  type ClaimRequest,
   emptyRequest,
-  type Item,
   markerOf,
   nowMs,
+  type CallRequest,
+  type ClaimRequest,
+  type Item,
   type SentTask,
 } from './history.js';
-import { longWaitMs, type ModelWorld } from './model-world.js';
 
 /** The dead tasks that an operation covers. */
 export interface OperationFilter {

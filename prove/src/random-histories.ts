@@ -7,16 +7,23 @@ import { SteppedClock } from '@spool/test-bed/machine.js';
 import * as fc from 'fast-check';
 import { findRestartDisorder, restartsIn } from './checker/replay.js';
 import { ApiReader, RecordingClient, usualErrorType } from './clients.js';
-import { compareLists, compareResponse, compareTimes, findDetailDifferences } from './comparison.js';
-import { countEntries, type Entry, latenciesOf, nowMs, setClock } from './history.js';
-import type { Installation } from './installation.js';
-import { type CompletedOperation, ModelWorld, performOnModel } from './model-world.js';
 import {
+  compareLists,
+  compareResponse,
+  compareTimes,
+  findDetailDifferences,
+  ModelWorld,
+  performOnModel,
+  type CompletedOperation,
+} from './comparison.js';
+import { countEntries, latenciesOf, nowMs, setClock, type Entry } from './history.js';
+import type { Installation } from './installation.js';
+import {
+  randomHistory,
+  steppedHistory,
   type Action,
   type OperationFilter,
   type RandomCommand,
-  randomHistory,
-  steppedHistory,
 } from './random-commands.js';
 import { Random } from './random.js';
 import type { Finding, Stage, StageContext, StageResult } from './stage.js';

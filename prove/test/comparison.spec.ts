@@ -2,9 +2,16 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { TaskDetail, TaskSummary } from '@spool/contracts';
 import type { Task } from '@spool/oracle/installation.js';
 import { perform } from '@spool/oracle/model.js';
-import { compareDetails, compareLists, compareResponse, compareTimes } from '../src/comparison.js';
-import { type CallResponse, emptyResponse } from '../src/history.js';
-import { type Expected, ModelWorld, performOnModel } from '../src/model-world.js';
+import {
+  compareDetails,
+  compareLists,
+  compareResponse,
+  compareTimes,
+  ModelWorld,
+  performOnModel,
+  type Expected,
+} from '../src/comparison.js';
+import { emptyResponse, type CallResponse } from '../src/history.js';
 import { makeEntry } from './simulated-service.js';
 
 const at = (timeMs: number): string => new Date(timeMs).toISOString();

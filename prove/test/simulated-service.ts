@@ -1,17 +1,17 @@
-import { type Installation, isLive, newInstallation, type Task } from '@spool/oracle/installation.js';
-import { type Command, type ItemResult, perform } from '@spool/oracle/model.js';
+import { isLive, newInstallation, type Installation, type Task } from '@spool/oracle/installation.js';
+import { perform, type Command, type ItemResult } from '@spool/oracle/model.js';
 import type { Attempt, FinalState, ListedTask, OperationRecord } from '../src/checker/evidence.js';
 import { commandOf } from '../src/checker/replay.js';
 import {
   emptyRequest,
   emptyResponse,
-  type EnqueuedTask,
-  type CallResponse,
   type CallRequest,
+  type CallResponse,
+  type ClaimedTask,
+  type EnqueuedTask,
   type Entry,
   type Item,
   type SentTask,
-  type ClaimedTask,
 } from '../src/history.js';
 import { Random } from '../src/random.js';
 import { trafficQueues } from '../src/traffic.js';
@@ -266,7 +266,7 @@ export class Simulator {
     };
   }
 
-  /** Restarts or deletes a dead task, as an operation of which clients know nothing. */
+  /** Restarts or deletes a dead task, as an operation that no response reports. */
   private operate(): void {
     const dead = this.random.pick(this.model.tasks.filter(({ state }) => state === 'DEAD'));
     if (dead === undefined) return;
@@ -274,7 +274,7 @@ export class Simulator {
     const [result] = this.performCommand({ kind: isRestart ? 'restart' : 'delete-dead', ids: [dead.id] });
     if (result?.status !== 'ok') return;
     const { newId } = result;
-    if (newId !== undefined) this.remember(newId, Math.floor(this.nowMs));
+    if (newId !== undefined) this.recordArrival(newId, Math.floor(this.nowMs));
     const at = new Date(this.nowMs).toISOString();
     this.operations.push({
       operation: {
@@ -374,7 +374,7 @@ export class Simulator {
   }
 
   private anyId(make: (id: number) => Item): Item[] {
-    // Clients know only the ids that a response reports.
+    // Clients have only the ids that a response reports.
     const id = this.random.pick(this.reportedIds);
     return id === undefined ? [{ verb: 'delete', id: 999_999 }] : [make(id)];
   }
@@ -391,7 +391,7 @@ export class Simulator {
       if (result?.status !== 'ok') throw new Error('A task was not accepted.');
       const { id, scheduledAtMs = 0 } = result;
       if (result.deduplicated === true) return { id, enqueuedAtMs: 0, scheduledAtMs: 0, deduplicated: true };
-      this.remember(id, nowMs);
+      this.recordArrival(id, nowMs);
       return { id, enqueuedAtMs: nowMs, scheduledAtMs };
     });
     return {
@@ -414,14 +414,15 @@ export class Simulator {
     return results;
   }
 
-  private remember(id: number, nowMs: number): void {
+  private recordArrival(id: number, nowMs: number): void {
     this.enqueuedAtMs.set(id, nowMs);
   }
 
-  /** Remembers when the tasks arrived that were forwarded just now. */
-  private rememberForwarded(): void {
+  /** Records when the tasks arrived that were forwarded just now. */
+  private recordForwarded(): void {
     for (const { id, forwardedFrom } of this.model.tasks)
-      if (forwardedFrom !== null && !this.enqueuedAtMs.has(id)) this.remember(id, Math.floor(this.nowMs));
+      if (forwardedFrom !== null && !this.enqueuedAtMs.has(id))
+        this.recordArrival(id, Math.floor(this.nowMs));
   }
 
   private performItem(item: Item, nowMs: number): CallResponse['results'][number] {
@@ -432,15 +433,15 @@ export class Simulator {
         this.endAttempt(item.id, item.verb === 'complete' ? 'completed' : 'failed');
       if (item.verb === 'release') this.attempts.get(item.id)?.pop();
       if (result.outcome === 'dead') this.dead.push(item.id);
-      if (result.newId !== undefined) this.remember(result.newId, nowMs);
-      this.rememberForwarded();
+      if (result.newId !== undefined) this.recordArrival(result.newId, nowMs);
+      this.recordForwarded();
     }
     return result;
   }
 
   private performClaim({ queue, claim }: CallRequest, nowMs: number): ClaimedTask[] {
     if (claim === null || queue === null) return [];
-    const before = new Map(this.model.tasks.map(({ id, scheduledAtMs }) => [id, scheduledAtMs]));
+
     return this.performCommand({ kind: 'dequeue', queue, ...claim }).flatMap((result): ClaimedTask[] => {
       if (result.status !== 'ok') return [];
       const { id, attempt = 0, token = 0, leaseExpiresAtMs = 0 } = result;
@@ -459,7 +460,7 @@ export class Simulator {
           attempt,
           maxAttempts: task?.maxAttempts ?? 0,
           enqueuedAtMs: this.enqueuedAtMs.get(id) ?? 0,
-          scheduledAtMs: before.get(id) ?? 0,
+          scheduledAtMs: task?.scheduledAtMs ?? 0,
           leaseExpiresAtMs,
         },
       ];
@@ -475,7 +476,7 @@ export class Simulator {
   private sweep(): void {
     for (const { id, status } of this.performCommand({ kind: 'lapse' }))
       if (status === 'ok') this.endAttempt(id, 'lapsed');
-    this.rememberForwarded();
+    this.recordForwarded();
   }
 
   private record({ client, request, startedAtMs }: StartedCall, response: CallResponse | null): void {

@@ -79,10 +79,7 @@ export const listCommand = (parent: Command, usage: string, description: string)
 type ReadPage<Item> = (paging: { readonly limit: number; readonly cursor?: string }) => Promise<Page<Item>>;
 
 /** Reads as many pages of a list as the options ask for. Pages of a long search may be short, or empty. */
-export async function* pagesOf<Item>(
-  read: ReadPage<Item>,
-  options: PagingOptions,
-): AsyncGenerator<Page<Item>> {
+async function* pagesOf<Item>(read: ReadPage<Item>, options: PagingOptions): AsyncGenerator<Page<Item>> {
   let wanted = options.all === true ? Number.POSITIVE_INFINITY : options.limit;
   let cursor = options.cursor ?? null;
   do {
@@ -93,6 +90,13 @@ export async function* pagesOf<Item>(
     cursor = page.nextCursor;
   } while (cursor !== null && wanted > 0);
 }
+
+/** Reads all items of a list. */
+export const readAll = async <Item>(read: ReadPage<Item>): Promise<Item[]> => {
+  const all: Item[] = [];
+  for await (const { items } of pagesOf(read, { limit: 0, all: true })) all.push(...items);
+  return all;
+};
 
 /**
  * Prints a list as one JSON document, page by page. Nothing is printed if the first page cannot be read. If a later one

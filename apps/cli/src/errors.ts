@@ -9,7 +9,7 @@ export const exitCodes = {
   usage: 2,
   /** No response, or a temporary error. The effect of the call may be unknown. */
   unreachable: 3,
-  /** Spool does not know the key, or the key lacks the permission. */
+  /** The key is unknown, or lacks the permission. */
   notAllowed: 4,
   /** Ctrl-C. */
   interrupted: 130,

@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { CommanderError } from 'commander';
 import { addAudit, addKeys, addOperators } from './commands/access.js';
-import { addBulk } from './commands/bulk.js';
 import { addCompletion } from './commands/completion.js';
 import { addDead } from './commands/dead.js';
 import { addEnqueue } from './commands/enqueue.js';
 import { addForecast } from './commands/forecast.js';
 import { addInstallation, addProblems, addWorkers } from './commands/installation.js';
-import { addOperations } from './commands/operations.js';
+import { addBulk, addOperations } from './commands/operations.js';
 import { addProfiles } from './commands/profiles.js';
 import { addQueues } from './commands/queues.js';
 import { addSchedules } from './commands/schedules.js';

@@ -54,8 +54,12 @@ export const formatTime = (at: string | null | undefined): string =>
   at === null || at === undefined ? '' : at.slice(0, 19).replace('T', ' ');
 
 /** A count with its noun: `1 task`, `2,413 tasks`. */
-export const formatCount = (count: number, noun: string): string =>
+export const formatCounted = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+
+/** The type, if any, and the message of an error. */
+export const formatError = (type: string | null, message: string | null): string =>
+  `${type ?? ''} ${message ?? ''}`.trim();
 
 const durationUnits = [
   ['d', 86_400_000],

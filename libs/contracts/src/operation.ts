@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { deadTaskQuery } from './dead-task.js';
 import { pauseRequest, queueParams } from './queue.js';
-import { type AuditAction, listQuery, noMembers, route } from './route.js';
+import { listQuery, noMembers, route, type AuditAction } from './route.js';
 import {
   decimalId,
   limits,
@@ -203,7 +203,6 @@ const count = z.int().min(0);
  * `waiting` have not ended. Their sum is `done` of a restart.
  */
 export const verification = z.object({ passed: count, failedAgain: count, deleted: count, waiting: count });
-export type Verification = z.infer<typeof verification>;
 
 /**
  * A durable bulk action. `total` is fixed at its creation; `done` subjects were processed (and not undone), `failed`

@@ -1,9 +1,9 @@
 import type { Operation, OperationTask, TaskState, TaskSummary } from '@spool/contracts';
 import type { ApiReader } from '../clients.js';
 import {
-  type ClaimedTask,
   emptyRequest,
   emptyResponse,
+  type ClaimedTask,
   type EnqueuedTask,
   type Entry,
   type Item,
@@ -76,7 +76,7 @@ export const collectLineage = (
 /** No transaction takes longer from the arrival of a task on. */
 const transactionTimeoutMs = 30_000;
 
-/** An entry for what no client called. */
+/** An entry for a change that no client called for. */
 const operationEntry = (
   [startedAtMs, endedAtMs]: readonly [number, number],
   item?: Item,
@@ -98,7 +98,7 @@ interface OperationTimes {
 
 /**
  * The changes that operations made to tasks, each as an entry of its own: the calls that start operations and undo
- * them are answered before the changes.
+ * them return before the changes.
  */
 export const entriesOfOperations = (
   operations: readonly OperationRecord[],
@@ -221,7 +221,7 @@ export interface FinalState {
   readonly attempts: readonly Attempt[];
 }
 
-/** The tasks with changes that no response reports. Only the service can tell what happened to them, and when. */
+/** The tasks with changes that no response reports. Only the history in the service shows those changes. */
 export const unresolvedTasks = (
   entries: readonly Entry[],
   { holds, records }: Evidence,
@@ -277,10 +277,10 @@ const readFinalState = async (reader: ApiReader, id: number): Promise<FinalState
 
 const concurrentReaders = 8;
 
-/** The number of tasks whose final states are read although all their calls were answered. */
+/** The number of tasks whose final states are read although all their calls have a response. */
 const sampleSize = 300;
 
-/** The most telling of the listed tasks: those that failed, then the completed ones, spread over the run. */
+/** A sample of the listed tasks: those that failed, then the completed ones, spread over the run. */
 const sampleOf = (listed: readonly TaskSummary[]): number[] => {
   const order = ({ attempt, state }: TaskSummary): number =>
     attempt > 1 ? 0 : state === 'COMPLETED' ? 1 : 2;
@@ -378,7 +378,7 @@ export interface TaskFacts {
 }
 
 /**
- * The call by which each task arrived: the one that was answered so. If there is none, it is the first of the calls
+ * The call by which each task arrived: the one whose response names it. If there is none, it is the first of the calls
  * without a response that sent it, because that call may have taken effect at any time after its start.
  */
 const arrivalCalls = (

@@ -1,4 +1,4 @@
-import { type Backoff, newInstallation, type QueueSettings } from '@spool/oracle/installation.js';
+import { newInstallation, type Backoff, type QueueSettings } from '@spool/oracle/installation.js';
 import { backoffMs } from '@spool/oracle/model.js';
 import type { Entry, SentTask } from '../history.js';
 import type { Finding } from '../stage.js';
@@ -68,15 +68,17 @@ const isAccepted = ({ result }: ItemRecord): boolean => result?.status === 'ok';
 
 /** R12: a token is not accepted after the response to a later dequeue of the same task. */
 const staleTokens: Check = ({ evidence: { holds, recordsOfTask } }) =>
-  holds.flatMap((later) =>
-    (recordsOfTask.get(later.claimed.id) ?? []).flatMap((record): Finding[] => {
+  holds.flatMap((later) => {
+    const findings: Finding[] = [];
+    for (const record of recordsOfTask.get(later.claimed.id) ?? []) {
       const { item, entry } = record;
-      if (!('token' in item) || !isAccepted(record)) return [];
-      const isStale = item.token < later.claimed.token && entry.startedAtMs > later.entry.endedAtMs;
+      if (!('token' in item) || item.token >= later.claimed.token) continue;
+      if (!isAccepted(record) || entry.startedAtMs <= later.entry.endedAtMs) continue;
       const text = `${item.verb} of task ${item.id} with token ${item.token} was accepted after ${nameOf(later)}`;
-      return isStale ? [{ rule: 'R12', text }] : [];
-    }),
-  );
+      findings.push({ rule: 'R12', text });
+    }
+    return findings;
+  });
 
 const onceOnlyVerbs = [
   { verbs: ['complete'], rule: 'R13', past: 'completed' },
@@ -222,15 +224,19 @@ const retriesAreExact: Check = ({ evidence, entries, finalStates, queues }) => {
 };
 
 /** A lease lasts as long as its dequeue or keepalive asks for, and never longer than its queue's `maxRunMs`. */
-const leasesAreBounded: Check = ({ evidence: { holds, recordsOfTask }, queues }) =>
-  holds.flatMap((hold) => {
+const leasesAreBounded: Check = ({ evidence: { holds, recordsOfTask }, queues }) => {
+  const policies = newInstallation(queues).queues;
+  return holds.flatMap((hold) => {
     const { id, token, queue: name, leaseExpiresAtMs } = hold.claimed;
-    const [queue] = newInstallation(queues.filter((one) => one.name === name)).queues;
+    const queue = policies.find((one) => one.name === name);
     const startedAtMs = leaseExpiresAtMs - (hold.entry.request.claim?.keepaliveTimeoutMs ?? 0);
     const maxRunMs = queue?.maxRunMs ?? 0;
-    return (recordsOfTask.get(id) ?? []).flatMap(({ item, result, entry }): Finding[] => {
+    const ofLease = (recordsOfTask.get(id) ?? []).filter(
+      ({ item }) => item.verb === 'keepalive' && item.token === token,
+    );
+    return ofLease.flatMap(({ item, result, entry }): Finding[] => {
       const expiresAtMs = result?.leaseExpiresAtMs;
-      if (item.verb !== 'keepalive' || item.token !== token || expiresAtMs === undefined) return [];
+      if (item.verb !== 'keepalive' || expiresAtMs === undefined) return [];
       const extendMs = item.extendMs ?? queue?.keepaliveTimeoutMs ?? 0;
       const boundMs = maxRunMs === 0 ? Infinity : startedAtMs + maxRunMs;
       const fromMs = Math.min(boundMs, entry.startedAtMs + extendMs - clockSlackMs);
@@ -239,6 +245,7 @@ const leasesAreBounded: Check = ({ evidence: { holds, recordsOfTask }, queues })
       return expiresAtMs < fromMs || expiresAtMs > untilMs ? [{ rule: 'lease', text }] : [];
     });
   });
+};
 
 /** R14: a dequeue that starts after the response to a pause and ends before the next resume gets no task. */
 const nothingWhilePaused: Check = ({ evidence: { holds }, entries }) => {

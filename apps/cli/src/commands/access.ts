@@ -13,8 +13,8 @@ import { Option, type Command } from 'commander';
 import {
   durationArgument,
   listCommand,
-  pagesOf,
   printList,
+  readAll,
   subcommand,
   timeArgument,
   type PagingOptions,
@@ -131,11 +131,9 @@ const changesOf = async ({ role: newRole, queues, passwordFile }: OperatorOption
 };
 
 const findByName = async ({ client }: CommandContext, username: string): Promise<Operator> => {
-  const pages = pagesOf((paging) => client.operators.list(paging), { limit: 0, all: true });
-  for await (const { items } of pages) {
-    const found = items.find((operator) => operator.username === username);
-    if (found !== undefined) return found;
-  }
+  const operators = await readAll((paging) => client.operators.list(paging));
+  const found = operators.find((operator) => operator.username === username);
+  if (found !== undefined) return found;
   throw new CommandError(
     `There is no operator "${username}": spool operators lists them.`,
     exitCodes.refused,

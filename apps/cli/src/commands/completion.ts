@@ -1,9 +1,8 @@
 import { SpoolClient } from '@spool/client';
 import { queueName } from '@spool/contracts';
 import { Argument, type Command, type Option } from 'commander';
-import { pagesOf, subcommand } from '../arguments.js';
-import { readSettings, type GlobalOptions, type Program } from '../context.js';
-import { readProfiles } from '../profiles.js';
+import { readAll, subcommand } from '../arguments.js';
+import { readProfiles, readSettings, type GlobalOptions, type Program } from '../context.js';
 import type { Terminal } from '../terminal.js';
 
 const bashScript = `_spool() {
@@ -34,14 +33,9 @@ const timeoutMs = 10_000;
 const readQueueNames = async (options: GlobalOptions, terminal: Terminal): Promise<string[]> => {
   const client = new SpoolClient({ ...(await readSettings(options, terminal)), retry: false });
   const signal = AbortSignal.timeout(timeoutMs);
-  const names: string[] = [];
-  for await (const { items } of pagesOf((paging) => client.queues.list(paging, { signal }), {
-    all: true,
-    limit: 0,
-  }))
-    names.push(...items.map(({ name }) => name));
-  // They become part of a command line, whatever has responded.
-  return names.filter((name) => queueName.safeParse(name).success);
+  const queues = await readAll((paging) => client.queues.list(paging, { signal }));
+  // The names become part of a command line, so those of any response are validated.
+  return queues.map(({ name }) => name).filter((name) => queueName.safeParse(name).success);
 };
 
 /** The values of an argument or an option, by the name of its placeholder. */

@@ -10,8 +10,8 @@ import {
 } from '../arguments.js';
 import { withContext } from '../context.js';
 import { usageError } from '../errors.js';
-import { formatCount, formatTime, type Column } from '../terminal.js';
-import { runOperation, type RunOptions, withRunOptions, withVerifyOptions } from './bulk.js';
+import { formatCounted, formatError, formatTime, type Column } from '../terminal.js';
+import { runOperation, withRunOptions, withVerifyOptions, type RunOptions } from './operations.js';
 import { printResults, showTask } from './tasks.js';
 
 interface DeadFilterOptions {
@@ -57,7 +57,7 @@ const deadColumns: readonly Column<DeadTask>[] = [
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'TRIES', value: ({ attempt }) => attempt, align: 'right' },
   { title: 'GROUP', value: ({ group }) => group },
-  { title: 'ERROR', value: ({ error }) => `${error.type ?? ''} ${error.message}`.trim() },
+  { title: 'ERROR', value: ({ error }) => formatError(error.type, error.message) },
 ];
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
@@ -68,7 +68,7 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   { title: 'FIRST', value: ({ firstSeenAt }) => formatTime(firstSeenAt) },
   { title: 'LAST', value: ({ lastSeenAt }) => formatTime(lastSeenAt) },
   { title: 'STATUS', value: ({ status }) => status },
-  { title: 'ERROR', value: ({ errorType, message }) => `${errorType ?? ''} ${message}`.trim() },
+  { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
   { title: 'NOTE', value: ({ note }) => note },
 ];
 
@@ -151,7 +151,7 @@ const addDelete = (dead: Command): void => {
       if (ids.length === 0)
         return await runOperation(context, { action: 'delete', filter: filterOf(options) }, options);
       if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
-      await context.output.confirm(`Delete ${formatCount(ids.length, 'dead task')} for good?`, options);
+      await context.output.confirm(`Delete ${formatCounted(ids.length, 'dead task')} for good?`, options);
       const { results } = await context.client.deadTasks.delete(ids);
       await printResults(context, results, 'deleted');
     }),

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { SpoolProblem } from '@spool/client';
-import { limits, type NewTaskInput, type DedupMode } from '@spool/contracts';
+import { limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -11,7 +11,7 @@ import {
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, errorReportOf, exitCodes, isOutcomeUnknown, usageError } from '../errors.js';
-import { formatCount, ProgressBar, type Terminal } from '../terminal.js';
+import { formatCounted, ProgressBar, type Terminal } from '../terminal.js';
 import {
   InputError,
   openSource,
@@ -142,7 +142,7 @@ class BulkEnqueue {
     if (this.ids.length + ids.length <= maxShownIds) this.ids.push(...ids);
     if (output.isJson) await output.jsonLine({ first, last, tasks: tasks.length, deduplicated, ids });
     const { source } = this.input;
-    const text = formatCount(this.accepted, 'task');
+    const text = formatCounted(this.accepted, 'task');
     this.#bar.show({ done: source?.readBytes() ?? 0, total: source?.size ?? null, text });
   }
 
@@ -189,7 +189,7 @@ class BulkEnqueue {
   #describeAccepted(last: number): string {
     if (this.accepted === 0) return 'Nothing was accepted.';
     const range = this.#describeRange(this.options.skip + 1, last);
-    return `Accepted: ${formatCount(this.accepted, 'task')}, ${range}. Go on with --skip ${last}.`;
+    return `Accepted: ${formatCounted(this.accepted, 'task')}, ${range}. Go on with --skip ${last}.`;
   }
 
   #describeRange(first: number, last: number): string {
@@ -250,7 +250,7 @@ const printSummary = async (
   if (!output.isJson) {
     const existing = deduplicated === 0 ? '' : `, ${deduplicated} of which were there already`;
     const shown = ids.length === accepted && accepted > 0 ? `: ${ids.join(', ')}` : '';
-    await output.line(`Enqueued ${formatCount(accepted, 'task')} in ${queue}${existing}${shown}.`);
+    await output.line(`Enqueued ${formatCounted(accepted, 'task')} in ${queue}${existing}${shown}.`);
   }
   if (invalid > 0) throw new CommandError(`${invalid} of them are bad and were left out.`, exitCodes.usage);
 };
@@ -274,8 +274,9 @@ const checkAll = async ({ output }: CommandContext, { items, noun, format }: Inp
     report(error.number, error.message);
   }
   const summary = { good, bad: issues.length, flaws: issues };
-  await output.result(summary, `Good: ${formatCount(good, 'task')}; nothing was sent.`);
-  if (issues.length > 0) throw new CommandError(`Bad: ${formatCount(issues.length, noun)}.`, exitCodes.usage);
+  await output.result(summary, `Good: ${formatCounted(good, 'task')}; nothing was sent.`);
+  if (issues.length > 0)
+    throw new CommandError(`Bad: ${formatCounted(issues.length, noun)}.`, exitCodes.usage);
 };
 
 const examples = `

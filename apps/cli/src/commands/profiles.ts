@@ -1,8 +1,16 @@
 import path from 'node:path';
 import { subcommand } from '../arguments.js';
-import { checkUrl, readTextFile, type GlobalOptions, type Program } from '../context.js';
+import {
+  checkUrl,
+  profileNamed,
+  readProfiles,
+  readTextFile,
+  writeProfiles,
+  type GlobalOptions,
+  type Profile,
+  type Program,
+} from '../context.js';
 import { usageError } from '../errors.js';
-import { profileNamed, readProfiles, writeProfiles, type Profile } from '../profiles.js';
 import { Output, type Column } from '../terminal.js';
 
 const columns: readonly Column<Profile>[] = [

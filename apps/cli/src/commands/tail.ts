@@ -2,7 +2,7 @@ import { compareTaskIds, limits, type DeadTask, type TaskSummary } from '@spool/
 import { Option, type Command } from 'commander';
 import { subcommand } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
-import { escapeText, styled, truncate, type Style, type Output } from '../terminal.js';
+import { escapeText, formatError, styled, truncate, type Output, type Style } from '../terminal.js';
 
 const tailEventKinds = [
   'enqueued',
@@ -114,7 +114,7 @@ const lineOf = ({ at, what, task }: TailEvent, { columns, terminal }: Output): s
     threadId === null ? '' : `thread ${threadId}`,
     type ?? '',
     lease === undefined ? '' : `at ${lease.workerId}`,
-    error === undefined ? '' : `${error.type ?? ''} ${error.message}`.trim(),
+    error === undefined ? '' : formatError(error.type, error.message),
   ].filter((part) => part !== '');
   const head = `${at.slice(11, 23)}  ${what.padEnd(kindWidth)}  `;
   const rest = escapeText(parts.join(', '));

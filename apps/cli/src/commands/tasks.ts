@@ -24,7 +24,8 @@ import { CommandError, exitCodes } from '../errors.js';
 import {
   escapedJson,
   escapeText,
-  formatCount,
+  formatCounted,
+  formatError,
   formatTime,
   type Column,
   type ConfirmOptions,
@@ -48,7 +49,7 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
   { title: 'STARTED', value: ({ startedAt }) => formatTime(startedAt) },
   { title: 'ENDED', value: ({ endedAt }) => formatTime(endedAt) },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: ({ error }) => error && `${error.type ?? ''} ${error.message}`.trim() },
+  { title: 'ERROR', value: ({ error }) => error && formatError(error.type, error.message) },
 ];
 
 /** Prints a task with its payload and its attempts. */
@@ -72,7 +73,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['worker', lease?.workerId],
     ['lease until', formatTime(lease?.expiresAt)],
     ['progress', lease?.progress === undefined ? null : escapedJson(lease.progress)],
-    ['error', error && `${error.type ?? ''} ${error.message}`.trim()],
+    ['error', error && formatError(error.type, error.message)],
     ['restarted from', task.restartedFrom],
     ['restarted as', task.restartedAs],
     ['forwarded as', task.forwardedAs],
@@ -168,7 +169,7 @@ export const printResults = async (
   else for (const result of results) await output.line(describeResult(result, verb));
   const refused = results.filter(({ status }) => status === 'error').length;
   if (refused === 0) return;
-  const message = `${refused} of ${formatCount(results.length, 'task')} refused.`;
+  const message = `${refused} of ${formatCounted(results.length, 'task')} refused.`;
   throw new CommandError(message, exitCodes.refused);
 };
 
@@ -227,7 +228,7 @@ const printLog = async ({ client, output }: CommandContext, id: string): Promise
   const log = await client.tasks.logs(id);
   if (output.isJson) return await output.document(log);
   if (log.lines.length === 0) output.note('The log is empty.');
-  if (log.dropped > 0) output.note(`No longer kept: ${formatCount(log.dropped, 'earlier line')}.`);
+  if (log.dropped > 0) output.note(`No longer kept: ${formatCounted(log.dropped, 'earlier line')}.`);
   for (const { at, attempt, level, message } of log.lines)
     await output.line(`${formatTime(at)}  attempt ${attempt}  ${level.padEnd(5)}  ${escapeText(message)}`);
 };
@@ -308,7 +309,7 @@ const addRemovalCommands = (tasks: Command): void => {
     .action(
       withContext(async (context, ids: readonly string[], options: TakeBackOptions) => {
         const { keepAttempt = false, dryRun = false, reason } = options;
-        if (!dryRun) await context.output.confirm(`Take ${formatCount(ids.length, 'task')} back?`, options);
+        if (!dryRun) await context.output.confirm(`Take ${formatCounted(ids.length, 'task')} back?`, options);
         const { results } = await context.client.tasks.takeBackBatch({
           items: ids.map((id) => ({ id })),
           countsAttempt: !keepAttempt,
@@ -326,7 +327,7 @@ const addRemovalCommands = (tasks: Command): void => {
     .option('-y, --yes', 'do not ask')
     .action(
       withContext(async (context, ids: readonly string[], options: ConfirmOptions) => {
-        await context.output.confirm(`Delete ${formatCount(ids.length, 'task')} for good?`, options);
+        await context.output.confirm(`Delete ${formatCounted(ids.length, 'task')} for good?`, options);
         const { results } = await context.client.tasks.deleteBatch(ids);
         await printResults(context, results, 'deleted');
       }),

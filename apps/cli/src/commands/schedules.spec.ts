@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Schedule } from '@spool/contracts';
-import { changesBetween, readSchedules } from './schedules-apply.js';
+import { changesBetween, readSchedules } from './schedules.js';
 
 const file = `
 schedules:
