@@ -154,6 +154,8 @@ const demotedBy = (
   return hasLeft ? null : head.id;
 };
 
+const growth = { arrives: 1, returns: 0, leaves: -1 } as const;
+
 /**
  * Applies a batch of changes to a thread: decides its current member, which member becomes eligible and which no
  * longer is (R1, R2, R3, R5, R6, R8, R10, R22 to R24). A member that is IN_PROGRESS is never interrupted.
@@ -167,9 +169,7 @@ export const decideThread = (
   if (snapshot.inProgress !== null && snapshot.head !== null) {
     throw new ImpossibleSnapshot('A thread with a member IN_PROGRESS has no eligible head.');
   }
-  const arrived = changes.filter((change) => change.kind === 'arrives').length;
-  const left = changes.filter((change) => change.kind === 'leaves').length;
-  const size = snapshot.size + arrived - left;
+  const size = changes.reduce((sum, { kind }) => sum + growth[kind], snapshot.size);
   if (size < 0) throw new ImpossibleSnapshot('More members left than the thread had.');
   if (size === 0) return { size, current: null, promoted: null, demotedId: null, isPinned: false };
 

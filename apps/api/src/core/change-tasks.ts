@@ -74,10 +74,13 @@ interface Work extends Pick<ChangeOptions, 'claimPromoted'> {
 
 /** A waiting member that became its thread's current member; its queue may be one that no changed task is in. */
 export interface Promotion {
+  readonly threadKey: string;
   readonly member: PlannedMember;
   readonly queue: QueueRecord;
   readonly eligibleAtMs: number;
 }
+
+type PromotedMember = Pick<Promotion, 'threadKey' | 'member'>;
 
 /** The members that a batch of outcomes promoted, by thread key. */
 export type Promotions = ReadonlyMap<string, Promotion>;
@@ -99,6 +102,7 @@ export const changeTasks = async (
   storeHolds(transaction.sql, holds);
   const threadPlans = await planThreads(transaction.sql, batchesOf(locked, changes, holds), locked);
   const work: Work = { transaction, locked, changes, threadPlans, claimPromoted };
+  countChanges(work);
   await insertDeaths(work);
   await insertCompletions(work);
   await keepAwaited(work);
@@ -264,7 +268,6 @@ const insertDeaths = async (work: Work): Promise<void> => {
   );
   await forwardDead(work, byRoute.get('forward') ?? []);
   const retained = byRoute.get('retain') ?? [];
-  for (const { task } of retained) transaction.counters.add(task.queueId, 'dead', 1);
   await insertDead(
     transaction.sql,
     retained.map((death) => ({
@@ -355,13 +358,8 @@ const isRetained = ({ queue }: ChangeTo<'completed'>): boolean =>
   queue.configuration.retention.completedMs > 0;
 
 /** Keeps completed tasks until their retention ends. */
-const insertCompletions = async ({
-  transaction: { sql, counters },
-  locked,
-  changes,
-}: Work): Promise<void> => {
+const insertCompletions = async ({ transaction: { sql }, locked, changes }: Work): Promise<void> => {
   const retained = changes.filter((change) => change.kind === 'completed').filter(isRetained);
-  for (const { task } of retained) counters.add(task.queueId, 'completed', 1);
   const isPlain = ({ result, task }: ChangeTo<'completed'>): boolean =>
     result === null && task.lease !== null;
   insertCompletedWithoutResult(
@@ -411,21 +409,24 @@ const isForgotten = (locked: LockedTasks, change: Change): boolean => {
 export const keepsTask = (locked: LockedTasks, outcome: Outcome): boolean =>
   !isForgotten(locked, changeOf(locked, outcome));
 
-/** Counts a task out of the place that it leaves: in progress, or waiting in its thread. */
-const countOut = ({ counters }: TaskTransaction, { queueId, lease, eligibleAtMs }: LockedTask): void => {
-  if (lease !== null) counters.add(queueId, 'inProgress', -1);
-  else if (eligibleAtMs === null) counters.add(queueId, 'waiting', -1);
+/** Counts each task out of the place that it leaves, and one that ends into the place where it is kept. */
+const countChanges = ({ transaction: { counters }, locked, changes }: Work): void => {
+  for (const change of changes) {
+    const { queueId, lease, eligibleAtMs } = change.task;
+    if (lease !== null) counters.add(queueId, 'inProgress', -1);
+    else if (eligibleAtMs === null) counters.add(queueId, 'waiting', -1);
+    if (isFinal(change)) counters.add(queueId, 'live', -1);
+    if (change.kind === 'completed' && isRetained(change)) counters.add(queueId, 'completed', 1);
+    if (change.kind === 'dead' && routeOf(locked, change) === 'retain') counters.add(queueId, 'dead', 1);
+  }
 };
 
 /** Deletes ended tasks from the live table, and the history of those that leave no record. */
 const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   const ended = changes.filter(isFinal);
-  for (const { task } of ended) {
-    transaction.counters.add(task.queueId, 'live', -1);
-    countOut(transaction, task);
-  }
-  deleteTasks(transaction.sql, idsOf(ended));
-  transaction.cache.forgetLocations(idsOf(ended));
+  const ids = idsOf(ended);
+  deleteTasks(transaction.sql, ids);
+  transaction.cache.forgetLocations(ids);
   const forgotten = ended.filter((change) => isForgotten(locked, change));
   deleteFailedAttempts(transaction.sql, idsOf(forgotten));
   deleteTags(
@@ -507,10 +508,12 @@ const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> 
 
 /** Writes the plans: the times of tasks that stay live, the members that become eligible or wait, the threads' rows. */
 const writeThreads = async (work: Work): Promise<Promotions> => {
-  const { transaction, threadPlans } = work;
+  const { transaction, locked, threadPlans } = work;
   const returned = returnedTasks(work);
   const demoted = demotedMembers(threadPlans).filter(({ id }) => !returned.has(id));
-  const promotions = await promotionsOf(work, returned);
+  const members = promotedMembers(work, returned);
+  const otherQueueIds = members.map(({ member }) => member.queueId).filter((id) => !locked.queues.has(id));
+  const promotions = promotionsOf(locked, members, await readQueues(transaction.sql, otherQueueIds));
   for (const { queueId } of demoted) transaction.counters.add(queueId, 'waiting', 1);
   updateTasks(transaction.sql, [
     ...returned.values(),
@@ -518,10 +521,10 @@ const writeThreads = async (work: Work): Promise<Promotions> => {
   ]);
   writePromotions(work, promotions);
   writeOtherThreads(work, promotions);
-  writePins(transaction.sql, threadPlans, work.locked.threads);
+  writePins(transaction.sql, threadPlans, locked.threads);
   await inheritPriorities(transaction, [
     ...work.changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
-    ...[...promotions].map(([threadKey, { queue }]) => ({ threadKey, queue })),
+    ...promotions.values(),
   ]);
   return promotions;
 };
@@ -539,39 +542,43 @@ const returnedTasks = ({ transaction, locked, changes, threadPlans }: Work): Map
       plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs: locked.nowMs });
     const attempt = change.kind === 'returned' ? change.attempt : task.attempt;
     updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs });
-    countOut(transaction, task);
     if (eligibleAtMs === null) transaction.counters.add(task.queueId, 'waiting', 1);
     else transaction.ready.add(task.queueId, task.type, rankOf(task.priority, eligibleAtMs));
   }
   return updates;
 };
 
-const promotionsOf = async (
-  { transaction, locked, threadPlans }: Work,
+/** The waiting members that the plans promote. */
+const promotedMembers = (
+  { threadPlans }: Work,
   returned: ReadonlyMap<string, TaskUpdate>,
-): Promise<Promotions> => {
-  const members = new Map<string, PlannedMember>();
-  for (const [key, { promoted }] of threadPlans.plans)
+): PromotedMember[] => {
+  const members: PromotedMember[] = [];
+  for (const [threadKey, { promoted }] of threadPlans.plans)
     if (promoted?.kind === 'member' && !returned.has(promoted.id))
-      members.set(key, memberOf(threadPlans, promoted.id));
-  const otherQueues = await readQueues(
-    transaction.sql,
-    [...members.values()].map(({ queueId }) => queueId).filter((id) => !locked.queues.has(id)),
-  );
+      members.push({ threadKey, member: memberOf(threadPlans, promoted.id) });
+  return members;
+};
+
+const promotionsOf = (
+  locked: LockedTasks,
+  members: readonly PromotedMember[],
+  otherQueues: ReadonlyMap<number, QueueRecord>,
+): Promotions => {
   const promotions = new Map<string, Promotion>();
-  for (const [key, member] of members) {
+  for (const { threadKey, member } of members) {
     const queue = locked.queues.get(member.queueId) ?? otherQueues.get(member.queueId);
     if (queue === undefined) throw new Error(`Queue ${member.queueId} has live tasks but no row.`);
     const eligibleAtMs = decideEligibleAtMs(queue.configuration.ordering, member.scheduledAtMs, locked.nowMs);
-    promotions.set(key, { member, queue, eligibleAtMs });
+    promotions.set(threadKey, { threadKey, member, queue, eligibleAtMs });
   }
   return promotions;
 };
 
 const writePromotions = ({ transaction, threadPlans, claimPromoted }: Work, promotions: Promotions): void => {
   const claimedIds = claimPromoted?.(promotions);
-  const rows = [...promotions].map(([key, { member, eligibleAtMs }]) => {
-    const size = threadPlans.plans.get(key)?.size ?? 0;
+  const rows = [...promotions.values()].map(({ threadKey, member, eligibleAtMs }) => {
+    const size = threadPlans.plans.get(threadKey)?.size ?? 0;
     transaction.counters.add(member.queueId, 'waiting', -1);
     if (claimedIds?.has(member.id) === true) return { memberId: member.id, eligibleAtMs: null, size };
     transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));

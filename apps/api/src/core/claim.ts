@@ -114,12 +114,13 @@ export const claimLocked = async (
 
 /** Gives locked tasks to the requests, each with a lease. */
 const leaseTasks = async (
-  { sql, cache, counters, stats, steps }: TaskTransaction,
+  transaction: TaskTransaction,
   queueNow: QueueNow,
   tasks: readonly ReadyTask[],
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
-  const { queue, nowMs } = queueNow;
+  const { sql, cache } = transaction;
+  const { queue } = queueNow;
   const shares = shareOut(tasks, requests);
   const leases = requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow));
   // The successors of an exchange were never eligible: their promotion has counted the attempt.
@@ -131,16 +132,24 @@ const leaseTasks = async (
     const ids = idsOf(shares[index] ?? []);
     recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
   }
-  counters.add(queue.id, 'inProgress', tasks.length);
-  for (const task of tasks) {
-    stats.addDuration(queue.id, 'wait', nowMs - task.scheduledAtMs);
-    steps.push(...waitStepsOf(queue, task, nowMs));
-  }
+  recordClaims(transaction, queueNow, tasks);
   const sharesOf = async (): Promise<ClaimShares> => {
     const inserted = await leasesByTask();
     return shares.map((share) => share.map((task) => claimedOf(task, inserted.get(task.id))));
   };
   return { queue, shares: sharesOf, isUnfinished: false };
+};
+
+const recordClaims = (
+  { counters, stats, steps }: TaskTransaction,
+  { queue, nowMs }: QueueNow,
+  tasks: readonly ReadyTask[],
+): void => {
+  counters.add(queue.id, 'inProgress', tasks.length);
+  for (const task of tasks) {
+    stats.addDuration(queue.id, 'wait', nowMs - task.scheduledAtMs);
+    if (task.traceparent !== null) steps.push(waitStepOf(queue, task, task.traceparent, nowMs));
+  }
 };
 
 const claimedOf = (task: ReadyTask, lease: Lease | undefined): ClaimedTask => {
@@ -211,23 +220,19 @@ const leasesOf = (
   }));
 };
 
-/** The time that a claimed task spent in its queue since it was due; nothing for a task without a trace. */
-const waitStepsOf = (
+/** The time that a claimed task spent in its queue since it was due. */
+const waitStepOf = (
   { name }: QueueRecord,
-  { id, threadId, attempt, traceparent, enqueuedAtMs, scheduledAtMs }: ReadyTask,
+  { id, threadId, attempt, enqueuedAtMs, scheduledAtMs }: ReadyTask,
+  traceparent: string,
   claimedAtMs: number,
-): TaskStep[] =>
-  traceparent === null
-    ? []
-    : [
-        {
-          kind: 'wait',
-          traceparent,
-          queue: name,
-          taskId: id,
-          threadId,
-          attempt: attempt + 1,
-          fromMs: Math.min(claimedAtMs, Math.max(enqueuedAtMs, scheduledAtMs)),
-          toMs: claimedAtMs,
-        },
-      ];
+): TaskStep => ({
+  kind: 'wait',
+  traceparent,
+  queue: name,
+  taskId: id,
+  threadId,
+  attempt: attempt + 1,
+  fromMs: Math.min(claimedAtMs, Math.max(enqueuedAtMs, scheduledAtMs)),
+  toMs: claimedAtMs,
+});

@@ -98,7 +98,7 @@ const claimablesOf = (
   { earliestOthers, nowMs }: LockedTasks<Successor>,
   { queue, types }: ReadySelection,
 ): Claimable[] =>
-  [...promotions].flatMap(([threadKey, { member, eligibleAtMs }]): Claimable | [] => {
+  [...promotions.values()].flatMap(({ threadKey, member, eligibleAtMs }): Claimable | [] => {
     if (member.queueId !== queue.id || eligibleAtMs > nowMs) return [];
     const { id, priority } = member;
     const rank = rankOf(priority, eligibleAtMs);

@@ -73,7 +73,7 @@ export const insertTasks = async (
   inserts: readonly ThreadInsert[],
   insertRows: (placements: readonly Placement[]) => Promise<InsertedIds>,
 ): Promise<InsertResult> => {
-  const { sql, counters, stats, ready, lanes } = transaction;
+  const { sql } = transaction;
   const [{ threads, currentMembers }, nowMs] = await Promise.all([
     lockThreadsOf(sql, inserts),
     readClock(sql),
@@ -83,15 +83,7 @@ export const insertTasks = async (
   const threadPlans = await planThreads(sql, batches, { ...nothingLocked, currentMembers });
   const placements = inserts.map((insert, index) => placementOf(insert, index, schedule, threadPlans));
   const ids = await insertRows(placements);
-  for (const [index, { queue, type, priority, limitKey }] of inserts.entries()) {
-    const queueId = queue.id;
-    counters.add(queueId, 'live', 1);
-    stats.add(queueId, 'enqueued');
-    const eligibleAtMs = placements[index]?.eligibleAtMs ?? null;
-    if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
-    else ready.add(queueId, type, rankOf(priority, eligibleAtMs));
-    if (limitKey !== null && placements[index]?.isParked === true) lanes.add(queueId, limitKey);
-  }
+  countInserts(transaction, inserts, placements);
   writeThreads(transaction, threadPlans, schedule, ids);
   writePins(sql, threadPlans, threads);
   deleteHolds(
@@ -105,6 +97,22 @@ export const insertTasks = async (
   return { ids, placements };
 };
 
+const countInserts = (
+  { counters, stats, ready, lanes }: TaskTransaction,
+  inserts: readonly ThreadInsert[],
+  placements: readonly Placement[],
+): void => {
+  for (const [index, { queue, type, priority, limitKey }] of inserts.entries()) {
+    const queueId = queue.id;
+    counters.add(queueId, 'live', 1);
+    stats.add(queueId, 'enqueued');
+    const eligibleAtMs = placements[index]?.eligibleAtMs ?? null;
+    if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
+    else ready.add(queueId, type, rankOf(priority, eligibleAtMs));
+    if (limitKey !== null && placements[index]?.isParked === true) lanes.add(queueId, limitKey);
+  }
+};
+
 const nothingLocked = { tasks: new Map(), leases: new Map(), earliestOthers: new Map() };
 
 const lockThreadsOf = async (sql: Sql, inserts: readonly ThreadInsert[]): Promise<ThreadsWithCurrent> => {
@@ -113,10 +121,8 @@ const lockThreadsOf = async (sql: Sql, inserts: readonly ThreadInsert[]): Promis
   if (identities.size === 0) return { threads: new Map(), currentMembers: new Map() };
   lockOrCreateThreads(sql, [...identities.values()]);
   const locked = await readThreadsWithCurrent(sql, identities.keys());
-  for (const [key, { threadId }] of identities) {
-    if (locked.threads.get(key)?.threadId !== threadId)
-      throw new Error(`Thread key ${key} belongs to two thread ids.`);
-  }
+  const collision = threads.find(({ key, threadId }) => locked.threads.get(key)?.threadId !== threadId);
+  if (collision !== undefined) throw new Error(`Thread key ${collision.key} belongs to two thread ids.`);
   return locked;
 };
 

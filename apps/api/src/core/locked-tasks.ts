@@ -146,9 +146,7 @@ export const lockLocated = async <Other extends ThreadMember>(
 ): Promise<LockedTasks<Other>> => {
   const { sql, cache } = transaction;
   const queueIds = locations.map(({ queueId }) => queueId);
-  const exclusions: MemberExclusion[] = [];
-  for (const [threadKey, members] of groupBy(locations, (location) => location.threadKey))
-    if (threadKey !== null) exclusions.push({ threadKey, excludedIds: idsOf(members) });
+  const exclusions = exclusionsOf(locations);
   const threadKeys = exclusions.map(({ threadKey }) => threadKey);
   const leaseKeys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
   const [threads, tasks, earliestOthers, leases, { queues, nowMs }] = await Promise.all([
@@ -170,6 +168,13 @@ export const lockLocated = async <Other extends ThreadMember>(
     leases,
     earliestOthers,
   };
+};
+
+const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => {
+  const exclusions: MemberExclusion[] = [];
+  for (const [threadKey, members] of groupBy(locations, (location) => location.threadKey))
+    if (threadKey !== null) exclusions.push({ threadKey, excludedIds: idsOf(members) });
+  return exclusions;
 };
 
 /** Adds to each task its lease, if one of these leases is its own. A copy of each task would cost more than its read. */

@@ -8,7 +8,7 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { type Lease, lockLeases } from '../store/leases.js';
-import { idsOf } from '../store/sql.js';
+import { groupBy, idsOf, indexBy } from '../store/sql.js';
 import { lockTasks } from '../store/tasks.js';
 import {
   lockEarliestOthers,
@@ -58,19 +58,9 @@ export const planThreads = async (
 ): Promise<ThreadPlans> => {
   const unlockedIds = currentIdsOf(batches).filter((id) => !locked.tasks.has(id));
   const currentMembers = locked.currentMembers ?? (await readMembers(sql, unlockedIds));
-  const known = new Map<string, PlannedMember>(currentMembers);
-  for (const task of locked.tasks.values()) known.set(task.id, task);
-  const others = await loadEarliestOthers(sql, batches, known, locked);
-  const plans = new Map<string, ThreadPlan>();
-  const decide = (batch: ThreadBatch, leases: ReadonlyMap<string, Lease>): void => {
-    const { key, size, isHeld, isPinned } = batch.thread;
-    const { inProgress, head } = currentOf(batch, known, leases);
-    const earliestOther = others.get(key) ?? (others.has(key) ? null : 'not-loaded');
-    const snapshot = { inProgress, head, earliestOther, size, isHeld, isPinned } as const;
-    plans.set(key, decideThread(snapshot, batch.changes, batch.isHeld));
-  };
-
-  for (const batch of batches) decide(batch, locked.leases);
+  const members = indexBy([...currentMembers.values(), ...locked.tasks.values()], ({ id }) => id);
+  const others = await loadEarliestOthers(sql, exclusionsOf(batches, members, locked.leases), locked);
+  const plans = decideThreads(batches, members, others, locked.leases);
   const uncertain = batches.filter(({ thread: { key, currentId } }) => {
     const plan = plans.get(key);
     const staysAsItIs =
@@ -81,10 +71,33 @@ export const planThreads = async (
     await lockTasks(sql, currentIdsOf(uncertain));
     const keys = uncertain.map(({ thread }) => thread.key);
     const leases = await lockLeases(sql, keys);
-    for (const batch of uncertain) decide(batch, leases);
+    for (const [key, plan] of decideThreads(uncertain, members, others, leases)) plans.set(key, plan);
   }
-  for (const other of others.values()) if (other !== null) known.set(other.id, other);
-  return { plans, members: known };
+  return { plans, members: withOthers(members, others) };
+};
+
+type EarliestOthers = LockedMembers['earliestOthers'];
+
+const decideThreads = (
+  batches: readonly ThreadBatch[],
+  members: ReadonlyMap<string, Member>,
+  others: EarliestOthers,
+  leases: ReadonlyMap<string, Lease>,
+): Map<string, ThreadPlan> => {
+  const plans = new Map<string, ThreadPlan>();
+  for (const batch of batches) {
+    const { key, size, isHeld, isPinned } = batch.thread;
+    const { inProgress, head } = currentOf(batch, members, leases);
+    const earliestOther = others.get(key) ?? (others.has(key) ? null : 'not-loaded');
+    const snapshot = { inProgress, head, earliestOther, size, isHeld, isPinned } as const;
+    plans.set(key, decideThread(snapshot, batch.changes, batch.isHeld));
+  }
+  return plans;
+};
+
+const withOthers = (members: Map<string, PlannedMember>, others: EarliestOthers): ThreadPlans['members'] => {
+  for (const other of others.values()) if (other !== null) members.set(other.id, other);
+  return members;
 };
 
 /** The member of this id, which the plans' transaction has read. */
@@ -130,32 +143,39 @@ const currentOf = (
     : { inProgress: null, head: current };
 };
 
-const loadEarliestOthers = async (
-  sql: Sql,
+/** The threads whose decisions need the earliest member besides the changed ones. */
+const exclusionsOf = (
   batches: readonly ThreadBatch[],
-  known: ReadonlyMap<string, Member>,
-  locked: LockedMembers,
-): Promise<Map<string, ThreadMember | null>> => {
-  const needed = batches
-    .filter((batch) => needsEarliestOther(currentOf(batch, known, locked.leases), batch.changes))
-    .map(({ thread, changes }): MemberExclusion => {
+  members: ReadonlyMap<string, Member>,
+  leases: ReadonlyMap<string, Lease>,
+): MemberExclusion[] =>
+  batches
+    .filter((batch) => needsEarliestOther(currentOf(batch, members, leases), batch.changes))
+    .map(({ thread, changes }) => {
       const excludedIds = idsOf(changes.filter((change) => change.kind !== 'arrives'));
       return { threadKey: thread.key, excludedIds };
     });
-  const lockedPerThread = new Map<string | null, number>();
-  for (const { threadKey } of locked.tasks.values())
-    lockedPerThread.set(threadKey, (lockedPerThread.get(threadKey) ?? 0) + 1);
-  // The member that was read ahead is the earliest besides all locked tasks. It is valid only if the changes name
-  // exactly those.
-  const isKnown = ({ threadKey, excludedIds }: MemberExclusion): boolean =>
-    locked.earliestOthers.has(threadKey) &&
-    lockedPerThread.get(threadKey) === excludedIds.length &&
-    excludedIds.every((id) => locked.tasks.has(id));
-  const found = await lockEarliestOthers(
-    sql,
-    needed.filter((exclusion) => !isKnown(exclusion)),
-  );
-  for (const { threadKey } of needed)
-    if (!found.has(threadKey)) found.set(threadKey, locked.earliestOthers.get(threadKey) ?? null);
-  return found;
+
+const loadEarliestOthers = async (
+  sql: Sql,
+  needed: readonly MemberExclusion[],
+  locked: LockedMembers,
+): Promise<EarliestOthers> => {
+  const others = readAheadOf(needed, locked);
+  const missing = needed.filter(({ threadKey }) => !others.has(threadKey));
+  return missing.length === 0 ? others : new Map([...others, ...(await lockEarliestOthers(sql, missing))]);
+};
+
+/** A member that was read ahead is the earliest besides all locked tasks. It is valid if exactly those are excluded. */
+const readAheadOf = (needed: readonly MemberExclusion[], locked: LockedMembers): EarliestOthers => {
+  const lockedByThread = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
+  const others = new Map<string, ThreadMember | null>();
+  for (const { threadKey, excludedIds } of needed) {
+    const other = locked.earliestOthers.get(threadKey);
+    const excludesLocked =
+      lockedByThread.get(threadKey)?.length === excludedIds.length &&
+      excludedIds.every((id) => locked.tasks.has(id));
+    if (other !== undefined && excludesLocked) others.set(threadKey, other);
+  }
+  return others;
 };

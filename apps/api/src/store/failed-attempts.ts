@@ -1,5 +1,7 @@
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { HexBytes } from '../database/statement-text.js';
+import { sqlTime } from '../time.js';
 import { idList, idTable } from './sql.js';
 
 /** A failed attempt, as the history shows it. */
@@ -72,14 +74,14 @@ const valuesOf = (record: FailedAttemptRecord): unknown[] => [
   record.attempt,
   record.token,
   record.lapsed ? 1 : 0,
-  Buffer.from(record.workerId, 'utf8'),
-  new Date(record.startedAtMs),
-  new Date(record.endedAtMs),
+  record.workerId,
+  sqlTime(record.startedAtMs),
+  sqlTime(record.endedAtMs),
   record.errorType,
   record.errorMessage,
   record.errorStack,
   record.queueId,
-  record.threadKey === null ? null : Buffer.from(record.threadKey, 'hex'),
+  record.threadKey === null ? null : new HexBytes(record.threadKey),
 ];
 
 /** Inserts failed attempts. */

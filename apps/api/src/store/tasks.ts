@@ -1,4 +1,4 @@
-import type { Backoff } from '@spool/contracts';
+import { type Backoff, defaultPriority } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -256,16 +256,18 @@ export interface TaskInsert {
   readonly isParked: boolean;
 }
 
-const insertRows =
-  'INSERT INTO tasks (queue_id, ready_at, thread_key, thread_id, type, attempt, max_attempts, backoff, scheduled_at, ' +
-  'enqueued_at, payload, payload_bytes, traceparent, restarted_from, dead_letter, schedule, priority, ' +
-  'ready_priority, limit_key, tags, lane) VALUES ?';
+const usualColumns =
+  'queue_id, ready_at, thread_key, thread_id, type, attempt, max_attempts, scheduled_at, enqueued_at, payload, payload_bytes';
+const optionalColumns =
+  'backoff, traceparent, restarted_from, dead_letter, schedule, priority, ready_priority, limit_key, tags, lane';
+const insertPlainRows = `INSERT INTO tasks (${usualColumns}) VALUES ?`;
+const insertWholeRows = `INSERT INTO tasks (${usualColumns}, ${optionalColumns}) VALUES ?`;
 
 /** A byte may become two in a statement, and the smallest usual packet limit is 16 MiB. */
 const statementBytes = 1024 * 1024;
 const statementRows = 1_000;
 
-const valuesOf = (task: TaskInsert): unknown[] => [
+const usualValuesOf = (task: TaskInsert): unknown[] => [
   task.queueId,
   sqlTimeOrNull(task.eligibleAtMs),
   task.threadKey === null ? null : new HexBytes(task.threadKey),
@@ -273,11 +275,15 @@ const valuesOf = (task: TaskInsert): unknown[] => [
   task.type,
   task.attempt,
   task.maxAttempts,
-  task.backoff,
   sqlTime(task.scheduledAtMs),
   sqlTime(task.enqueuedAtMs),
   task.payload,
   task.payloadBytes,
+];
+
+const wholeValuesOf = (task: TaskInsert): unknown[] => [
+  ...usualValuesOf(task),
+  task.backoff,
   task.traceparent,
   task.restartedFrom,
   task.deadLetter,
@@ -288,6 +294,17 @@ const valuesOf = (task: TaskInsert): unknown[] => [
   task.tags,
   task.isParked ? task.limitKey : '',
 ];
+
+/** Whether all optional columns of a task have their defaults. Without them an insert costs the server a fifth less. */
+const isPlain = (task: TaskInsert): boolean =>
+  task.priority === defaultPriority &&
+  (task.backoff ?? task.traceparent ?? task.restartedFrom ?? task.deadLetter ?? task.schedule) === null &&
+  (task.limitKey ?? task.tags) === null;
+
+const insertionOf = (tasks: readonly TaskInsert[]) =>
+  tasks.every(isPlain)
+    ? { statement: insertPlainRows, valuesOf: usualValuesOf }
+    : { statement: insertWholeRows, valuesOf: wholeValuesOf };
 
 const bytesOf = ({ payloadBytes, deadLetter, tags }: TaskInsert): number =>
   payloadBytes + Buffer.byteLength(deadLetter ?? '') + Buffer.byteLength(tags ?? '');
@@ -317,14 +334,16 @@ export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]
   const fitsOneStatement = [...batchesOf(tasks)].length === 1;
   const needsIds = tasks.some(({ tags }) => tags !== null);
   if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
-  return { known: null, all: await insertGeneratingAtEnd(sql, insertRows, tasks.map(valuesOf)) };
+  const { statement, valuesOf } = insertionOf(tasks);
+  return { known: null, all: await insertGeneratingAtEnd(sql, statement, tasks.map(valuesOf)) };
 };
 
 /** Inserts tasks and indexes their tags; returns their ids, in order. */
 export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
+  const { statement, valuesOf } = insertionOf(tasks);
   const ids = await insertGenerating(
     sql,
-    insertRows,
+    statement,
     Array.from(batchesOf(tasks), (batch) => batch.map(valuesOf)),
   );
   insertTags(

@@ -143,16 +143,16 @@ export const readThreadsWithCurrent = async (
   keys: Iterable<string>,
 ): Promise<ThreadsWithCurrent> => {
   const rows = await sql.rows<ThreadRow & CurrentMemberRow>(selectThreadsWithCurrent, [keyValues(keys)]);
-  const threads = new Map<string, ThreadRecord>();
-  const currentMembers = new Map<string, CurrentMember>();
-  for (const row of rows) {
-    const thread = recordOf(row);
-    threads.set(thread.key, thread);
-    const { member_id: id, queue_id: queueId, attempt, priority } = row;
-    if (id !== null)
-      currentMembers.set(id, { id, scheduledAtMs: row.scheduled_at.getTime(), queueId, attempt, priority });
-  }
-  return { threads, currentMembers };
+  const members = rows.map(currentMemberOf).filter((member) => member !== null);
+  return {
+    threads: indexBy(rows.map(recordOf), ({ key }) => key),
+    currentMembers: indexBy(members, ({ id }) => id),
+  };
+};
+
+const currentMemberOf = (row: CurrentMemberRow): CurrentMember | null => {
+  const { member_id: id, queue_id: queueId, attempt, priority } = row;
+  return id === null ? null : { id, scheduledAtMs: row.scheduled_at.getTime(), queueId, attempt, priority };
 };
 
 /** Locks threads that get new members, and creates those that do not exist yet (R10). */
