@@ -14,7 +14,6 @@ import type { Job } from './job-scheduler.js';
 const leasesPerTransaction = 500;
 /** The concurrent transactions after many lapses. Each lease has its own thread, so none waits for another. */
 const transactionsAtOnce = 4;
-const pageSize = leasesPerTransaction * transactionsAtOnce;
 
 /** The failure of a task whose lease lapsed (R7). */
 const lapse: Failure = {
@@ -41,23 +40,32 @@ export class ExpireLeases implements Job {
 
   /** Expires every lease that has lapsed; returns how many. */
   async run(): Promise<number> {
+    const batches = this.findBatches();
     let expired = 0;
+    const sweep = async (): Promise<void> => {
+      for await (const taskIds of batches) {
+        const count = await this.expire(taskIds);
+        expired += count;
+      }
+    };
+    await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
+    return expired;
+  }
+
+  /** The ids of the tasks whose leases have lapsed, as many at a time as one transaction takes. */
+  private async *findBatches(): AsyncGenerator<string[]> {
     let after: LapsedLease | null = null;
-    for (;;) {
-      const page: LapsedLease[] = await this.database.read((sql) => findLapsed(sql, after, pageSize));
-      const taskIds = page.map(({ taskId }) => taskId);
-      const parts = Array.from({ length: transactionsAtOnce }, (_, index) =>
-        taskIds.slice(index * leasesPerTransaction, (index + 1) * leasesPerTransaction),
+    do {
+      const page: LapsedLease[] = await this.database.read((sql) =>
+        findLapsed(sql, after, leasesPerTransaction),
       );
-      for (const count of await Promise.all(parts.map((part) => this.expire(part)))) expired += count;
-      after = page.at(-1) ?? null;
-      if (page.length < pageSize) return expired;
-    }
+      if (page.length > 0) yield page.map(({ taskId }) => taskId);
+      after = page[leasesPerTransaction - 1] ?? null;
+    } while (after !== null);
   }
 
   /** Expires tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */
   private async expire(taskIds: readonly string[]): Promise<number> {
-    if (taskIds.length === 0) return 0;
     try {
       return await this.expireTogether(taskIds);
     } catch (error) {
