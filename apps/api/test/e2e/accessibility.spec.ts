@@ -1,8 +1,16 @@
-import { describe, expect, it } from '@jest/globals';
-import { setUpConsole } from '../support/console.js';
+import { describe, it } from '@jest/globals';
+import { rowsOf, setUpConsole } from '../support/console.js';
 import { noteBusyHour } from '../support/filled-tables.js';
 import { fillForPicture } from '../support/picture.js';
-import { expectNoBarrier, expectSoundPage, expectSteadyPage, picturesOf, untilShown } from './page-checks.js';
+import {
+  expectGone,
+  expectNoBarrier,
+  expectShown,
+  expectSoundPage,
+  expectSteadyPage,
+  expectText,
+  picturesOf,
+} from './page-checks.js';
 
 const stage = setUpConsole(async ({ client, spool }) => {
   await fillForPicture(client);
@@ -42,6 +50,10 @@ const pages = [
 const pictured: readonly string[] = ['queues', 'tasks', 'audit-entry', 'operator', 'api-keys'];
 const picturedInBoth: readonly string[] = ['overview', 'dlq'];
 
+const pageOf = (path: string): string => path.replace(/\?.*/, '');
+const isFirstOfPage = (path: string): boolean =>
+  pages.find(([, other]) => pageOf(other) === pageOf(path))?.[1] === path;
+
 const picturesOfPage = (name: string) => {
   if (picturedInBoth.includes(name)) return picturesOf(name);
   return pictured.includes(name) ? { light: `console-${name}-light` } : {};
@@ -49,63 +61,56 @@ const picturesOfPage = (name: string) => {
 
 describe('a page without barriers in light and in dark, on a desk and on a phone', () => {
   it.each(pages)('%s', async (name, path, text) => {
-    const { page, faults } = await stage.open(path);
+    // Alone in its document, a page cannot rely on the styles of another one. Its panels and tabs follow it.
+    const page = await (isFirstOfPage(path) ? stage.load(path) : stage.open(path));
 
     await expectSoundPage(page, text, picturesOfPage(name));
-
-    expect(faults).toEqual([]);
   });
 
   it('a task beside its list', async () => {
-    const { page, faults } = await stage.open('/tasks?q=state:dead');
-    await page.getByRole('table', { name: 'Tasks' }).locator('.table-row').nth(2).click();
-    await page.getByText('It is dead').waitFor();
-    await page.getByText('at deliver').waitFor();
+    const page = await stage.open('/tasks?q=state:dead');
+    await rowsOf(page, 'Tasks').nth(2).click();
+    await expectShown(page.getByText('It is dead'));
+    await expectShown(page.getByText('at deliver'));
 
     await expectNoBarrier(page, { light: 'console-task-light' });
-
-    expect(faults).toEqual([]);
   });
 
   it('the popovers of buttons', async () => {
-    const { page, faults } = await stage.open('/tasks?q=state:ready');
-    await untilShown(page, 'resize');
+    const page = await stage.open('/tasks?q=queue:exports');
+    await expectText(page, 'report');
     await page.getByRole('button', { name: 'Views' }).click();
-    await page.getByLabel('Name of the view').waitFor();
-    await page.getByLabel('Saved views: loading').waitFor({ state: 'detached' });
+    await expectShown(page.getByLabel('Name of the view'));
+    await expectGone(page.getByLabel('Saved views: loading'));
     await expectNoBarrier(page);
     await page.keyboard.press('Escape');
-    await page.getByLabel('Name of the view').waitFor({ state: 'detached' });
+    await expectGone(page.getByLabel('Name of the view'));
 
     await page.getByRole('button', { name: 'Account and display' }).click();
-    await page.getByRole('button', { name: 'Sign out' }).waitFor();
+    await expectShown(page.getByRole('button', { name: 'Sign out' }));
 
     await expectNoBarrier(page);
-    expect(faults).toEqual([]);
   });
 
   it('the keys and the palette', async () => {
-    const { page, faults } = await stage.open('/tasks');
-    await untilShown(page, 'ready');
+    const page = await stage.open('/tasks?q=queue:exports');
+    await expectText(page, 'report');
     await page.keyboard.press('?');
-    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).getByText('Next row').waitFor();
+    await expectShown(page.getByRole('dialog', { name: 'Keyboard shortcuts' }).getByText('Next row'));
     await expectNoBarrier(page);
     await page.keyboard.press('Escape');
-    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor({ state: 'detached' });
+    await expectGone(page.getByRole('dialog', { name: 'Keyboard shortcuts' }));
 
     await page.keyboard.press('ControlOrMeta+k');
-    await page.getByText('Create a queue').waitFor();
+    await expectShown(page.getByText('Create a queue'));
 
     await expectNoBarrier(page);
-    expect(faults).toEqual([]);
   });
 
   it('the sign-in form', async () => {
-    const { page, faults } = await stage.openSignedOut('/sign-in');
-    await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+    const page = await stage.load('/sign-in', null);
+    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
 
     await expectSteadyPage(page);
-
-    expect(faults).toEqual([]);
   });
 });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
 import { operationPreview } from '@spool/contracts';
 import type { Page } from 'playwright-core';
-import {
-  expectHidden,
-  expectShown,
-  movePointerAway,
-  rowWith,
-  setUpConsole,
-  toast,
-  untilRowCount,
-} from '../support/console.js';
+import { movePointerAway, rowsOf, rowWith, setUpConsole, toast } from '../support/console.js';
 import { makeDead } from '../support/operation-calls.js';
 import { makeDeadBatch, makeDeadTask, makeDeadThreads } from '../support/picture.js';
 import { freshName } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
-import { expectSoundPage, picturesOf } from './page-checks.js';
+import {
+  expectCount,
+  expectGone,
+  expectParameter,
+  expectRowCount,
+  expectShown,
+  expectSoundPage,
+  picturesOf,
+} from './page-checks.js';
 
 /** The height of a line of a heading. */
 const lineHeightPx = 32;
@@ -33,8 +33,8 @@ const members = (count: number, thread: string) =>
 
 describe('the DLQ', () => {
   it('shows "nothing here yet" while it is empty, and "nothing matches" for a filter', async () => {
-    const { page } = await stage.open('/dlq?view=tasks');
-    await page.getByRole('heading', { name: 'Nothing here yet' }).waitFor();
+    const page = await stage.open('/dlq?view=tasks');
+    await expectShown(page.getByRole('heading', { name: 'Nothing here yet' }));
 
     await page.getByLabel('Thread').fill('nobody');
 
@@ -48,25 +48,24 @@ describe('the DLQ', () => {
     const refusals = { error: { type: 'HTTP_410', message: 'The receiver answered 410 Gone' } };
     await makeDead(calls, 'grouped', members(70, 'customer'), timeouts);
     await makeDead(calls, 'grouped', members(3, 'customer'), refusals);
-    const { page, faults } = await stage.open('/dlq?queue=grouped');
+    const page = await stage.open('/dlq?queue=grouped');
     const errors = page.getByRole('table', { name: 'Errors' });
-    await untilRowCount(page, 'Errors', 2);
+    await expectRowCount(page, 'Errors', 2);
     const largest = errors.getByRole('row').filter({ hasText: 'TimeoutError' });
-    await largest.getByRole('cell', { name: '70', exact: true }).waitFor();
-    await largest.getByRole('img', { name: 'Deaths in the last day: 70' }).waitFor();
+    await expectShown(largest.getByRole('cell', { name: '70', exact: true }));
+    await expectShown(largest.getByRole('img', { name: 'Deaths in the last day: 70' }));
 
     await errors.getByRole('row').filter({ hasText: 'HTTP_410' }).click();
 
     await expectShown(page.getByRole('region', { name: 'Error' }).getByText('3 tasks'));
-    await untilRowCount(page, 'Dead tasks', 3);
-    expect(faults).toEqual([]);
+    await expectRowCount(page, 'Dead tasks', 3);
   });
 
   it('marks an error as resolved, and as regressed when another task dies of it', async () => {
     await stage.client.queues.put('resolved', {});
     const error = { type: 'Resolvable', message: 'The disk is full' };
     await makeDeadTask(stage.client, 'resolved', { payload: 1 }, error);
-    const { page } = await stage.open('/dlq?queue=resolved');
+    const page = await stage.open('/dlq?queue=resolved');
     await page.getByRole('table', { name: 'Errors' }).getByText('The disk is full').click();
     const head = page.getByRole('region', { name: 'Error' });
 
@@ -74,8 +73,8 @@ describe('the DLQ', () => {
     await page.getByRole('dialog').getByLabel('Note').fill('a larger disk');
     await page.getByRole('dialog').getByRole('button', { name: 'Resolve' }).click();
 
-    await head.getByText('“a larger disk”').waitFor();
-    await head.getByText('resolved', { exact: true }).waitFor();
+    await expectShown(head.getByText('“a larger disk”'));
+    await expectShown(head.getByText('resolved', { exact: true }));
     await makeDeadTask(stage.client, 'resolved', { payload: 2 }, error);
     await expectShown(head.getByText('regressed'));
   });
@@ -85,7 +84,7 @@ describe('the DLQ', () => {
     await makeDead(calls, 'many', members(130, 'customer'), {
       error: { type: 'Many', message: 'The same for all' },
     });
-    const { page } = await stage.open('/dlq?queue=many&view=tasks&error=Many');
+    const page = await stage.open('/dlq?queue=many&view=tasks&error=Many');
     // The service sets this time after 50,000 later completions.
     await page.route(
       ({ pathname }) => pathname === '/v1/operations',
@@ -96,13 +95,13 @@ describe('the DLQ', () => {
       },
     );
     await page.getByRole('checkbox', { name: 'Select all loaded' }).check();
-    await page.getByRole('toolbar', { name: 'Selected tasks' }).getByText('100 tasks selected').waitFor();
+    await expectShown(page.getByRole('toolbar', { name: 'Selected tasks' }).getByText('100 tasks selected'));
 
     await page.getByRole('link', { name: 'Select all matching' }).click();
 
-    await page.getByRole('heading', { name: 'Restart dead tasks' }).waitFor();
-    await page.getByRole('button', { name: 'Restart 130 tasks' }).waitFor();
-    await page.waitForURL(/asOf=/);
+    await expectShown(page.getByRole('heading', { name: 'Restart dead tasks' }));
+    await expectShown(page.getByRole('button', { name: 'Restart 130 tasks' }));
+    await expectParameter(page, 'asOf', /./);
     const affected = page.getByRole('table', { name: 'Affected threads' });
     await expectShown(affected.getByRole('link', { name: 'customer-0', exact: true }));
     await expectShown(page.getByText(/^It is unknown whether .* before 2026-01-02 .* were not searched/));
@@ -112,24 +111,23 @@ describe('the DLQ', () => {
 describe('the DLQ, task by task', () => {
   it('restarts one task: the toast names the new id and the row disappears', async () => {
     const [first = '', second = ''] = await makeDeadThreads(stage.client, 'restart-one', 2);
-    const { page, faults } = await stage.open('/dlq?queue=restart-one&view=tasks');
+    const page = await stage.open('/dlq?queue=restart-one&view=tasks');
 
     await page.getByRole('button', { name: `Restart ${first}` }).click();
 
-    await toast(page, new RegExp(`Restarted ${first} as \\d+`)).waitFor();
+    await expectShown(toast(page, new RegExp(`Restarted ${first} as \\d+`)));
     await movePointerAway(page);
-    await deadRow(page, first).waitFor({ state: 'detached' });
+    await expectGone(deadRow(page, first));
     expect(await deadRow(page, second).isVisible()).toBe(true);
     const newId = await toast(page, 'Restarted').getByRole('link').innerText();
     expect(await stage.client.tasks.get(newId)).toMatchObject({ restartedFrom: first, state: 'ENQUEUED' });
-    expect(faults).toEqual([]);
   });
 
   it('undoes a restart from the toast: the dead task is in the DLQ again', async () => {
     const [id = ''] = await makeDeadThreads(stage.client, 'taken-back', 1);
-    const { page } = await stage.open('/dlq?queue=taken-back&view=tasks');
+    const page = await stage.open('/dlq?queue=taken-back&view=tasks');
     await page.getByRole('button', { name: `Restart ${id}` }).click();
-    await toast(page, `Restarted ${id} as`).waitFor();
+    await expectShown(toast(page, `Restarted ${id} as`));
     expect(await stage.client.tasks.get(id)).toMatchObject({ state: 'RESTARTED' });
 
     await toast(page, `Restarted ${id} as`).getByRole('button', { name: 'Undo' }).click();
@@ -140,24 +138,39 @@ describe('the DLQ, task by task', () => {
 
   it('restarts several tasks: their rows disappear, the others stay', async () => {
     const [first = '', second = '', third = ''] = await makeDeadThreads(stage.client, 'restart-several', 3);
-    const { page } = await stage.open('/dlq?queue=restart-several&view=tasks');
+    const page = await stage.open('/dlq?queue=restart-several&view=tasks');
 
     await page.getByRole('checkbox', { name: `Select ${first}` }).check();
     await page.getByRole('checkbox', { name: `Select ${third}` }).check();
     await page.getByRole('button', { name: 'Restart selected' }).click();
 
-    await toast(page, 'Restarted 2 tasks').waitFor();
+    await expectShown(toast(page, 'Restarted 2 tasks'));
     await movePointerAway(page);
-    await expectHidden(deadRow(page, first));
-    await expectHidden(deadRow(page, third));
+    await expectGone(deadRow(page, first));
+    await expectGone(deadRow(page, third));
     expect(await deadRow(page, second).isVisible()).toBe(true);
     expect(await stage.client.tasks.get(third)).toMatchObject({ state: 'RESTARTED' });
   });
 
+  it('restarts more than ten selected tasks by a plan', async () => {
+    const ids = await makeDeadBatch(stage.client, 'planned', 12);
+    const page = await stage.open('/dlq?view=tasks&queue=planned');
+    const rows = page.getByRole('table', { name: 'Dead tasks' }).getByRole('checkbox');
+    await expectCount(rows, ids.length + 1);
+    await rows.first().check();
+
+    await page.getByRole('button', { name: 'Plan the restart' }).click();
+    await expectShown(page.getByRole('heading', { name: 'Restart dead tasks' }));
+    await expectShown(page.getByText('tasks 12 selected'));
+    await page.getByRole('button', { name: /^Restart 12/ }).click();
+
+    await expectShown(page.getByRole('heading', { name: /^Restart of 12 tasks/ }));
+  });
+
   it('reports a task that was restarted by someone else', async () => {
     const [id = ''] = await makeDeadThreads(stage.client, 'raced', 1);
-    const { page } = await stage.open('/dlq?queue=raced&view=tasks');
-    await deadRow(page, id).waitFor();
+    const page = await stage.open('/dlq?queue=raced&view=tasks');
+    await expectShown(deadRow(page, id));
     await page.route('**/v1/operations', async (route) => {
       await stage.client.deadTasks.restart({ ids: [id] });
       await route.continue();
@@ -165,20 +178,20 @@ describe('the DLQ, task by task', () => {
 
     await page.getByRole('button', { name: `Restart ${id}` }).click();
 
-    await toast(page, `${id} was not restarted`).waitFor();
+    await expectShown(toast(page, `${id} was not restarted`));
     await movePointerAway(page);
     await expectShown(page.getByRole('heading', { name: 'Nothing matches' }));
   });
 
   it('deletes the selected tasks after a confirmation', async () => {
     const ids = await makeDeadThreads(stage.client, 'deleted', 2);
-    const { page } = await stage.open('/dlq?queue=deleted&view=tasks');
+    const page = await stage.open('/dlq?queue=deleted&view=tasks');
 
     await page.getByRole('checkbox', { name: 'Select all loaded' }).check();
     await page.getByRole('button', { name: 'Delete selected' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete 2 tasks' }).click();
 
-    await page.getByRole('heading', { name: 'Nothing matches' }).waitFor();
+    await expectShown(page.getByRole('heading', { name: 'Nothing matches' }));
     for (const id of ids) {
       await expect(stage.client.tasks.get(id)).rejects.toMatchObject({ code: 'task_not_found' });
       const { items } = await stage.client.audit.list({ target: `task:${id}` });
@@ -194,17 +207,17 @@ describe('the DLQ, task by task', () => {
       stack: 'at deliver (webhook.ts:41:11)',
     };
     const id = await makeDeadTask(stage.client, 'opened', { payload: { order: 1 } }, error);
-    const { page } = await stage.open('/dlq?queue=opened&view=tasks');
+    const page = await stage.open('/dlq?queue=opened&view=tasks');
     await page.getByRole('link', { name: id }).click();
 
-    await panel(page, id).getByText(error.stack).waitFor();
+    await expectShown(panel(page, id).getByText(error.stack));
     await panel(page, id).getByRole('tab', { name: 'Payload' }).click();
-    await page.waitForURL(/tab=payload/);
+    await expectParameter(page, 'tab', 'payload');
     await page.reload();
 
-    await panel(page, id).getByText('order', { exact: true }).waitFor();
+    await expectShown(panel(page, id).getByText('order', { exact: true }));
     await page.keyboard.press('Escape');
-    await expectHidden(panel(page, id));
+    await expectGone(panel(page, id));
     expect(new URL(page.url()).searchParams.has('open')).toBe(false);
   });
 
@@ -216,20 +229,20 @@ describe('the DLQ, task by task', () => {
     async (_, viewport) => {
       const queue = freshName('panel');
       await makeDeadThreads(stage.client, queue, 2);
-      const { page, faults } = await stage.open(`/dlq?view=tasks&queue=${queue}`, { viewport });
-      const rows = page.getByRole('table', { name: 'Dead tasks' }).locator('.table-row');
+      const page = await stage.open(`/dlq?view=tasks&queue=${queue}`);
+      await page.setViewportSize(viewport);
+      const rows = rowsOf(page, 'Dead tasks');
       await rows.nth(1).getByText('The receiver of 1 answered 503').click();
       const taskPanel = page.getByRole('complementary', { name: /^Dead task / });
-      await taskPanel.getByRole('button', { name: 'Edit and restart' }).waitFor();
+      await expectShown(taskPanel.getByRole('button', { name: 'Edit and restart' }));
       const heading = await taskPanel.getByRole('heading', { name: /^Task / }).boundingBox();
       expect(heading?.height).toBeLessThan(lineHeightPx);
 
       await page.goBack();
 
-      await expectHidden(taskPanel);
+      await expectGone(taskPanel);
       await expectShown(rows.nth(1));
       expect(new URL(page.url()).search).toBe(`?view=tasks&queue=${queue}`);
-      expect(faults).toEqual([]);
     },
   );
 });
@@ -237,32 +250,29 @@ describe('the DLQ, task by task', () => {
 describe('the DLQ while other operators act (T42)', () => {
   it('shows the previous page when the only row of the last page disappears', async () => {
     const ids = await makeDeadBatch(stage.client, 'last-page', 101);
-    const { page } = await stage.open('/dlq?view=tasks&queue=last-page');
+    const page = await stage.open('/dlq?view=tasks&queue=last-page');
     const table = page.getByRole('table', { name: 'Dead tasks' });
     await table.getByRole('row').nth(1).hover();
     await page.mouse.wheel(0, 20_000);
-    await untilRowCount(page, 'Dead tasks', 101);
+    await expectRowCount(page, 'Dead tasks', 101);
     const [oldest = ''] = ids;
 
     await page.getByRole('button', { name: `Restart ${oldest}`, exact: true }).click();
-    await toast(page, `Restarted ${oldest}`).waitFor();
+    await expectShown(toast(page, `Restarted ${oldest}`));
     await movePointerAway(page);
 
-    await untilRowCount(page, 'Dead tasks', 100);
+    await expectRowCount(page, 'Dead tasks', 100);
     await expectShown(table.getByRole('row').nth(10));
   });
 
   it('restarts the pressed row while the rows above it disappear', async () => {
     const [target = '', ...others] = await makeDeadThreads(stage.client, 'emptied', 4);
-    const { page } = await stage.open('/dlq?view=tasks&queue=emptied');
+    const page = await stage.open('/dlq?view=tasks&queue=emptied');
     const row = deadRow(page, target);
     await row.hover();
 
     await stage.client.deadTasks.restart({ ids: others });
-    await page
-      .locator('.table-row[data-removed="true"]')
-      .nth(others.length - 1)
-      .waitFor();
+    await expectShown(page.locator('.table-row[data-removed="true"]').nth(others.length - 1));
     await page.getByRole('button', { name: `Restart ${target}` }).click();
 
     await expectShown(toast(page, new RegExp(`Restarted ${target} as`)));
@@ -274,13 +284,11 @@ describe('the DLQ in both schemes, on a desk and on a phone', () => {
   it('has no barrier and nothing cut off in an error and in the plan of its restart', async () => {
     const { items } = await stage.client.deadTasks.groups({ queue: 'grouped' });
     const search = `queue=grouped&group=${items[0]?.group ?? ''}`;
-    const { page } = await stage.open(`/dlq?${search}`);
+    const page = await stage.open(`/dlq?${search}`);
     await expectSoundPage(page, 'Restart all 70…');
-    await page.close();
 
-    const plan = await stage.open(`/dlq/plan?${search}`);
-    await expectSoundPage(plan.page, 'Affected threads', picturesOf('bulk-action'));
-    expect(plan.faults).toEqual([]);
+    await stage.open(`/dlq/plan?${search}`);
+    await expectSoundPage(page, 'Affected threads', picturesOf('bulk-action'));
   });
 });
 
@@ -293,19 +301,18 @@ describe('the hours of an outage', () => {
         sql.change('UPDATE dead_tasks SET died_at = died_at - INTERVAL ? HOUR WHERE id = ?', [index, id]),
       );
     const hoursAgo = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString().slice(0, 16);
-    const { page, faults } = await stage.open(`/dlq?queue=${queue}`, { timezoneId: 'UTC' });
+    const page = await stage.open(`/dlq?queue=${queue}`);
     await page.getByRole('link', { name: 'Restart all 4' }).click();
-    await page.getByRole('button', { name: 'Restart 4 tasks' }).waitFor();
+    await expectShown(page.getByRole('button', { name: 'Restart 4 tasks' }));
     await page.getByRole('link', { name: 'Change the times or the filter' }).click();
 
     expect(await page.getByLabel('Until').inputValue()).toBe('');
     await page.getByLabel('Died from').fill(hoursAgo(2.5));
-    await untilRowCount(page, 'Dead tasks', 3);
+    await expectRowCount(page, 'Dead tasks', 3);
     await page.getByLabel('Until').fill(hoursAgo(0.5));
-    await untilRowCount(page, 'Dead tasks', 2);
+    await expectRowCount(page, 'Dead tasks', 2);
     await page.getByRole('button', { name: 'Restart matching…' }).click();
 
     await expectShown(page.getByRole('button', { name: 'Restart 2 tasks' }));
-    expect(faults).toEqual([]);
   });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { setUpConsole } from '../support/console.js';
+import { paletteField, setUpConsole, toast } from '../support/console.js';
 import { enqueue, makeDeadTask, takeOne } from '../support/picture.js';
+import { expectShown, expectText } from './page-checks.js';
 
 const stage = setUpConsole();
 
 const markup = '<img src="/x" onerror="window.ran=1"><script>window.ran=1</script>';
-const palettePlaceholder = 'A task id, a thread, a queue, or a command';
 
 /** Puts markup and script addresses into every text of a queue; returns a dead and a running task. */
 const fillWithMarkup = async () => {
@@ -24,11 +24,11 @@ const fillWithMarkup = async () => {
 
 /** Expects that the text is shown as text: no script ran, no image was loaded, and no link leaves the console. */
 const expectOnlyText = async (page: Page): Promise<void> => {
-  await page.getByText('onerror=').filter({ visible: true }).first().waitFor();
+  await expectText(page, 'onerror=');
   expect(await page.evaluate('window.ran')).toBeUndefined();
   expect(await page.locator('img[src="/x"]').count()).toBe(0);
   const links = await page
-    .getByRole('link')
+    .locator('a[href]')
     .evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
   expect(links.filter((href) => !/^[/#]/.test(href))).toEqual([]);
 };
@@ -36,8 +36,8 @@ const expectOnlyText = async (page: Page): Promise<void> => {
 describe('untrusted text (T41)', () => {
   it('is shown as text in lists, details, panels and the palette', async () => {
     const { deadId, runningId } = await fillWithMarkup();
-    const { page, faults } = await stage.open(`/dlq?view=tasks&queue=strange&open=${deadId}`);
-    await page.getByRole('complementary').getByText(markup).first().waitFor();
+    const page = await stage.open(`/dlq?view=tasks&queue=strange&open=${deadId}`);
+    await expectShown(page.getByRole('complementary').getByText(markup).first());
     await expectOnlyText(page);
     const paths = [
       `/tasks/${deadId}`,
@@ -52,32 +52,30 @@ describe('untrusted text (T41)', () => {
       '/',
     ];
     for (const path of paths) {
-      await page.goto(`${stage.spool.url}${path}`);
+      await stage.open(path);
       await expectOnlyText(page);
     }
 
     await page.keyboard.press('ControlOrMeta+k');
-    await page.getByPlaceholder(palettePlaceholder).fill(markup);
-    await page.getByText(`Thread ${markup}`, { exact: true }).waitFor();
+    await paletteField(page).fill(markup);
+    await expectShown(page.getByText(`Thread ${markup}`, { exact: true }));
     await expectOnlyText(page);
-
-    expect(faults).toEqual([]);
   });
 
   it('shows the marks that turn its direction', async () => {
     await stage.client.queues.put('turned', {});
     const task = { payload: 1, type: 'invoice\u202Efdp.exe' };
     const id = await makeDeadTask(stage.client, 'turned', task, { message: 'No \u202Eelif' });
-    const { page } = await stage.open(`/tasks/${id}?tab=attempts`);
+    const page = await stage.open(`/tasks/${id}?tab=attempts`);
 
-    await page.getByRole('table', { name: 'Attempts' }).getByText('U+202E').waitFor();
+    await expectShown(page.getByRole('table', { name: 'Attempts' }).getByText('U+202E'));
 
     expect(await page.getByText('invoice').innerText()).toBe('invoiceU+202Efdp.exe');
     expect(await page.getByRole('main').innerText()).not.toContain('\u202E');
   });
 
   it('is shown as text in dialogs and in toasts', async () => {
-    const { page, faults } = await stage.open('/settings?part=keys&create=yes');
+    const page = await stage.open('/settings?part=keys&create=yes');
     const form = page.getByRole('complementary', { name: 'Create an API key' });
     await form.getByLabel('Name').fill(markup);
     await form.getByLabel('read: read everything').check();
@@ -87,12 +85,7 @@ describe('untrusted text (T41)', () => {
     await page.getByRole('button', { name: `Revoke ${markup}` }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Revoke key' }).click();
 
-    await page
-      .getByRole('alert')
-      .filter({ hasText: `Revoked the key of ${markup}` })
-      .waitFor();
-
+    await expectShown(toast(page, `Revoked the key of ${markup}`));
     await expectOnlyText(page);
-    expect(faults).toEqual([]);
   });
 });

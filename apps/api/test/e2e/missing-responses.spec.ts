@@ -3,9 +3,10 @@ import type { Page } from 'playwright-core';
 import { z } from 'zod';
 import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/queue-stats.js';
 import { findQueue } from '../../src/store/queues.js';
-import { expectHidden, expectShown, setUpConsole, type ConsoleStage } from '../support/console.js';
+import { holdRequests, setUpConsole, type ConsoleStage } from '../support/console.js';
 import { eventually } from '../support/eventually.js';
 import { enqueue, makeBusyThread, makeDeadTask, takeOne } from '../support/picture.js';
+import { expectGone, expectShown } from './page-checks.js';
 
 /** Words that are true only of a response. */
 const falseWords = [
@@ -40,22 +41,21 @@ const described = { title: 'Unavailable', detail: 'The database is away.' };
 const failure = { type: 'about:blank', code: 'unavailable', status: 503, requestId: 'r-1', ...described };
 
 /**
- * Collects false words from the first paint on, and the calls. Calls of the path in `window.name` get the response of a
- * service without a database; a route of the browser would turn off its cache. Scripts of the page are texts: the tests
- * have no types of a browser.
+ * Collects the false words and the calls since `watch(path)`. Calls of that path get the response of a service without a
+ * database. `whenQuiet` resolves when no call is under way and the responses are drawn.
  */
 const watchPage = `{
   const [words, called, send] = [new Set(), new Set(), window.fetch];
+  let [failing, waiting] = [null, 0];
   new MutationObserver(() => {
     const text = document.body?.textContent ?? '';
     for (const word of ${JSON.stringify(falseWords)}) if (text.includes(word)) words.add(word);
   }).observe(document, { childList: true, subtree: true, characterData: true });
-  let waiting = 0;
   window.fetch = async (address, init) => {
     const { pathname } = new URL(address, location.href);
     called.add(pathname);
     const headers = { 'content-type': 'application/problem+json' };
-    if (pathname === window.name) return Response.json(${JSON.stringify(failure)}, { status: 503, headers });
+    if (pathname === failing) return Response.json(${JSON.stringify(failure)}, { status: 503, headers });
     waiting += 1;
     try {
       const response = await send(address, init);
@@ -65,7 +65,12 @@ const watchPage = `{
       waiting -= 1;
     }
   };
-  window.whenLoaded = async () => {
+  window.watch = (path) => {
+    failing = path;
+    words.clear();
+    called.clear();
+  };
+  window.whenQuiet = async () => {
     for (let quietFrames = 0; quietFrames < 3; quietFrames = waiting === 0 ? quietFrames + 1 : 0)
       await new Promise(requestAnimationFrame);
     return { words: [...words], called: [...called] };
@@ -107,98 +112,108 @@ const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   const group = (await client.deadTasks.groups({ queue: 'orders' })).items[0]?.group ?? '';
   for (const [name, id] of Object.entries({ deadId, logged, restarted, operation: operation.id, group }))
     ids.set(name, id);
+  await stage.tab.page.addInitScript(watchPage);
+  await stage.load('/workers');
 });
 
-const openWatched = async () => {
-  const opened = await stage.open('/health/live');
-  await opened.page.addInitScript(watchPage);
-  return opened;
-};
+const fillIds = (address: string): string =>
+  address.replaceAll(/\{(\w+)\}/g, (_, name: string) => ids.get(name) ?? '');
 
-/** Loads an address while one path fails, and expects no false word. Returns the paths that the page has called. */
-const loadWithout = async (page: Page, address: string, failing: string | null): Promise<string[]> => {
-  await page.evaluate(`window.name = ${JSON.stringify(failing ?? '')}`);
-  await page.goto(
-    stage.spool.url + address.replaceAll(/\{(\w+)\}/g, (_, name: string) => ids.get(name) ?? ''),
-  );
-  await page.locator('main h1').waitFor();
-  const { words, called } = await eventually(`${address} calls ${failing}`, async () => {
-    const seen = watched.parse(await page.evaluate('whenLoaded()'));
-    return failing === null || seen.called.includes(failing) ? seen : null;
-  });
-  const justified = called.filter((path) => path !== failing).map((path) => trueWords[path]);
-  expect([address, failing, words.filter((word) => !justified.includes(word))]).toEqual([
-    address,
-    failing,
-    [],
-  ]);
-  return called;
+/** Opens an address while the calls of one path fail. */
+const openWithout = async (address: string, failing: string): Promise<Page> => {
+  await stage.tab.empty();
+  await stage.tab.page.evaluate(`watch(${JSON.stringify(failing)})`);
+  return stage.open(fillIds(address));
 };
 
 /** The navigation of every page reads the queues. */
 const queuesPath = '/v1/queues';
+/** Without a session no page opens. */
+const sessionPath = '/v1/session';
+
+/** Each address, and the paths below `/v1` that it calls besides the queues and the session. */
+const pages: Readonly<Record<string, readonly string[]>> = {
+  '/': ['dead-tasks/groups', 'operations', 'problems', 'statistics', 'threads'],
+  '/queues': ['statistics/queues', 'workers'],
+  '/queues/orders': ['dead-tasks/groups', 'queues/orders', 'statistics', 'workers'],
+  '/tasks?open={logged}&tab=log': [
+    'search',
+    'tasks/{logged}',
+    'tasks/{logged}/explain',
+    'tasks/{logged}/logs',
+    'workers',
+  ],
+  '/tasks/{restarted}?tab=audit': ['audit', 'tasks/{restarted}', 'tasks/{restarted}/explain'],
+  '/threads': ['threads'],
+  '/threads?show=held': ['thread-holds'],
+  '/threads/line?threadId=customer-42': [
+    'dead-tasks',
+    'threads/customer-42',
+    'threads/customer-42/history',
+    'threads/customer-42/members',
+  ],
+  '/threads/line?threadId=ended': ['thread-holds', 'threads/ended', 'threads/ended/history'],
+  '/dlq': ['dead-tasks/groups'],
+  '/dlq?group={group}&open={deadId}': [
+    'dead-tasks',
+    'dead-tasks/groups',
+    'tasks/{deadId}',
+    'tasks/{deadId}/explain',
+  ],
+  '/dlq/plan?group={group}': ['dead-tasks/groups', 'operations'],
+  '/operations': ['operations'],
+  '/operations/{operation}': ['operations/{operation}', 'operations/{operation}/tasks'],
+  '/operations/plan?action=cancel&queue=orders': ['operations'],
+  '/workers': ['workers'],
+  '/audit?open=1': ['audit'],
+  '/schedules': ['schedules'],
+  '/schedules/nightly': ['schedule-preview', 'schedules/nightly', 'schedules/nightly/runs'],
+  '/settings': ['sessions'],
+  '/settings?part=operators&open=1': ['operators', 'operators/1'],
+  '/settings?part=keys': ['api-keys'],
+};
 
 describe('A page without one of its responses', () => {
-  it.each([
-    '/',
-    '/queues',
-    '/queues/orders',
-    '/tasks?open={logged}&tab=log',
-    '/tasks/{restarted}?tab=audit',
-    '/threads',
-    '/threads?show=held',
-    '/threads/line?threadId=customer-42',
-    '/threads/line?threadId=ended',
-    '/dlq',
-    '/dlq?group={group}&open={deadId}',
-    '/dlq/plan?group={group}',
-    '/operations',
-    '/operations/{operation}',
-    '/operations/plan?action=cancel&queue=orders',
-    '/workers',
-    '/audit?open=1',
-    '/schedules',
-    '/schedules/nightly',
-    '/settings',
-    '/settings?part=operators&open=1',
-    '/settings?part=keys',
-  ])('shows no word that only the response makes true: %s', async (address) => {
-    const { page, faults } = await openWatched();
-    const paths = new Set(await loadWithout(page, address, queuesPath));
-    // The overview is the only page whose other calls follow the response of the queues.
-    if (address === '/') for (const path of await loadWithout(page, address, null)) paths.add(path);
-    // Without a session no page opens.
-    for (const path of [queuesPath, '/v1/session']) paths.delete(path);
-    expect([...paths]).not.toEqual([]);
-    for (const failing of paths) await loadWithout(page, address, failing);
-    expect(faults).toEqual([]);
-  });
+  it.each(Object.entries(pages))(
+    'shows no word that only the response makes true: %s',
+    async (address, own) => {
+      const paths = [queuesPath, ...own.map((path) => `/v1/${fillIds(path)}`)];
+      for (const failing of paths) {
+        const page = await openWithout(address, failing);
+        await expectShown(page.locator('main h1'));
+        const { words, called } = await eventually(`${address} calls ${failing}`, async () => {
+          const seen = watched.parse(await page.evaluate('whenQuiet()'));
+          return seen.called.includes(failing) ? seen : null;
+        });
+
+        const justified = called.filter((path) => path !== failing).map((path) => trueWords[path]);
+        expect({
+          failing,
+          falseWords: words.filter((word) => !justified.includes(word)),
+          unlistedCalls: called.filter((path) => path !== sessionPath && !paths.includes(path)),
+        }).toEqual({ failing, falseWords: [], unlistedCalls: [] });
+      }
+    },
+  );
 
   it('says which part is unknown, and shows it once the service responds', async () => {
-    const { page } = await openWatched();
-    await loadWithout(page, '/', '/v1/problems');
+    const page = await openWithout('/', '/v1/problems');
     await expectShown(page.getByText('Health unknown: The database is away. It is read again every 2 s.'));
-    await page.evaluate("window.name = ''");
+    await page.evaluate('watch(null)');
     await expectShown(page.getByRole('region', { name: 'Health' }));
   });
 });
 
 describe('A page that is opened', () => {
   it('takes the place of the page before although its code has not arrived', async () => {
-    const { page, faults } = await stage.open('/');
-    await page.getByRole('heading', { name: 'Overview' }).waitFor();
-    let respond: () => void = () => undefined;
-    const mayRespond = new Promise<void>((resolve) => (respond = resolve));
-    await page.route(/threads-page.*\.js$/, async (route) => {
-      await mayRespond;
-      await route.continue();
-    });
+    const page = await stage.load('/');
+    await expectShown(page.getByRole('heading', { name: 'Overview' }));
+    const release = await holdRequests(page, /threads-page.*\.js$/);
     await page.getByRole('navigation').getByRole('link', { name: 'Threads', exact: true }).click();
 
-    await expectHidden(page.getByRole('heading', { name: 'Overview' }));
+    await expectGone(page.getByRole('heading', { name: 'Overview' }));
     await expectShown(page.getByLabel('Loading'));
-    respond();
+    release();
     await expectShown(page.getByRole('heading', { name: 'Threads', exact: true }));
-    expect(faults).toEqual([]);
   });
 });

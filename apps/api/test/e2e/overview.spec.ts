@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { expectShown, rowWith, setUpConsole } from '../support/console.js';
-import { eventually, until } from '../support/eventually.js';
+import { holdRequests, paletteField, rowWith, setUpConsole } from '../support/console.js';
+import { until } from '../support/eventually.js';
 import { enqueue, makeDeadTask, takeOne } from '../support/picture.js';
+import { expectShown, expectValue } from './page-checks.js';
 
 const stage = setUpConsole();
 
@@ -12,14 +13,13 @@ const colorOf = (selector: string): string => `getComputedStyle(document.querySe
 
 describe('the overview', () => {
   it('shows the calls that create the first queue and task', async () => {
-    const { page, faults } = await stage.open('/');
+    const page = await stage.open('/');
 
     await expectShown(page.getByRole('heading', { name: 'There is no queue yet' }));
 
     expect(await page.getByRole('region', { name: 'First calls' }).innerText()).toContain(
       `curl -X PUT ${stage.spool.url}/v1/queues/orders`,
     );
-    expect(faults).toEqual([]);
   });
 
   it('reports the problems: no worker, a silent one, a blocked thread, a rising error, dead tasks', async () => {
@@ -54,10 +54,10 @@ describe('the overview', () => {
         { type: 'HTTP_503', message: 'Answered 503' },
       );
     }
-    const { page, faults } = await stage.open('/');
+    const page = await stage.open('/');
 
     const health = page.getByRole('region', { name: 'Health' });
-    await health.getByText('5 problems').waitFor();
+    await expectShown(health.getByText('5 problems'));
 
     const text = await health.innerText();
     expect(text).toContain('Critical\nunserved has 1 ready task and no worker');
@@ -69,11 +69,10 @@ describe('the overview', () => {
     await expectShown(rowWith(page, 'Workers', 'worker-silent').locator('.silent'));
     expect(await page.locator('.silent').count()).toBe(1);
     expect(await page.evaluate(colorOf('.silent time'))).toBe(amber);
-    expect(faults).toEqual([]);
   });
 
   it('links its counts to the tasks that they count', async () => {
-    const { page } = await stage.open('/');
+    const page = await stage.open('/');
 
     await page
       .getByRole('region', { name: 'Task counts' })
@@ -91,14 +90,13 @@ describe('the latest operations on the overview', () => {
     await makeDeadTask(client, 'repaired', { payload: 1 }, { type: 'HTTP_503', message: 'Answered 503' });
     const filter = { queue: 'repaired' };
     const { id } = await client.operations.create({ action: 'restart', filter, reason: 'It is back' });
-    const { page, faults } = await stage.open('/');
+    const page = await stage.open('/');
 
     const row = page.getByRole('table', { name: 'Recent operations' }).getByRole('row');
-    await row.filter({ hasText: 'It is back' }).getByText('verifying').waitFor();
+    await expectShown(row.filter({ hasText: 'It is back' }).getByText('verifying'));
     await row.getByRole('link', { name: `Restart ${id}` }).click();
 
     await expectShown(page.getByRole('heading', { name: `Restart of 1 task, operation ${id}` }));
-    expect(faults).toEqual([]);
   });
 });
 
@@ -106,65 +104,62 @@ describe('the layout', () => {
   it('opens any id, thread, queue or command by the palette', async () => {
     await stage.client.queues.put('reached', {});
     const id = await enqueue(stage.client, 'reached', { payload: 1 });
-    const { page, faults } = await stage.open('/workers');
-    await page.getByRole('heading', { name: 'Workers' }).waitFor();
+    const page = await stage.open('/workers');
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
     await page.keyboard.press('ControlOrMeta+k');
-    await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill(id);
+    await paletteField(page).fill(id);
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: `Task ${id}` }).waitFor();
+    await expectShown(page.getByRole('heading', { name: `Task ${id}` }));
     await expectShown(page.locator('main:focus'));
 
     // Keys that follow the shortcut at once are kept at every opening.
     await page.keyboard.press('ControlOrMeta+k');
     await page.keyboard.type('dark');
-    const field = page.getByPlaceholder('A task id, a thread, a queue, or a command');
-    await until('the palette has the text', async () => (await field.inputValue()) === 'dark');
+    await expectValue(paletteField(page), 'dark');
     await page.keyboard.press('Enter');
 
     await expectShown(page.locator('html[data-mantine-color-scheme="dark"]'));
-    expect(faults).toEqual([]);
   });
 
   it('finds threads by the beginning of their ids in the palette', async () => {
     await stage.client.queues.put('sought', {});
     await enqueue(stage.client, 'sought', { payload: 1, threadId: 'customer-sought-1' });
-    const { page, faults } = await stage.open('/workers');
-    await page.getByRole('heading', { name: 'Workers' }).waitFor();
+    const page = await stage.open('/workers');
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
     await page.keyboard.press('ControlOrMeta+k');
-    await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill('customer-sou');
-    await page.getByText('Thread customer-sought-1').waitFor();
+    await paletteField(page).fill('customer-sou');
+    await expectShown(page.getByText('Thread customer-sought-1'));
     await page.keyboard.press('Enter');
 
     await expectShown(page.getByRole('heading', { name: 'Thread customer-sought-1' }));
-    expect(faults).toEqual([]);
   });
 
   it('keeps what is typed while the palette loads, and offers the actions of the page', async () => {
     await stage.client.queues.put('halted', {});
-    const { page, faults } = await stage.open('/queues/halted');
-    await page.getByRole('button', { name: 'Pause halted' }).waitFor();
-    let respond: () => void = () => undefined;
-    const mayRespond = new Promise<void>((resolve) => (respond = resolve));
-    await page.route(/palette.*\.js$/, async (route) => {
-      await mayRespond;
-      await route.continue();
-    });
+    const page = await stage.load('/queues/halted');
+    await expectShown(page.getByRole('button', { name: 'Pause halted' }));
+    const release = await holdRequests(page, /palette.*\.js$/);
     await page.keyboard.press('ControlOrMeta+k');
     await page.keyboard.type('pause halted');
-    respond();
-    const field = page.getByPlaceholder('A task id, a thread, a queue, or a command');
-    await until('the palette has the text', async () => (await field.inputValue()) === 'pause halted');
+    release();
+    await expectValue(paletteField(page), 'pause halted');
     await page.keyboard.press('Enter');
 
     await expectShown(page.getByRole('dialog', { name: 'Pause halted' }));
-    expect(faults).toEqual([]);
   });
 
   it('shows times in UTC or in the zone of the browser, and names it', async () => {
-    const { workerId } = await takeAny();
-    const { page } = await stage.open('/workers', { timezoneId: 'America/New_York' });
+    const workerId = 'worker-zoned';
+    await stage.client.queues.put('zoned', {});
+    await enqueue(stage.client, 'zoned', { payload: 1 });
+    await takeOne(stage.client, 'zoned', workerId);
+    // An open list hides later rows behind a pill.
+    await until('the worker in the list', async () =>
+      (await stage.client.workers.list()).items.some((worker) => worker.workerId === workerId),
+    );
+    const page = await stage.open('/workers');
     const cell = rowWith(page, 'Workers', workerId).locator('time');
-    await cell.waitFor();
+    await expectShown(cell);
     expect(await cell.getAttribute('title')).toMatch(/ UTC$/);
 
     await page.getByRole('button', { name: 'Account and display' }).click();
@@ -175,9 +170,9 @@ describe('the layout', () => {
 
   it('pauses the live updates and shows it, and shows data as not current after 5 s', async () => {
     await stage.client.queues.put('resting', {});
-    const { page } = await stage.open('/queues/resting');
+    const page = await stage.open('/queues/resting');
     await page.getByRole('button', { name: 'Pause live updates' }).click();
-    await page.getByRole('status', { name: 'Live data' }).getByText('Paused').waitFor();
+    await expectShown(page.getByRole('status', { name: 'Live data' }).getByText('Paused'));
     const answers: string[] = [];
     page.on('response', (response) => answers.push(response.url()));
     await enqueue(stage.client, 'resting', { payload: 1 });
@@ -196,31 +191,22 @@ describe('the layout', () => {
 
     await expectShown(page.getByRole('status', { name: 'Live data' }).getByText(/^Not current, data/));
     expect(await page.evaluate(colorOf('.live-badge output'))).toBe(amber);
+    // Only a new document has a running clock again.
+    await page.goto('about:blank');
   });
 
   it('reports a page that cannot be loaded, and loads it once the service responds', async () => {
     await stage.client.queues.put('waited-for', {});
-    const { page } = await stage.open('/workers');
-    await page.getByRole('heading', { name: 'Workers' }).waitFor();
+    const page = await stage.load('/workers');
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
     await page.context().setOffline(true);
 
     await page.getByRole('link', { name: 'Queues' }).click();
-    await page.getByRole('heading', { name: 'This page could not be loaded' }).waitFor();
+    await expectShown(page.getByRole('heading', { name: 'This page could not be loaded' }));
     expect(await page.getByRole('navigation', { name: 'Main' }).isVisible()).toBe(true);
     await page.context().setOffline(false);
 
     await expectShown(page.getByRole('table', { name: 'Queues' }).getByText('waited-for'));
+    expect(stage.tab.faults.splice(0)).toEqual([expect.stringContaining('This page could not be loaded.')]);
   });
 });
-
-const takeAny = async () => {
-  await stage.client.queues.put('zoned', {});
-  await enqueue(stage.client, 'zoned', { payload: 1 });
-  const workerId = 'worker-zoned';
-  await takeOne(stage.client, 'zoned', workerId);
-  // An open list hides later rows behind a pill.
-  return eventually('the worker in the list', async () => {
-    const { items } = await stage.client.workers.list();
-    return items.find((worker) => worker.workerId === workerId) ?? null;
-  });
-};

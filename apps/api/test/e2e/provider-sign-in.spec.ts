@@ -1,13 +1,15 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import type { AuditEntry, Operator, Page, Problem } from '@spool/contracts';
+import type { AuditEntry, Operator, Page, Problem, Session } from '@spool/contracts';
+import type { ApiResponse } from '@spool/test-bed/caller.js';
 import type { Page as BrowserPage } from 'playwright-core';
-import { enterCredentials, expectShown, setUpBrowser, signOut, toast } from '../support/console.js';
-import { TestProxy } from '../support/replicas.js';
+import { callerWithCookie, signInAdmin } from '../support/callers.js';
+import { enterCredentials, setUpTab, signOut, toast } from '../support/console.js';
 import { TestIdentityProvider } from '../support/identity-provider.js';
-import { signInAdmin } from '../support/callers.js';
+import { TestProxy } from '../support/replicas.js';
 import { adminPassword, startSpool, type TestSpool } from '../support/spool.js';
+import { expectShown } from './page-checks.js';
 
-const openPage = setUpBrowser();
+const tab = setUpTab();
 let proxy: TestProxy;
 let provider: TestIdentityProvider;
 let spool: TestSpool;
@@ -33,11 +35,161 @@ afterAll(async () => {
   await proxy.close();
 });
 
+const callWith = (cookie: string) => callerWithCookie(proxy.url, cookie);
+
+/** The cookie that a response sets last, as a browser sends it. */
+const cookieOf = ({ headers }: ApiResponse<unknown>): string =>
+  headers.getSetCookie().at(-1)?.split(';')[0] ?? '';
+
+/** A sign-in that is back from the provider: the cookie of its browser, and the provider's response. */
+interface PendingSignIn {
+  readonly cookie: string;
+  readonly query: string;
+}
+
+/** Begins a sign-in and passes the provider, with the calls of the console but without a browser. */
+const begin = async (subject = '7'): Promise<PendingSignIn> => {
+  const begun = await callWith('')<{ address: string }>('POST', '/v1/session/provider', {});
+  return { cookie: cookieOf(begun), query: await provider.signIn(begun.body.address, subject) };
+};
+
+const finish = ({ cookie, query }: PendingSignIn) =>
+  callWith(cookie)<{ session: Session } & Problem>('POST', '/v1/session/provider/answer', { query });
+
+const expectRejected = async (signIn: PendingSignIn, detail: string): Promise<void> => {
+  const response = await finish(signIn);
+  expect(response.body).toMatchObject({ detail: expect.stringContaining(detail) });
+  expect(cookieOf(response)).not.toContain('spool-session');
+};
+
+const expectEnded = async (signedIn: ApiResponse<unknown>): Promise<void> => {
+  expect(signedIn.status).toBe(200);
+  expect((await callWith(cookieOf(signedIn))('GET', '/v1/session')).status).toBe(401);
+};
+
+const usedUp = 'This sign-in took too long or was used already: begin again.';
+const untrusted = 'The answer of Example Login could not be trusted: begin again.';
+const unreachable = 'Example Login does not answer: try again later.';
+
+describe('Signing in at the identity provider', () => {
+  it.each([
+    ['watchers', 'viewer'],
+    ['on-call', 'operator'],
+    ['owners', 'admin'],
+  ])('gives members of %s the role %s', async (group, role) => {
+    provider.accounts.set('7', { name: 'ann', groups: ['everybody', group] });
+
+    const cookie = cookieOf(await finish(await begin()));
+
+    expect((await callWith(cookie)('GET', '/v1/session')).body).toMatchObject({ username: 'ann', role });
+  });
+
+  it('ends when the operator is barred, and is rejected after that', async () => {
+    const signedIn = await finish(await begin());
+    const { body } = await spool.call<Page<Operator>>('GET', '/v1/operators');
+    const ann = body.items.find(({ username }) => username === 'ann');
+    expect(ann).toMatchObject({ source: 'oidc', role: 'operator', queues: ['*'], enabled: true });
+
+    await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: false });
+
+    await expectEnded(signedIn);
+    await expectRejected(await begin(), 'You are known at Example Login as ann, but are barred here.');
+    await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: true });
+  });
+
+  it('creates another operator for the name of a local operator', async () => {
+    provider.accounts.set('admin', { name: 'admin', groups: ['watchers'] });
+
+    const { body } = await finish(await begin('admin'));
+
+    expect(body.session).toMatchObject({
+      username: expect.stringMatching(/^admin#[0-9a-f]{8}$/),
+      role: 'viewer',
+    });
+  });
+
+  it('is written to the audit log, accepted or rejected, and a rejection ends the sessions', async () => {
+    provider.accounts.set('9', { name: 'cid', groups: ['watchers'] });
+    const signedIn = await finish(await begin('9'));
+    provider.accounts.set('9', { name: 'cid', groups: [] });
+    await expectRejected(await begin('9'), 'none of your groups has a role here');
+
+    const { body } = await spool.call<Page<AuditEntry>>('GET', '/v1/audit?actor=operator:cid');
+
+    expect(body.items.map(({ action, after }) => [action, after])).toEqual([
+      ['session.refuse', null],
+      ['session.begin', null],
+      ['operator.create', { username: 'cid', role: 'viewer' }],
+    ]);
+    await expectEnded(signedIn);
+  });
+
+  it('begins a new session each time', async () => {
+    const first = cookieOf(await finish(await begin()));
+    const { cookie, query } = await begin();
+
+    const second = await finish({ cookie: `${first}; ${cookie}`, query });
+
+    expect(second.headers.getSetCookie().at(-1)).toMatch(
+      /^__Host-spool-session=.+; Secure; HttpOnly; SameSite=Strict$/,
+    );
+    expect(cookieOf(second)).not.toBe(first);
+  });
+
+  it('accepts a response once', async () => {
+    const signIn = await begin();
+    expect((await finish(signIn)).status).toBe(200);
+
+    await expectRejected(signIn, usedUp);
+  });
+
+  it('accepts a response only from the browser that began', async () => {
+    const { query } = await begin();
+
+    await expectRejected({ cookie: '', query }, usedUp);
+    await expectRejected({ cookie: (await begin()).cookie, query }, untrusted);
+  });
+
+  it('rejects a response with another state', async () => {
+    const { cookie, query } = await begin();
+
+    await expectRejected({ cookie, query: query.replace(/state=[^&]+/, 'state=another') }, untrusted);
+  });
+
+  it('rejects a token that another key has signed', async () => {
+    const signIn = await begin();
+    provider.publishForeignKeys();
+
+    await expectRejected(signIn, untrusted);
+  });
+
+  it('rejects a response that is too late', async () => {
+    const signIn = await begin();
+    await spool.database.write((sql) =>
+      sql.change('UPDATE provider_sign_ins SET expires_at = NOW(3) - INTERVAL 1 SECOND'),
+    );
+
+    await expectRejected(signIn, usedUp);
+  });
+
+  it('may begin on one replica and end on another', async () => {
+    const signIn = await begin();
+    const sibling = await spool.startSibling();
+    proxy.routeTo(() => sibling.url);
+
+    expect((await finish(signIn)).body.session).toMatchObject({ username: 'ann', role: 'operator' });
+    await sibling.close();
+  });
+});
+
+const providerButton = (page: BrowserPage) =>
+  page.getByRole('button', { name: 'Sign in with Example Login' });
+
 /** Opens the provider's own page. */
 const goToProvider = async (path = '/'): Promise<BrowserPage> => {
-  const { page } = await openPage(`${proxy.url}${path}`);
-  await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
-  await page.getByRole('heading', { name: 'Who are you?' }).waitFor();
+  const page = await tab().open(proxy.url + path, null);
+  await providerButton(page).click();
+  await expectShown(page.getByRole('heading', { name: 'Who are you?' }));
   return page;
 };
 
@@ -55,229 +207,81 @@ const signInAs = async (subject: string, path?: string): Promise<BrowserPage> =>
 const expectSignedInAs = async (page: BrowserPage, name: string, role: string): Promise<void> => {
   await page.getByRole('button', { name: `${name} Account and display` }).click();
   await expectShown(page.getByText(`Signed in as ${role}`, { exact: true }));
-};
-
-/** Signs out of Spool, and of the provider, which requires a confirmation. */
-const signOutEverywhere = async (page: BrowserPage): Promise<void> => {
   await page.keyboard.press('Escape');
-  await signOut(page);
-  await page.getByRole('button', { name: 'Yes, sign me out' }).click();
-  await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
 };
 
-/** The address with the provider's response, before the page sends it to the service. */
-const holdAnswer = async (page: BrowserPage): Promise<URL> => {
-  await page.route('**/v1/session/provider/answer', (route) => route.abort(), { times: 1 });
-  await continueAs(page, '7');
-  await page.getByRole('alert').waitFor();
-  return new URL(page.url());
-};
-
-describe('Signing in at the identity provider', () => {
-  it.each([
-    ['watchers', 'viewer'],
-    ['on-call', 'operator'],
-    ['owners', 'admin'],
-  ])('gives members of %s the role %s, and opens the requested page', async (group, role) => {
-    provider.accounts.set('7', { name: 'ann', groups: ['everybody', group] });
-
+describe('The console', () => {
+  it('opens the requested page, signs out at the provider too, and shows a rejection of the next sign-in', async () => {
     const page = await signInAs('7', '/dlq?queue=orders');
-
     await expectShown(page.getByRole('heading', { name: 'Dead letter queue' }));
     expect(new URL(page.url()).search).toBe('?queue=orders');
-    await expectSignedInAs(page, 'ann', role);
-  });
-
-  it('reads the role at each sign-in, and rejects an account without a group', async () => {
-    const page = await signInAs('7');
     await expectSignedInAs(page, 'ann', 'operator');
-    await signOutEverywhere(page);
+
+    await signOut(page);
+    await page.getByRole('button', { name: 'Yes, sign me out' }).click();
+    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
+    expect(page.url()).toBe(`${proxy.url}/sign-in`);
 
     provider.accounts.set('7', { name: 'ann', groups: ['everybody'] });
-    await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
+    await providerButton(page).click();
     await continueAs(page, '7');
-
     await expectShown(
       toast(page, 'You are known at Example Login as ann, but none of your groups has a role here.'),
     );
   });
 
-  it('ends when the operator is barred, and is rejected after that', async () => {
-    const page = await signInAs('7');
-    await expectSignedInAs(page, 'ann', 'operator');
-    const { body } = await spool.call<Page<Operator>>('GET', '/v1/operators');
-    const ann = body.items.find(({ username }) => username === 'ann');
-    expect(ann).toMatchObject({ source: 'oidc', role: 'operator', queues: ['*'], enabled: true });
-
-    await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: false });
-
-    await page.goto(`${proxy.url}/tasks`);
-    await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
-    await toast(page, 'You are known at Example Login as ann, but are barred here.').waitFor();
-    await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: true });
-  });
-
-  it('creates another operator for the name of a local operator', async () => {
-    provider.accounts.set('admin', { name: 'admin', groups: ['watchers'] });
-
-    const page = await signInAs('admin');
-
-    await page.getByRole('button', { name: /^admin#[0-9a-f]{8} Account and display$/ }).click();
-    await expectShown(page.getByText('Signed in as viewer', { exact: true }));
-  });
-
-  it('is written to the audit log, accepted or rejected', async () => {
-    provider.accounts.set('9', { name: 'cid', groups: ['watchers'] });
-    const page = await signInAs('9');
-    await page.getByRole('heading', { name: 'Overview' }).waitFor();
-    provider.accounts.set('9', { name: 'cid', groups: [] });
-    await page.goto(`${proxy.url}/sign-in`);
-    await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
-    await toast(page, 'none of your groups has a role here').waitFor();
-
-    const { body } = await spool.call<Page<AuditEntry>>('GET', '/v1/audit?actor=operator:cid');
-
-    expect(body.items.map(({ action, after }) => [action, after])).toEqual([
-      ['session.refuse', null],
-      ['session.begin', null],
-      ['operator.create', { username: 'cid', role: 'viewer' }],
-    ]);
-    await page.goto(`${proxy.url}/tasks`);
-    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
-  });
-
-  it('begins a new session each time', async () => {
-    const tokenOf = async (page: BrowserPage) =>
-      (await page.context().cookies()).find(({ name }) => name === '__Host-spool-session');
-    const page = await signInAs('7');
-    await page.getByRole('heading', { name: 'Overview' }).waitFor();
-    const first = await tokenOf(page);
-
-    await page.goto(`${proxy.url}/sign-in`);
-    await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
-    await page.getByRole('heading', { name: 'Overview' }).waitFor();
-
-    const second = await tokenOf(page);
-    expect(second).toMatchObject({ httpOnly: true, secure: true, sameSite: 'Strict' });
-    expect(second?.value).not.toBe(first?.value);
-  });
-
-  it('shows that it was cancelled at the provider', async () => {
+  it('shows that a sign-in was cancelled at the provider', async () => {
     const page = await goToProvider();
 
     await page.getByRole('button', { name: 'Cancel' }).click();
 
     await expectShown(toast(page, 'The sign-in was cancelled or refused at Example Login.'));
   });
-
-  it('accepts a response once', async () => {
-    const page = await goToProvider();
-    const answer = await holdAnswer(page);
-    await page.goto(answer.href);
-    await page.getByRole('heading', { name: 'Overview' }).waitFor();
-
-    await page.goto(answer.href);
-
-    await expectShown(toast(page, 'This sign-in took too long or was used already: begin again.'));
-  });
-
-  it('accepts a response only from the browser that began', async () => {
-    const answer = await holdAnswer(await goToProvider());
-
-    const { page } = await openPage(answer.href);
-
-    await expectShown(toast(page, 'This sign-in took too long or was used already: begin again.'));
-  });
-
-  it('rejects a response with another state', async () => {
-    const page = await goToProvider();
-    const answer = await holdAnswer(page);
-    answer.searchParams.set('state', 'another');
-
-    await page.goto(answer.href);
-
-    await expectShown(toast(page, 'The answer of Example Login could not be trusted: begin again.'));
-  });
-
-  it('rejects a token that another key has signed', async () => {
-    const page = await goToProvider();
-    provider.publishForeignKeys();
-
-    await continueAs(page, '7');
-
-    await expectShown(toast(page, 'The answer of Example Login could not be trusted: begin again.'));
-  });
-
-  it('rejects a response that is too late', async () => {
-    const page = await goToProvider();
-    await spool.database.write((sql) =>
-      sql.change('UPDATE provider_sign_ins SET expires_at = NOW(3) - INTERVAL 1 SECOND'),
-    );
-
-    await continueAs(page, '7');
-
-    await expectShown(toast(page, 'This sign-in took too long or was used already: begin again.'));
-  });
-
-  it('may begin on one replica and end on another', async () => {
-    const sibling = await spool.startSibling();
-    proxy.routeTo((path) => (path === '/v1/session/provider/answer' ? sibling.url : spool.url));
-
-    const page = await signInAs('7');
-
-    await expectSignedInAs(page, 'ann', 'operator');
-    await sibling.close();
-  });
 });
 
 describe('A provider that does not respond', () => {
-  beforeEach(() => provider.stop());
   afterEach(() => provider.restart());
 
   it('prevents neither the start of a replica nor a sign-in with a password', async () => {
+    await provider.stop();
     const sibling = await spool.startSibling();
     proxy.routeTo(() => sibling.url);
-    const { page } = await openPage(`${proxy.url}/sign-in`);
+    const page = await tab().open(`${proxy.url}/sign-in`, null);
 
-    await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
-    await toast(page, 'Example Login does not answer: try again later.').waitFor();
+    await providerButton(page).click();
+    await expectShown(toast(page, unreachable));
     await enterCredentials(page, 'admin', adminPassword);
 
     await expectShown(page.getByRole('heading', { name: 'Overview' }));
+    await tab().empty();
     await sibling.close();
   });
 
   it('is reported also when it stops during a sign-in', async () => {
-    await provider.restart();
-    const page = await goToProvider();
-    const answer = await holdAnswer(page);
+    const signIn = await begin();
     await provider.stop();
 
-    await page.goto(answer.href);
+    await expectRejected(signIn, unreachable);
+  });
 
-    await expectShown(toast(page, 'Example Login does not answer: try again later.'));
+  it('does not prevent a sign-out', async () => {
+    const page = await tab().open(`${proxy.url}/workers`, { cookie: cookieOf(await finish(await begin())) });
+    await provider.stop();
+
+    await signOut(page);
+
+    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
   });
 });
 
 describe('Signing out', () => {
-  it('ends the session at the provider: the next sign-in names an account', async () => {
-    const page = await signInAs('7', '/tasks');
-    await expectSignedInAs(page, 'ann', 'operator');
-
-    await signOutEverywhere(page);
-
-    expect(page.url()).toBe(`${proxy.url}/sign-in`);
-    await page.getByRole('button', { name: 'Sign in with Example Login' }).click();
-    await expectShown(page.getByRole('heading', { name: 'Who are you?' }));
-  });
-
   it('reaches the provider although a read finds the session ended first', async () => {
     const page = await signInAs('7');
     await page.route('**/v1/session/provider/end', async (route) => {
       const headers = await route.request().allHeaders();
       const response = await route.fetch({ headers });
       await spool.call('PUT', '/v1/queues/changed', {});
-      await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+      await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
       await route.fulfill({ response });
     });
 
@@ -287,27 +291,12 @@ describe('Signing out', () => {
   });
 
   it('ends the session before the redirect', async () => {
-    const page = await signInAs('7');
-    await expectSignedInAs(page, 'ann', 'operator');
-    await page.keyboard.press('Escape');
+    const signedIn = await finish(await begin());
 
-    await signOut(page);
+    const { body } = await callWith(cookieOf(signedIn))('POST', '/v1/session/provider/end');
 
-    await page.getByRole('button', { name: 'Yes, sign me out' }).waitFor();
-    await page.goto(`${proxy.url}/tasks`);
-    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
-  });
-
-  it('works while the provider does not respond', async () => {
-    const page = await signInAs('7');
-    await expectSignedInAs(page, 'ann', 'operator');
-    await page.keyboard.press('Escape');
-    await provider.stop();
-
-    await signOut(page);
-
-    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
-    await provider.restart();
+    expect(body).toEqual({ address: expect.stringContaining(provider.issuer) });
+    await expectEnded(signedIn);
   });
 
   it('does not redirect a local operator', async () => {
@@ -337,9 +326,8 @@ describe('Where passwords and the sign-out at the provider are switched off', ()
 
     const page = await signInAs('8');
     await expectSignedInAs(page, 'bob', 'viewer');
-    await page.keyboard.press('Escape');
     await signOut(page);
-    await page.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+    await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
 
     expect(await page.getByLabel('Password').count()).toBe(0);
     const credentials = { username: 'admin', password: adminPassword };
@@ -352,13 +340,13 @@ describe('Where passwords and the sign-out at the provider are switched off', ()
 
 describe('Beginning', () => {
   it('is rejected for other sites, and returns only to the console', async () => {
-    const begin = (body: unknown, origin = proxy.url) =>
+    const post = (body: unknown, origin = proxy.url) =>
       spool.callAnonymously('POST', '/v1/session/provider', body, { origin });
 
-    expect((await begin({}, 'https://evil.example')).status).toBe(403);
-    expect((await begin({ from: '//evil.example' })).status).toBe(400);
-    expect((await begin({ from: 'https://evil.example' })).status).toBe(400);
-    const { status, headers } = await begin({ from: '/tasks' });
+    expect((await post({}, 'https://evil.example')).status).toBe(403);
+    expect((await post({ from: '//evil.example' })).status).toBe(400);
+    expect((await post({ from: 'https://evil.example' })).status).toBe(400);
+    const { status, headers } = await post({ from: '/tasks' });
     expect(status).toBe(200);
     expect(headers.get('set-cookie')).toMatch(
       /^__Host-spool-sign-in=[\w-]{43}; Max-Age=600; Path=\/; Secure; HttpOnly; SameSite=Strict$/,
@@ -366,8 +354,8 @@ describe('Beginning', () => {
   });
 
   it('is limited for an address that begins a hundred times', async () => {
-    const begin = () => spool.callAnonymously('POST', '/v1/session/provider', {});
-    const answers = await Promise.all(Array.from({ length: 101 }, begin));
+    const post = () => spool.callAnonymously('POST', '/v1/session/provider', {});
+    const answers = await Promise.all(Array.from({ length: 101 }, post));
     expect(answers.map(({ status }) => status)).toContain(429);
   });
 });

@@ -1,16 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Route } from 'playwright-core';
-import {
-  expectHidden,
-  expectShown,
-  rowWith,
-  setUpConsole,
-  toast,
-  untilCellReads,
-} from '../support/console.js';
+import type { Locator } from 'playwright-core';
+import { holdRequests, rowWith, setUpConsole, toast } from '../support/console.js';
 import { takeOne } from '../support/picture.js';
+import { expectGone, expectShown } from './page-checks.js';
 
 const stage = setUpConsole();
+
+/** Expects that the cell of a row in a column reads this text. */
+const expectCell = async (row: Locator, column: string, text: string): Promise<void> => {
+  await expectShown(row);
+  const headings = (await row.page().getByRole('columnheader').allInnerTexts()).map((name) => name.trim());
+  expect(headings).toContain(column);
+  await expectShown(row.getByRole('cell').nth(headings.indexOf(column)).getByText(text, { exact: true }));
+};
 
 describe('queues', () => {
   it('show their counts, and update them without a reload', async () => {
@@ -21,29 +23,28 @@ describe('queues', () => {
       { payload: 3, threadId: 'counted' },
       { payload: 4, delayMs: 3_600_000 },
     ]);
-    const { page, faults } = await stage.open('/queues');
+    const page = await stage.open('/queues');
     const row = rowWith(page, 'Queues', 'counted');
-    await untilCellReads(page, row, 'Ready', '1');
-    await untilCellReads(page, row, 'Waiting', '2');
-    await untilCellReads(page, row, 'Scheduled', '1');
+    await expectCell(row, 'Ready', '1');
+    await expectCell(row, 'Waiting', '2');
+    await expectCell(row, 'Scheduled', '1');
 
     await takeOne(stage.client, 'counted');
 
-    await untilCellReads(page, row, 'Running', '1');
-    await untilCellReads(page, row, 'Ready', '0');
-    expect(faults).toEqual([]);
+    await expectCell(row, 'Running', '1');
+    await expectCell(row, 'Ready', '0');
   });
 
   it('are paused with a reason and resumed', async () => {
     await stage.client.queues.put('held', {});
-    const { page } = await stage.open('/queues');
+    const page = await stage.open('/queues');
 
     await page.getByRole('button', { name: 'Pause held' }).click();
     await page.getByLabel('Reason').fill('the receiver is down');
     await page.getByRole('button', { name: 'Pause queue' }).click();
 
     const row = page.getByRole('row').filter({ hasText: 'held' });
-    await row.getByText('the receiver is down').waitFor();
+    await expectShown(row.getByText('the receiver is down'));
     expect(await stage.client.queues.get('held')).toMatchObject({
       paused: true,
       pauseReason: 'the receiver is down',
@@ -56,32 +57,30 @@ describe('queues', () => {
   it('report a resume also when another page is open at the response', async () => {
     await stage.client.queues.put('left', {});
     await stage.client.queues.pause('left');
-    const { page } = await stage.open('/queues');
-    const requested = new Promise<Route>((resolve) => {
-      void page.route('**/v1/queues/left/resume', resolve);
-    });
+    const page = await stage.open('/queues');
+    const release = await holdRequests(page, /\/v1\/queues\/left\/resume$/);
 
     await page.getByRole('button', { name: 'Resume left' }).click();
     await page.getByRole('link', { name: 'Workers' }).click();
-    await page.getByRole('heading', { name: 'Workers' }).waitFor();
-    await (await requested).continue();
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
+    release();
 
     await expectShown(toast(page, 'Resumed left'));
   });
 
   it('keep the data, and show its age, while the service does not respond', async () => {
     await stage.client.queues.put('kept', {});
-    const { page } = await stage.open('/queues');
+    const page = await stage.open('/queues');
     const row = rowWith(page, 'Queues', 'kept');
-    await row.waitFor();
+    await expectShown(row);
     await page.route('**/v1/queues?*', (route) => route.abort());
 
-    await toast(page, /Data from .* ago/).waitFor();
+    await expectShown(toast(page, /Data from .* ago/));
 
     expect(await row.isVisible()).toBe(true);
     await page.unroute('**/v1/queues?*');
     await page.getByRole('button', { name: 'Retry' }).click();
-    await expectHidden(toast(page, /Data from .* ago/));
+    await expectGone(toast(page, /Data from .* ago/));
   });
 });
 
@@ -93,14 +92,13 @@ describe('a queue', () => {
     await stage.spool.database.write((sql) =>
       sql.change("UPDATE audit_log SET at = at - INTERVAL 1 HOUR WHERE target = 'queue:charted'", []),
     );
-    const { page, faults } = await stage.open('/queues/charted');
+    const page = await stage.open('/queues/charted');
     await page.getByRole('button', { name: '6 h' }).click();
-    await page.getByRole('heading', { name: 'The last 6 hours' }).waitFor();
-    await page.locator('.chart-mark').first().waitFor({ state: 'attached' });
-    await page
-      .getByRole('figure', { name: /^Depth.*Deploy of charted: v2/ })
-      .locator('.chart-event')
-      .waitFor();
+    await expectShown(page.getByRole('heading', { name: 'The last 6 hours' }));
+    await expectShown(page.locator('.chart-plot:has(.chart-mark)').first());
+    await expectShown(
+      page.getByRole('figure', { name: /^Depth.*Deploy of charted: v2/ }).locator('.chart-event'),
+    );
 
     const plot = page.locator('.chart-plot').first();
     const { x = 0, y = 0, width = 0, height = 0 } = (await plot.boundingBox()) ?? {};
@@ -109,7 +107,7 @@ describe('a queue', () => {
     await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.up();
 
-    await page.getByRole('heading', { name: 'The selected time' }).waitFor();
+    await expectShown(page.getByRole('heading', { name: 'The selected time' }));
     const { searchParams } = new URL(page.url());
     const [from, to] = ['from', 'to'].map((name) => Date.parse(searchParams.get(name) ?? ''));
     expect(Number(to) - Number(from)).toBe(90 * 60_000);
@@ -120,11 +118,10 @@ describe('a queue', () => {
     const readAgain = page.waitForResponse(/\/v1\/statistics\?/);
     await stage.client.queues.resume('charted');
     expect((await readAgain).ok()).toBe(true);
-    expect(faults).toEqual([]);
   });
 
   it('is created by a form that applies the contract', async () => {
-    const { page, faults } = await stage.open('/queues');
+    const page = await stage.open('/queues');
     await page.getByRole('button', { name: 'Create a queue' }).click();
     const form = page.getByRole('complementary', { name: 'Create a queue' });
     await form.getByRole('textbox', { name: 'Name' }).fill('made-here');
@@ -132,8 +129,8 @@ describe('a queue', () => {
     await form.getByLabel('First delay').fill('2 h');
 
     await form.getByRole('button', { name: 'Create queue' }).click();
-    await form.getByText('This must be at least 1.').waitFor();
-    await form.getByText('"maxMs" is at least "initialMs".').waitFor();
+    await expectShown(form.getByText('This must be at least 1.'));
+    await expectShown(form.getByText('"maxMs" is at least "initialMs".'));
     await form.getByLabel('Attempts').fill('3');
     await form.getByLabel('Maximum delay').fill('1 d');
     await form.getByRole('button', { name: 'Create queue' }).click();
@@ -143,7 +140,6 @@ describe('a queue', () => {
       maxAttempts: 3,
       backoff: { initialMs: 7_200_000, maxMs: 86_400_000 },
     });
-    expect(faults).toEqual([]);
   });
 
   it('is limited by its form, shows the use, and explains a task that is held back', async () => {
@@ -152,13 +148,13 @@ describe('a queue', () => {
     const first = await tasks.enqueue('limited', { payload: 1, limitKey: 'acme' });
     const second = await tasks.enqueue('limited', { payload: 2, limitKey: 'acme' });
     await tasks.dequeue('limited', { workerId: 'limited-worker' });
-    const { page, faults } = await stage.open('/queues/limited?edit=yes');
+    const page = await stage.open('/queues/limited?edit=yes');
     await page.getByRole('group', { name: 'Limits of each key' }).getByLabel('Tasks in progress').fill('1');
     await page.getByRole('button', { name: 'Save' }).click();
     await expectShown(page.getByText('acme (1 of 1)'));
     expect((await queues.get('limited')).limits).toEqual({ perKey: { maxInProgress: 1 } });
 
-    await page.goto(new URL(`/tasks/${second.id}`, page.url()).href);
+    await stage.open(`/tasks/${second.id}`);
     await expectShown(
       page.getByText(`key acme is at its limit of 1 in progress (${first.id} on limited-worker)`),
     );
@@ -167,7 +163,6 @@ describe('a queue', () => {
     await page.getByRole('button', { name: 'Set priority' }).click();
     await expectShown(page.getByText(`${second.id} has priority 0`));
     expect(await tasks.get(second.id)).toMatchObject({ priority: 0 });
-    expect(faults).toEqual([]);
     await tasks.deleteBatch([first.id, second.id]);
   });
 
@@ -175,7 +170,7 @@ describe('a queue', () => {
     const { queues, tasks } = stage.client;
     await queues.put('guarded');
     const { id } = await tasks.enqueue('guarded', { payload: 1, tags: ['order:4711'] });
-    const { page, faults } = await stage.open('/queues/guarded?edit=yes');
+    const page = await stage.open('/queues/guarded?edit=yes');
     await page.getByRole('combobox', { name: 'Breaker' }).selectOption('on');
     await page.getByLabel('Probe every').fill('1 h');
     await page.getByRole('button', { name: 'Save' }).click();
@@ -193,21 +188,22 @@ describe('a queue', () => {
     await page.goBack();
     await page.getByRole('button', { name: 'Close breaker' }).click();
     await page.getByRole('button', { name: 'Close it' }).click();
-    await banner.waitFor({ state: 'detached' });
+    await expectGone(banner);
     expect((await queues.get('guarded')).breakerStatus?.state).toBe('closed');
-    expect(faults).toEqual([]);
     await tasks.deleteBatch([id]);
   });
 
   it('is configured, unless it was changed meanwhile', async () => {
     await stage.client.queues.put('configured', {});
-    const { page } = await stage.open('/queues/configured');
+    const page = await stage.open('/queues/configured');
     await page.getByRole('button', { name: 'Configure', exact: true }).click();
     const form = page.getByRole('complementary', { name: 'Configuration of configured' });
     await form.getByLabel('Keepalive timeout').fill('2 min');
     await form.getByRole('button', { name: 'Save' }).click();
-    await form.waitFor({ state: 'detached' });
+    await expectGone(form);
     expect(await stage.client.queues.get('configured')).toMatchObject({ keepaliveTimeoutMs: 120_000 });
+    // The toast lies over the buttons of the form.
+    await toast(page, 'configured').getByRole('button').click();
     await page.getByRole('button', { name: 'Configure', exact: true }).click();
     await form.getByLabel('Attempts').fill('9');
     await stage.client.queues.patch('configured', { maxAttempts: 7 });
@@ -221,9 +217,9 @@ describe('a queue', () => {
   it('is deleted when it is empty, and shows the reason before', async () => {
     await stage.client.queues.put('unwanted', {});
     const { tasks } = await stage.client.tasks.enqueueBatch('unwanted', [{ payload: 1 }]);
-    const { page } = await stage.open('/queues/unwanted');
+    const page = await stage.open('/queues/unwanted');
     await page.getByRole('button', { name: 'Delete' }).hover();
-    await page.getByRole('tooltip', { name: 'It still has live or dead tasks.' }).waitFor();
+    await expectShown(page.getByRole('tooltip', { name: 'It still has live or dead tasks.' }));
     await stage.client.tasks.deleteBatch(tasks.map(({ id }) => id));
     await page.getByRole('button', { name: 'Delete', disabled: false }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete queue' }).click();
@@ -234,7 +230,7 @@ describe('a queue', () => {
 
   it('is paused, and resumed by Undo', async () => {
     await stage.client.queues.put('undone', {});
-    const { page } = await stage.open('/queues/undone');
+    const page = await stage.open('/queues/undone');
     await page.getByRole('button', { name: 'Pause undone' }).click();
     await page.getByRole('button', { name: 'Pause queue' }).click();
 

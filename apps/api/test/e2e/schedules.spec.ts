@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Page } from 'playwright-core';
-import { expectHidden, expectShown, setUpConsole, toast } from '../support/console.js';
+import { rowsOf, setUpConsole, toast } from '../support/console.js';
+import { expectGone, expectShown } from './page-checks.js';
 
 const stage = setUpConsole(async ({ client }) => {
   await client.queues.put('reports', {});
@@ -12,37 +12,34 @@ const stage = setUpConsole(async ({ client }) => {
   });
 });
 
-const rowsOf = (page: Page, table: string) => page.getByRole('table', { name: table }).locator('.table-row');
-
 describe('schedules', () => {
   it('are listed in words, with their latest outcomes, paused with a note and resumed', async () => {
     await stage.client.schedules.trigger('nightly-report');
-    const { page, faults } = await stage.open('/schedules');
+    const page = await stage.open('/schedules');
     const row = rowsOf(page, 'Schedules').filter({ hasText: 'nightly-report' });
-    await row.getByText('At 02:30, Europe/Berlin').waitFor();
-    await row.getByText('enqueued').waitFor();
+    await expectShown(row.getByText('At 02:30, Europe/Berlin'));
+    await expectShown(row.getByText('enqueued'));
 
     await row.getByRole('button', { name: 'Pause nightly-report' }).click();
     const dialog = page.getByRole('dialog', { name: 'Pause nightly-report' });
     await dialog.getByLabel('Note').fill('The printer is out of paper');
     await dialog.getByRole('button', { name: 'Pause schedule' }).click();
-    await row.getByText('The printer is out of paper').waitFor();
+    await expectShown(row.getByText('The printer is out of paper'));
     expect(await stage.client.schedules.get('nightly-report')).toMatchObject({
       paused: true,
       note: 'The printer is out of paper',
     });
 
     await row.getByRole('button', { name: 'Resume nightly-report' }).click();
-    await expectHidden(row.getByText('The printer is out of paper'));
+    await expectGone(row.getByText('The printer is out of paper'));
     expect((await stage.client.schedules.get('nightly-report')).paused).toBe(false);
-    expect(faults).toEqual([]);
   });
 
   it('show past and next runs in both zones, and make runs on request', async () => {
-    const { page, faults } = await stage.open('/schedules/nightly-report');
+    const page = await stage.open('/schedules/nightly-report');
     const next = rowsOf(page, 'Next runs').first();
-    await next.getByText(/02:30:00\.000 Europe\/Berlin/).waitFor();
-    await next.getByText(/0[01]:30:00\.000 UTC/).waitFor();
+    await expectShown(next.getByText(/02:30:00\.000 Europe\/Berlin/));
+    await expectShown(next.getByText(/0[01]:30:00\.000 UTC/));
 
     await page.getByRole('button', { name: 'Trigger' }).click();
     await expectShown(toast(page, /Enqueued/));
@@ -52,17 +49,16 @@ describe('schedules', () => {
     await dialog.getByLabel('From').fill('2026-01-01T00:00:00');
     await dialog.getByLabel('To').fill('2025-01-01T00:00:00');
     await dialog.getByRole('button', { name: 'Show times' }).click();
-    await dialog.getByText('"to" is later than "from".').waitFor();
+    await expectShown(dialog.getByText('"to" is later than "from".'));
     await dialog.getByLabel('To').fill('2026-01-03T00:00:00');
     await dialog.getByRole('button', { name: 'Show times' }).click();
-    await dialog.getByText('2 tasks will be enqueued').waitFor();
-    await dialog.getByText('2026-01-01 01:30:00.000 UTC').waitFor();
+    await expectShown(dialog.getByText('2 tasks will be enqueued'));
+    await expectShown(dialog.getByText('2026-01-01 01:30:00.000 UTC'));
     expect((await stage.client.schedules.listRuns('nightly-report')).items.length).toBeLessThan(3);
     await dialog.getByRole('button', { name: 'Enqueue' }).click();
 
-    await rowsOf(page, 'Past runs').filter({ hasText: '2026-01-02 02:30:00.000 Europe/Berlin' }).waitFor();
-    await rowsOf(page, 'Past runs').filter({ hasText: '2026-01-02 01:30:00.000 UTC' }).waitFor();
-    expect(faults).toEqual([]);
+    await expectShown(rowsOf(page, 'Past runs').filter({ hasText: '2026-01-02 02:30:00.000 Europe/Berlin' }));
+    await expectShown(rowsOf(page, 'Past runs').filter({ hasText: '2026-01-02 01:30:00.000 UTC' }));
   });
 
   it('are deleted', async () => {
@@ -71,12 +67,11 @@ describe('schedules', () => {
       task: { payload: null },
       specs: [{ everyMs: 86_400_000 }],
     });
-    const { page, faults } = await stage.open('/schedules/brief');
-    await page.getByText('Every 1 d').waitFor();
+    const page = await stage.open('/schedules/brief');
+    await expectShown(page.getByText('Every 1 d'));
     await page.getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete schedule' }).click();
-    await rowsOf(page, 'Schedules').filter({ hasText: 'nightly-report' }).waitFor();
-    await expectHidden(rowsOf(page, 'Schedules').filter({ hasText: 'brief' }));
-    expect(faults).toEqual([]);
+    await expectShown(rowsOf(page, 'Schedules').filter({ hasText: 'nightly-report' }));
+    await expectGone(rowsOf(page, 'Schedules').filter({ hasText: 'brief' }));
   });
 });

@@ -1,15 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import type { Locator, Page } from 'playwright-core';
-import { makeOperator, operatorPassword } from '../support/callers.js';
-import {
-  enterCredentials,
-  expectHidden,
-  expectShown,
-  setUpConsole,
-  signOut,
-  toast,
-} from '../support/console.js';
+import { operatorPassword, type SignedIn, signIn, signInNew } from '../support/callers.js';
+import { enterCredentials, holdRequests, setUpConsole, signOut, toast } from '../support/console.js';
+import { expectGone, expectShown } from './page-checks.js';
 
 const stage = setUpConsole();
 
@@ -21,27 +15,24 @@ const readSecret = async (page: Page, title: string, label: string): Promise<str
   const dialog = page.getByRole('dialog', { name: title });
   const secret = await dialog.getByRole('region', { name: label }).innerText();
   await dialog.getByRole('button', { name: 'Done' }).click();
-  await dialog.waitFor({ state: 'detached' });
+  await expectGone(dialog);
   return secret.trim();
 };
 
 const clientWith = (apiKey: string): SpoolClient =>
   new SpoolClient({ url: stage.spool.url, apiKey, retry: false });
 
-const openAs = async (username: string, password: string, path: string): Promise<Page> => {
-  const { page } = await stage.openSignedOut(path);
-  await enterCredentials(page, username, password);
-  await page.getByRole('button', { name: 'Account and display' }).waitFor();
-  return page;
+const expectSignedOut = async ({ call }: SignedIn): Promise<void> => {
+  expect((await call('GET', '/v1/session')).status).toBe(401);
 };
 
 describe('API keys', () => {
   it('are created, shown once, used, and revoked', async () => {
-    const { page, faults } = await stage.open('/settings?part=keys');
+    const page = await stage.open('/settings?part=keys');
     await page.getByRole('button', { name: 'Create an API key' }).click();
     const form = page.getByRole('complementary', { name: 'Create an API key' });
     await form.getByRole('button', { name: 'Create key' }).click();
-    await form.getByText('"name" has at least one character.').waitFor();
+    await expectShown(form.getByText('"name" has at least one character.'));
     await form.getByLabel('Name').fill('shop');
     await form.getByLabel('read: read everything').check();
     await form.getByRole('button', { name: 'Create key' }).click();
@@ -53,12 +44,11 @@ describe('API keys', () => {
 
     await expectShown(toast(page, 'Revoked the key of shop'));
     await expect(shop.queues.list()).rejects.toMatchObject({ code: 'unauthenticated' });
-    expect(faults).toEqual([]);
   });
 
   it('are rotated, and the old secret stays valid for the selected time', async () => {
     const { key } = await stage.client.apiKeys.create({ name: 'rotated', scopes: ['read'] });
-    const { page, faults } = await stage.open('/settings?part=keys');
+    const page = await stage.open('/settings?part=keys');
     const rotate = async (overlap: string): Promise<string> => {
       await page.getByRole('button', { name: 'Rotate rotated' }).click();
       const dialog = page.getByRole('dialog', { name: 'Rotate the key of rotated?' });
@@ -73,52 +63,42 @@ describe('API keys', () => {
 
     await rotate('not at all');
     await expect(clientWith(second).queues.list()).rejects.toMatchObject({ code: 'unauthenticated' });
-    expect(faults).toEqual([]);
   });
 });
 
 describe('operators', () => {
   it('are created with a password that is shown once, changed, disabled and deleted', async () => {
-    const { page, faults } = await stage.open('/settings?part=operators');
+    const page = await stage.open('/settings?part=operators');
     await page.getByRole('button', { name: 'Create an operator' }).click();
     const form = page.getByRole('complementary', { name: 'Create an operator' });
     await form.getByLabel('Name').fill('ann');
     await form.getByRole('button', { name: 'Create operator' }).click();
     const password = await readSecret(page, 'The password of ann', 'password');
-    const own = await openAs('ann', password, '/settings');
-    await own.getByText('viewer', { exact: true }).waitFor();
+    const ann = await signIn(stage.spool.url, 'ann', password);
+    expect((await ann.call('GET', '/v1/session')).body).toMatchObject({ role: 'viewer' });
 
     await rowOf(page, 'Operators', 'ann').click();
     const panel = page.getByRole('complementary', { name: /^Operator / });
     await panel.getByLabel('Role').selectOption('operator');
     await panel.getByLabel('Queues', { exact: true }).fill('shop-*');
     await panel.getByRole('button', { name: 'Save' }).click();
-    await toast(page, 'Changed ann').waitFor();
-    await panel.getByText('shop-*', { exact: true }).waitFor();
+    await expectShown(toast(page, 'Changed ann'));
+    await expectShown(panel.getByText('shop-*', { exact: true }));
 
     await panel.getByRole('button', { name: 'Disable' }).click();
-    await toast(page, 'ann is signed out and may not sign in').waitFor();
-    await own.reload();
-    await own.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+    await expectShown(toast(page, 'ann is signed out and may not sign in'));
+    await expectSignedOut(ann);
 
     await panel.getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete operator' }).click();
     await expectShown(toast(page, 'Deleted ann'));
-    await expectHidden(rowOf(page, 'Operators', 'ann'));
-    expect(faults).toEqual([]);
+    await expectGone(rowOf(page, 'Operators', 'ann'));
   });
 
   it('are listed after they are created, however late the list is read', async () => {
-    const { page } = await stage.open('/settings?part=operators');
-    await rowOf(page, 'Operators', 'admin').first().waitFor();
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
-    await page.route(/\/v1\/operators\?/, async (route) => {
-      await held;
-      await route.continue();
-    });
+    const page = await stage.open('/settings?part=operators');
+    await expectShown(rowOf(page, 'Operators', 'admin').first());
+    const release = await holdRequests(page, /\/v1\/operators\?/);
     await page.getByRole('button', { name: 'Create an operator' }).click();
     await page.getByLabel('Name').fill('late');
     await page.getByRole('button', { name: 'Create operator' }).click();
@@ -130,27 +110,28 @@ describe('operators', () => {
   });
 
   it('are signed out when their password is reset', async () => {
-    const { username } = await makeOperator(stage.spool, { username: 'forgetful' });
-    const own = await openAs(username, operatorPassword, '/settings');
-    const { page } = await stage.open('/settings?part=operators');
+    const username = 'forgetful';
+    const session = await signInNew(stage.spool, { username });
+    const page = await stage.open('/settings?part=operators');
     await rowOf(page, 'Operators', username).click();
     await page.getByRole('button', { name: 'Reset password' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Reset password' }).click();
     const password = await readSecret(page, `The new password of ${username}`, 'password');
 
-    await own.reload();
-    await enterCredentials(own, username, password);
+    await stage.open('/settings', session);
+    await enterCredentials(page, username, password);
 
-    await expectShown(own.getByRole('tab', { name: 'Your account' }));
+    await expectShown(page.getByRole('tab', { name: 'Your account' }));
+    await expectShown(page.getByText('viewer', { exact: true }));
   });
 
   it('keep the last administrator, and the page shows the reason', async () => {
-    const { page } = await stage.open('/settings?part=operators');
+    const page = await stage.open('/settings?part=operators');
     await rowOf(page, 'Operators', 'admin').first().click();
     const panel = page.getByRole('complementary', { name: /^Operator / });
     for (const name of ['Disable', 'Delete']) {
       await panel.getByRole('button', { name }).hover();
-      await page.getByRole('tooltip', { name: /the last administrator of every queue/ }).waitFor();
+      await expectShown(page.getByRole('tooltip', { name: /the last administrator of every queue/ }));
     }
 
     await panel.getByLabel('Role').selectOption('viewer');
@@ -162,9 +143,9 @@ describe('operators', () => {
 
 describe('an operator’s own account', () => {
   it('changes its password with the old one, and ends its other sessions', async () => {
-    const { username } = await makeOperator(stage.spool, { username: 'careful' });
-    const other = await openAs(username, operatorPassword, '/settings');
-    const page = await openAs(username, operatorPassword, '/settings');
+    const username = 'careful';
+    const other = await signInNew(stage.spool, { username });
+    const page = await stage.open('/settings', await signIn(stage.spool.url, username, operatorPassword));
     const change = async (current: string): Promise<void> => {
       await page.getByLabel('Current password').fill(current);
       await page.getByLabel('New password', { exact: true }).fill('a better password');
@@ -172,31 +153,29 @@ describe('an operator’s own account', () => {
       await page.getByRole('button', { name: 'Change password' }).click();
     };
     await change('not the password');
-    await page.getByText('This is not your current password.').waitFor();
+    await expectShown(page.getByText('This is not your current password.'));
 
     await change(operatorPassword);
 
-    await toast(page, 'Your password is changed').waitFor();
-    await other.reload();
-    await other.getByRole('heading', { name: 'Sign in to Spool' }).waitFor();
+    await expectShown(toast(page, 'Your password is changed'));
+    await expectSignedOut(other);
     await signOut(page);
     await enterCredentials(page, username, 'a better password');
     await expectShown(page.getByRole('heading', { name: 'Overview' }));
   });
 
   it('ends another session, and shows why it does not end this one', async () => {
-    const { username } = await makeOperator(stage.spool, { username: 'twice' });
-    const other = await openAs(username, operatorPassword, '/settings');
-    const page = await openAs(username, operatorPassword, '/settings');
+    const username = 'twice';
+    const other = await signInNew(stage.spool, { username });
+    const page = await stage.open('/settings', await signIn(stage.spool.url, username, operatorPassword));
     const sessions = page.getByRole('table', { name: 'Sessions' });
-    await sessions.locator('.table-row').nth(1).waitFor();
+    await expectShown(sessions.locator('.table-row').nth(1));
     await rowOf(page, 'Sessions', 'current').getByRole('button').hover();
-    await page.getByRole('tooltip', { name: /sign out to end it/ }).waitFor();
+    await expectShown(page.getByRole('tooltip', { name: /sign out to end it/ }));
 
     await sessions.locator('.table-row').filter({ hasNotText: 'current' }).getByRole('button').click();
 
-    await toast(page, 'The session has ended').waitFor();
-    await other.reload();
-    await expectShown(other.getByRole('heading', { name: 'Sign in to Spool' }));
+    await expectShown(toast(page, 'The session has ended'));
+    await expectSignedOut(other);
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { expectShown, rowWith, setUpConsole, toast, untilRowCount } from '../support/console.js';
+import { signInNew } from '../support/callers.js';
+import { paletteField, rowsOf, rowWith, setUpConsole, toast } from '../support/console.js';
 import { enqueue, makeDeadTask, takeOne } from '../support/picture.js';
+import { expectGone, expectParameter, expectRowCount, expectShown } from './page-checks.js';
 
 const stage = setUpConsole();
 
 const panel = (page: Page, id: string) =>
   page.getByRole('complementary', { name: `Task ${id}`, exact: true });
 const filterField = (page: Page) => page.getByRole('textbox', { name: 'Filter tasks' });
-const filterIn = (page: Page): string | null => new URL(page.url()).searchParams.get('q');
-const rowsOf = (page: Page) => page.getByRole('table', { name: 'Tasks' }).locator('.table-row');
 const failure = {
   type: 'TimeoutError',
   message: 'No answer within 10 s',
@@ -21,34 +21,33 @@ describe('the filter of tasks', () => {
     await stage.client.queues.put('filtered', {});
     const dead = await makeDeadTask(stage.client, 'filtered', { payload: 1, threadId: 'order-7' }, failure);
     const alive = await enqueue(stage.client, 'filtered', { payload: 2, threadId: 'order-8' });
-    const { page, faults } = await stage.open('/tasks?q=queue:filtered');
-    await rowWith(page, 'Tasks', alive).waitFor();
+    const page = await stage.open('/tasks?q=queue:filtered');
+    await expectShown(rowWith(page, 'Tasks', alive));
 
     await filterField(page).fill('state:dead');
     await filterField(page).press('Enter');
-    await rowWith(page, 'Tasks', alive).waitFor({ state: 'detached' });
-    await rowWith(page, 'Tasks', dead).waitFor();
-    expect(filterIn(page)).toBe('queue:filtered state:dead');
+    await expectGone(rowWith(page, 'Tasks', alive));
+    await expectShown(rowWith(page, 'Tasks', dead));
+    await expectParameter(page, 'q', 'queue:filtered state:dead');
     await page.goBack();
-    await rowWith(page, 'Tasks', alive).waitFor();
+    await expectShown(rowWith(page, 'Tasks', alive));
     await page.getByRole('button', { name: 'Remove queue:filtered' }).click();
 
-    await page.waitForURL((url) => !url.searchParams.has('q'));
-    expect(faults).toEqual([]);
+    await expectParameter(page, 'q', null);
   });
 
   it('suggests the next words, and reports an unknown value', async () => {
-    const { page } = await stage.open('/tasks');
+    const page = await stage.open('/tasks');
     await filterField(page).fill('sta');
     await page.getByRole('option', { name: 'state:' }).click();
     await page.getByRole('option', { name: 'state:running' }).click();
-    expect(filterIn(page)).toBe('state:running');
+    await expectParameter(page, 'q', 'state:running');
 
     await filterField(page).fill('state:unknown');
     await filterField(page).press('Enter');
 
     await expectShown(toast(page, 'state:unknown is not valid. A state is one of'));
-    expect(await rowsOf(page).count()).toBe(0);
+    expect(await rowsOf(page, 'Tasks').count()).toBe(0);
   });
 
   it('opens a task by its id, corrects a thread, and is the search of the palette', async () => {
@@ -56,32 +55,31 @@ describe('the filter of tasks', () => {
     const error = { ...failure, message: 'No postalCode' };
     const id = await makeDeadTask(stage.client, 'searched', { payload: 1 }, error);
     const member = await enqueue(stage.client, 'searched', { payload: 2, threadId: 'parcel-nine' });
-    const { page, faults } = await stage.open(`/tasks?q=${id}`);
-    await panel(page, id).waitFor();
+    const page = await stage.open(`/tasks?q=${id}`);
+    await expectShown(panel(page, id));
 
-    await page.goto(`${stage.spool.url}/tasks?q=thread:pacrel-nine`);
+    await stage.open('/tasks?q=thread:pacrel-nine');
     await page.getByRole('link', { name: 'parcel-nine' }).click();
-    await rowWith(page, 'Tasks', member).waitFor();
+    await expectShown(rowWith(page, 'Tasks', member));
 
     await page.keyboard.press('ControlOrMeta+k');
-    await page.getByPlaceholder('A task id, a thread, a queue, or a command').fill('postalcode');
-    await page.getByText('dead in searched').waitFor();
+    await paletteField(page).fill('postalcode');
+    await expectShown(page.getByText('dead in searched'));
     await page.getByText('Search tasks for postalcode').click();
 
     await expectShown(rowWith(page, 'Tasks', id));
-    expect(faults).toEqual([]);
   });
 
-  it('is saved under a name, and is there in another browser', async () => {
-    const { page: first } = await stage.open('/tasks?q=state:backoff');
-    await first.getByRole('button', { name: 'Views' }).click();
-    await first.getByLabel('Name of the view').waitFor();
-    await first.getByLabel('Saved views: loading').waitFor({ state: 'detached' });
-    await first.getByLabel('Name of the view').fill('My retries');
-    await first.getByLabel('Share with others').check();
-    await first.getByRole('button', { name: 'Save' }).click();
-    await first.getByText('shared', { exact: true }).waitFor();
-    const { page } = await stage.open('/tasks');
+  it('is saved under a name, and is there for another operator', async () => {
+    const page = await stage.open('/tasks?q=state:backoff');
+    await page.getByRole('button', { name: 'Views' }).click();
+    await expectShown(page.getByLabel('Name of the view'));
+    await expectGone(page.getByLabel('Saved views: loading'));
+    await page.getByLabel('Name of the view').fill('My retries');
+    await page.getByLabel('Share with others').check();
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(page.getByText('shared', { exact: true }));
+    await stage.open('/tasks', await signInNew(stage.spool));
     await page.getByRole('button', { name: 'Views' }).click();
 
     await page.getByRole('button', { name: 'My retries', exact: true }).click();
@@ -95,58 +93,57 @@ describe('the list of tasks', () => {
     await stage.client.queues.put('keyed', {});
     const first = await enqueue(stage.client, 'keyed', { payload: 1 });
     const second = await enqueue(stage.client, 'keyed', { payload: 2 });
-    const { page, faults } = await stage.open('/tasks?q=queue:keyed');
-    await rowWith(page, 'Tasks', second).waitFor();
+    const page = await stage.open('/tasks?q=queue:keyed');
+    await expectShown(rowWith(page, 'Tasks', second));
 
     await page.keyboard.press('j');
     await page.keyboard.press('Enter');
-    await panel(page, second).waitFor();
+    await expectShown(panel(page, second));
     await page.keyboard.press('j');
-    await panel(page, first).waitFor();
+    await expectShown(panel(page, first));
     await page.keyboard.press('Escape');
-    await panel(page, first).waitFor({ state: 'detached' });
+    await expectGone(panel(page, first));
     await page.keyboard.press('?');
-    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).getByText('Next row').waitFor();
+    await expectShown(page.getByRole('dialog', { name: 'Keyboard shortcuts' }).getByText('Next row'));
     await page.keyboard.press('Escape');
-    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor({ state: 'detached' });
+    await expectGone(page.getByRole('dialog', { name: 'Keyboard shortcuts' }));
     await page.keyboard.press('/');
-    await page.locator('[data-filter-bar]:focus').waitFor();
+    await expectShown(page.locator('[data-filter-bar]:focus'));
     await page.keyboard.press('Escape');
     await page.keyboard.press('g');
     await page.keyboard.press('w');
 
     await expectShown(page.getByRole('heading', { name: 'Workers' }));
-    expect(faults).toEqual([]);
   });
 
   it('moves no row by itself: new rows are behind a pill', async () => {
     await stage.client.queues.put('calm', {});
     const shown = await enqueue(stage.client, 'calm', { payload: 1 });
-    const { page } = await stage.open('/tasks?q=queue:calm');
-    await rowWith(page, 'Tasks', shown).waitFor();
+    const page = await stage.open('/tasks?q=queue:calm');
+    await expectShown(rowWith(page, 'Tasks', shown));
     await stage.client.tasks.enqueueBatch('calm', [{ payload: 2 }, { payload: 3 }]);
 
-    await page.getByRole('button', { name: '2 new' }).waitFor();
-    expect(await rowsOf(page).count()).toBe(1);
+    await expectShown(page.getByRole('button', { name: '2 new' }));
+    expect(await rowsOf(page, 'Tasks').count()).toBe(1);
     await takeOne(stage.client, 'calm');
-    await rowWith(page, 'Tasks', shown).getByText('running').waitFor();
+    await expectShown(rowWith(page, 'Tasks', shown).getByText('running'));
     await page.getByRole('button', { name: '2 new' }).click();
 
-    await untilRowCount(page, 'Tasks', 3);
+    await expectRowCount(page, 'Tasks', 3);
   });
 
   it('loads pages as it is scrolled, and keeps only the rows on the screen in the document', async () => {
     await stage.client.queues.put('long', {});
     const tasks = Array.from({ length: 450 }, (_, number) => ({ payload: number }));
     await stage.client.tasks.enqueueBatch('long', tasks);
-    const { page } = await stage.open('/tasks?q=queue:long');
-    await rowsOf(page).first().hover();
+    const page = await stage.open('/tasks?q=queue:long');
+    await rowsOf(page, 'Tasks').first().hover();
     for (const loaded of [200, 300, 400, 450]) {
       await page.mouse.wheel(0, 20_000);
-      await untilRowCount(page, 'Tasks', loaded);
+      await expectRowCount(page, 'Tasks', loaded);
     }
 
-    expect(await rowsOf(page).count()).toBeLessThan(80);
+    expect(await rowsOf(page, 'Tasks').count()).toBeLessThan(80);
   });
 });
 
@@ -157,7 +154,7 @@ describe('a task', () => {
     const second = await enqueue(stage.client, 'explained', { payload: 2, threadId: 'explained' });
     await takeOne(stage.client, 'explained', 'worker-9');
 
-    const { page } = await stage.open(`/tasks/${second}`);
+    const page = await stage.open(`/tasks/${second}`);
 
     const why = await page.getByText('It is not running because').innerText();
     expect(why).toContain(first);
@@ -169,22 +166,18 @@ describe('a task', () => {
     const traceId = '0af7651916cd43dd8448eb211c80319c';
     const task = { payload: { order: { id: 77 } }, traceparent: `00-${traceId}-b7ad6b7169203331-01` };
     const id = await makeDeadTask(stage.client, 'detailed', task, failure);
-    const { page, faults } = await stage.open(`/tasks/${id}`);
-    await page
-      .getByRole('list', { name: 'Waterfall' })
-      .getByText(/failed/)
-      .waitFor();
-    await page.getByText(failure.stack).waitFor();
+    const page = await stage.open(`/tasks/${id}`);
+    await expectShown(page.getByRole('list', { name: 'Waterfall' }).getByText(/failed/));
+    await expectShown(page.getByText(failure.stack));
     const trace = page.getByRole('link', { name: 'Open the trace' });
     expect(await trace.getAttribute('href')).toBe(`https://traces.example/trace/${traceId}`);
 
     await page.getByRole('tab', { name: 'Payload' }).click();
-    await page.getByText('order', { exact: true }).waitFor();
+    await expectShown(page.getByText('order', { exact: true }));
     await page.getByText('Raw', { exact: true }).click();
 
     await expectShown(page.getByText('"id": 77'));
     expect(new URL(page.url()).searchParams.get('tab')).toBe('payload');
-    expect(faults).toEqual([]);
   });
 
   it('shows the lines of its log as they come', async () => {
@@ -192,26 +185,25 @@ describe('a task', () => {
     await queues.put('logging', { keepaliveTimeoutMs: 600_000 });
     const { id } = await tasks.enqueue('logging', { payload: 1 });
     const [held] = (await tasks.dequeue('logging', { workerId: 'logger' })).tasks;
-    const { page, faults } = await stage.open(`/tasks/${id}?tab=log`);
+    const page = await stage.open(`/tasks/${id}?tab=log`);
     await expectShown(page.getByText('The log is empty.'));
 
     await tasks.log(id, { leaseToken: held?.leaseToken ?? '', lines: [{ message: '<b>Card charged</b>' }] });
 
     await expectShown(page.getByText('<b>Card charged</b>'));
-    expect(faults).toEqual([]);
   });
 
   it('is restarted with an edited payload', async () => {
     await stage.client.queues.put('edited', {});
     const id = await makeDeadTask(stage.client, 'edited', { payload: { url: 'htp://x' } }, failure);
-    const { page } = await stage.open(`/tasks/${id}`);
+    const page = await stage.open(`/tasks/${id}`);
     await page.getByRole('button', { name: 'Edit and restart' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Payload').fill('{ "url": ');
     expect(await dialog.getByRole('button', { name: 'Restart with this payload' }).isDisabled()).toBe(true);
     await dialog.getByLabel('Payload').fill('{ "url": 0.1000000000000000055 }');
     await dialog.getByRole('button', { name: 'Restart with this payload' }).click();
-    await toast(page, 'This number has more digits than JSON consumers keep').waitFor();
+    await expectShown(toast(page, 'This number has more digits than JSON consumers keep'));
     await dialog.getByLabel('Payload').fill('{ "url": "http://x" }');
     await dialog.getByRole('button', { name: 'Restart with this payload' }).click();
 
@@ -226,14 +218,14 @@ describe('a task', () => {
     await stage.client.queues.put('doubled', {});
     const payload = { order: 7 };
     const id = await enqueue(stage.client, 'doubled', { payload, type: 'send', threadId: 'doubled' });
-    const { page, faults } = await stage.open(`/tasks/${id}`);
+    const page = await stage.open(`/tasks/${id}`);
     await page.getByRole('button', { name: 'Duplicate' }).click();
     const form = page.getByRole('complementary', { name: 'Enqueue to doubled' });
     const typed = await form.getByLabel('Payload').inputValue();
     await form.getByLabel('Payload').fill('{ "order": 1e-400 }');
     await form.getByLabel('Attempts').fill('3');
     await form.getByRole('button', { name: 'Enqueue' }).click();
-    await form.getByText('This number is too close to 0').waitFor();
+    await expectShown(form.getByText('This number is too close to 0'));
     await form.getByLabel('Payload').fill(typed);
     await form.getByRole('button', { name: 'Enqueue' }).click();
 
@@ -244,18 +236,17 @@ describe('a task', () => {
       threadId: 'doubled',
       maxAttempts: 3,
     });
-    expect(faults).toEqual([]);
   });
 
   it('shows who deleted it', async () => {
     await stage.client.queues.put('deleted', {});
     const id = await enqueue(stage.client, 'deleted', { payload: 1 });
-    const { page } = await stage.open(`/tasks/${id}`);
+    const page = await stage.open(`/tasks/${id}`);
     await page.getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('button', { name: 'Delete task' }).click();
-    await toast(page, `Deleted ${id}`).waitFor();
+    await expectShown(toast(page, `Deleted ${id}`));
 
-    await page.goto(`${stage.spool.url}/tasks/${id}`);
+    await stage.open(`/tasks/${id}`);
 
     const entry = page.getByRole('table', { name: 'Audit entries of this task' }).getByRole('row');
     await expectShown(entry.filter({ hasText: 'task.delete' }).getByText('admin'));
@@ -264,18 +255,19 @@ describe('a task', () => {
   it('shows why it cannot be restarted', async () => {
     await stage.client.queues.put('alive', {});
     const id = await enqueue(stage.client, 'alive', { payload: 1 });
-    const { page } = await stage.open(`/tasks/${id}`);
+    const page = await stage.open(`/tasks/${id}`);
 
-    await page.getByRole('button', { name: 'Restart', exact: true }).focus();
+    await page.getByRole('button', { name: 'Edit and restart' }).press('Shift+Tab');
 
-    await expectShown(page.getByRole('tooltip', { name: /Only a dead task can be restarted/ }));
+    await expectShown(page.getByRole('button', { name: 'Restart', exact: true }).and(page.locator(':focus')));
+    await expectShown(page.getByRole('tooltip', { name: /Only a dead task can be restarted/ }).first());
   });
 
   it('is rescheduled, and has its previous time again after Undo', async () => {
     await stage.client.queues.put('moved', {});
     const id = await enqueue(stage.client, 'moved', { payload: 1, delayMs: 3_600_000 });
     const { scheduledAt } = await stage.client.tasks.get(id);
-    const { page } = await stage.open(`/tasks/${id}`);
+    const page = await stage.open(`/tasks/${id}`);
     await page.getByRole('button', { name: 'Reschedule' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Run now' }).click();
 
@@ -286,7 +278,7 @@ describe('a task', () => {
   });
 
   it('is reported as not found, with the request id', async () => {
-    const { page } = await stage.open('/tasks/999999999');
+    const page = await stage.open('/tasks/999999999');
 
     await expectShown(page.getByRole('heading', { name: 'Not found' }));
     await expectShown(page.getByText('Request'));

@@ -1,15 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { rowWith, setUpConsole, takePicture, toast } from '../support/console.js';
+import { enqueue, makeBusyThread, makeDeadTask, takeOne, type BusyThread } from '../support/picture.js';
 import {
-  expectHidden,
+  expectCount,
+  expectGone,
+  expectNoBarrier,
+  expectParameter,
   expectShown,
-  rowWith,
-  setUpConsole,
-  takePicture,
-  untilCounted,
-} from '../support/console.js';
-import { enqueue, makeBusyThread, makeDeadTask, type BusyThread } from '../support/picture.js';
-import { expectNoBarrier, expectSoundPage, expectSteadyPage, picturesOf } from './page-checks.js';
+  expectSoundPage,
+  expectSteadyPage,
+  picturesOf,
+} from './page-checks.js';
 
 let story: BusyThread;
 
@@ -22,11 +24,11 @@ const pathOf = (threadId: string): string => `/threads/line?threadId=${encodeURI
 
 describe('a thread', () => {
   it('shows the running task, the reason for the head and the next step, without barriers', async () => {
-    const { page, faults } = await stage.open(pathOf(story.threadId));
+    const page = await stage.open(pathOf(story.threadId));
     const [head = '', second = ''] = story.waitingIds;
 
-    await part(page, 'Now').getByText('worker-7').waitFor();
-    await part(page, 'Now').getByRole('link', { name: story.runningId }).waitFor();
+    await expectShown(part(page, 'Now').getByText('worker-7'));
+    await expectShown(part(page, 'Now').getByRole('link', { name: story.runningId }));
     const why = await part(page, 'Head').getByText('comes before').innerText();
     expect(why).toMatch(
       new RegExp(
@@ -42,44 +44,42 @@ describe('a thread', () => {
       'phone-light': 'console-thread-phone-light',
       'phone-dark': 'console-thread-phone-dark',
     });
-    expect(faults).toEqual([]);
   });
 
   it('R9: lists the dead tasks at the position of a restart', async () => {
-    const { page } = await stage.open(pathOf(story.threadId));
+    const page = await stage.open(pathOf(story.threadId));
     const tasks = page.getByRole('table', { name: 'Tasks of the thread' });
-    await rowWith(page, 'Tasks of the thread', story.deadId).waitFor();
+    await expectShown(rowWith(page, 'Tasks of the thread', story.deadId));
 
     const order = [story.runningId, ...story.waitingIds, story.deadId, story.futureId];
     const cells = tasks.getByRole('row').locator('.cell:nth-child(2)');
-    await untilCounted(cells, order.length + 1);
+    await expectCount(cells, order.length + 1);
 
     expect((await cells.allInnerTexts()).slice(1)).toEqual(order);
     await expectShown(rowWith(page, 'Tasks of the thread', story.futureId).getByText(/^in 5\d min$/));
   });
 
   it('R1: shows the runs on a timeline, on which no two overlap, and is used with the keyboard', async () => {
-    const { page, faults } = await stage.open(pathOf(story.threadId));
+    const page = await stage.open(pathOf(story.threadId));
     const history = part(page, 'History');
-    await history.getByText(`No two of these ${story.pastIds.length + 2} runs overlap.`).waitFor();
+    await expectShown(history.getByText(`No two of these ${story.pastIds.length + 2} runs overlap.`));
     const runs = history.getByRole('link', { name: /^Task \d+, attempt/ });
-    await untilCounted(runs, story.pastIds.length + 2);
+    await expectCount(runs, story.pastIds.length + 2);
 
     await runs.last().focus();
     await page.keyboard.press('Home');
-    await history.getByText(`Task ${story.pastIds[0] ?? ''}, attempt 1, completed on worker-1`).waitFor();
+    await expectShown(history.getByText(`Task ${story.pastIds[0] ?? ''}, attempt 1, completed on worker-1`));
     for (const _step of [1, 2, 3]) await page.keyboard.press('ArrowRight');
-    await history.getByText('The account service answered 503').waitFor();
+    await expectShown(history.getByText('The account service answered 503'));
     await page.keyboard.press('+');
-    await page.waitForURL(/runs=\d+-\d+/);
+    await expectParameter(page, 'runs', /^\d+-\d+$/);
     await page.reload();
     await history.getByRole('button', { name: 'All' }).click();
-    await page.waitForURL((url) => !url.search.includes('runs='));
+    await expectParameter(page, 'runs', null);
     await runs.first().focus();
     await page.keyboard.press('Enter');
 
     await expectShown(page.getByRole('heading', { name: /^Task \d+/ }));
-    expect(faults).toEqual([]);
   });
 
   it('keeps its address and history when it has no members', async () => {
@@ -88,14 +88,14 @@ describe('a thread', () => {
     const [task] = (await stage.client.tasks.dequeue('ended', { workerId: 'worker-1' })).tasks;
     await stage.client.tasks.complete(task?.id ?? '', { leaseToken: task?.leaseToken ?? '' });
 
-    const { page } = await stage.open(pathOf('ended'));
+    const page = await stage.open(pathOf('ended'));
 
     await expectShown(page.getByText('The thread has no members, so it does not exist now.'));
     await expectShown(part(page, 'History').getByText(`Task ${task?.id ?? ''}, attempt 1`));
   });
 
   it('is found by its prefix and opened from the list', async () => {
-    const { page } = await stage.open('/threads?prefix=account-');
+    const page = await stage.open('/threads?prefix=account-');
     await rowWith(page, 'Threads', story.threadId).click();
 
     await expectShown(page.getByRole('heading', { name: `Thread ${story.threadId}` }));
@@ -113,18 +113,18 @@ describe('a ledger whose task died', () => {
       { type: 'HTTP_503', message: 'Away' },
     );
     const next = await enqueue(client, 'ledger', { payload: 2, threadId: 'ledger-7' });
-    const { page, faults } = await stage.open('/');
+    const page = await stage.open('/');
     const dialog = page.getByRole('dialog');
     const confirm = async (name: string) => {
       await dialog.getByRole('button', { name }).click();
-      await expectHidden(dialog);
+      await expectGone(dialog);
     };
     await page.getByRole('link', { name: 'ledger has 1 held thread' }).click();
     const held = rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`);
-    await held.waitFor();
+    await expectShown(held);
     await expectSteadyPage(page);
     await held.getByRole('link').click();
-    await rowWith(page, 'Tasks of the thread', next).waitFor();
+    await expectShown(rowWith(page, 'Tasks of the thread', next));
     await expectNoBarrier(page);
     await page.emulateMedia({ colorScheme: 'light' });
     await part(page, 'Hold').getByRole('button', { name: 'Retry in front' }).click();
@@ -139,9 +139,38 @@ describe('a ledger whose task died', () => {
     await part(page, 'Hold').getByRole('button', { name: 'Release' }).click();
     await confirm('Release');
 
-    await page.goto(`${stage.spool.url}/queues/ledger`);
+    await stage.open('/queues/ledger');
     await page.getByRole('button', { name: 'Look ahead' }).click();
     await expectShown(dialog.getByText(`${next} of ledger-7 is behind another member`));
-    expect(faults).toEqual([]);
+  });
+});
+
+describe('a task that is held', () => {
+  it('is taken back from its worker after a preview of what runs next', async () => {
+    const { client } = stage;
+    await client.queues.put('stuck', { keepaliveTimeoutMs: 3_600_000, backoff: { initialMs: 3_600_000 } });
+    const first = await enqueue(client, 'stuck', { payload: 1, threadId: 'customer-42' });
+    const second = await enqueue(client, 'stuck', { payload: 2, threadId: 'customer-42' });
+    const { leaseToken } = await takeOne(client, 'stuck', 'worker-stuck');
+    const page = await stage.open('/threads/line?threadId=customer-42');
+    await expectShown(page.getByRole('region', { name: 'Now' }).getByText('last heard'));
+
+    await page.getByRole('button', { name: 'Take back' }).click();
+    const dialog = page.getByRole('dialog', { name: `Take task ${first} back?` });
+    await expectShown(dialog.getByText(`${second} runs next in the thread.`));
+    await expectShown(dialog.getByText('overtakes this task'));
+    await dialog.getByText('does not count').click();
+    await expectShown(dialog.getByText('The task may be dequeued again at once, as attempt 1.'));
+    await dialog.getByText('counts, as after a lapse').click();
+    await expectShown(dialog.getByText(`${second} runs next in the thread.`));
+    await dialog.getByLabel('Reason').fill('it hangs');
+    await dialog.getByRole('button', { name: 'Take back' }).click();
+
+    await expectShown(toast(page, `Took ${first} back`));
+    await expectGone(page.getByRole('region', { name: 'Now' }).getByText('worker-stuck'));
+    await expectShown(page.locator('main:focus-within'));
+    expect((await client.tasks.get(first)).history).toMatchObject([{ error: { type: 'TAKEN_BACK' } }]);
+    await expect(client.tasks.complete(first, { leaseToken })).rejects.toMatchObject({ code: 'lease_lost' });
+    expect((await takeOne(client, 'stuck')).id).toBe(second);
   });
 });

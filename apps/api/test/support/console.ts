@@ -1,84 +1,201 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeAll, expect } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
-import {
-  type Browser,
-  type BrowserContext,
-  type BrowserContextOptions,
-  chromium,
-  type Locator,
-  type Page,
-} from 'playwright-core';
-import { z } from 'zod';
-import { until } from './eventually.js';
-import { adminPassword, forAllTests, setUpSpool, type TestSpool } from './spool.js';
+import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
+import { type SignedIn, signInAdmin } from './callers.js';
+import { forAllTests, setUpSpool, type TestSpool } from './spool.js';
 
 const browserArguments = [
-  '--no-sandbox',
   '--disable-gpu',
-  '--no-first-run',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--process-per-site',
   '--in-process-gpu',
+  '--process-per-site',
+  // A page lives too briefly to earn back the last compiler, and it collects less garbage with a large young heap.
+  '--js-flags=--no-turbofan --no-flush-bytecode --min-semi-space-size=64 --max-semi-space-size=64',
 ];
 
+const desk = { width: 1280, height: 800 };
 const timeoutMs = 30_000;
 
 /** Whether `SPOOL_SCREENSHOTS` asks for the pictures of the documentation, which are sharp on dense screens. */
 const takesPictures = process.env['SPOOL_SCREENSHOTS'] === '1';
 
-/** Starts the browser that `CHROME_PATH` names. */
-const startBrowser = (): Promise<Browser> => {
-  const executablePath = process.env['CHROME_PATH'];
-  if (executablePath === undefined) throw new Error('CHROME_PATH does not name a browser.');
-  return chromium.launch({ executablePath, args: browserArguments });
-};
+/**
+ * Runs before each document. It logs the violations of the content security policy that the page catches, and sums how
+ * far parts of the page move without input. Scripts of the page are texts: the tests have no types of a browser.
+ */
+const watchDocument = `{
+  addEventListener('securitypolicyviolation', ({ blockedURI }) => console.error('The policy blocked ' + blockedURI));
+  window.layoutShift = { sum: 0, hadInput: false };
+  for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => (layoutShift.hadInput = true), true);
+  new PerformanceObserver((shifts) => {
+    // The browser also counts a new size of the window, and the input of the test before, as recent input.
+    for (const { value, hadRecentInput } of shifts.getEntries())
+      if (!(hadRecentInput && layoutShift.hadInput)) layoutShift.sum += value;
+  }).observe({ type: 'layout-shift' });
+}`;
 
-/** A page of the console and its errors. */
-interface ConsolePage {
-  readonly page: Page;
-  /** Errors of the page's code and violations of its content security policy. */
-  readonly faults: readonly string[];
+/**
+ * Unmounts the page and its layout, and drops toasts and responses. TanStack publishes its router as `__TSR_ROUTER__`.
+ * Returns false when the document is not the console, or has settings that only a new document forgets.
+ */
+const emptyConsole = `(async () => {
+  const router = window.__TSR_ROUTER__;
+  if (router === undefined) return false;
+  const hasSettings = localStorage.length > 0;
+  localStorage.clear();
+  await router.navigate({ href: '/no-page' });
+  for (const button of document.querySelectorAll('.mantine-Notification-closeButton')) button.click();
+  while (document.querySelector('.app-layout, .mantine-Notification-root')) await new Promise(requestAnimationFrame);
+  router.clearCache();
+  router.options.context.queryClient.clear();
+  return !hasSettings;
+})()`;
+
+/** A session of an operator; null for none. */
+type Session = Pick<SignedIn, 'cookie'> | null;
+
+/**
+ * The tab that the tests of a file share. The console stays loaded from test to test, because a new document costs
+ * several times as much as a change of the route, and starts without compiled code.
+ */
+class ConsoleTab {
+  /** Errors of the page's code, dialogs, and violations of the content security policy. */
+  readonly faults: string[] = [];
+  /** A spent document cannot show another page. */
+  private state: 'empty' | 'in use' | 'spent' = 'spent';
+
+  private constructor(
+    private readonly browser: Browser,
+    readonly page: Page,
+  ) {
+    page.on('pageerror', (error) => this.faults.push(error.message));
+    page.on('dialog', (dialog) => {
+      this.faults.push(`Unexpected dialog: ${dialog.message()}`);
+      void dialog.dismiss();
+    });
+    page.on('console', (message) => {
+      const isFault = message.type() === 'error' && !message.text().startsWith('Failed to load resource');
+      if (isFault) this.faults.push(message.text());
+    });
+  }
+
+  /** Starts the browser that `CHROME_PATH` names. */
+  static async start(): Promise<ConsoleTab> {
+    const executablePath = process.env['CHROME_PATH'];
+    if (executablePath === undefined) throw new Error('CHROME_PATH does not name a browser.');
+    const browser = await chromium.launch({ executablePath, args: browserArguments });
+    const page = await browser.newPage({
+      viewport: desk,
+      deviceScaleFactor: takesPictures ? 2 : 1,
+      // An animation is drawn by the processor, in every frame.
+      reducedMotion: 'reduce',
+      // Not UTC, so that a time in the wrong zone shows.
+      timezoneId: 'America/New_York',
+    });
+    page.setDefaultTimeout(timeoutMs);
+    await page.addInitScript(watchDocument);
+    return new ConsoleTab(browser, page);
+  }
+
+  /** Shows an address, with nothing left of the page before. */
+  async open(url: string, session: Session): Promise<Page> {
+    await this.empty();
+    if (this.state === 'spent') return this.load(url, session);
+    await this.setSession(url, session);
+    this.state = 'in use';
+    const { pathname, search } = new URL(url);
+    await this.page.evaluate(`{
+      layoutShift = { sum: 0, hadInput: false };
+      __TSR_ROUTER__.history.push(${JSON.stringify(pathname + search)});
+    }`);
+    return this.page;
+  }
+
+  /** Shows an address in a new document, which has loaded no code of other pages. */
+  async load(url: string, session: Session): Promise<Page> {
+    await this.empty();
+    await this.setSession(url, session);
+    this.state = 'in use';
+    await this.page.goto(url);
+    return this.page;
+  }
+
+  /** Ends the page, and reverts what a test may change: routes, network, pointer, size and colour scheme. */
+  async empty(): Promise<void> {
+    if (this.state !== 'in use') return;
+    const { page } = this;
+    this.state = 'spent';
+    const isReusable = await page.evaluate<boolean>(emptyConsole);
+    await Promise.all([
+      page.unrouteAll({ behavior: 'ignoreErrors' }),
+      page.context().setOffline(false),
+      movePointerAway(page),
+      page.setViewportSize(desk),
+      page.emulateMedia({ colorScheme: 'light' }),
+    ]);
+    if (isReusable) this.state = 'empty';
+  }
+
+  close(): Promise<void> {
+    return this.browser.close();
+  }
+
+  private async setSession(url: string, session: Session): Promise<void> {
+    const profile = this.page.context();
+    await profile.clearCookies();
+    if (session === null) return;
+    const [name = '', value = ''] = session.cookie.split('=');
+    await profile.addCookies([{ name, value, domain: new URL(url).hostname, path: '/', secure: true }]);
+  }
 }
 
-const isExpected = (message: string): boolean => message.startsWith('Failed to load resource');
-
-const createProfile = async (
-  browser: Browser,
-  options: BrowserContextOptions = {},
-): Promise<BrowserContext> => {
-  const profile = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    // An animation is drawn by the processor, in every frame.
-    reducedMotion: 'reduce',
-    ...options,
-    deviceScaleFactor: takesPictures ? 2 : 1,
+/** Sets up one tab for all tests of a file, and returns its getter. A test fails when its page had a fault. */
+export const setUpTab = (): (() => ConsoleTab) => {
+  const tab = forAllTests(
+    () => ConsoleTab.start(),
+    (started) => started.close(),
+  );
+  afterEach(async () => {
+    await tab().empty();
+    expect(tab().faults.splice(0)).toEqual([]);
   });
-  profile.setDefaultTimeout(timeoutMs);
-  return profile;
+  return tab;
 };
 
-const openIn = async (profile: BrowserContext, url: string): Promise<ConsolePage> => {
-  const page = await profile.newPage();
-  const faults: string[] = [];
-  page.on('pageerror', (error) => faults.push(error.message));
-  page.on('dialog', (dialog) => {
-    faults.push(`Unexpected dialog: ${dialog.message()}`);
-    void dialog.dismiss();
-  });
-  page.on('console', (message) => {
-    if (message.type() === 'error' && !isExpected(message.text())) faults.push(message.text());
-  });
-  // The browser does not log a violation that the page catches.
-  await page.addInitScript(
-    `addEventListener('securitypolicyviolation', ({ blockedURI }) => console.error('The policy blocked ' + blockedURI))`,
+/** One installation and one tab for all tests of a file. */
+export interface ConsoleStage {
+  readonly spool: TestSpool;
+  readonly client: SpoolClient;
+  readonly tab: ConsoleTab;
+  /** Shows a page, by default to the operator `admin`. */
+  open(path: string, session?: Session): Promise<Page>;
+  /** Shows a page in a new document, for a test of how the console loads. */
+  load(path: string, session?: Session): Promise<Page>;
+}
+
+/** Sets up an installation and a tab for all tests of a file. */
+export const setUpConsole = (prepare?: (stage: ConsoleStage) => Promise<void>): ConsoleStage => {
+  // The browser ends first, so that no page is open when the installation ends.
+  const tab = setUpTab();
+  const spool = setUpSpool({ environment: { SPOOL_TRACE_URL: 'https://traces.example/trace/{traceId}' } });
+  const admin = forAllTests(
+    () => signInAdmin(spool),
+    () => Promise.resolve(),
   );
-  await page.goto(url);
-  return { page, faults };
+  const stage: ConsoleStage = {
+    spool,
+    get client() {
+      return new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+    },
+    get tab() {
+      return tab();
+    },
+    open: (path, session = admin()) => tab().open(spool.url + path, session),
+    load: (path, session = admin()) => tab().load(spool.url + path, session),
+  };
+  beforeAll(() => prepare?.(stage));
+  return stage;
 };
 
 /** Submits the sign-in form. */
@@ -87,39 +204,6 @@ export const enterCredentials = async (page: Page, username: string, password: s
   await page.getByLabel('Password', { exact: true }).fill(password);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
 };
-
-/** The row of a table that has this text in a cell. */
-export const rowWith = (page: Page, table: string, text: string): Locator =>
-  page
-    .getByRole('table', { name: table })
-    .getByRole('row')
-    .filter({ has: page.getByRole('cell', { name: text, exact: true }) });
-
-/** Waits until a column's cell of a row reads this text. */
-export const untilCellReads = async (
-  page: Page,
-  row: Locator,
-  column: string,
-  text: string,
-): Promise<void> => {
-  await row.waitFor();
-  const headings = await page.getByRole('columnheader').allInnerTexts();
-  const position = headings.map((heading) => heading.trim()).indexOf(column);
-  if (position < 0) throw new Error(`No column "${column}" among ${headings.join(', ')}.`);
-  await row.getByRole('cell').nth(position).getByText(text, { exact: true }).waitFor();
-};
-
-/** Expects that an element is on the page, or comes within the timeout. */
-export const expectShown = (element: Locator): Promise<void> =>
-  expect(element.waitFor()).resolves.toBeUndefined();
-
-/** Expects that an element is not in the document, or leaves it within the timeout. */
-export const expectHidden = (element: Locator): Promise<void> =>
-  expect(element.waitFor({ state: 'detached' })).resolves.toBeUndefined();
-
-/** A message at the edge of the page, or in a form. */
-export const toast = (page: Page, text: string | RegExp): Locator =>
-  page.getByRole('alert').filter({ hasText: text });
 
 /** Signs out by the menu of the account. */
 export const signOut = async (page: Page): Promise<void> => {
@@ -130,112 +214,35 @@ export const signOut = async (page: Page): Promise<void> => {
 /** Moves the pointer off a list, which keeps removed rows under the pointer. */
 export const movePointerAway = (page: Page): Promise<void> => page.mouse.move(0, 0);
 
-/** Waits until the document has this number of elements. */
-export const untilCounted = (elements: Locator, count: number): Promise<true> =>
-  until(`${count} of ${String(elements)}`, async () => (await elements.count()) === count);
-
-/** Waits until a list has loaded this number of rows. */
-export const untilRowCount = async (page: Page, table: string, count: number): Promise<void> => {
-  // The heading is a row too.
-  await page.locator(`table[aria-label="${table}"][aria-rowcount="${count + 1}"]`).waitFor();
-};
-
-/** One installation and one browser for all tests of a file. */
-export interface ConsoleStage {
-  readonly spool: TestSpool;
-  readonly client: SpoolClient;
-  /** Opens a page as the operator `admin`. */
-  open(path: string, options?: BrowserContextOptions): Promise<ConsolePage>;
-  /** Opens a page without a session. */
-  openSignedOut(path: string): Promise<ConsolePage>;
-}
-
-type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>;
-
-/** Opens a page in a profile that has only these cookies, and no other page. Open one page at a time. */
-type OpenPage = (url: string, options?: BrowserContextOptions, cookies?: Cookies) => Promise<ConsolePage>;
-
-/** One browser for all tests of a file; the pages of a test are closed after it. */
-export const setUpBrowser = (): OpenPage => {
-  const browser = forAllTests(startBrowser, (started) => started.close());
-  /** Keeps one profile's process alive with the compiled console, which halves the time to open a page. */
-  let idlePage: Page | undefined;
-  const findProfile = async (url: string, options?: BrowserContextOptions): Promise<BrowserContext> => {
-    if (options !== undefined) return createProfile(browser(), options);
-    idlePage ??= await (await createProfile(browser())).newPage();
-    const profile = idlePage.context();
-    if (profile.pages().length > 1) return createProfile(browser());
-    const idleUrl = new URL('/health/live', url).href;
-    await profile.setOffline(false);
-    if (idlePage.url() !== idleUrl) await idlePage.goto(idleUrl);
-    await Promise.all([profile.clearCookies(), idlePage.evaluate('localStorage.clear()')]);
-    return profile;
-  };
-  afterEach(async () => {
-    const kept = idlePage?.context();
-    const opened = [...browser().contexts(), ...(kept?.pages() ?? [])];
-    await Promise.all(opened.filter((one) => one !== kept && one !== idlePage).map((one) => one.close()));
+/** Holds back the requests of these addresses, until the returned function is called. */
+export const holdRequests = async (page: Page, addresses: RegExp): Promise<() => void> => {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(addresses, async (route) => {
+    await released;
+    await route.continue();
   });
-  return async (url, options, cookies = []) => {
-    const profile = await findProfile(url, options);
-    await profile.addCookies(cookies);
-    return openIn(profile, url);
-  };
+  return release;
 };
 
-const signInThroughForm = async ({ page }: ConsolePage): Promise<Cookies> => {
-  await enterCredentials(page, 'admin', adminPassword);
-  await page.getByRole('button', { name: 'Account and display' }).waitFor();
-  const cookies = await page.context().cookies();
-  await page.close();
-  return cookies;
-};
+/** The rows of a table, without its heading. */
+export const rowsOf = (page: Page, table: string): Locator =>
+  page.getByRole('table', { name: table }).locator('.table-row');
 
-/** Sets up an installation and a browser for all tests of a file. */
-export const setUpConsole = (prepare?: (stage: ConsoleStage) => Promise<void>): ConsoleStage => {
-  // The browser ends first, so that no page is open when the installation ends.
-  const openPage = setUpBrowser();
-  const spool = setUpSpool({ environment: { SPOOL_TRACE_URL: 'https://traces.example/trace/{traceId}' } });
-  /** One session for all tests, because sign-ins are throttled. */
-  let session: Cookies | undefined;
-  const stage: ConsoleStage = {
-    spool,
-    get client() {
-      return new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
-    },
-    open: async (path, options) => {
-      session ??= await signInThroughForm(await stage.openSignedOut('/sign-in'));
-      return openPage(`${spool.url}${path}`, options, session);
-    },
-    openSignedOut: (path) => openPage(`${spool.url}${path}`),
-  };
-  beforeAll(() => prepare?.(stage));
-  return stage;
-};
+/** The row of a table that has this text in a cell. */
+export const rowWith = (page: Page, table: string, text: string): Locator =>
+  page
+    .getByRole('table', { name: table })
+    .getByRole('row')
+    .filter({ has: page.getByRole('cell', { name: text, exact: true }) });
 
-const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
-const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-const violations = z.array(
-  z.object({
-    id: z.string(),
-    help: z.string(),
-    nodes: z.array(z.object({ html: z.string(), failureSummary: z.string() })),
-  }),
-);
+/** A message at the edge of the page, or in a form. */
+export const toast = (page: Page, text: string | RegExp): Locator =>
+  page.getByRole('alert').filter({ hasText: text });
 
-/** The violations of WCAG 2.2 AA that axe finds on a page, each with its markup. */
-export const findBarriers = async (page: Page): Promise<string[]> => {
-  if (!(await page.evaluate<boolean>(`'axe' in window`)))
-    await page.evaluate(await readFile(axeFile, 'utf8'));
-  // Without `resultTypes` axe also describes every element that passes.
-  const options = JSON.stringify({ runOnly: standards, resultTypes: ['violations'] });
-  const run = `axe.run(document, ${options}).then(({ violations }) => violations)`;
-  return violations
-    .parse(await page.evaluate(run))
-    .flatMap(({ id, help, nodes }) =>
-      nodes.map(({ html, failureSummary }) => `${id}: ${help}: ${html}: ${failureSummary}`),
-    );
-};
+/** The field of the command palette. */
+export const paletteField = (page: Page): Locator =>
+  page.getByPlaceholder('A task id, a thread, a queue, or a command');
 
 const imagesDirectory = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 

@@ -76,6 +76,25 @@ export class TestIdentityProvider {
     };
   }
 
+  /** Signs in at an address of the provider as a new browser does; returns the query of the redirect to Spool. */
+  async signIn(address: string, subject: string): Promise<string> {
+    const cookies: string[] = [];
+    let url = new URL(address);
+    while (url.origin === this.issuer) {
+      const form = { method: 'POST', body: new URLSearchParams({ account: subject }) };
+      const response = await fetch(url, {
+        redirect: 'manual',
+        headers: { cookie: cookies.join('; ') },
+        ...(url.pathname.startsWith('/interaction/') && form),
+      });
+      const [location, text] = [response.headers.get('location'), await response.text()];
+      if (location === null) throw new Error(`The provider did not redirect: ${text}`);
+      cookies.push(...response.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
+      url = new URL(location, url);
+    }
+    return url.search;
+  }
+
   /** Publishes other keys than its own, until {@link publishOwnKeys}. */
   publishForeignKeys(): void {
     this.published = publicPart(newKeys());
