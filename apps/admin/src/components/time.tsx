@@ -15,6 +15,8 @@ const tick = (): void => {
 
 const subscribe = (listener: () => void) => {
   listeners.add(listener);
+  // The clock stands still without listeners, as on the sign-in page.
+  if (timer === undefined) nowMs = Date.now();
   timer ??= window.setInterval(tick, tickMs);
   return () => {
     listeners.delete(listener);

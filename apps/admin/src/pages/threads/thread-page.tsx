@@ -112,7 +112,8 @@ interface ThreadTasksProps {
 /** The members of a thread in running order, and its dead tasks at the position of a restart. */
 const ThreadTasks = ({ thread, members, view: { deadCount = 0, hold, pinned } }: ThreadTasksProps) => {
   const { data: dead, error: deadError } = useThreadDeadTasks(thread, deadCount > 0);
-  const nowMs = Math.floor(useNow() / updateIntervalMs) * updateIntervalMs;
+  // Rounded up: a restart comes after the members that have just arrived.
+  const nowMs = Math.ceil(useNow() / updateIntervalMs) * updateIntervalMs;
   const { rows, hasMore } = members;
   const list: LiveList<ThreadTaskRow> = useMemo(
     () => ({
