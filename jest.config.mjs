@@ -14,6 +14,16 @@ const common = {
   modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/.data/'],
 };
 
+const shared = { ...common, runtime: '<rootDir>/tools/jest/shared-runtime.mjs' };
+
+/** These tests replace timers or modules, which needs Jest's sandbox (ADR 44). */
+const sandboxed = [
+  '<rootDir>/apps/api/src/core/long-poll-queue.spec.ts',
+  '<rootDir>/apps/api/src/events/events.service.spec.ts',
+  '<rootDir>/apps/api/src/http/request-body.spec.ts',
+  '<rootDir>/libs/client/src/worker/runs.spec.ts',
+];
+
 const servers = readTestServers();
 
 /**
@@ -22,18 +32,19 @@ const servers = readTestServers();
  */
 const onEachServer = (name, testMatch) =>
   servers.map(({ kind, environment }) => ({
-    ...common,
+    ...shared,
     displayName: `${name} ${kind}`,
     testMatch,
     globals: { testServer: environment },
-    runtime: '<rootDir>/tools/jest/shared-runtime.mjs',
   }));
 
 export default {
   projects: [
+    { ...common, displayName: 'unit', testMatch: sandboxed },
     {
-      ...common,
+      ...shared,
       displayName: 'unit',
+      testPathIgnorePatterns: ['/node_modules/', ...sandboxed],
       testMatch: [
         '<rootDir>/libs/**/*.spec.ts',
         '<rootDir>/examples/test/**/*.spec.ts',

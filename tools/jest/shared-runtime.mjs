@@ -1,5 +1,5 @@
 /**
- * Jest's runtime for the tests that start the service (ADR 44). Node loads the test file, so that a worker loads and
+ * Jest's runtime for most tests (ADR 44). Node loads the test file, so that a worker loads and
  * optimises the service and its packages once, not for each file. Jest still runs, times and reports the tests.
  *
  * Test files import this module as `@jest/globals`. They cannot mock modules or timers.

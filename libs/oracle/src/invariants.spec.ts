@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import {
   brokenByStep,
   brokenInvariants,
@@ -40,18 +40,18 @@ function seeing(seen: Partial<Observation>): Observation {
 }
 
 describe('the invariants of a state', () => {
-  test('hold for the model', () => {
+  it('hold for the model', () => {
     const model = modelWith();
     model.perform({ kind: 'enqueue', tasks: [{ queue: 'q', threadId: 'T' }] }, 0);
     expect(brokenInvariants(model.observe())).toEqual([]);
   });
 
-  test('hold for a head and a running member with a waiting member behind them', () => {
+  it('hold for a head and a running member with a waiting member behind them', () => {
     expect(brokenInvariants(seeing({ live: [head, waiting], threads: [thread] }))).toEqual([]);
     expect(brokenInvariants(seeing({ live: [running, waiting], threads: [thread] }))).toEqual([]);
   });
 
-  test.each<[string, RegExp, Partial<Observation>]>([
+  it.each<[string, RegExp, Partial<Observation>]>([
     [
       'two members run',
       /^R1: .* 2 members in progress: 1, 2/m,
@@ -133,7 +133,7 @@ describe('the invariants of a step', () => {
   const dequeue = { kind: 'dequeue', queue: 'q', max: 1, workerId: 'worker' } as const;
   const restart = { kind: 'restart', ids: [5] } as const;
 
-  test.each<[string, RegExp, Partial<Step>]>([
+  it.each<[string, RegExp, Partial<Step>]>([
     [
       'a task is claimed from a paused queue',
       /^R14/m,

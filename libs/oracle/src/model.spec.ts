@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { phaseOf, type Queue } from './installation.js';
 import { backoffMs } from './model.js';
 import { modelWith, play, rowsOf } from './scenario.js';
@@ -12,7 +12,7 @@ function expectScenario(
 }
 
 describe('order in a thread', () => {
-  test('R3 an earlier arrival displaces a waiting head, never a running member', () => {
+  it('R3 an earlier arrival displaces a waiting head, never a running member', () => {
     expectScenario(`
         10 | enqueue T               | 1@10             | T 1@10
         11 | enqueue T at 5          | 2@5              | T 2@5 1@10
@@ -24,7 +24,7 @@ describe('order in a thread', () => {
     `);
   });
 
-  test('R4 arrivals keep their order when the clock steps back, until their thread ends', () => {
+  it('R4 arrivals keep their order when the clock steps back, until their thread ends', () => {
     expectScenario(`
        100 | enqueue T               | 1@100            | T 1@100
         40 | enqueue T,U             | 2@100, 3@40      | T 1@100 2@100; U 3@40
@@ -36,7 +36,7 @@ describe('order in a thread', () => {
     `);
   });
 
-  test('R4 explicit times, retries and restarts neither delay arrivals nor are delayed', () => {
+  it('R4 explicit times, retries and restarts neither delay arrivals nor are delayed', () => {
     expectScenario(`
          0 | enqueue T attempts 1    | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -48,7 +48,7 @@ describe('order in a thread', () => {
     `);
   });
 
-  test('tasks without a thread run concurrently', () => {
+  it('tasks without a thread run concurrently', () => {
     expectScenario(`
          0 | enqueue -,-             | 1@0, 2@0         | - 1@0 2@0
          0 | dequeue 2               | 1#1, 2#2         | - [1] [2]
@@ -58,7 +58,7 @@ describe('order in a thread', () => {
 });
 
 describe('the end of a task', () => {
-  test('R9 a dead task is restarted once, as a new arrival at now or later', () => {
+  it('R9 a dead task is restarted once, as a new arrival at now or later', () => {
     expectScenario(
       `
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
@@ -74,7 +74,7 @@ describe('the end of a task', () => {
     );
   });
 
-  test('R9 a restart displaces a head that is scheduled later', () => {
+  it('R9 a restart displaces a head that is scheduled later', () => {
     expectScenario(
       `
          0 | enqueue T               | 1@0              | T 1@0
@@ -88,7 +88,7 @@ describe('the end of a task', () => {
     );
   });
 
-  test('R6 a dead task is forwarded without its thread, once', () => {
+  it('R6 a dead task is forwarded without its thread, once', () => {
     const sink = { name: 'sink', maxAttempts: 1 };
     expectScenario(
       `
@@ -104,7 +104,7 @@ describe('the end of a task', () => {
     );
   });
 
-  test('R6 a discarded task is not found', () => {
+  it('R6 a discarded task is not found', () => {
     expectScenario(
       `
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
@@ -116,7 +116,7 @@ describe('the end of a task', () => {
     );
   });
 
-  test('R8 after a batch of deletions, promoted names the head after the whole batch', () => {
+  it('R8 after a batch of deletions, promoted names the head after the whole batch', () => {
     expectScenario(`
          0 | enqueue T,T,T           | 1@0, 2@0, 3@0    | T 1@0 2@0 3@0
          1 | delete 1 2              | 1 > 3, 2 > 3     | T 3@0
@@ -125,7 +125,7 @@ describe('the end of a task', () => {
     `);
   });
 
-  test('a task in progress is not rescheduled', () => {
+  it('a task in progress is not rescheduled', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -136,7 +136,7 @@ describe('the end of a task', () => {
 });
 
 describe('leases', () => {
-  test('R7 a lease works until its lapse is applied', () => {
+  it('R7 a lease works until its lapse is applied', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -146,7 +146,7 @@ describe('leases', () => {
     `);
   });
 
-  test('a lease is not extended past maxRunMs', () => {
+  it('a lease is not extended past maxRunMs', () => {
     expectScenario(
       `
          0 | enqueue T               | 1@0              | T 1@0
@@ -158,7 +158,7 @@ describe('leases', () => {
     );
   });
 
-  test('R11 a released task keeps its time or gets a delay, and its attempt is not counted', () => {
+  it('R11 a released task keeps its time or gets a delay, and its attempt is not counted', () => {
     expectScenario(`
          0 | enqueue T,T attempts 1  | 1@0, 2@0         | T 1@0 2@0
          5 | dequeue                 | 1#1              | T [1] 2@0
@@ -174,7 +174,7 @@ describe('leases', () => {
 });
 
 describe('queues', () => {
-  test('R14 no task of a paused queue is claimed, and its members block a thread that spans queues', () => {
+  it('R14 no task of a paused queue is claimed, and its members block a thread that spans queues', () => {
     expectScenario(
       `
          0 | enqueue T               | 1@0              | T 1@0
@@ -193,7 +193,7 @@ describe('queues', () => {
     );
   });
 
-  test('equal thread ids are two threads if a queue has its own scope', () => {
+  it('equal thread ids are two threads if a queue has its own scope', () => {
     expectScenario(
       `
          0 | enqueue T               | 1@0              | T 1@0
@@ -205,7 +205,7 @@ describe('queues', () => {
     );
   });
 
-  test('a dequeue claims the earliest ready task of a queue', () => {
+  it('a dequeue claims the earliest ready task of a queue', () => {
     expectScenario(`
          5 | enqueue -               | 1@5              | - 1@5
          5 | enqueue T at 2          | 2@2              | T 2@2; - 1@5
@@ -214,7 +214,7 @@ describe('queues', () => {
     `);
   });
 
-  test('a dequeue by type takes the earliest ready tasks of its types and passes the others', () => {
+  it('a dequeue by type takes the earliest ready tasks of its types and passes the others', () => {
     expectScenario(`
          5 | enqueue - type fax          | 1@5        | - 1@5
          5 | enqueue - type mail         | 2@5        | - 1@5 2@5
@@ -227,7 +227,7 @@ describe('queues', () => {
     `);
   });
 
-  test('a head of a type that no dequeue asks for holds up its thread', () => {
+  it('a head of a type that no dequeue asks for holds up its thread', () => {
     expectScenario(`
          0 | enqueue T type fax      | 1@0              | T 1@0
          0 | enqueue T type mail     | 2@0              | T 1@0 2@0
@@ -238,7 +238,7 @@ describe('queues', () => {
     `);
   });
 
-  test('in a fair queue a time in the past or a release does not move a task ahead', () => {
+  it('in a fair queue a time in the past or a release does not move a task ahead', () => {
     expectScenario(
       `
          5 | enqueue T               | 1@5              | T 1@5
@@ -251,7 +251,7 @@ describe('queues', () => {
     );
   });
 
-  test('in a fair queue a promoted head goes to the end', () => {
+  it('in a fair queue a promoted head goes to the end', () => {
     expectScenario(
       `
          0 | enqueue T,T,T           | 1@0, 2@0, 3@0    | T 1@0 2@0 3@0
@@ -267,7 +267,7 @@ describe('queues', () => {
 });
 
 describe('scenarios of failures in other queues', () => {
-  test('T1 of a retried task and a newer member only the head is claimed, beside other heads and free tasks', () => {
+  it('T1 of a retried task and a newer member only the head is claimed, beside other heads and free tasks', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -280,7 +280,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T3 no command makes a second member eligible while the first is in progress', () => {
+  it('T3 no command makes a second member eligible while the first is in progress', () => {
     expectScenario(`
          0 | enqueue T attempts 1    | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -301,7 +301,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T4 after a long backoff the siblings run first', () => {
+  it('T4 after a long backoff the siblings run first', () => {
     expectScenario(`
          0 | enqueue T,T,T           | 1@0, 2@0, 3@0        | T 1@0 2@0 3@0
          0 | dequeue                 | 1#1                  | T [1] 2@0 3@0
@@ -315,7 +315,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T4 with no backoff an earlier sibling still goes first', () => {
+  it('T4 with no backoff an earlier sibling still goes first', () => {
     expectScenario(`
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
          5 | dequeue                 | 1#1              | T [1] 2@0
@@ -324,7 +324,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T4 a retry goes before a sibling that is later', () => {
+  it('T4 a retry goes before a sibling that is later', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | enqueue T at 10000      | 2@10000          | T 1@0 2@10000
@@ -334,7 +334,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T5 after a lapse members with one time run in the order of their ids', () => {
+  it('T5 after a lapse members with one time run in the order of their ids', () => {
     expectScenario(`
          0 | enqueue T,T,T at 0      | 1@0, 2@0, 3@0    | T 1@0 2@0 3@0
          0 | dequeue                 | 1#1              | T [1] 2@0 3@0
@@ -348,7 +348,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T7 the token of a lapsed lease is refused during and after the next lease', () => {
+  it('T7 the token of a lapsed lease is refused during and after the next lease', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -363,7 +363,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('a worker that repeats a fail gets its outcome', () => {
+  it('a worker that repeats a fail gets its outcome', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -372,7 +372,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T13 an undone dequeue leaves no lease and no attempt', () => {
+  it('T13 an undone dequeue leaves no lease and no attempt', () => {
     expectScenario(`
          0 | enqueue T,T attempts 1  | 1@0, 2@0         | T 1@0 2@0
          5 | dequeue                 | 1#1              | T [1] 2@0
@@ -382,7 +382,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T14 the death of a head promotes the next; the death of the last ends the thread', () => {
+  it('T14 the death of a head promotes the next; the death of the last ends the thread', () => {
     expectScenario(
       `
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
@@ -397,7 +397,7 @@ describe('scenarios of failures in other queues', () => {
     );
   });
 
-  test('T15 an unknown id does not affect the other items, and a repetition changes nothing', () => {
+  it('T15 an unknown id does not affect the other items, and a repetition changes nothing', () => {
     expectScenario(
       `
          0 | enqueue T,U             | 1@0, 2@0         | T 1@0; U 2@0
@@ -409,7 +409,7 @@ describe('scenarios of failures in other queues', () => {
     );
   });
 
-  test('T21 deleting a running task promotes at once, and its worker is refused', () => {
+  it('T21 deleting a running task promotes at once, and its worker is refused', () => {
     expectScenario(`
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
          0 | dequeue                 | 1#1              | T [1] 2@0
@@ -422,7 +422,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T22 a deleted task is not retried, not dead and not leased', () => {
+  it('T22 a deleted task is not retried, not dead and not leased', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -432,7 +432,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  test('T34 each item of a batch gets its own result', () => {
+  it('T34 each item of a batch gets its own result', () => {
     expectScenario(`
          0 | enqueue T,T,U,V attempts 1 | 1@0, 2@0, 3@0, 4@0 | T 1@0 2@0; U 3@0; V 4@0
          0 | dequeue 9               | 1#1, 3#2, 4#3    | T [1] 2@0; U [3]; V [4]
@@ -444,7 +444,7 @@ describe('scenarios of failures in other queues', () => {
 });
 
 describe('dedup keys', () => {
-  test('name the first task until the window ends, from the first enqueue on', () => {
+  it('name the first task until the window ends, from the first enqueue on', () => {
     expectScenario(
       `
          0 | enqueue T key k         | 1@0              | T 1@0
@@ -459,7 +459,7 @@ describe('dedup keys', () => {
     );
   });
 
-  test('mean nothing without a window', () => {
+  it('mean nothing without a window', () => {
     expectScenario(
       `
          0 | enqueue T,T key k       | 1@0, 2@0         | T 1@0 2@0
@@ -470,7 +470,7 @@ describe('dedup keys', () => {
 });
 
 describe('retention', () => {
-  test('ends after the end of a task, its restart or its forwarding', () => {
+  it('ends after the end of a task, its restart or its forwarding', () => {
     expectScenario(
       `
          0 | enqueue -,-,- attempts 1 | 1@0, 2@0, 3@0   | - 1@0 2@0 3@0
@@ -490,7 +490,7 @@ describe('retention', () => {
     );
   });
 
-  test('of 0 keeps nothing', () => {
+  it('of 0 keeps nothing', () => {
     expectScenario(
       `
          0 | enqueue -,- attempts 1  | 1@0, 2@0         | - 1@0 2@0
@@ -506,7 +506,7 @@ describe('retention', () => {
 });
 
 describe('operations', () => {
-  test('R9 an undo reverts the restarts that have not started', () => {
+  it('R9 an undo reverts the restarts that have not started', () => {
     expectScenario(`
          0 | enqueue T,T,- attempts 2 | 1@0, 2@0, 3@0   | T 1@0 2@0; - 3@0
          0 | dequeue 9               | 1#1, 3#2         | T [1] 2@0; - [3]
@@ -522,7 +522,7 @@ describe('operations', () => {
     `);
   });
 
-  test('delete tasks of the DLQ and no others', () => {
+  it('delete tasks of the DLQ and no others', () => {
     expectScenario(
       `
          0 | enqueue -,-             | 1@0, 2@0         | - 1@0 2@0
@@ -536,7 +536,7 @@ describe('operations', () => {
 });
 
 describe('T12 a worker that crashes on each attempt', () => {
-  test('uses up three attempts, each recorded as lapsed, and the thread advances', () => {
+  it('uses up three attempts, each recorded as lapsed, and the thread advances', () => {
     const model = modelWith();
     const table = `
          0 | enqueue T               | 1@0              | T 1@0
@@ -560,7 +560,7 @@ describe('T12 a worker that crashes on each attempt', () => {
 });
 
 describe('phases', () => {
-  test('are the first that holds of paused, waiting, backoff, scheduled and ready', () => {
+  it('are the first that holds of paused, waiting, backoff, scheduled and ready', () => {
     const model = modelWith();
     play(
       model,
@@ -590,7 +590,7 @@ describe('phases', () => {
 });
 
 describe('backoff', () => {
-  test("is the task's own, else that of its queue at the time of the failure", () => {
+  it("is the task's own, else that of its queue at the time of the failure", () => {
     const model = modelWith();
     const own = { type: 'fixed', initialMs: 7, factor: 1, maxMs: 7 } as const;
     const tasks = [
@@ -608,7 +608,7 @@ describe('backoff', () => {
     ]);
   });
 
-  test.each([
+  it.each([
     [1, 100],
     [2, 300],
     [3, 900],
@@ -619,7 +619,7 @@ describe('backoff', () => {
     expect(backoffMs({ type: 'exponential', initialMs: 100, factor: 3, maxMs: 1_000 }, attempt)).toBe(waitMs);
   });
 
-  test('stays fixed', () => {
+  it('stays fixed', () => {
     expect(backoffMs({ type: 'fixed', initialMs: 100, factor: 3, maxMs: 1_000 }, 5)).toBe(100);
   });
 });

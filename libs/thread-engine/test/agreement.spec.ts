@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import type { Command } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
 import { findDisagreement, history } from './random-histories.js';
@@ -45,19 +45,19 @@ function fullWorld(): World {
 }
 
 describe('engine and model agree on results and states, and every rule holds,', () => {
-  test(
+  it(
     'from an empty installation, in every interleaving of 2 threads, 3 tasks each and 2 workers',
     () => expectAgreement('2 × 3 × 2', search(emptyWorld([searchedQueue], startMs), twoThreads, 5)),
     testTimeoutMs,
   );
 
-  test(
+  it(
     'from 2 full threads with both workers busy',
     () => expectAgreement('2 × 3 × 2, full', search(fullWorld(), twoThreads, 3)),
     testTimeoutMs,
   );
 
-  test(
+  it(
     'deeper in a single thread of 3 tasks',
     () => {
       const space = { threadIds: ['A'], tasksPerThread: 3, workers: 2 };
@@ -66,7 +66,7 @@ describe('engine and model agree on results and states, and every rule holds,', 
     testTimeoutMs,
   );
 
-  test(
+  it(
     'in every state that a thread of 2 tasks can reach',
     () => {
       const space = { threadIds: ['A'], tasksPerThread: 2, workers: 2 };
@@ -81,7 +81,7 @@ const historiesTimeoutMs = 300_000;
 const histories = 1_500;
 
 describe('random histories of many threads, free tasks and three kinds of queues', () => {
-  test(
+  it(
     'engine and model agree after every command',
     () => {
       // A failure prints its seed and its path: give both to `fc.assert` to see the same history again.

@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import { findDisagreement, history } from './random-histories.js';
 import { emptyWorld, search, searchedQueue, showCounterexample, startMs } from './search.js';
@@ -8,7 +8,7 @@ const fixedSeed = { seed: 1, numRuns: 200, endOnFailure: true };
 const testTimeoutMs = 120_000;
 
 describe('engine and model', () => {
-  test(
+  it(
     'agree in every state that a thread of 2 tasks can reach',
     () => {
       const space = { threadIds: ['A'], tasksPerThread: 2, workers: 2 };
@@ -22,7 +22,7 @@ describe('engine and model', () => {
     testTimeoutMs,
   );
 
-  test(
+  it(
     'agree after every command of random histories',
     () => {
       const isCorrect = fc.property(history, (events) => findDisagreement(events) === null);

@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Member, MemberReference, ThreadChange, ThreadSnapshot } from '../src/index.js';
 import { realEngine as engine, type Engine } from './memory-store.js';
@@ -177,7 +177,7 @@ const searched = { ...wrongThreadDecisions, ...wrongLeaseDecisions };
 const everyWrongEngine = { ...searched, ...wrongQueueDecisions };
 
 describe('the search fails when', () => {
-  test.each(Object.entries(searched))(
+  it.each(Object.entries(searched))(
     '%s',
     (_title, wrongEngine) => {
       const { counterexample } = search(emptyWorld([searchedQueue], startMs, wrongEngine), space, 6);
@@ -188,7 +188,7 @@ describe('the search fails when', () => {
 });
 
 describe('the random histories fail when', () => {
-  test.each(Object.entries(everyWrongEngine))(
+  it.each(Object.entries(everyWrongEngine))(
     '%s',
     (_title, wrongEngine) => {
       const isCorrect = fc.property(history, (events) => findDisagreement(events, wrongEngine) === null);

@@ -30,6 +30,8 @@ export const forAllTests = <Thing>(
   });
   afterAll(async () => {
     if (started !== undefined) await end(started.thing);
+    // A worker keeps the modules of all its files.
+    started = undefined;
   });
   return () => {
     if (started === undefined) throw new Error('It exists only while the tests run.');
