@@ -168,7 +168,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: spool, instance: b }
             exp_annotations:
-              summary: The replica b does not answer
+              summary: The replica b does not respond
               description: Prometheus has not reached it for a minute. Look whether its process runs, and at the end of its log.
               runbook: docs/runbooks.md#a-replica-will-not-start
       - alertname: SpoolDatabaseGone
@@ -177,7 +177,7 @@ tests:
           - exp_labels: { severity: critical, instance: a }
             exp_annotations:
               summary: The replica a cannot use its database
-              description: It answers every call 503. Look at the database server, its disk, and the network between them.
+              description: It returns 503 for every call. Look at the database server, its disk, and the network between them.
               runbook: docs/runbooks.md#the-database-is-down-or-full
       - alertname: SpoolConnectionsExhausted
         eval_time: 7m

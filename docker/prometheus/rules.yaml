@@ -108,7 +108,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: 'The replica {{ $labels.instance }} does not answer'
+          summary: 'The replica {{ $labels.instance }} does not respond'
           description: 'Prometheus has not reached it for a minute. Look whether its process runs, and at the end of its log.'
           runbook: docs/runbooks.md#a-replica-will-not-start
 
@@ -118,7 +118,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'The replica {{ $labels.instance }} cannot use its database'
-          description: 'It answers every call 503. Look at the database server, its disk, and the network between them.'
+          description: 'It returns 503 for every call. Look at the database server, its disk, and the network between them.'
           runbook: docs/runbooks.md#the-database-is-down-or-full
 
       - alert: SpoolDatabaseSlow

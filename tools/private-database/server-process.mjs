@@ -260,7 +260,7 @@ async function launchAndWait(server, files, address, { onLaunch, options }) {
 const greetingBytes = [10, 255];
 
 /**
- * Whether a MySQL or MariaDB server answers on the loopback port. A server greets every client, so no account is
+ * Whether a MySQL or MariaDB server responds on the loopback port. A server greets every client, so no account is
  * needed.
  *
  * @param {number} port

@@ -82,11 +82,16 @@ export const claimTasks = async (
   const seen = await seeQueue(transaction, queueName);
   if (seen === null || seen.isPaused || requests.length === 0) return noTasks(seen, requests);
   const lock = seen.hasHadLimits ? lockWithinLimits : lockInMainLane;
-  return await claimLocked(transaction, seen, await lock(transaction, selectionOf(seen, requests)), requests);
+  return await claimLocked(
+    transaction,
+    seen,
+    await lock(transaction, readySelectionOf(seen, requests)),
+    requests,
+  );
 };
 
 /** The combined selection of several requests on a queue. */
-export const selectionOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): ReadySelection => ({
+export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): ReadySelection => ({
   queue,
   wanted: requests.reduce((sum, { max }) => sum + max, 0),
   types: requests[0]?.types,

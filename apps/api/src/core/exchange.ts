@@ -5,7 +5,7 @@ import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../st
 import { idsOf } from '../store/sql.js';
 import { lockSuccessors, type Successor } from '../store/threads.js';
 import type { Promotions } from './change-tasks.js';
-import { type Claim, claimLocked, type ClaimRequest, claimTasks, selectionOf } from './claim.js';
+import { type Claim, claimLocked, type ClaimRequest, claimTasks, readySelectionOf } from './claim.js';
 import { type LocatedTasks, locateLeased, type LockedTasks, lockLocated } from './locked-tasks.js';
 import { type ReadySelection, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
 import { settle, type SettleItem, settleLocked, type SettleResult } from './settle.js';
@@ -31,7 +31,7 @@ export const exchangeTasks = async (
   const complete = located.locations.some(({ threadKey }) => threadKey !== null)
     ? completeMembers
     : completeFree;
-  const { results, ready } = await complete(transaction, located, items, selectionOf(seen, requests));
+  const { results, ready } = await complete(transaction, located, items, readySelectionOf(seen, requests));
   return { results, claim: await claimLocked(transaction, seen, ready, requests) };
 };
 

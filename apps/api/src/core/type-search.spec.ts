@@ -124,14 +124,14 @@ interface Seen {
 }
 
 /** A search whose steps see these types in turn, each in 5 ms. */
-const setUp = (...answers: Seen[]) => {
+const setUp = (...responses: Seen[]) => {
   const clock = { nowMs: 0 };
   const after: ReadyPosition[] = [];
   const search = new TypeSearch();
   const read = (step: ReadyStep) => {
     after.push(step.after);
     clock.nowMs += stepMs;
-    const { types, end } = answers[after.length - 1] ?? { types: {}, end: null };
+    const { types, end } = responses[after.length - 1] ?? { types: {}, end: null };
     const seen = new Map(Object.entries(types));
     return Promise.resolve({ types: seen, end, lastRank: Math.max(0, ...seen.values()) });
   };

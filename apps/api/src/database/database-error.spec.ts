@@ -149,7 +149,7 @@ describe('isDatabaseDown', () => {
     expect(isDatabaseDown(unavailable('Try again.', aServerError(1114)))).toBe(true);
   });
 
-  it('is not so when the database answered', () => {
+  it('is not so when the database responded', () => {
     expect(isDatabaseDown(unavailable('Try again.', aServerError(1205)))).toBe(false);
     expect(isDatabaseDown(new SpoolError('conflict', 'No.'))).toBe(false);
     expect(isDatabaseDown('text')).toBe(false);

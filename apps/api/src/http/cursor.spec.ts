@@ -69,7 +69,7 @@ describe('A cursor', () => {
     },
   );
 
-  it('tells neither its position nor its length, and the same position has the same one', () => {
+  it('reveals neither its position nor its length, and the same position has the same one', () => {
     const short = pageOf(query).cursorAt([1, '1']);
     expect(short).toBe(pageOf(query).cursorAt([1, '1']));
     expect(short).toHaveLength(pageOf(query).cursorAt([253_402_300_799_999, '9223372036854775807']).length);

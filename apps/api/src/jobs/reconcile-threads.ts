@@ -65,12 +65,12 @@ export class ReconcileThreads implements Job {
       );
       for (const kind of kinds) {
         this.repairs.inc({ kind });
-        this.logger.warn({ kind, suspect: inconsistency }, 'rows contradicted each other and were repaired');
+        this.logger.warn({ kind, inconsistency }, 'rows contradicted each other and were repaired');
       }
       return kinds.length;
     } catch (error) {
       this.logger.error(
-        { err: error, suspect: inconsistency },
+        { err: error, inconsistency },
         'rows contradict each other and could not be repaired',
       );
       return 0;

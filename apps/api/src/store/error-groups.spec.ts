@@ -64,7 +64,7 @@ describe('A normalised message', () => {
     ['lodash@4.17.21 is gone', 'express@4.17.21 is gone'],
     ['may not read', 'may not write'],
     ['12 items', '12 rows'],
-  ])('tells %j from %j', (left, right) => {
+  ])('distinguishes %j from %j', (left, right) => {
     expect(normalisedMessage(left)).not.toBe(normalisedMessage(right));
   });
 
