@@ -10,7 +10,7 @@ import { hourMs, idsOf, parseResponse, setUpReplicas, TaskCalls } from '../suppo
 
 const { spool, here, elsewhere } = setUpReplicas();
 
-/** Enqueues a task that may be a repetition; the status and the response. */
+/** Enqueues a task that may be a repetition; returns the status and the task. */
 const send = async (calls: TaskCalls, queue: string, given: Partial<NewTaskInput>) => {
   const response = await calls.call('POST', `/v1/queues/${queue}/tasks`, { payload: null, ...given });
   return { status: response.status, task: parseResponse(enqueuedTask, response.status, response) };

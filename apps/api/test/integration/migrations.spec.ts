@@ -76,9 +76,8 @@ const nextIds = async (): Promise<bigint[]> => {
   return [BigInt(row?.id ?? 0), BigInt(row?.token ?? 0)];
 };
 
-/** The lease in these rows. */
+/** The lease and the dead task among the rows of the first schema. */
 const heldLease = { id: '2', leaseToken: '41', threadId: 'blocked' };
-/** The dead task in these rows. */
 const deadId = '5';
 
 const heldKey = threadKeyOf(0, heldLease.threadId);
