@@ -23,7 +23,6 @@ import {
   shortLivedNodeOptions,
   startReplica,
 } from '@spool/test-bed/replica.js';
-import type { DataSource } from 'typeorm';
 import { StoredApiKeys } from '../../src/auth/access-control.js';
 import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
@@ -41,7 +40,7 @@ export class ReplicaGroup {
   /** A key with every scope on every queue. */
   readonly apiKey = writeApiKey(generateApiKey());
   private readonly running: Replica[] = [];
-  private dataSource: DataSource | null = null;
+  private database: Database | null = null;
 
   private constructor(
     private readonly options: ReplicaGroupOptions,
@@ -98,8 +97,8 @@ export class ReplicaGroup {
 
   /** Connects the test to the database. */
   async connect(): Promise<Database> {
-    this.dataSource ??= await connectDataSource({ url: this.options.databaseUrl, poolSize: 3 });
-    return new Database(this.dataSource);
+    this.database ??= new Database(await connectDataSource({ url: this.options.databaseUrl, poolSize: 3 }));
+    return this.database;
   }
 
   /** Ends every replica with SIGKILL. */
@@ -110,7 +109,7 @@ export class ReplicaGroup {
   /** Ends every replica and disconnects. */
   async close(): Promise<void> {
     await this.kill();
-    await this.dataSource?.destroy();
+    await this.database?.dataSource.destroy();
     await rm(this.dataDirectory, { recursive: true, force: true });
   }
 }
