@@ -1,11 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import type { NewTaskInput, Problem } from '@spool/contracts';
-import { VerifyOperations } from '../../src/jobs/step-operations.js';
 import { threadKeyOf } from '../../src/store/threads.js';
 import { callerForQueues } from '../support/callers.js';
 import { byHand, countRows } from '../support/database-faults.js';
 import { EventListener } from '../support/event-stream.js';
-import { eventually, sweepOnce, until } from '../support/eventually.js';
+import { sweepOnce, until } from '../support/eventually.js';
 import {
   makeDead,
   OperationCalls,
@@ -25,11 +24,7 @@ const makeDlq = async (given: readonly Partial<NewTaskInput>[], failure?: Failur
 };
 
 const untilVerified = (id: string) =>
-  eventually(`the verification of operation ${id}`, async () => {
-    await spool.application.app.get(VerifyOperations).run();
-    const now = await operations.get(id);
-    return now.verifiedAt === null ? null : now;
-  });
+  operations.until(id, 'verified', ({ verifiedAt }) => verifiedAt !== null);
 
 describe('A bulk restart', () => {
   it('restarts only the chosen tasks that are dead', async () => {
