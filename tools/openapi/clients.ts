@@ -1,6 +1,6 @@
 /**
  * Takes one task through its life with three generated clients, and prints what they saw.
- * `apps/api/test/edge/generated-clients.spec.ts` generates them into `dist`, checks the types of this file and runs it.
+ * `apps/api/test/edge/openapi.spec.ts` generates them into `dist`, checks the types of this file and runs it.
  */
 import createClient from 'openapi-fetch';
 import * as heyApi from './dist/hey-api';

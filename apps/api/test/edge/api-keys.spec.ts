@@ -2,9 +2,10 @@ import { describe, expect, it } from '@jest/globals';
 import type { ApiKey, CreatedApiKey, newApiKey, NewTaskInput, Problem, Task } from '@spool/contracts';
 import type { z } from 'zod';
 import { eventually, until } from '../support/eventually.js';
-import { setUpSpool, type TestSpool } from '../support/spool.js';
+import { setUpSibling, setUpSpool, type TestSpool } from '../support/spool.js';
 
 const spool = setUpSpool();
+const sibling = setUpSibling(spool);
 
 const createKey = async (given: Partial<z.input<typeof newApiKey>>): Promise<CreatedApiKey> => {
   const { status, body } = await spool.call<CreatedApiKey>('POST', '/v1/api-keys', {
@@ -69,7 +70,6 @@ describe('An API key', () => {
   });
 
   it('is revoked on every replica within a second', async () => {
-    const sibling = await spool.startSibling();
     const { key, id } = await createKey({});
     const callSibling = sibling.callWith(key);
     expect((await callSibling('GET', '/metrics')).status).toBe(200);
@@ -81,7 +81,6 @@ describe('An API key', () => {
       ({ status } = await callSibling('GET', '/metrics'));
     } while (status === 200 && performance.now() - revokedAtMs < 1_000);
     expect(status).toBe(401);
-    await sibling.close();
   });
 
   it('cannot revoke itself, and an unknown one is not found', async () => {
@@ -136,7 +135,6 @@ describe('Another secret of an API key', () => {
   });
 
   it('ends the old one on every replica within a second', async () => {
-    const sibling = await spool.startSibling();
     const { key, id } = await createKey({});
     expect(await works(sibling, key)).toBe(true);
     await rotate(id, { overlapMs: 0 });
@@ -144,7 +142,6 @@ describe('Another secret of an API key', () => {
     let isOpen = true;
     while (isOpen && performance.now() - rotatedAtMs < 1_000) isOpen = await works(sibling, key);
     expect(isOpen).toBe(false);
-    await sibling.close();
   });
 
   it.each([{ overlapMs: -1 }, { overlapMs: 30 * 86_400_000 + 1 }, { overlapMs: '1' }, { other: 1 }])(

@@ -9,11 +9,11 @@ import {
 } from '@spool/contracts';
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { operatorPassword, signInAdmin, signInNew } from '../support/callers.js';
-import { until } from '../support/eventually.js';
+import { sweepOnce } from '../support/eventually.js';
 import { makeDead } from '../support/operation-calls.js';
 import { addressOf, prepareChangingCalls, type PreparedCall } from '../support/route-calls.js';
 import { adminPassword, freshName, setUpSpool } from '../support/spool.js';
-import { repeat, TaskCalls } from '../support/task-calls.js';
+import { idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 // Without log lines of the statements that the test makes fail.
 const spool = setUpSpool({ environment: { SPOOL_LOG_LEVEL: 'silent' } });
@@ -53,7 +53,7 @@ const isAdministrative = (name: string): boolean => {
 };
 
 const entriesOf = async ({ headers }: ApiResponse<unknown>): Promise<AuditEntry[]> =>
-  (await log()).items.filter(({ requestId }) => requestId === headers.get('x-request-id'));
+  (await read('?limit=20')).items.filter(({ requestId }) => requestId === headers.get('x-request-id'));
 
 /** Runs work while the audit log cannot be written. */
 const withoutLog = async (work: () => Promise<void>): Promise<void> => {
@@ -88,7 +88,8 @@ describe('Every call that changes something', () => {
   });
 
   it('is audited for a key where it needs "operate" or "admin", and costs no statement elsewhere', async () => {
-    const calls = (await prepareChangingCalls(spool)).filter(([, { as }]) => as === undefined);
+    const takesKeys = (name: string) => typeof routeNamed(name).permission !== 'string';
+    const calls = (await prepareChangingCalls(spool, takesKeys)).filter(([, { as }]) => as === undefined);
     await withoutLog(async () => {
       for (const [name, call] of calls.filter(([one]) => isAdministrative(one))) {
         expect([name, (await make(spool.call, name, call)).status]).toEqual([name, 500]);
@@ -257,10 +258,8 @@ describe('The audit log', () => {
       await age(399, kept?.id);
       await age(401, old?.id);
     });
-    await until(
-      'the removal of the old entry',
-      async () => !(await log('&action=queue.delete')).items.some(({ id }) => id === old?.id),
-    );
-    expect((await log('&action=queue.delete')).items.map(({ id }) => id)).toContain(kept?.id);
+    await sweepOnce(spool);
+    const left = idsOf((await log('&action=queue.delete')).items);
+    expect([kept, old].map((entry) => left.includes(entry?.id ?? ''))).toEqual([true, false]);
   });
 });

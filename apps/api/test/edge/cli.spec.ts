@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import type { ApiKey, CreatedApiKey, Page, Schedule, ScheduleRun, TaskSummary } from '@spool/contracts';
-import { findFreePort } from '@spool/test-bed/replica.js';
+import { findFreePort, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { commandLine, commandLineOf } from '../support/command-line.js';
 import { setUpFolder } from '../support/eventually.js';
 import { setUpSpool } from '../support/spool.js';
@@ -176,13 +176,17 @@ const workUntil = async (running: Promise<unknown>): Promise<void> => {
   await end;
 };
 
+/** Runs an example with a program that starts faster. */
+const runExample = (script: string): Promise<string> =>
+  runShell(`spool() { node ${shortLivedNodeOptions.join(' ')} '${programs}/spool' "$@"; }\n${script}`);
+
 describe('docs/cli.md', () => {
   it('has examples that work in their order', async () => {
     const examples = await readExamples();
     expect(examples).toHaveLength(6);
     const [queues = '', many = '', dead = '', , , administration = ''] = examples;
-    expect(await runShell(queues)).toContain('customer-42');
-    const enqueued = await runShell(many);
+    expect(await runExample(queues)).toContain('customer-42');
+    const enqueued = await runExample(many);
     expect(enqueued).toMatch(
       /^Enqueued 2 tasks in orders: \d+, \d+\.\n\{"first":1,.*\}\nGood: 2 tasks; nothing/,
     );
@@ -190,11 +194,11 @@ describe('docs/cli.md', () => {
     const died = { error: { type: 'HTTP_503', message: 'The bank answered 503' }, retryable: false };
     await tasks.fail(await tasks.dequeue('orders', { max: 10 }), died);
     // The canary is larger than the four tasks: it ends when all have passed.
-    const restarting = runShell(dead);
+    const restarting = runExample(dead);
     await workUntil(restarting);
     expect(await restarting).toMatch(/This would restart 4 dead tasks/);
     expect(await restarting).toMatch(/Operation \d+: 4 tasks restarted/);
-    expect(await runShell(administration)).toMatch(/spool_[0-9a-f]+_/);
+    expect(await runExample(administration)).toMatch(/spool_[0-9a-f]+_/);
   });
 
   it('has examples of holds and bulk actions that work', async () => {
@@ -203,8 +207,8 @@ describe('docs/cli.md', () => {
     await tasks.putQueue('ledger', { onDeath: 'hold' });
     await tasks.enqueue('ledger', { threadId: 'ledger-7' });
     await tasks.fail(await tasks.dequeue('ledger'), { retryable: false });
-    expect(await runShell(holds)).toContain('ledger-7 goes on with task');
-    expect(await runShell(bulk)).toMatch(/1 thread held[^]*1 thread released[^]*1 task deleted/);
+    expect(await runExample(holds)).toContain('ledger-7 goes on with task');
+    expect(await runExample(bulk)).toMatch(/1 thread held[^]*1 thread released[^]*1 task deleted/);
   });
 
   it('has completions for bash', async () => {

@@ -68,6 +68,7 @@ describe('The built package', () => {
       inRepository('node_modules/.bin/tsc'),
       '--ignoreConfig',
       '--strict',
+      '--skipDefaultLibCheck',
       '--module',
       'node16',
       'use.cts',

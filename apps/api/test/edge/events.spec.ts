@@ -1,26 +1,18 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it } from '@jest/globals';
 import { createdApiKey, limits, type Problem } from '@spool/contracts';
 import { signInAdmin, signInNew } from '../support/callers.js';
 import { EventListener } from '../support/event-stream.js';
-import { freshName, startSpool, type TestSibling, type TestSpool } from '../support/spool.js';
+import { freshName, setUpSibling, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
-let spool: TestSpool;
-let sibling: TestSibling;
-let here: TaskCalls;
+const spool = setUpSpool();
+const sibling = setUpSibling(spool);
+const here = new TaskCalls(spool.call);
 const listeners: EventListener[] = [];
-
-beforeAll(async () => {
-  spool = await startSpool();
-  here = new TaskCalls(spool.call);
-  sibling = await spool.startSibling();
-});
 
 afterEach(async () => {
   await Promise.all(listeners.splice(0).map((listener) => listener.close()));
 });
-
-afterAll(() => spool.close());
 
 const bearer = (apiKey: string) => ({ authorization: `Bearer ${apiKey}` });
 
@@ -32,36 +24,16 @@ const listen = async (url: string, headers: Readonly<Record<string, string>>): P
 
 const listenThere = (headers = {}) => listen(sibling.url, { ...bearer(spool.apiKey), ...headers });
 
-const makeQueue = async (prefix = 'queue'): Promise<string> => {
-  const queue = freshName(prefix);
-  await here.putQueue(queue, { maxAttempts: 1 });
-  return queue;
-};
+const makeQueue = (prefix?: string): Promise<string> => here.makeQueue({ maxAttempts: 1 }, prefix);
 
 const makeKey = async (queues: readonly string[]): Promise<{ id: string; key: string }> => {
   const { body } = await spool.call('POST', '/v1/api-keys', { name: 'listener', scopes: ['read'], queues });
   return createdApiKey.parse(body);
 };
 
-/** Expects that an act on one replica ends the stream of a listener on the other, which receives no later change. */
-const expectEndAfter = async (
-  headers: Readonly<Record<string, string>>,
-  act: () => Promise<void>,
-): Promise<void> => {
-  const shutOut = await listen(sibling.url, headers);
-  const everyone = await listenThere();
-  const before = await makeQueue();
-  await Promise.all([shutOut, everyone].map((listener) => listener.untilChanged('queues', before)));
-  await act();
-  const after = await makeQueue();
-  await everyone.untilChanged('queues', after);
-  expect((await shutOut.next('end')).data).toEqual({ reason: 'unauthenticated' });
-  await shutOut.ended;
-  expect(JSON.stringify(shutOut.rest)).not.toContain(after);
-};
-
 describe('A listener', () => {
-  it('receives changes of another replica: queues, tasks, dead tasks', async () => {
+  it('receives changes of another replica: queues, tasks, dead tasks, in at most one event a second', async () => {
+    const startedAt = performance.now();
     const listener = await listenThere();
     const queue = await makeQueue();
     await listener.untilChanged('queues', queue);
@@ -81,21 +53,8 @@ describe('A listener', () => {
     await listener.untilChanged('dead-tasks', queue);
     await here.call('POST', `/v1/queues/${queue}/pause`, {});
     await listener.untilChanged('queues', queue);
-  });
-
-  it('receives at most one event a second', async () => {
-    const listener = await listenThere();
-    const queue = await makeQueue();
-    await listener.untilChanged('queues', queue);
-    const startedAt = performance.now();
-    let events = 0;
-    while (events < 3) {
-      await here.enqueueBatch(queue, [{}, {}]);
-      await here.complete(await here.dequeue(queue, { max: 2 }));
-      await listener.untilChanged('tasks', queue);
-      events += 1;
-    }
-    expect(performance.now() - startedAt).toBeGreaterThan(1_900);
+    // Eight events have seven intervals.
+    expect(performance.now() - startedAt).toBeGreaterThan(6_900);
   });
 
   it('receives no change of a queue that it does not cover', async () => {
@@ -145,34 +104,36 @@ describe('A listener', () => {
 });
 
 describe('A stream of events', () => {
-  it('ends when its key is revoked', async () => {
-    const { id, key } = await makeKey(['*']);
-    await expectEndAfter(bearer(key), async () => {
-      await spool.call('DELETE', `/v1/api-keys/${id}`);
-    });
-  });
+  it('ends before any later change when its key is revoked or expires, its session ends, or its operator loses queues', async () => {
+    const [revoked, expiring] = [await makeKey(['*']), await makeKey(['*'])];
+    const [leaving, restricted] = [await signInAdmin(spool), await signInNew(spool)];
+    const credentials = [
+      bearer(revoked.key),
+      bearer(expiring.key),
+      { cookie: leaving.cookie },
+      { cookie: restricted.cookie },
+    ];
+    const shutOut = await Promise.all(credentials.map((headers) => listen(sibling.url, headers)));
+    const everyone = await listenThere();
+    const before = await makeQueue();
+    await Promise.all([...shutOut, everyone].map((listener) => listener.untilChanged('queues', before)));
 
-  it('ends when its key expires', async () => {
-    const { id, key } = await makeKey(['*']);
-    await expectEndAfter(bearer(key), async () => {
-      await spool.database.write((sql) =>
-        sql.change('UPDATE api_keys SET expires_at = NOW(3) WHERE id = ?', [id]),
-      );
-    });
-  });
+    await Promise.all([
+      spool.call('DELETE', `/v1/api-keys/${revoked.id}`),
+      spool.database.write((sql) =>
+        sql.change('UPDATE api_keys SET expires_at = NOW(3) WHERE id = ?', [expiring.id]),
+      ),
+      leaving.call('DELETE', '/v1/session'),
+      spool.call('PATCH', `/v1/operators/${restricted.operator.id}`, { queues: ['shop-*'] }),
+    ]);
 
-  it('ends when its session ends', async () => {
-    const { cookie, call } = await signInAdmin(spool);
-    await expectEndAfter({ cookie }, async () => {
-      await call('DELETE', '/v1/session');
-    });
-  });
-
-  it('ends when its operator covers fewer queues', async () => {
-    const { cookie, operator } = await signInNew(spool);
-    await expectEndAfter({ cookie }, async () => {
-      await spool.call('PATCH', `/v1/operators/${operator.id}`, { queues: ['shop-*'] });
-    });
+    const after = await makeQueue();
+    await everyone.untilChanged('queues', after);
+    for (const listener of shutOut) {
+      expect((await listener.next('end')).data).toEqual({ reason: 'unauthenticated' });
+      await listener.ended;
+      expect(JSON.stringify(listener.rest)).not.toContain(after);
+    }
   });
 
   it('is rejected with a cached key that another replica has revoked', async () => {

@@ -1,11 +1,13 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
-import { type Replica, startReplica } from '@spool/test-bed/replica.js';
+import { findFreePort, type Replica, startReplica } from '@spool/test-bed/replica.js';
 import { createConnection } from 'mysql2/promise';
-import { createTestDatabase, type TestDatabase } from '../support/spool.js';
+import { readConfig } from '../../src/config/config.js';
+import { createApplication } from '../../src/create-application.js';
+import { setUpFolder } from '../support/eventually.js';
+import { createTestDatabase, forAllTests } from '../support/spool.js';
 
 interface FirstCredentials {
   readonly url: string;
@@ -14,42 +16,49 @@ interface FirstCredentials {
   readonly apiKey: string;
 }
 
-let database: TestDatabase;
-let directory: string;
-let replicas: Replica[] = [];
+const folder = setUpFolder();
+const database = forAllTests(createTestDatabase, (created) => created.drop());
+const replicas: Replica[] = [];
 
-const start = (name: string, environment: Record<string, string> = {}): Promise<Replica> =>
-  startReplica({
-    databaseUrl: database.url,
-    dataDirectory: path.join(directory, name),
+/** Starts a replica as a process, with a data directory of this name. */
+const start = async (name: string, environment = {}, databaseUrl = database().url): Promise<Replica> => {
+  const replica = await startReplica({
+    databaseUrl,
+    dataDirectory: path.join(folder(), name),
     apiKey: '',
     environment,
   });
+  replicas.push(replica);
+  return replica;
+};
 
-const filesNamed = async (name: string): Promise<string[]> =>
-  (await readdir(directory, { recursive: true }))
-    .filter((file) => path.basename(file).startsWith(name))
-    .map((file) => path.join(directory, file));
+/** Starts and stops a replica in this process, where its output does not matter; returns its address. */
+const startAndStop = async (directory: string, databaseUrl = database().url): Promise<string> => {
+  const PORT = String(await findFreePort());
+  const settings = { DATABASE_URL: databaseUrl, SPOOL_DATA_DIR: directory, SPOOL_LOG_LEVEL: 'error', PORT };
+  const application = await createApplication(readConfig(settings));
+  return await application.listen().finally(() => application.close());
+};
 
-beforeAll(async () => {
-  database = await createTestDatabase();
-  directory = await mkdtemp(path.join(tmpdir(), 'spool-first-start-'));
-  replicas = await Promise.all([start('a'), start('b'), start('c')]);
-});
+const credentialFiles = async (): Promise<string[]> =>
+  (await readdir(folder(), { recursive: true }))
+    .filter((file) => path.basename(file).startsWith('first-credentials.json'))
+    .map((file) => path.join(folder(), file));
 
-afterAll(async () => {
-  await Promise.all(replicas.map((replica) => replica.kill()));
-  await database.drop();
-  await rm(directory, { recursive: true, force: true });
-});
+const readCredentials = async (file: string): Promise<FirstCredentials> =>
+  JSON.parse(await readFile(file, 'utf8'));
+
+beforeAll(() => Promise.all([start('a'), start('b'), start('c')]));
+
+afterAll(() => Promise.all(replicas.map((replica) => replica.kill())));
 
 describe('The first start of three replicas at once', () => {
   it('creates the first credentials once, prints them once, and stores them readable by their owner only', async () => {
-    const files = await filesNamed('first-credentials.json');
+    const files = await credentialFiles();
     expect(files).toHaveLength(1);
     const [file = ''] = files;
     expect((await stat(file)).mode & 0o777).toBe(0o600);
-    const credentials: FirstCredentials = JSON.parse(await readFile(file, 'utf8'));
+    const credentials = await readCredentials(file);
     expect(Object.keys(credentials)).toEqual(['url', 'username', 'password', 'apiKey']);
     const printed = replicas.filter((replica) => replica.output().includes(credentials.apiKey));
     expect(printed.map((replica) => replica.url)).toEqual([credentials.url]);
@@ -57,8 +66,8 @@ describe('The first start of three replicas at once', () => {
   });
 
   it('creates credentials that every replica accepts', async () => {
-    const [file = ''] = await filesNamed('first-credentials.json');
-    const { apiKey, username, password }: FirstCredentials = JSON.parse(await readFile(file, 'utf8'));
+    const [file = ''] = await credentialFiles();
+    const { apiKey, username, password } = await readCredentials(file);
     for (const { url } of replicas) {
       expect((await callerOf(url, apiKey)('GET', '/v1/api-keys')).status).toBe(200);
       expect((await callerOf(url, null)('POST', '/v1/session', { username, password })).status).toBe(200);
@@ -66,36 +75,11 @@ describe('The first start of three replicas at once', () => {
   });
 
   it('runs each migration once', async () => {
-    const connection = await createConnection({ uri: database.url });
+    const connection = await createConnection({ uri: database().url });
     const [rows] = await connection.query('SELECT name, COUNT(*) AS times FROM migrations GROUP BY name');
     await connection.end();
     expect(rows).toEqual(expect.arrayContaining([{ name: expect.any(String), times: 1 }]));
     expect(JSON.stringify(rows)).not.toContain('"times":2');
-  });
-});
-
-describe('A first start with given credentials', () => {
-  it('uses them and prints neither', async () => {
-    const fresh = await createTestDatabase();
-    const given = {
-      SPOOL_ADMIN_PASSWORD: 'a password of ours',
-      SPOOL_API_KEY: `spool_ours_${'k'.repeat(40)}`,
-    };
-    const replica = await startReplica({
-      databaseUrl: fresh.url,
-      dataDirectory: path.join(directory, 'given'),
-      apiKey: given.SPOOL_API_KEY,
-      environment: given,
-    });
-    try {
-      expect((await replica.call('GET', '/v1/api-keys')).status).toBe(200);
-      expect(replica.output()).toContain('with the password of SPOOL_ADMIN_PASSWORD');
-      for (const secret of Object.values(given)) expect(replica.output()).not.toContain(secret);
-    } finally {
-      await replica.kill();
-      await fresh.drop();
-      await rm(path.join(directory, 'given'), { recursive: true });
-    }
   });
 });
 
@@ -104,58 +88,52 @@ describe('A later start', () => {
     const later = await start('later', { SPOOL_ADMIN_PASSWORD: 'another password' });
     expect(later.output()).not.toContain('API key');
     expect(await later.stop()).toBe(0);
-    expect(await filesNamed('first-credentials.json')).toHaveLength(1);
+    expect(await credentialFiles()).toHaveLength(1);
   });
 
   it('at another address updates the file when the previous address does not respond', async () => {
-    const [file = ''] = await filesNamed('first-credentials.json');
-    const kept = async (): Promise<FirstCredentials> => JSON.parse(await readFile(file, 'utf8'));
-    const written = await kept();
-    const name = path.basename(path.dirname(file));
-    const first = replicas.find(({ url }) => url === written.url);
-    const beside = await start(name);
-    await beside.stop();
-    expect(await kept()).toEqual(written);
-    await first?.stop();
+    const [file = ''] = await credentialFiles();
+    const written = await readCredentials(file);
+    await startAndStop(path.dirname(file));
+    expect(await readCredentials(file)).toEqual(written);
 
-    const next = await start(name);
-
-    expect(await kept()).toEqual({ ...written, url: next.url });
-    await next.stop();
+    await Promise.all(replicas.map((replica) => replica.kill()));
+    const url = await startAndStop(path.dirname(file));
+    expect(await readCredentials(file)).toEqual({ ...written, url });
   });
 
   it('does not change the file of another installation', async () => {
-    const [file = ''] = await filesNamed('first-credentials.json');
-    const foreign = {
-      ...JSON.parse(await readFile(file, 'utf8')),
-      apiKey: `spool_foreign_${'0'.repeat(64)}`,
-    };
-    await mkdir(path.join(directory, 'foreign'));
-    const place = path.join(directory, 'foreign', 'first-credentials.json');
-    await writeFile(place, JSON.stringify(foreign));
-
-    expect(await (await start('foreign')).stop()).toBe(0);
-
-    expect(JSON.parse(await readFile(place, 'utf8'))).toEqual(foreign);
-    await rm(place);
+    const [file = ''] = await credentialFiles();
+    const foreign = { ...(await readCredentials(file)), apiKey: `spool_foreign_${'0'.repeat(64)}` };
+    await writeFile(file, JSON.stringify(foreign));
+    await startAndStop(path.dirname(file));
+    expect(await readCredentials(file)).toEqual(foreign);
   });
 });
 
-describe('A weak first password', () => {
-  it('is accepted with a warning', async () => {
-    const empty = await createTestDatabase();
-    const replica = await startReplica({
-      databaseUrl: empty.url,
-      dataDirectory: path.join(directory, 'weak'),
-      apiKey: '',
-      environment: { SPOOL_ADMIN_PASSWORD: 'Password1', SPOOL_LOG_LEVEL: 'warn' },
-    });
-    replicas.push(replica);
-    expect(replica.output()).toMatch(/"level":"warn"[^\n]*SPOOL_ADMIN_PASSWORD[^\n]*most common passwords/);
-    const credentials = { username: 'admin', password: 'Password1' };
-    expect((await callerOf(replica.url, null)('POST', '/v1/session', credentials)).status).toBe(200);
+describe('A first start', () => {
+  const empty = forAllTests(createTestDatabase, (created) => created.drop());
+
+  it('names the data directory that it cannot use', async () => {
+    const file = path.join(folder(), 'no-folder');
+    await writeFile(file, '');
+    await expect(startAndStop(file, empty().url)).rejects.toThrow(/no-folder.* SPOOL_DATA_DIR/);
+  });
+
+  it('follows one that failed, uses given credentials, prints neither, and warns of a weak password', async () => {
+    const [password, apiKey] = ['Password1', `spool_ours_${'k'.repeat(40)}`];
+    const settings = { SPOOL_ADMIN_PASSWORD: password, SPOOL_API_KEY: apiKey, SPOOL_LOG_LEVEL: 'warn' };
+    const replica = await start('given', settings, empty().url);
+    expect((await callerOf(replica.url, apiKey)('GET', '/v1/api-keys')).status).toBe(200);
+    expect(
+      (await callerOf(replica.url, null)('POST', '/v1/session', { username: 'admin', password })).status,
+    ).toBe(200);
     await replica.kill();
-    await empty.drop();
+
+    const output = replica.output();
+    expect(output).toMatch(/This is the first start\..* with the password of SPOOL_ADMIN_PASSWORD/);
+    expect(output).toMatch(/"level":"warn".*SPOOL_ADMIN_PASSWORD.*most common passwords/);
+    for (const secret of [password, apiKey]) expect(output).not.toContain(secret);
   });
 });
 
@@ -165,23 +143,8 @@ describe('A start that fails', () => {
     await expect(attempt).rejects.toThrow(/SPOOL_PUBLIC_URL[^]*SPOOL_LOG_LEVEL/);
   });
 
-  it('names the data directory that it cannot use, and creates no credentials', async () => {
-    const fresh = await createTestDatabase();
-    const file = path.join(directory, 'no-folder');
-    await writeFile(file, '');
-    const options = { databaseUrl: fresh.url, dataDirectory: file, apiKey: '' };
-    await expect(startReplica(options)).rejects.toThrow(/no-folder.* SPOOL_DATA_DIR/);
-    await rm(file);
-    const next = await startReplica(options);
-    expect(next.output()).toContain('This is the first start.');
-    await next.kill();
-    await fresh.drop();
-  });
-
   it('ends at once when the database rejects it', async () => {
-    const url = new URL(database.url);
-    url.pathname = '/spool_that_is_not_there';
-    const attempt = startReplica({ databaseUrl: url.href, dataDirectory: directory, apiKey: '' });
-    await expect(attempt).rejects.toThrow('spool_that_is_not_there');
+    const absent = new URL('/spool_that_is_not_there', database().url);
+    await expect(start('rejected', {}, absent.href)).rejects.toThrow('spool_that_is_not_there');
   });
 });

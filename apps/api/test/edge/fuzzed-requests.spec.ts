@@ -1,5 +1,6 @@
+import { unescape } from 'node:querystring';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import type { Route } from '@spool/contracts';
+import { bodyBytesOf, type Route } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
 import { Cursors } from '../../src/http/cursor.js';
@@ -7,12 +8,12 @@ import { makeOperator, signInAdmin } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { eventually } from '../support/eventually.js';
 import {
-  FuzzedRequests,
   faultOf,
   forgedPositions,
+  FuzzedRequests,
   hostileTexts,
-  hostileValues,
   mutationsOf,
+  rejectionOf,
   sendRaw,
 } from '../support/fuzz-requests.js';
 import {
@@ -80,14 +81,22 @@ const forgeriesOf = (cursor: string): string[] => {
   return [...written, ...corrupted, cursor.slice(0, 20), cursor.slice(4), `${cursor}AAAA`];
 };
 
+/** The rejection of percent-encoded values. Those that the router handles before the schema have none. */
+const rejectionOfEncoded = (schema: z.ZodType | undefined, values: Readonly<Record<string, string>>) => {
+  const decoded = Object.fromEntries(Object.entries(values).map(([name, text]) => [name, unescape(text)]));
+  const isForRouter = Object.values(decoded).some((text) => /^\.*$|\uFFFD/.test(text));
+  return schema === undefined || isForRouter ? undefined : rejectionOf(schema, decoded);
+};
+
 describe('No address gets a 500', () => {
   it.each(withParams)('$name: invalid paths', async ({ route, sample }) => {
     const requests = new FuzzedRequests(spool.call);
     const { method } = route;
     for (const parameter of Object.keys(sample.params ?? {})) {
       for (const text of hostileTexts) {
-        const address = addressOf(route, { ...encoded(sample.params), [parameter]: text });
-        await requests.send({ what: `${parameter} ${text}`, method, address, body: sample.body });
+        const params = { ...encoded(sample.params), [parameter]: text };
+        const [address, rejection] = [addressOf(route, params), rejectionOfEncoded(route.params, params)];
+        await requests.send({ what: `${parameter} ${text}`, method, address, body: sample.body, rejection });
       }
     }
     expect((await requests.report()).faults).toEqual([]);
@@ -95,17 +104,28 @@ describe('No address gets a 500', () => {
 
   it.each(withQuery)('$name: invalid queries', async ({ route, sample }) => {
     const requests = new FuzzedRequests(spool.call);
-    const { method } = route;
+    const target = { method: route.method, body: sample.body };
+    const path = addressOf(route, encoded(sample.params));
     for (const [name, value] of Object.entries(encoded(sample.query))) {
-      const right = `${name}=${value}`;
-      const shapes = [`${right}&${right}`, `${name}[]=${value}`, `${name}[a]=${value}`, name, `&&=&${right}`];
-      for (const tail of [...hostileTexts.map((text) => `${name}=${text}`), ...shapes])
+      for (const text of hostileTexts) {
+        const query = { ...encoded(sample.required), [name]: text };
+        const address = addressOf(route, encoded(sample.params), query);
         await requests.send({
-          what: tail,
-          method,
-          address: `${addressOf(route, encoded(sample.params))}?${tail}`,
-          body: sample.body,
+          ...target,
+          what: address,
+          address,
+          rejection: rejectionOfEncoded(route.query, query),
         });
+      }
+      const right = `${name}=${value}`;
+      for (const what of [
+        `${right}&${right}`,
+        `${name}[]=${value}`,
+        `${name}[a]=${value}`,
+        name,
+        `&&=&${right}`,
+      ])
+        await requests.send({ ...target, what, address: `${path}?${what}` });
     }
     const { faults, statuses } = await requests.report();
     expect(faults).toEqual([]);
@@ -164,10 +184,10 @@ describe('No address gets a 500', () => {
     const requests = new FuzzedRequests(spool.call);
     const params = encoded({ queue: 'nowhere', id: '999999', threadId: 'x' });
     const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'];
-    for (const { name, route } of catalogue) {
-      const address = addressOf(route, params);
-      for (const method of methods.filter((other) => other !== route.method))
-        await requests.send({ what: `${name} by ${method}`, method, address });
+    for (const address of new Set(catalogue.map(({ route }) => addressOf(route, params)))) {
+      const own = catalogue.filter(({ route }) => addressOf(route, params) === address);
+      for (const method of methods.filter((other) => own.every(({ route }) => route.method !== other)))
+        await requests.send({ what: `${method} ${address}`, method, address });
     }
     const { faults, statuses } = await requests.report();
     expect(faults).toEqual([]);
@@ -236,7 +256,7 @@ describe('No header gets a 500', () => {
   });
 });
 
-const notJson = ['', '{', '{"a":}', '[[[', 'nul', '"', '{"a":1}{"b":2}', '\uFEFF{}', '{"a":NaN}', '\u0000'];
+const notJson = ['{', '{"a":}', '[[[', 'nul', '"', '{"a":1}{"b":2}', '\uFEFF{}', '{"a":NaN}', '\u0000'];
 const notText = [[0xff], [0x7b, 0x22, 0xc3, 0x28, 0x22, 0x7d], [0x1f, 0x8b, 0x08, 0]];
 const contentTypes = [
   null,
@@ -264,14 +284,29 @@ describe('No body gets a 500', () => {
     const requests = new FuzzedRequests(spool.call);
     const target = { method: entry.route.method, address: sampleAddress(entry) };
     const headers = { 'content-type': 'application/json' };
-    for (const [place, body] of mutationsOf(entry.sample.body))
-      await requests.send({ ...target, what: `body${place}`, body: JSON.stringify(body), headers });
+    const schema = z.compile(entry.route.body ?? z.strictObject({}));
+    for (const [place, body] of mutationsOf(entry.sample.body)) {
+      const rejection = rejectionOf(schema, body);
+      await requests.send({
+        ...target,
+        what: `body${place}`,
+        body: JSON.stringify(body),
+        headers,
+        rejection,
+      });
+    }
+    for (const body of ['', undefined]) await requests.send({ ...target, what: `the body ${body}`, body });
     const { faults, statuses } = await requests.report();
     expect(faults).toEqual([]);
-    expect(statuses.get(400)).toBeGreaterThan(hostileValues.length / 2);
+    expect(statuses.get(400)).toBeGreaterThan(0);
   });
 
-  it.each(withBody)('$name: invalid JSON, and other content types', async (entry) => {
+  // One parser reads the bodies of all routes.
+  const kinds = new Map(
+    withBody.map((entry) => [`${entry.route.method} ${bodyBytesOf(entry.route)}`, entry]),
+  );
+
+  it.each([...kinds.values()])('$name: invalid JSON, and other content types', async (entry) => {
     const requests = new FuzzedRequests(spool.call);
     const target = { method: entry.route.method, address: sampleAddress(entry) };
     for (const body of notJson) await requests.send({ ...target, what: JSON.stringify(body), body });

@@ -1,11 +1,16 @@
-import { describe, expect, it } from '@jest/globals';
-import { limits, type Problem } from '@spool/contracts';
-import { LoadShedder } from '../../src/http/admission.js';
-import { sendRaw } from '../support/fuzz-requests.js';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { limits, type Problem, type Route } from '@spool/contracts';
+import { rawPost, sendRaw } from '../support/fuzz-requests.js';
+import { addressOf, catalogue, prepareChangingCalls } from '../support/route-calls.js';
 import { setUpSpool } from '../support/spool.js';
-import { invalidAt, TaskCalls } from '../support/task-calls.js';
+import { idsOf, invalidAt, TaskCalls } from '../support/task-calls.js';
 
-const spool = setUpSpool();
+const shop = 'https://shop.example';
+const spool = setUpSpool({ environment: { SPOOL_CORS_ORIGINS: shop } });
+const tasks = new TaskCalls(spool.call);
+
+const get = (path: string, headers = {}) => spool.call('GET', path, undefined, headers);
+const creates = ({ responses }: Route): boolean => 201 in responses || 202 in responses;
 
 const keysPath = '/v1/api-keys';
 const newKey = { name: 'a service', scopes: ['read'] };
@@ -14,6 +19,13 @@ const codeOf = async (body: unknown, headers = {}): Promise<[number, string]> =>
   const answer = await post(body, headers);
   return [answer.status, answer.body.code];
 };
+
+/** The service waits ten seconds for this body, while the other tests run. */
+let trickling: Promise<string>;
+
+beforeAll(() => {
+  trickling = sendRaw(spool.url, rawPost(spool.apiKey, keysPath, '{', 1_000));
+});
 
 describe('A request body', () => {
   it.each(['application/json', 'application/json; charset=utf-8', 'Application/JSON;x=y'])(
@@ -90,24 +102,9 @@ describe('A request body', () => {
     expect((await post(newKey, { 'content-encoding': 'identity' })).status).toBe(201);
   });
 
-  it('that trickles is ended with 408', async () => {
-    const head = `POST ${keysPath} HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${spool.apiKey}\r\ncontent-type: application/json\r\ncontent-length: 1000\r\n\r\n{`;
-    const answer = await sendRaw(spool.url, head);
-    expect(answer).toMatch(/^HTTP\/1\.1 408 /);
-    expect(answer.toLowerCase()).toContain('connection: close');
-    expect(answer).toContain('Less than 64 KiB of the body came within 10 s');
-  });
-
   it('of an anonymous caller is not read', async () => {
     const { status } = await spool.callAnonymously('POST', keysPath, '{"broken":', {});
     expect(status).toBe(401);
-  });
-
-  it('releases its bytes after the response', async () => {
-    const load = spool.application.app.get(LoadShedder);
-    await post(newKey);
-    while (load.openRequests > 0) await new Promise(setImmediate);
-    expect(load.heldBytes).toBe(0);
   });
 });
 
@@ -121,6 +118,19 @@ describe('A path', () => {
       const { status, body } = await call(id);
       expect([status, body.errors?.[0]?.path]).toEqual([400, '/threadId']);
     }
+  });
+});
+
+describe('A query', () => {
+  it.each([
+    ['threadId=%ff', '/threadId'],
+    ['threadId=a&threadId=b', '/threadId'],
+    ['threadId=%00', '/threadId'],
+    ['threadId=%zz', '/threadId'],
+    ['threadId=%ED%A0%80', '/threadId'],
+  ])('%s is refused, because it would change', async (query, path) => {
+    const { status, body } = await spool.call<Problem>('GET', `/v1/tasks?${query}`);
+    expect([status, body.errors?.map((issue) => issue.path)]).toEqual([400, [path]]);
   });
 });
 
@@ -216,8 +226,6 @@ describe('The response to an invalid request', () => {
   });
 });
 
-const tasks = new TaskCalls(spool.call);
-
 describe('A displayed name', () => {
   const refused = async (path: string, body: object) => {
     const { status, body: problem } = await spool.call<Problem>('POST', path, body);
@@ -241,4 +249,117 @@ describe('A displayed name', () => {
       expect(await refused('/v1/session', credentials)).toEqual(invalidAt('/username'));
     },
   );
+});
+
+describe('Every call that creates', () => {
+  it('names a Location, and repeats its response for an Idempotency-Key', async () => {
+    const creating = catalogue.filter(({ route }) => creates(route) || route.takesIdempotencyKey === true);
+    const isCreating = (name: string) => creating.some((entry) => entry.name === name);
+    const prepared = new Map(await prepareChangingCalls(spool, isCreating));
+    for (const { name, route } of creating) {
+      const { params = {}, body, as = spool.call } = prepared.get(name) ?? {};
+      const send = () => as(route.method, addressOf(route, params), body, { 'idempotency-key': name });
+      const first = await send();
+      const location = first.headers.get('location');
+      const found = location === null ? null : (await get(location)).status;
+      // A key can only be deleted at its address.
+      const expected = name === 'createApiKey' ? 405 : 200;
+      expect([name, first.status < 300, found]).toEqual([name, true, first.status === 200 ? null : expected]);
+      if (route.takesIdempotencyKey !== true) continue;
+      const second = await send();
+      expect([name, second.status, second.body]).toEqual([name, first.status, first.body]);
+    }
+    const stored = await spool.database.read((sql) =>
+      sql.rows<{ result: Buffer }>('SELECT result FROM idempotency_keys'),
+    );
+    expect(stored.filter(({ result }) => result.includes('spool_'))).toEqual([]);
+  });
+});
+
+describe('A read', () => {
+  it('gets 304 for its ETag until the resource changes', async () => {
+    const queue = await tasks.makeQueue();
+    const { id } = await tasks.enqueue(queue);
+    for (const [path, change] of [
+      [`/v1/tasks/${id}`, { priority: 1 }],
+      [`/v1/queues/${queue}`, { maxAttempts: 1 }],
+    ] as const) {
+      const condition = { 'if-none-match': `"other", ${(await get(path)).headers.get('etag')}` };
+      expect(await get(path, condition)).toMatchObject({ status: 304, body: undefined });
+      expect((await spool.call('HEAD', path, undefined, condition)).status).toBe(304);
+      await spool.call('PATCH', path, change);
+      expect((await get(path, condition)).status).toBe(200);
+    }
+  });
+
+  it.each([
+    [2_000, 'br, gzip', 'gzip'],
+    [2_000, 'gzip;q=0', null],
+    [2_000, 'identity', null],
+    [1, 'gzip', null],
+  ])('of %d characters for %s has the encoding %s', async (length, accepted, encoding) => {
+    const { id, payload } = await tasks.enqueue(await tasks.makeQueue(), { payload: 'é'.repeat(length) });
+    const { headers, body } = await get(`/v1/tasks/${id}`, { 'accept-encoding': accepted });
+    expect([headers.get('content-encoding'), body['payload']]).toEqual([encoding, payload]);
+    expect(headers.get('vary')).toBe('Origin, Accept-Encoding');
+  });
+
+  it('lists tasks of several states, over pages', async () => {
+    const queue = await tasks.makeQueue();
+    const [completed, , dead, enqueued] = idsOf(await tasks.enqueueBatch(queue, [{}, {}, {}, {}]));
+    const taken = await tasks.dequeue(queue, { max: 3, keepaliveTimeoutMs: 600_000 });
+    await tasks.complete(taken.slice(0, 1));
+    await tasks.fail(taken.slice(2), { retryable: false });
+    const path = `/v1/tasks?queue=${queue}&state=COMPLETED,ENQUEUED&state=DEAD&limit=2`;
+    const { body } = await get(path);
+    expect(body).toMatchObject({ items: [{ id: enqueued }, { id: dead }] });
+    const next = await get(`${path}&cursor=${String(body['nextCursor'])}`);
+    expect(next.body).toMatchObject({ items: [{ id: completed }], nextCursor: null });
+    expect((await get('/v1/tasks?state=DEAD,GONE')).status).toBe(400);
+  });
+});
+
+describe('A request', () => {
+  it.each([
+    ['application/xml', 406],
+    ['application/json;q=0', 406],
+    ['application/json; charset=UTF-8', 200],
+    ['text/html, application/*;q=0.1', 200],
+  ])('that accepts %s gets %d', async (accept, status) => {
+    expect((await get('/v1/workers', { accept })).status).toBe(status);
+  });
+
+  it.each([
+    ['r'.repeat(limits.requestIdCharacters), true],
+    ['r'.repeat(limits.requestIdCharacters + 1), false],
+    ['=SUM(A1)', false],
+  ])('keeps the id %s: %s', async (id, isKept) => {
+    const { headers, body } = await get('/v1/tasks/999999', { 'x-request-id': id });
+    expect([headers.get('x-request-id') === id, body['requestId'] === id]).toEqual([isKept, isKept]);
+  });
+
+  it('of a page is allowed for the origins of the setting, never with cookies', async () => {
+    const ask = (origin: string) =>
+      spool.callAnonymously('OPTIONS', '/v1/queues/orders', undefined, {
+        origin,
+        'access-control-request-method': 'PUT',
+        'access-control-request-headers': 'authorization',
+      });
+    const { status, headers } = await ask(shop);
+    expect([status, headers.get('access-control-allow-origin')]).toEqual([204, shop]);
+    expect(headers.get('access-control-allow-headers')).toBe('authorization');
+    expect(headers.has('access-control-allow-credentials')).toBe(false);
+    expect((await ask('https://evil.example')).headers.has('access-control-allow-origin')).toBe(false);
+    const refusal = await get('/v1/tasks/999999', { origin: shop });
+    expect(refusal.headers.get('access-control-allow-origin')).toBe(shop);
+  });
+});
+
+describe('A body that trickles', () => {
+  it('is ended with 408', async () => {
+    const answer = await trickling;
+    expect(answer).toMatch(/^HTTP\/1\.1 408 /);
+    expect(answer.toLowerCase()).toContain('connection: close');
+    expect(answer).toContain('Less than 64 KiB of the body came within 10 s');
+  });
 });

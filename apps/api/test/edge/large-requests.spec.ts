@@ -1,13 +1,16 @@
 import type { Socket } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Problem } from '@spool/contracts';
 import { eventually } from '../support/eventually.js';
-import { openRaw } from '../support/fuzz-requests.js';
+import { openRaw, rawPost } from '../support/fuzz-requests.js';
 import { ReplicaGroup } from '../support/replicas.js';
 import { createTestDatabase, freshName, type TestDatabase } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { repeat, TaskCalls } from '../support/task-calls.js';
 
-const heapMebibytes = 512;
+/** The values of the largest batch need more than this, if they are all built. */
+const heapMebibytes = 256;
+const keepaliveIntervalMs = 100;
 
 let testDatabase: TestDatabase;
 let group: ReplicaGroup;
@@ -40,8 +43,8 @@ const whileLeaseIsKept = async (keepaliveTimeoutMs: number, work: () => Promise<
     state.isWorking = false;
   });
   while (state.isWorking) {
-    const results = await tasks.keepalive(held);
-    expect(results).toEqual([expect.objectContaining({ status: 'ok' })]);
+    expect(await tasks.keepalive(held)).toEqual([expect.objectContaining({ status: 'ok' })]);
+    await pause(keepaliveIntervalMs);
   }
   await working;
 };
@@ -61,25 +64,22 @@ describe('A replica with a small heap', () => {
     expect([inBatch.status, inBatch.body.errors?.[0]?.path]).toEqual([413, '/tasks/0/payload']);
   });
 
-  it('takes the largest batches of the most values at once, and its workers keep their leases', async () => {
+  it('takes the largest batch of the most values beside another, and its workers keep their leases', async () => {
     const queue = await tasks.makeQueue();
     const item = `{"payload":${emptyObjects(87_000)}}`;
-    const body = `{"tasks":[${Array.from({ length: 60 }, () => item).join(',')}]}`;
+    const batchOf = (length: number) => `{"tasks":[${Array.from({ length }, () => item).join(',')}]}`;
     // The collector of a small heap full of values takes the process several times a second.
     await whileLeaseIsKept(30_000, async () => {
-      const sent = Array.from({ length: 3 }, () =>
-        tasks.call('POST', `/v1/queues/${queue}/tasks/batch`, body),
+      const sent = [60, 4].map((length) =>
+        tasks.call('POST', `/v1/queues/${queue}/tasks/batch`, batchOf(length)),
       );
-      expect((await Promise.all(sent)).map(({ status }) => status)).toEqual([201, 201, 201]);
+      expect((await Promise.all(sent)).map(({ status }) => status)).toEqual([201, 201]);
     });
   });
 
   it('completes tasks with results that are escaped twice, and its workers keep their leases', async () => {
     const queue = await tasks.makeQueue({ keepaliveTimeoutMs: 600_000 });
-    await tasks.enqueueBatch(
-      queue,
-      Array.from({ length: 200 }, () => ({})),
-    );
+    await tasks.enqueueBatch(queue, repeat(200));
     const held = await tasks.dequeue(queue, { max: 200 });
     const result = '"'.repeat(32_000);
     await whileLeaseIsKept(5_000, async () => {
@@ -101,12 +101,10 @@ describe('A replica with a small heap', () => {
       scopes: ['enqueue'],
     });
     const bytes = 16 * 1024 * 1024;
-    const head =
-      `POST /v1/queues/${queue}/tasks/batch HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${created.body.key}\r\n` +
-      `content-type: application/json\r\ncontent-length: ${bytes}\r\n\r\n`;
-    const body = `{"tasks":"${'x'.repeat(bytes)}`.slice(0, bytes - 1);
+    const body = '{"tasks":"'.padEnd(bytes - 1, 'x');
+    const request = rawPost(created.body.key, `/v1/queues/${queue}/tasks/batch`, body, bytes);
     const received: string[] = [];
-    const sockets: Socket[] = Array.from({ length: 10 }, () => openRaw(url, head + body));
+    const sockets: Socket[] = Array.from({ length: 10 }, () => openRaw(url, request));
     for (const socket of sockets) socket.on('data', (chunk) => received.push(chunk.toString('utf8')));
     await eventually('a refusal of the hoarder', () =>
       received.some((text) => text.startsWith('HTTP/1.1 429')) ? true : null,

@@ -31,7 +31,8 @@ describe('Metrics', () => {
     await calls.complete([completed]);
     await calls.fail([retried, dead]);
     await calls.enqueue(queue);
-    await calls.takeOne(queue, { keepaliveTimeoutMs: 1_000 });
+    const { id } = await calls.takeOne(queue, { keepaliveTimeoutMs: 1_000 });
+    await until('the lapse', async () => (await calls.task(id)).phase === 'backoff');
     const waiting = calls.dequeue(queue, { waitMs: 30_000 });
 
     const scrape = await untilSeen('spool_queue_tasks', { queue, phase: 'backoff' }, 2);

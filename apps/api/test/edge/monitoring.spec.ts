@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { createdApiKey } from '@spool/contracts';
 import { z } from 'zod';
 import { eventually, until } from '../support/eventually.js';
-import { startFaultyReplica, type FaultyReplica } from '../support/replicas.js';
-import { monitoringFolder, promtool, startPrometheus, type Prometheus } from '../support/prometheus.js';
+import { monitoringFolder, type Prometheus, promtool, startPrometheus } from '../support/prometheus.js';
+import { type FaultyReplica, startFaultyReplica } from '../support/replicas.js';
 import { startSpool, type TestSpool } from '../support/spool.js';
 import { parseResponse, repeat, TaskCalls } from '../support/task-calls.js';
 
@@ -36,6 +36,7 @@ beforeAll(async () => {
     scopes: ['read'],
     queues: ['*'],
   });
+  await calls.putQueue('busy');
   const targets = [spool.url, slowReplica.url];
   prometheus = await startPrometheus(targets, parseResponse(createdApiKey, 201, created).key);
 });
@@ -57,6 +58,34 @@ const untilSeries = (expression: string): Promise<string[]> =>
     const values = await prometheus.query(expression);
     return values.length > 0 ? values : null;
   });
+
+const instanceOf = ({ url }: { readonly url: string }): string => new URL(url).host;
+
+const blockThread = async (queue: string): Promise<void> => {
+  await calls.putQueue(queue);
+  await calls.enqueueBatch(queue, repeat(2, { threadId: 'a' }));
+  const { id } = await calls.takeOne(queue, { keepaliveTimeoutMs: 600_000 });
+  await spool.database.write((sql) =>
+    sql.change('UPDATE leases SET started_at = NOW(3) - INTERVAL 1 HOUR WHERE task_id = ?', [id]),
+  );
+};
+
+/** Prometheus computes an increase only from a series that it has scraped before. */
+const letTasksDie = async (queue: string): Promise<void> => {
+  await calls.putQueue(queue, { maxAttempts: 1 });
+  await untilSeries(`spool_tasks_died_total{queue="${queue}", instance="${instanceOf(spool)}"}`);
+  await calls.enqueueBatch(queue, repeat(manyDeaths));
+  await calls.fail(await calls.dequeue(queue, { max: manyDeaths }));
+};
+
+const slowDownDatabase = async (): Promise<void> => {
+  const queue = await calls.makeQueue();
+  await untilSeries(`spool_transaction_duration_seconds_count{instance="${instanceOf(slowReplica)}"}`);
+  slowReplica.proxy.delay(slownessMs);
+  const slowCalls = new TaskCalls(slowReplica.call);
+  for (let count = 0; count < 3; count += 1) await slowCalls.enqueue(queue);
+  await slowReplica.proxy.heal();
+};
 
 describe('The alerts', () => {
   it('are valid rules, and their tests pass in promtool', async () => {
@@ -88,48 +117,22 @@ describe('The alerts', () => {
     }
   });
 
-  it('fire for a queue without workers', async () => {
+  it('fire for a queue without workers, a blocked thread, rising deaths, and a slow database on its replica', async () => {
     await calls.putQueue('unmanned');
     await calls.enqueue('unmanned');
+    await Promise.all([blockThread('held'), letTasksDie('dying'), slowDownDatabase()]);
+
     await untilFiring('SpoolQueueWithoutWorkers', { queue: 'unmanned', severity: 'critical' });
-  });
-
-  it('fire for a blocked thread', async () => {
-    await calls.putQueue('held');
-    await calls.enqueueBatch('held', [{ threadId: 'a' }, { threadId: 'a' }]);
-    const { id } = await calls.takeOne('held', { keepaliveTimeoutMs: 600_000 });
-    await spool.database.write((sql) =>
-      sql.change('UPDATE leases SET started_at = NOW(3) - INTERVAL 1 HOUR WHERE task_id = ?', [id]),
-    );
     await untilFiring('SpoolThreadHeldUp', { queue: 'held', severity: 'warning' });
-  });
-
-  it('fire for rising deaths', async () => {
-    await calls.putQueue('dying', { maxAttempts: 1 });
-    await untilSeries(`spool_tasks_died_total{queue="dying", instance="${new URL(spool.url).host}"}`);
-    await calls.enqueueBatch('dying', repeat(manyDeaths));
-    await calls.fail(await calls.dequeue('dying', { max: manyDeaths }));
     await untilFiring('SpoolDeadTasksRise', { queue: 'dying', severity: 'critical' });
-  });
-
-  it('fire for a slow database, on its replica', async () => {
-    await calls.putQueue('slow');
-    const instance = new URL(slowReplica.url).host;
-    await untilSeries(`spool_transaction_duration_seconds_count{instance="${instance}"}`);
-    slowReplica.proxy.delay(slownessMs);
-    const slowCalls = new TaskCalls(slowReplica.call);
-    for (let count = 0; count < 3; count += 1) await slowCalls.enqueue('slow');
-    await untilFiring('SpoolDatabaseSlow', { instance, severity: 'warning' });
-    expect(
-      (await prometheus.firing()).filter(({ alertname }) => alertname === 'SpoolDatabaseSlow'),
-    ).toHaveLength(1);
-    await slowReplica.proxy.heal();
+    await untilFiring('SpoolDatabaseSlow', { instance: instanceOf(slowReplica), severity: 'warning' });
+    const firing = await prometheus.firing();
+    expect(firing.filter(({ alertname }) => alertname === 'SpoolDatabaseSlow')).toHaveLength(1);
   });
 });
 
 describe('The dashboard', () => {
   it('queries only series that Prometheus has', async () => {
-    await calls.putQueue('busy');
     await calls.enqueueBatch('busy', [{}, {}]);
     await calls.complete(await calls.dequeue('busy', { max: 2 }));
     await untilSeries('spool_tasks_completed_total{queue="busy"} == 2');
@@ -151,6 +154,6 @@ describe('The dashboard', () => {
 describe('An alert', () => {
   it('fires for a stopped replica', async () => {
     await slowReplica.close();
-    await untilFiring('SpoolReplicaDown', { instance: new URL(slowReplica.url).host, severity: 'critical' });
+    await untilFiring('SpoolReplicaDown', { instance: instanceOf(slowReplica), severity: 'critical' });
   });
 });

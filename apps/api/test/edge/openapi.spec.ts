@@ -1,3 +1,7 @@
+import { execFile } from 'node:child_process';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { delimiter, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
 import { setUpSpool } from '../support/spool.js';
@@ -137,5 +141,52 @@ describe('The pages of the API’s description', () => {
   it('have no inline script', async () => {
     const { body } = await spool.callAnonymously<string>('GET', '/docs');
     expect(body).not.toMatch(/<script(?![^>]*\bsrc=)/);
+  });
+});
+
+/** `npm test` installs its packages; by hand: `npm ci --prefix tools/openapi`. */
+const folder = fileURLToPath(new URL('../../../../tools/openapi', import.meta.url));
+const documentFile = './dist/openapi.json';
+
+/** Runs a program in the folder and returns its standard output; throws all its output when it fails. */
+const run = (program: string, ...given: string[]): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const env = {
+      PATH: [join(folder, 'node_modules', '.bin'), process.env['PATH']].join(delimiter),
+      SPOOL_URL: spool.url,
+      SPOOL_API_KEY: spool.apiKey,
+      REDOCLY_TELEMETRY: 'off',
+      REDOCLY_SUPPRESS_UPDATE_NOTICE: 'true',
+    };
+    execFile(program, given, { cwd: folder, env }, (error, stdout) => {
+      if (error === null) resolve(stdout);
+      else reject(new Error(`${error.message}\n${stdout}`));
+    });
+  });
+
+beforeAll(async () => {
+  await rm(join(folder, 'dist'), { recursive: true, force: true });
+  await mkdir(join(folder, 'dist'), { recursive: true });
+  await writeFile(join(folder, documentFile), JSON.stringify(document));
+});
+
+describe('The OpenAPI document, read by other tools,', () => {
+  it('passes the recommended rules of Redocly and Spectral', async () => {
+    const report: unknown = JSON.parse(await run('redocly', 'lint', '--format=json', documentFile));
+    expect(report).toMatchObject({ totals: { errors: 0 } });
+    expect(await run('spectral', 'lint', '--fail-severity=warn', documentFile)).toContain('No results');
+  });
+
+  it('gives openapi-typescript, hey-api and orval clients that compile strictly and call the service', async () => {
+    await run('openapi-typescript', documentFile, '--output=dist/paths.ts');
+    await run('openapi-ts', '--input', documentFile, '--output', 'dist/hey-api');
+    await run('orval');
+    await run('../../node_modules/.bin/tsc', '-p', '.');
+    await run('esbuild', 'clients.ts', '--bundle', '--format=esm', '--outdir=dist');
+    expect(JSON.parse(await run(process.execPath, 'dist/clients.js'))).toEqual({
+      result: { invoice: 7 },
+      listed: [['COMPLETED', 2]],
+      refusal: 'task_not_found',
+    });
   });
 });

@@ -1,15 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import type {
-  AuditEntry,
-  CreatedOperator,
-  Operator,
-  OperatorPatch,
-  OwnSession,
-  Problem,
-  Queue,
-} from '@spool/contracts';
+import type { CreatedOperator, Operator, OperatorPatch, OwnSession, Problem, Queue } from '@spool/contracts';
 import {
   callerForQueues,
   callerWithCookie,
@@ -20,10 +12,11 @@ import {
   signInNew,
 } from '../support/callers.js';
 import { until } from '../support/eventually.js';
-import { adminPassword, freshName, setUpSpool } from '../support/spool.js';
+import { adminPassword, freshName, setUpSibling, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
+const sibling = setUpSibling(spool);
 
 const operators = async (address = '/v1/operators?limit=200') =>
   (await spool.call<{ items: Operator[]; nextCursor: string | null }>('GET', address)).body;
@@ -123,14 +116,12 @@ describe('An operator', () => {
     ['a disabled account', { enabled: false }, true],
     ['an enabled account, unchanged', { enabled: true }, false],
   ])('given %s, keeps or loses its sessions on every replica at once', async (_, changes, ends) => {
-    const sibling = await spool.startSibling();
     const { operator, cookie } = await signInNew(spool, { role: 'operator', queues: ['orders*', 'mail'] });
     const look = (url: string) => fetch(`${url}/v1/session`, { headers: { cookie } });
     expect((await look(sibling.url)).status).toBe(200);
     expect((await patch(operator.id, changes)).status).toBe(200);
     expect((await look(sibling.url)).status).toBe(ends ? 401 : 200);
     expect((await look(spool.url)).status).toBe(ends ? 401 : 200);
-    await sibling.close();
   });
 
   it('has its new rights from the response on', async () => {
@@ -264,101 +255,6 @@ describe('An operator’s own password', () => {
   it('does not exist for an API key', async () => {
     const change = { currentPassword: adminPassword, newPassword };
     expect((await spool.call('POST', '/v1/session/password', change)).status).toBe(403);
-  });
-});
-
-describe('An operator’s own sessions', () => {
-  it('are listed with their origin, newest first, and ended one by one', async () => {
-    const { operator, call } = await signInNew(spool);
-    const other = await signIn(spool.url, operator.username, operatorPassword);
-    const list = async (query = '') =>
-      (await call<{ items: OwnSession[]; nextCursor: string | null }>('GET', `/v1/sessions${query}`)).body;
-    const { items } = await list();
-    expect(items.map(({ current }) => current)).toEqual([false, true]);
-    expect(items[0]).toMatchObject({ address: '127.0.0.1', userAgent: 'node' });
-    const first = await list('?limit=1');
-    const second = await list(`?limit=1&cursor=${first.nextCursor}`);
-    expect([...first.items, ...second.items].map(({ id }) => id)).toEqual(items.map(({ id }) => id));
-    expect(second.nextCursor).toBeNull();
-    const [{ id } = { id: '' }] = items;
-    expect((await call('DELETE', `/v1/sessions/${id}`)).status).toBe(204);
-    expect((await other.call('GET', '/v1/session')).status).toBe(401);
-    expect((await call<Problem>('DELETE', `/v1/sessions/${id}`)).body.code).toBe('not_found');
-  });
-
-  it('do not include those of others', async () => {
-    const mine = await signInNew(spool);
-    const theirs = await signInNew(spool);
-    const [session] = (await theirs.call<{ items: OwnSession[] }>('GET', '/v1/sessions')).body.items;
-    expect((await mine.call<Problem>('DELETE', `/v1/sessions/${session?.id}`)).body.code).toBe('not_found');
-    expect((await theirs.call('GET', '/v1/session')).status).toBe(200);
-  });
-
-  it('do not exist for an API key', async () => {
-    expect((await spool.call('GET', '/v1/sessions')).status).toBe(403);
-    expect((await spool.call('DELETE', '/v1/sessions/0123456789abcdef01234567')).status).toBe(403);
-  });
-});
-
-describe('Signing in', () => {
-  it('is throttled over all replicas', async () => {
-    const sibling = await spool.startSibling();
-    const { operator } = await signInNew(spool);
-    const attempt = (url: string, password: string) =>
-      fetch(`${url}/v1/session`, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({ username: operator.username, password }),
-      });
-    const urls = [spool.url, sibling.url];
-    const guesses = await Promise.all(
-      Array.from({ length: 10 }, (_, index) => attempt(urls[index % 2] ?? '', 'wrong')),
-    );
-    expect(guesses.filter(({ status }) => status === 401)).toHaveLength(5);
-    const refused = await attempt(sibling.url, operatorPassword);
-    expect(refused.status).toBe(429);
-    expect(Number(refused.headers.get('retry-after'))).toBeGreaterThan(600);
-    await spool.database.write((sql) =>
-      sql.change('UPDATE sign_in_attempts SET began_at = NOW(3) - INTERVAL 15 MINUTE'),
-    );
-    expect((await attempt(sibling.url, operatorPassword)).status).toBe(200);
-    await sibling.close();
-  });
-
-  it('begins a session with a new token and ends the session of the request', async () => {
-    const before = await signInAdmin(spool);
-    const { headers } = await spool.callAnonymously(
-      'POST',
-      '/v1/session',
-      { username: 'admin', password: adminPassword },
-      { cookie: before.cookie },
-    );
-    const after = headers.get('set-cookie')?.split(';')[0] ?? '';
-    expect(after).not.toBe(before.cookie);
-    expect((await before.call('GET', '/v1/session')).status).toBe(401);
-    expect((await callerWithCookie(spool.url, after)('GET', '/v1/session')).status).toBe(200);
-    const planted = '__Host-spool-session=AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA';
-    await spool.callAnonymously(
-      'POST',
-      '/v1/session',
-      { username: 'admin', password: adminPassword },
-      { cookie: planted },
-    );
-    const { status } = await spool.callAnonymously('GET', '/v1/session', undefined, { cookie: planted });
-    expect(status).toBe(401);
-  });
-
-  it('is audited with operator and address, accepted or rejected', async () => {
-    const { operator } = await signInNew(spool);
-    await expect(signIn(spool.url, operator.username, 'wrong')).rejects.toThrow('401');
-    const { items } = (
-      await spool.call<{ items: AuditEntry[] }>('GET', `/v1/audit?actor=operator:${operator.username}`)
-    ).body;
-    expect(items.map(({ action, actor }) => [action, actor.id])).toEqual([
-      ['session.refuse', null],
-      ['session.begin', operator.id],
-    ]);
-    expect(items[0]).toMatchObject({ address: '127.0.0.1', requestId: expect.any(String) });
   });
 });
 

@@ -1,99 +1,103 @@
-import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { type Replica, startReplica } from '@spool/test-bed/replica.js';
-import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
-import { eventually } from '../support/eventually.js';
-import { openRaw } from '../support/fuzz-requests.js';
-import { createTestDatabase, type TestDatabase } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { text } from 'node:stream/consumers';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import type { Replica } from '@spool/test-bed/replica.js';
+import { expectConsistent } from '../support/consistency.js';
+import { holdOpen } from '../support/database-faults.js';
+import { eventually, lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
+import { openRaw, rawPost } from '../support/fuzz-requests.js';
+import { setUpProcesses, stopJobs } from '../support/replicas.js';
+import { setUpSpool } from '../support/spool.js';
+import { idsOf, TaskCalls } from '../support/task-calls.js';
 
-const apiKey = writeApiKey(generateApiKey());
-let database: TestDatabase;
-let dataDirectory: string;
+const spool = setUpSpool();
+const tasks = new TaskCalls(spool.call);
+const startProcess = setUpProcesses(spool);
 
-beforeAll(async () => {
-  database = await createTestDatabase();
-  dataDirectory = await mkdtemp(path.join(tmpdir(), 'spool-stop-'));
-});
+// Only the replica that stops runs sweeps.
+beforeAll(() => stopJobs(spool.application));
 
-afterAll(async () => {
-  await database.drop();
-  await rm(dataDirectory, { recursive: true, force: true });
-});
-
-const start = (environment: Record<string, string> = {}): Promise<Replica> =>
-  startReplica({
-    databaseUrl: database.url,
-    dataDirectory,
-    apiKey,
-    environment: { SPOOL_API_KEY: apiKey, ...environment },
+/** A replica that stops rejects connections, or responds 503. */
+const untilStopping = ({ call }: Replica): Promise<true> =>
+  until('the stop', async () => {
+    const answer = await call('GET', '/health/live', undefined, { connection: 'close' }).catch(() => null);
+    return answer === null || answer.status === 503;
   });
 
-/** Waits until a stopping replica accepts no connection. */
-const untilClosed = async (replica: Replica): Promise<void> => {
-  for (;;) {
-    try {
-      const { status } = await replica.call('GET', '/health/live', undefined, { connection: 'close' });
-      if (status === 503) return;
-    } catch {
-      return;
-    }
-  }
-};
-
 describe('A stop', () => {
-  it('ends with exit code 0, idle connections or not', async () => {
-    const replica = await start();
+  it('finishes a request that has begun, waits for no idle connection, and ends with exit code 0', async () => {
+    const replica = await startProcess();
+    const request = rawPost(spool.apiKey, '/v1/api-keys', JSON.stringify({ name: 'late', scopes: ['read'] }));
     const idle = openRaw(replica.url, '');
-    expect((await replica.call('GET', '/health/live')).status).toBe(200);
-    expect(await replica.stop()).toBe(0);
+    const socket = openRaw(replica.url, request.slice(0, -10));
+    await replica.call('GET', '/metrics');
+    replica.signal('SIGTERM');
+    await untilStopping(replica);
+    socket.write(request.slice(-10));
+    expect(await text(socket)).toMatch(/^HTTP\/1\.1 201 [^]*connection: close/i);
+    expect(await replica.ended()).toBe(0);
     idle.destroy();
   });
 
-  it('finishes a request that has begun', async () => {
-    const replica = await start();
-    const body = JSON.stringify({ name: 'late', scopes: ['read'] });
-    const half = body.length / 2;
-    const socket = openRaw(
-      replica.url,
-      `POST /v1/api-keys HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${apiKey}\r\ncontent-type: application/json\r\n` +
-        `content-length: ${body.length}\r\n\r\n${body.slice(0, half)}`,
-    );
-    await replica.call('GET', '/metrics');
-    replica.signal('SIGTERM');
-    await untilClosed(replica);
-    let answer = '';
-    socket.on('data', (chunk: Buffer) => (answer += chunk.toString('utf8')));
-    socket.write(body.slice(half));
-    await once(socket, 'close');
-    expect(answer).toMatch(/^HTTP\/1\.1 201 [^]*connection: close/i);
-    expect(await replica.ended()).toBe(0);
-  });
-
   it('ends at its timeout', async () => {
-    const replica = await start({ SPOOL_SHUTDOWN_TIMEOUT_MS: '500' });
-    const stuck = openRaw(
-      replica.url,
-      `POST /v1/api-keys HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${apiKey}\r\ncontent-type: application/json\r\ncontent-length: 100\r\n\r\n{`,
-    );
+    const replica = await startProcess({ environment: { SPOOL_SHUTDOWN_TIMEOUT_MS: '500' } });
+    const stuck = openRaw(replica.url, rawPost(spool.apiKey, '/v1/api-keys', '{', 100));
     await replica.call('GET', '/metrics');
     expect(await replica.stop()).toBe(1);
     stuck.destroy();
+  });
+
+  const completions = 50;
+  const lapses = 20;
+  const lockingThreads = 'SELECT t.thread_key%FOR UPDATE';
+
+  it('T47: commits and responds to each of 50 completions, or does not apply it, during a sweep', async () => {
+    const replica = await startProcess();
+    await tasks.putQueue('orders', { keepaliveTimeoutMs: 600_000, backoff: { type: 'fixed', initialMs: 0 } });
+    const threads = Array.from({ length: completions + lapses }, (_, index) => `thread-${index}`);
+    await tasks.enqueueBatch(
+      'orders',
+      [...threads, ...threads].map((threadId) => ({ threadId })),
+    );
+    const held = await tasks.dequeue('orders', { max: threads.length });
+    const [lapsing, completing] = [held.slice(0, lapses), held.slice(lapses)];
+
+    const outside = await holdOpen(spool, 'SELECT size FROM threads FOR UPDATE', []);
+    await lapseAtOnce(spool, idsOf(lapsing));
+    await outside.untilBlocked(lockingThreads);
+    const answers = completing.map(({ id, leaseToken }) =>
+      replica.call('POST', `/v1/tasks/${id}/complete`, { leaseToken }).catch(() => null),
+    );
+    await outside.untilBlocked(lockingThreads, 2);
+    const endsBefore = performance.now() + 15_000;
+    replica.signal('SIGTERM');
+    await untilStopping(replica);
+    await outside.end();
+
+    const answered = await Promise.all(answers);
+    expect(await replica.ended()).toBe(0);
+    expect(performance.now()).toBeLessThan(endsBefore);
+    await expectConsistent(spool);
+
+    const states = await Promise.all(completing.map(async ({ id }) => (await tasks.task(id)).state));
+    expect(states).toEqual(answered.map((answer) => (answer?.status === 200 ? 'COMPLETED' : 'IN_PROGRESS')));
+    expect(states).toContain('COMPLETED');
+    await sweepOnce(spool);
+    for (const { id } of lapsing) {
+      const { state, attempt, history } = await tasks.task(id);
+      expect([state, attempt, history.map(({ outcome }) => outcome)]).toEqual(['ENQUEUED', 1, ['lapsed']]);
+    }
+    await expectConsistent(spool, { acceptedIds: idsOf(held) });
   });
 });
 
 describe('A stop with a delay for load balancers', () => {
   const drainDelayMs = 3_000;
-  const headersOf = ({ headers }: { readonly headers: Headers }) => headers.get('connection');
 
   it('is not ready first, and serves; waiting dequeues return at once', async () => {
-    const replica = await start({ SPOOL_DRAIN_DELAY_MS: String(drainDelayMs) });
-    const tasks = new TaskCalls(replica.call);
-    await tasks.putQueue('drained');
-    const waiting = tasks.dequeue('drained', { waitMs: 30_000 });
+    const replica = await startProcess({ environment: { SPOOL_DRAIN_DELAY_MS: String(drainDelayMs) } });
+    const calls = new TaskCalls(replica.call);
+    await calls.putQueue('drained');
+    const waiting = calls.dequeue('drained', { waitMs: 30_000 });
     const signalledAt = performance.now();
     replica.signal('SIGTERM');
     const refused = await eventually('readiness to refuse', async () => {
@@ -102,12 +106,12 @@ describe('A stop with a delay for load balancers', () => {
     });
     expect(refused.body).toEqual({ status: 'unavailable', checks: { service: 'is stopping' } });
     expect(await waiting).toEqual([]);
-    expect(await tasks.dequeue('drained', { waitMs: 30_000 })).toEqual([]);
+    expect(await calls.dequeue('drained', { waitMs: 30_000 })).toEqual([]);
     const live = await replica.call('GET', '/health/live');
-    expect([live.status, headersOf(live)]).toEqual([200, 'close']);
-    const { id } = await tasks.enqueue('drained');
-    const held = await tasks.takeOne('drained');
-    expect([held.id, await tasks.complete([held])]).toEqual([
+    expect([live.status, live.headers.get('connection')]).toEqual([200, 'close']);
+    const { id } = await calls.enqueue('drained');
+    const held = await calls.takeOne('drained');
+    expect([held.id, await calls.complete([held])]).toEqual([
       id,
       [expect.objectContaining({ status: 'ok' })],
     ]);

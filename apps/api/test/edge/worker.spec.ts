@@ -15,7 +15,7 @@ import {
 } from '@spool/client';
 import { eventually, until } from '../support/eventually.js';
 import { repeat } from '../support/task-calls.js';
-import { setUpWorkers, untilSettled } from '../support/worker-processes.js';
+import { makeGate, setUpWorkers, untilSettled } from '../support/worker-processes.js';
 
 const { spool, here, makeClient, startWorker } = setUpWorkers();
 
@@ -108,8 +108,7 @@ describe('A worker', () => {
   it('keeps a type within its own concurrency, and runs other types past its backlog', async () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, [...repeat(12, { type: 'video' }), ...repeat(5, { type: 'mail' })]);
-    let open: () => void = () => undefined;
-    const gate = new Promise<void>((resolve) => (open = resolve));
+    const [gate, open] = makeGate();
     const handlers = { video: { handle: () => gate, concurrency: 2 }, mail: () => undefined };
     const { worker, record } = startWorker(queue, handlers, { concurrency: 4 });
 
@@ -226,8 +225,7 @@ describe('A handler', () => {
   it('reports its progress while it runs', async () => {
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue);
-    let finish = (): void => undefined;
-    const finished = new Promise<void>((resolve) => (finish = resolve));
+    const [finished, finish] = makeGate();
     const { record } = startWorker(queue, async (task) => {
       expect(() => task.progress({ share: Number.NaN })).toThrow(TypeError);
       task.progress({ sent: 1 });
@@ -305,8 +303,7 @@ describe('A lease', () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000 });
     await here.enqueueBatch(queue, [{}, {}, {}]);
     let beats = 0;
-    let finish = (): void => undefined;
-    const fiveBeats = new Promise<void>((resolve) => (finish = resolve));
+    const [fiveBeats, finish] = makeGate();
     const { record } = startWorker(queue, () => fiveBeats, {
       onMetric: ({ name }) => {
         if (name !== 'keepalive') return;
@@ -322,20 +319,13 @@ describe('A lease', () => {
   });
 });
 
-/** A promise that a handler awaits until the test resolves it. */
-const hanging = () => {
-  let end = (): void => undefined;
-  const hang = new Promise<void>((resolve) => (end = resolve));
-  return { hang, end };
-};
-
 describe('A hung handler', () => {
   it('is aborted at its timeout: the signal fires, the attempt fails, and the slot is free once it returns', async () => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 3_600_000 } });
     const { id: hung } = await here.enqueue(queue, { type: 'hangs' });
     const { id: next } = await here.enqueue(queue, { type: 'works' });
     const reasons: unknown[] = [];
-    const { hang, end } = hanging();
+    const [hang, end] = makeGate();
     const { record } = startWorker(
       queue,
       {
@@ -367,7 +357,7 @@ describe('A hung handler', () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000, maxRunMs: 1_500, maxAttempts: 1 });
     const { id: hung } = await here.enqueue(queue, { type: 'hangs' });
     const { id: next } = await here.enqueue(queue, { type: 'works' });
-    const { hang, end } = hanging();
+    const [hang, end] = makeGate();
     const { record } = startWorker(
       queue,
       { hangs: () => hang, works: () => 'done' },
@@ -388,8 +378,7 @@ describe('A hung handler', () => {
 describe('A stop', () => {
   it('releases prefetched tasks without an attempt, and finishes the running one', async () => {
     const queue = await here.makeQueue();
-    let finish = (): void => undefined;
-    const finished = new Promise<void>((resolve) => (finish = resolve));
+    const [finished, finish] = makeGate();
     const { worker, record } = startWorker(
       queue,
       { quick: () => undefined, slow: () => finished },

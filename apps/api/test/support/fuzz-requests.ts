@@ -3,6 +3,9 @@ import type { Server } from 'node:http';
 import { connect, Socket } from 'node:net';
 import { problem } from '@spool/contracts';
 import type { ApiResponse, Call, ExtraHeaders } from '@spool/test-bed/caller.js';
+import type { z } from 'zod';
+import { validate } from '../../src/http/serves.js';
+import { SpoolError } from '../../src/spool-error.js';
 import type { TestSpool } from './spool.js';
 
 /** One request, valid or not. */
@@ -13,6 +16,8 @@ export interface FuzzedRequest {
   readonly address: string;
   readonly body?: unknown;
   readonly headers?: ExtraHeaders;
+  /** The issues that the route's schema has with it, by {@link rejectionOf}. */
+  readonly rejection?: string | undefined;
 }
 
 /** The responses to a set of requests. */
@@ -37,16 +42,32 @@ export const faultOf = ({ status, body }: ApiResponse<unknown>): string | null =
   return isSilent ? 'rejected without an error' : null;
 };
 
+/** The issues that the service reports for a part of a request; undefined if the schema accepts it. */
+export const rejectionOf = (schema: z.ZodType, input: unknown): string | undefined => {
+  try {
+    validate(schema, input);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof SpoolError)) throw error;
+    return JSON.stringify(error.extras.errors);
+  }
+};
+
 /** Sends many requests, some at a time, and records the faults of their responses. */
 export class FuzzedRequests {
   private readonly faults: string[] = [];
   private readonly statuses = new Map<number, number>();
+  private readonly rejections = new Set<string>();
   private readonly underWay = new Set<Promise<void>>();
 
   constructor(private readonly call: Call) {}
 
-  /** Sends a request when fewer than `atOnce` run. */
+  /** Sends a request when fewer than `atOnce` run. Requests with equal rejections take one path: only the first is sent. */
   async send(request: FuzzedRequest): Promise<void> {
+    if (request.rejection !== undefined) {
+      if (this.rejections.has(request.rejection)) return;
+      this.rejections.add(request.rejection);
+    }
     while (this.underWay.size >= atOnce) await Promise.race(this.underWay);
     const sending = this.check(request).finally(() => this.underWay.delete(sending));
     this.underWay.add(sending);
@@ -58,10 +79,10 @@ export class FuzzedRequests {
     return { faults: this.faults, statuses: this.statuses };
   }
 
-  private async check({ what, method, address, body, headers }: FuzzedRequest): Promise<void> {
+  private async check({ what, method, address, body, headers, rejection }: FuzzedRequest): Promise<void> {
     const response = await this.call(method, address, body, headers);
     this.statuses.set(response.status, (this.statuses.get(response.status) ?? 0) + 1);
-    const fault = faultOf(response);
+    const fault = rejection !== undefined && response.status < 400 ? 'accepted' : faultOf(response);
     if (fault === null) return;
     this.faults.push(`${what} → ${fault}: ${JSON.stringify(response.body).slice(0, shownCharacters)}`);
   }
@@ -174,6 +195,16 @@ const connectTo = (url: string): Socket => {
   return connect({ host: hostname, port: Number(port) });
 };
 
+/** The bytes of a POST. With a `length` above that of the body, the request is unfinished. */
+export const rawPost = (
+  apiKey: string,
+  path: string,
+  body: string,
+  length = Buffer.byteLength(body),
+): string =>
+  `POST ${path} HTTP/1.1\r\nhost: spool\r\nauthorization: Bearer ${apiKey}\r\n` +
+  `content-type: application/json\r\ncontent-length: ${length}\r\n\r\n${body}`;
+
 /** Sends raw bytes and returns everything received until the connection ends. */
 export const sendRaw = (url: string, bytes: string): Promise<string> =>
   new Promise((resolve, reject) => {
@@ -203,19 +234,7 @@ export interface OpenRequest {
 export const openRequest = async (spool: TestSpool, path: string, body: unknown): Promise<OpenRequest> => {
   const server: Server = spool.application.app.getHttpServer();
   const accepted = once(server, 'request');
-  const text = JSON.stringify(body);
-  const client = openRaw(
-    spool.url,
-    [
-      `POST ${path} HTTP/1.1`,
-      'host: spool',
-      `authorization: Bearer ${spool.apiKey}`,
-      'content-type: application/json',
-      `content-length: ${Buffer.byteLength(text)}`,
-      '',
-      text,
-    ].join('\r\n'),
-  );
+  const client = openRaw(spool.url, rawPost(spool.apiKey, path, JSON.stringify(body)));
   const [request]: { readonly socket?: unknown }[] = await accepted;
   const serverSide = request?.socket;
   if (!(serverSide instanceof Socket)) throw new Error('The request has no socket.');

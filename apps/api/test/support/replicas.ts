@@ -10,7 +10,7 @@ import {
 } from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { jest } from '@jest/globals';
+import { afterEach, jest } from '@jest/globals';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
@@ -113,6 +113,18 @@ export class ReplicaGroup {
     await rm(this.dataDirectory, { recursive: true, force: true });
   }
 }
+
+/** Returns a function that starts a replica of an installation as a process. The processes end after each test. */
+export const setUpProcesses = (spool: TestSpool) => {
+  const started: Replica[] = [];
+  afterEach(() => Promise.all(started.splice(0).map((replica) => replica.kill())));
+  return async (options: Pick<ReplicaOptions, 'environment' | 'port'> = {}): Promise<Replica> => {
+    const { databaseUrl, dataDirectory, apiKey } = spool;
+    const replica = await startReplica({ databaseUrl, dataDirectory, apiKey, ...options });
+    started.push(replica);
+    return replica;
+  };
+};
 
 /** A replica whose connections to the database can be cut. */
 export interface FaultyReplica {

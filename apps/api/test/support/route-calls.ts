@@ -386,11 +386,11 @@ class Preparation {
     return (await this.tasks.deadGroups(queue))[0]?.group ?? '';
   }
 
-  /** An operation that runs for minutes. */
+  /** An operation that waits for its canary. */
   async operation(): Promise<string> {
     const queue = await this.queue();
-    await makeDead(this.tasks, queue, repeat(200));
-    return (await this.operations.create({ action: 'restart', filter: { queue }, ratePerSecond: 1 })).id;
+    await makeDead(this.tasks, queue, repeat(3));
+    return (await this.operations.create({ action: 'restart', filter: { queue }, canary: 1 })).id;
   }
 
   /** A schedule with a time each day. */
@@ -539,10 +539,14 @@ const ofOne = (
   body: { leaseToken, ...fields },
 });
 
-/** Prepares a call of every changing route, each with its own resources. */
-export const prepareChangingCalls = async (spool: TestSpool): Promise<[string, PreparedCall][]> => {
+/** Prepares a call of every changing route, or of the selected ones, each with its own resources. */
+export const prepareChangingCalls = async (
+  spool: TestSpool,
+  isSelected: (name: string) => boolean = () => true,
+): Promise<[string, PreparedCall][]> => {
   const given = new Preparation(spool);
   const prepared: [string, PreparedCall][] = [];
-  for (const [name, prepare] of Object.entries(preparations)) prepared.push([name, await prepare(given)]);
+  for (const [name, prepare] of Object.entries(preparations))
+    if (isSelected(name)) prepared.push([name, await prepare(given)]);
   return prepared;
 };

@@ -262,9 +262,10 @@ export class HotTraffic {
 
   /** Completes all remaining tasks. */
   async drain(): Promise<void> {
-    for (let idleRounds = 0; idleRounds < 2;) {
-      const taken = await this.take({ max: 50, waitMs: 2 * keepaliveTimeoutMs });
-      if (taken.length === 0) idleRounds += 1;
+    const threadsLeft = () => Promise.all(this.threads.map((threadId) => this.anyReplica().thread(threadId)));
+    for (;;) {
+      const taken = await this.take({ max: 50, waitMs: 200 });
+      if (taken.length === 0 && (await threadsLeft()).every((thread) => thread === null)) return;
       await this.end('completed', taken, () => this.anyReplica().complete(taken));
     }
   }
