@@ -5,8 +5,7 @@ import { addressOf, catalogue, prepareChangingCalls } from '../support/route-cal
 import { setUpSpool } from '../support/spool.js';
 import { idsOf, invalidAt, TaskCalls } from '../support/task-calls.js';
 
-const shop = 'https://shop.example';
-const spool = setUpSpool({ environment: { SPOOL_CORS_ORIGINS: shop } });
+const spool = setUpSpool();
 const tasks = new TaskCalls(spool.call);
 
 const get = (path: string, headers = {}) => spool.call('GET', path, undefined, headers);
@@ -301,7 +300,7 @@ describe('A read', () => {
     const { id, payload } = await tasks.enqueue(await tasks.makeQueue(), { payload: 'é'.repeat(length) });
     const { headers, body } = await get(`/v1/tasks/${id}`, { 'accept-encoding': accepted });
     expect([headers.get('content-encoding'), body['payload']]).toEqual([encoding, payload]);
-    expect(headers.get('vary')).toBe('Origin, Accept-Encoding');
+    expect(headers.get('vary')).toBe('Accept-Encoding');
   });
 
   it('lists tasks of several states, over pages', async () => {
@@ -337,10 +336,15 @@ describe('A request', () => {
     const { headers, body } = await get('/v1/tasks/999999', { 'x-request-id': id });
     expect([headers.get('x-request-id') === id, body['requestId'] === id]).toEqual([isKept, isKept]);
   });
+});
 
-  it('of a page is allowed for the origins of the setting, never with cookies', async () => {
+describe('A request of a page', () => {
+  const shop = 'https://shop.example';
+  const open = setUpSpool({ environment: { SPOOL_CORS_ORIGINS: shop } });
+
+  it('is allowed for the origins of the setting, never with cookies', async () => {
     const ask = (origin: string) =>
-      spool.callAnonymously('OPTIONS', '/v1/queues/orders', undefined, {
+      open.callAnonymously('OPTIONS', '/v1/queues/orders', undefined, {
         origin,
         'access-control-request-method': 'PUT',
         'access-control-request-headers': 'authorization',
@@ -350,8 +354,9 @@ describe('A request', () => {
     expect(headers.get('access-control-allow-headers')).toBe('authorization');
     expect(headers.has('access-control-allow-credentials')).toBe(false);
     expect((await ask('https://evil.example')).headers.has('access-control-allow-origin')).toBe(false);
-    const refusal = await get('/v1/tasks/999999', { origin: shop });
+    const refusal = await open.call('GET', '/v1/tasks/999999', undefined, { origin: shop });
     expect(refusal.headers.get('access-control-allow-origin')).toBe(shop);
+    expect((await open.call('GET', '/v1/queues')).headers.get('vary')).toBe('Origin, Accept-Encoding');
   });
 });
 

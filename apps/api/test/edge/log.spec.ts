@@ -1,12 +1,10 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { type Replica, startReplica } from '@spool/test-bed/replica.js';
+import { describe, expect, it } from '@jest/globals';
+import type { Replica } from '@spool/test-bed/replica.js';
 import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
 import { until } from '../support/eventually.js';
+import { setUpProcesses } from '../support/replicas.js';
 import { catalogue, sampleAddress } from '../support/route-calls.js';
-import { adminPassword, createTestDatabase } from '../support/spool.js';
+import { adminPassword, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
 const secret = 'a secret that is never logged';
@@ -21,33 +19,9 @@ const secretFields = new Set([
 ]);
 const skipped = new Set(['streamEvents']);
 
-let replica: Replica;
-let end: () => Promise<void>;
-const apiKey = writeApiKey(generateApiKey());
+const spool = setUpSpool();
+const startProcess = setUpProcesses(spool);
 const wrongKey = writeApiKey(generateApiKey());
-
-beforeAll(async () => {
-  const database = await createTestDatabase();
-  const dataDirectory = await mkdtemp(path.join(tmpdir(), 'spool-log-'));
-  replica = await startReplica({
-    databaseUrl: database.url,
-    dataDirectory,
-    apiKey,
-    environment: {
-      SPOOL_API_KEY: apiKey,
-      SPOOL_ADMIN_PASSWORD: adminPassword,
-      SPOOL_LOG_LEVEL: 'trace',
-      SPOOL_SLOW_REQUEST_MS: '1',
-    },
-  });
-  end = async () => {
-    await replica.stop();
-    await database.drop();
-    await rm(dataDirectory, { recursive: true, force: true });
-  };
-});
-
-afterAll(() => end());
 
 const withSecret = (body: unknown): unknown =>
   body === undefined
@@ -60,14 +34,18 @@ interface Line {
   readonly [field: string]: unknown;
 }
 
-const lines = (): Line[] =>
+const linesOf = (replica: Replica): Line[] =>
   replica
     .output()
     .split('\n')
     .flatMap((text) => (text.startsWith('{') ? [JSON.parse(text) as Line] : []));
 
 describe('The log at level trace', () => {
-  it('has a line for every call, without payloads, results, errors of tasks and secrets', async () => {
+  it('has a line for every call and warns of slow ones, without payloads, results, errors of tasks and secrets', async () => {
+    const { apiKey } = spool;
+    const replica = await startProcess({
+      environment: { SPOOL_LOG_LEVEL: 'trace', SPOOL_SLOW_REQUEST_MS: '1' },
+    });
     const calls = new TaskCalls(replica.call);
     await calls.putQueue('orders');
     const { id } = await calls.enqueue('orders', { payload: secret, maxAttempts: 1 });
@@ -86,20 +64,20 @@ describe('The log at level trace', () => {
     await replica.call('GET', `/v1/nothing?secret=${encodeURIComponent(secret)}`);
 
     await until('the line of the last call', () =>
-      lines().some(({ path: called }) => called === '/v1/nothing'),
+      linesOf(replica).some(({ path: called }) => called === '/v1/nothing'),
     );
-    const text = lines()
+    const text = linesOf(replica)
       .map((line) => JSON.stringify(line))
       .join('\n');
-    const answered = lines().filter(({ msg }) => /answered$/i.test(msg));
+    const answered = linesOf(replica).filter(({ msg }) => /answered$/i.test(msg));
     expect(answered.length).toBeGreaterThan(catalogue.length);
     for (const hiddenText of [secret, encodeURIComponent(secret), adminPassword, apiKey, wrongKey])
       expect(text).not.toContain(hiddenText);
     expect(text).not.toContain(apiKey.split('_')[2] ?? apiKey);
-  });
 
-  it('warns of slow responses, with caller and request', () => {
-    const [slow] = lines().filter(({ level, route }) => level === 'warn' && route === '/v1/queues/:queue');
+    const [slow] = linesOf(replica).filter(
+      ({ level, route }) => level === 'warn' && route === '/v1/queues/:queue',
+    );
     expect(slow).toMatchObject({
       method: 'PUT',
       path: '/v1/queues/orders',

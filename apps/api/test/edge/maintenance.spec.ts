@@ -1,10 +1,9 @@
 import { execFile } from 'node:child_process';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
-import { shortLivedNodeOptions } from '@spool/test-bed/replica.js';
+import { programOf, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
@@ -21,8 +20,6 @@ import { SteadyLoad } from '../support/traffic.js';
 
 const spool = setUpSpool();
 
-const checkProgram = fileURLToPath(new URL('../../dist/check.js', import.meta.url));
-
 const check = (
   databaseUrl: string,
   ...options: string[]
@@ -30,7 +27,7 @@ const check = (
   new Promise((resolve) => {
     execFile(
       process.execPath,
-      [...shortLivedNodeOptions, checkProgram, ...options],
+      [...shortLivedNodeOptions, programOf('check'), ...options],
       { env: { DATABASE_URL: databaseUrl } },
       (error, stdout, stderr) => resolve({ code: error === null ? 0 : error.code, stdout, stderr }),
     );

@@ -10,13 +10,13 @@ import { TaskCalls } from '../support/task-calls.js';
 const guide = new URL('../../../../docs/metrics.md', import.meta.url);
 const hourMs = 3_600_000;
 
-const spool = setUpSpool({ environment: { SPOOL_METRICS_QUEUES: '3' } });
+const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);
 
 /** Numbers of the database are cached for five seconds: a later scrape shows a change. */
-const untilSeen = (name: string, labels: object, atLeast: number): Promise<Scrape> =>
+const untilSeen = (name: string, labels: object, atLeast: number, { call } = spool): Promise<Scrape> =>
   eventually(`${name} ${JSON.stringify(labels)} at ${atLeast}`, async () => {
-    const scrape = await scrapeWith(spool.call);
+    const scrape = await scrapeWith(call);
     return (scrape.value(name, labels) ?? -1) >= atLeast ? scrape : null;
   });
 
@@ -83,35 +83,38 @@ describe('Metrics', () => {
     await Promise.all(holding);
   });
 
-  it('fold queues above the limit into one series', async () => {
-    const before = await scrapeWith(spool.call);
-    const missing = 3 - before.queues().length;
-    for (let count = 0; count < missing; count += 1) await calls.putQueue(freshName('own'));
-    const [one, two] = [freshName('folded'), freshName('folded')];
-    for (const queue of [one, two]) {
-      await calls.putQueue(queue);
-      await calls.enqueue(queue);
-    }
-    const scrape = await untilSeen('spool_queue_tasks', { queue: '(other)', phase: 'ready' }, 2);
-    expect(scrape.value('spool_queues_folded')).toBe(2);
-    expect(scrape.value('spool_tasks_enqueued_total', { queue: '(other)' })).toBe(2);
-    expect(scrape.queues()).not.toContain(one);
-    expect(scrape.queues()).toHaveLength(4);
-
-    const call = await callerForQueues(spool, [two], ['read']);
-    const ofOne = await scrapeWith(call);
-    expect(ofOne.queues()).toEqual([two]);
-    expect(ofOne.value('spool_queues_folded')).toBe(0);
-    expect(ofOne.value('spool_queue_tasks', { queue: two, phase: 'ready' })).toBe(1);
-    expect((await (await callerForQueues(spool, ['*'], ['work']))('GET', '/metrics')).status).toBe(403);
-  });
-
   it('are exactly those of the guide', async () => {
     const documented = (await readFile(guide, 'utf8')).matchAll(/^\| `(spool_\w+)` *\| (\w+)/gm);
     const types = (await scrapeWith(spool.call)).types();
     expect(Object.fromEntries([...documented].map(([, name, type]) => [name, type]))).toEqual(
       Object.fromEntries([...types].filter(([name]) => name.startsWith('spool_'))),
     );
+  });
+});
+
+describe('Queues above the limit of metrics', () => {
+  const small = setUpSpool({ environment: { SPOOL_METRICS_QUEUES: '3' } });
+  const here = new TaskCalls(small.call);
+
+  it('are folded into one series', async () => {
+    for (const queue of ['own-1', 'own-2', 'own-3']) await here.putQueue(queue);
+    const [one, two] = [freshName('folded'), freshName('folded')];
+    for (const queue of [one, two]) {
+      await here.putQueue(queue);
+      await here.enqueue(queue);
+    }
+    const scrape = await untilSeen('spool_queue_tasks', { queue: '(other)', phase: 'ready' }, 2, small);
+    expect(scrape.value('spool_queues_folded')).toBe(2);
+    expect(scrape.value('spool_tasks_enqueued_total', { queue: '(other)' })).toBe(2);
+    expect(scrape.queues()).not.toContain(one);
+    expect(scrape.queues()).toHaveLength(4);
+
+    const call = await callerForQueues(small, [two], ['read']);
+    const ofOne = await scrapeWith(call);
+    expect(ofOne.queues()).toEqual([two]);
+    expect(ofOne.value('spool_queues_folded')).toBe(0);
+    expect(ofOne.value('spool_queue_tasks', { queue: two, phase: 'ready' })).toBe(1);
+    expect((await (await callerForQueues(small, ['*'], ['work']))('GET', '/metrics')).status).toBe(403);
   });
 });
 

@@ -42,7 +42,7 @@ const referencesIn = (value: unknown): string[] => {
   );
 };
 
-const resolve = (reference: string): unknown =>
+const targetOf = (reference: string): unknown =>
   reference
     .replace(/^#\//, '')
     .split('/')
@@ -79,7 +79,7 @@ describe('The OpenAPI document', () => {
 
   it('has a target for every reference', () => {
     for (const reference of referencesIn(document))
-      expect([reference, resolve(reference)]).toEqual([reference, expect.anything()]);
+      expect([reference, targetOf(reference)]).toEqual([reference, expect.anything()]);
   });
 
   const waysIn = ['signIn', 'getSignInWays', 'beginProviderSignIn', 'finishProviderSignIn'];
@@ -99,7 +99,7 @@ describe('The OpenAPI document', () => {
     const schema =
       document.paths['/v1/queues/{queue}/tasks']?.['post']?.requestBody?.content['application/json']?.schema;
     expect(schema).toEqual({ $ref: '#/components/schemas/NewTask' });
-    expect(resolve('#/components/schemas/NewTask')).toMatchObject({
+    expect(targetOf('#/components/schemas/NewTask')).toMatchObject({
       type: 'object',
       additionalProperties: false,
       required: ['payload'],
@@ -109,14 +109,14 @@ describe('The OpenAPI document', () => {
   it('names every object, and leaves every response open for new members', () => {
     expect(JSON.stringify(document.paths)).not.toContain('"properties"');
     const reached = new Set(referencesIn(operations().map(([, , { responses }]) => responses)));
-    for (const reference of reached) for (const next of referencesIn(resolve(reference))) reached.add(next);
+    for (const reference of reached) for (const next of referencesIn(targetOf(reference))) reached.add(next);
     expect(reached).toContain('#/components/schemas/Backoff');
-    expect(JSON.stringify([...reached].map(resolve))).not.toContain('"additionalProperties":false');
+    expect(JSON.stringify([...reached].map(targetOf))).not.toContain('"additionalProperties":false');
   });
 
   it('has the bounds that the service checks, also of queries and patches', () => {
-    expect(resolve('#/components/schemas/NewTask/properties/dedupKey')).toMatchObject({ maxLength: 100 });
-    expect(resolve('#/components/schemas/QueuePatch/properties/maxAttempts')).toMatchObject({
+    expect(targetOf('#/components/schemas/NewTask/properties/dedupKey')).toMatchObject({ maxLength: 100 });
+    expect(targetOf('#/components/schemas/QueuePatch/properties/maxAttempts')).toMatchObject({
       anyOf: [{ type: 'integer', maximum: 1_000 }, { type: 'null' }],
     });
     const limit = document.paths['/v1/tasks']?.['get']?.parameters.find(({ name }) => name === 'limit');

@@ -148,19 +148,22 @@ describe('A session', () => {
 describe('An operator’s own sessions', () => {
   it('are listed with their origin, newest first, and ended one by one', async () => {
     const { operator, call } = await signInNew(spool);
-    const other = await signIn(spool.url, operator.username, operatorPassword);
+    const { headers } = await attemptSignIn(operator.username, operatorPassword, {
+      'user-agent': 'a browser',
+    });
+    const other = callerWithCookie(spool.url, headers.get('set-cookie')?.split(';')[0] ?? '');
     const list = async (query = '') =>
       (await call<{ items: OwnSession[]; nextCursor: string | null }>('GET', `/v1/sessions${query}`)).body;
     const { items } = await list();
     expect(items.map(({ current }) => current)).toEqual([false, true]);
-    expect(items[0]).toMatchObject({ address: '127.0.0.1', userAgent: 'node' });
+    expect(items[0]).toMatchObject({ address: '127.0.0.1', userAgent: 'a browser' });
     const first = await list('?limit=1');
     const second = await list(`?limit=1&cursor=${first.nextCursor}`);
     expect([...first.items, ...second.items].map(({ id }) => id)).toEqual(items.map(({ id }) => id));
     expect(second.nextCursor).toBeNull();
     const [{ id } = { id: '' }] = items;
     expect((await call('DELETE', `/v1/sessions/${id}`)).status).toBe(204);
-    expect((await other.call('GET', '/v1/session')).status).toBe(401);
+    expect((await other('GET', '/v1/session')).status).toBe(401);
     expect((await call<Problem>('DELETE', `/v1/sessions/${id}`)).body.code).toBe('not_found');
   });
 

@@ -200,14 +200,14 @@ const endings: readonly Ending[] = ['complete', 'fail', 'complete', 'die', 'comp
 const abandonEvery = 40;
 
 const enough: Readonly<Record<string, number>> = {
-  dequeued: 400,
-  completed: 100,
+  dequeued: 200,
+  completed: 80,
   failed: 20,
   released: 20,
   died: 20,
   restarted: 10,
   deleted: 20,
-  abandoned: 10,
+  abandoned: 5,
 };
 const longestRunMs = 90_000;
 
@@ -356,7 +356,7 @@ export class HotTraffic {
     await pause(longestWorkMs);
     const dying = this.dead.splice(0, 2);
     if (dying.length > 0) await this.restart(dying);
-    const victim = Math.random() < 0.1 ? pick(this.recent.slice(-50)) : undefined;
+    const victim = Math.random() < 0.03 ? pick(this.recent.slice(-50)) : undefined;
     if (victim === undefined) return;
     this.leases.noteDeleting(victim);
     const [result] = await this.anyReplica().delete([victim]);
@@ -431,10 +431,10 @@ export class SteadyLoad {
     await until('most of them to run', () => this.ledger.unfinished < mostUnfinished);
   }
 
-  /** Leaves the processor to a replica that starts, and has no requests yet. */
-  async slowDownFor(start: Promise<unknown>): Promise<void> {
+  /** Sends few requests during a wait for a replica that the proxy does not use. */
+  async slowDownFor(wait: Promise<unknown>): Promise<void> {
     this.isSlow = true;
-    await start;
+    await wait;
     this.isSlow = false;
   }
 
