@@ -160,9 +160,9 @@ describe('A replica whose connections are all in use', () => {
     const transactions = new FrozenTransactions(small);
     const batch = [1, 2].map((payload) => newTask.parse({ payload }));
     const enqueued = new EnqueueService(transactions).enqueue(queue, batch, testAuditContext());
-    await transactions.untilFrozen();
+    await transactions.freeze.received;
     return () => {
-      transactions.thaw();
+      transactions.thaw.send();
       return enqueued;
     };
   };

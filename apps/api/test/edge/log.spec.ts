@@ -44,7 +44,12 @@ describe('The log at level trace', () => {
   it('has a line for every call and warns of slow ones, without payloads, results, errors of tasks and secrets', async () => {
     const { apiKey } = spool;
     const replica = await startProcess({
-      environment: { SPOOL_LOG_LEVEL: 'trace', SPOOL_SLOW_REQUEST_MS: '1' },
+      environment: {
+        SPOOL_API_KEY: apiKey,
+        SPOOL_ADMIN_PASSWORD: adminPassword,
+        SPOOL_LOG_LEVEL: 'trace',
+        SPOOL_SLOW_REQUEST_MS: '1',
+      },
     });
     const calls = new TaskCalls(replica.call);
     await calls.putQueue('orders');
@@ -69,7 +74,9 @@ describe('The log at level trace', () => {
     const text = linesOf(replica)
       .map((line) => JSON.stringify(line))
       .join('\n');
-    const answered = linesOf(replica).filter(({ msg }) => /answered$/i.test(msg));
+    const answered = linesOf(replica).filter(
+      ({ requestId, status }) => requestId !== undefined && status !== undefined,
+    );
     expect(answered.length).toBeGreaterThan(catalogue.length);
     for (const hiddenText of [secret, encodeURIComponent(secret), adminPassword, apiKey, wrongKey])
       expect(text).not.toContain(hiddenText);

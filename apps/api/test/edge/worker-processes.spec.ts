@@ -1,12 +1,11 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { Worker } from '@spool/client';
 import { expectConsistent } from '../support/consistency.js';
-import { eventually, until } from '../support/eventually.js';
+import { eventually, makeSignal, until } from '../support/eventually.js';
 import { setUpProcesses } from '../support/replicas.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 import {
-  makeGate,
   recordOf,
   startWorkerProcess,
   untilSettled,
@@ -113,7 +112,7 @@ describe('A worker during an outage of Spool', () => {
   it('continues afterwards, settles the finished tasks, and runs none twice', async () => {
     const replica = await startProcess();
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 60_000 });
-    const [finished, finish] = makeGate();
+    const { received: finished, send: finish } = makeSignal();
     const runs: string[] = [];
     const worker = new Worker({
       url: replica.url,
@@ -152,7 +151,7 @@ describe('A worker during an outage of Spool', () => {
       backoff: { type: 'fixed', initialMs: 0 },
     });
     const { id } = await here.enqueue(queue);
-    const [finished, finish] = makeGate();
+    const { received: finished, send: finish } = makeSignal();
     const worker = new Worker({
       url: replica.url,
       apiKey: spool.apiKey,

@@ -13,9 +13,9 @@ import {
   type WorkerMetric,
   WorkerStoppedError,
 } from '@spool/client';
-import { eventually, until } from '../support/eventually.js';
+import { eventually, makeSignal, until } from '../support/eventually.js';
 import { repeat } from '../support/task-calls.js';
-import { makeGate, setUpWorkers, untilSettled } from '../support/worker-processes.js';
+import { setUpWorkers, untilSettled } from '../support/worker-processes.js';
 
 const { spool, here, makeClient, startWorker } = setUpWorkers();
 
@@ -108,7 +108,7 @@ describe('A worker', () => {
   it('keeps a type within its own concurrency, and runs other types past its backlog', async () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, [...repeat(12, { type: 'video' }), ...repeat(5, { type: 'mail' })]);
-    const [gate, open] = makeGate();
+    const { received: gate, send: open } = makeSignal();
     const handlers = { video: { handle: () => gate, concurrency: 2 }, mail: () => undefined };
     const { worker, record } = startWorker(queue, handlers, { concurrency: 4 });
 
@@ -225,7 +225,7 @@ describe('A handler', () => {
   it('reports its progress while it runs', async () => {
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue);
-    const [finished, finish] = makeGate();
+    const { received: finished, send: finish } = makeSignal();
     const { record } = startWorker(queue, async (task) => {
       expect(() => task.progress({ share: Number.NaN })).toThrow(TypeError);
       task.progress({ sent: 1 });
@@ -303,7 +303,7 @@ describe('A lease', () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000 });
     await here.enqueueBatch(queue, [{}, {}, {}]);
     let beats = 0;
-    const [fiveBeats, finish] = makeGate();
+    const { received: fiveBeats, send: finish } = makeSignal();
     const { record } = startWorker(queue, () => fiveBeats, {
       onMetric: ({ name }) => {
         if (name !== 'keepalive') return;
@@ -325,7 +325,7 @@ describe('A hung handler', () => {
     const { id: hung } = await here.enqueue(queue, { type: 'hangs' });
     const { id: next } = await here.enqueue(queue, { type: 'works' });
     const reasons: unknown[] = [];
-    const [hang, end] = makeGate();
+    const { received: hang, send: end } = makeSignal();
     const { record } = startWorker(
       queue,
       {
@@ -357,7 +357,7 @@ describe('A hung handler', () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000, maxRunMs: 1_500, maxAttempts: 1 });
     const { id: hung } = await here.enqueue(queue, { type: 'hangs' });
     const { id: next } = await here.enqueue(queue, { type: 'works' });
-    const [hang, end] = makeGate();
+    const { received: hang, send: end } = makeSignal();
     const { record } = startWorker(
       queue,
       { hangs: () => hang, works: () => 'done' },
@@ -378,7 +378,7 @@ describe('A hung handler', () => {
 describe('A stop', () => {
   it('releases prefetched tasks without an attempt, and finishes the running one', async () => {
     const queue = await here.makeQueue();
-    const [finished, finish] = makeGate();
+    const { received: finished, send: finish } = makeSignal();
     const { worker, record } = startWorker(
       queue,
       { quick: () => undefined, slow: () => finished },

@@ -2,19 +2,19 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { newTask } from '@spool/contracts';
 import { claimTasks } from '../../src/core/claim.js';
-import { Notifier } from '../../src/core/notifier.js';
-import {
-  QueueStatsRecorder,
-  type TaskTransaction,
-  TaskTransactions,
-} from '../../src/core/task-transactions.js';
-import { Database, type TransactionPurpose } from '../../src/database/database.js';
+import { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { EnqueueService } from '../../src/tasks/enqueue.service.js';
 import { testAuditContext } from '../support/callers.js';
 import { expectConsistent, readCounter } from '../support/consistency.js';
-import { countRows, holdOpen, prepareEveryUse, readRows } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
+import {
+  countRows,
+  FrozenTransactions,
+  holdOpen,
+  prepareEveryUse,
+  readRows,
+} from '../support/database-faults.js';
+import { makeSignal, until } from '../support/eventually.js';
 import type { TestSpool } from '../support/spool.js';
 import { idsOf, noBackoff, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 import { MixedTraffic } from '../support/traffic.js';
@@ -56,13 +56,6 @@ describe('Mixed traffic on one queue', () => {
     (seconds + 60) * 1_000,
   );
 });
-
-/** A promise, and the function that resolves it. */
-const makeSignal = () => {
-  let send = (): void => undefined;
-  const received = new Promise<void>((resolve) => (send = resolve));
-  return { received, send };
-};
 
 /** A function whose calls all resolve once it has been called this often. */
 const makeBarrier = (parties: number): (() => Promise<void>) => {
@@ -160,34 +153,12 @@ describe('The ids of a batch', () => {
   });
 });
 
-/** Transactions that stop before their commit, with their locks, until they are thawed. */
-class FrozenTransactions extends TaskTransactions {
-  readonly freeze = makeSignal();
-  readonly thaw = makeSignal();
-
-  constructor() {
-    super(spool.database, spool.application.app.get(Notifier), spool.application.app.get(QueueStatsRecorder));
-  }
-
-  override run<Result>(
-    purpose: TransactionPurpose,
-    work: (transaction: TaskTransaction) => Promise<Result>,
-  ): Promise<Result> {
-    return super.run(purpose, async (transaction) => {
-      const result = await work(transaction);
-      this.freeze.send();
-      await this.thaw.received;
-      return result;
-    });
-  }
-}
-
 describe('A transaction that stalls', () => {
   it('T26: of an enqueue is awaited by a complete, which then promotes the earlier task that it inserted', async () => {
     const { queue, threadId } = await here.makePair();
     const held = await here.takeOne(queue);
 
-    const frozen = new FrozenTransactions();
+    const frozen = new FrozenTransactions(spool);
     const earlierTask = newTask.parse({ threadId, scheduledAt: '2001-01-01T00:00:00Z', payload: null });
     const enqueuing = new EnqueueService(frozen).enqueue(queue, [earlierTask], testAuditContext());
     await frozen.freeze.received;
@@ -208,7 +179,7 @@ describe('A transaction that stalls', () => {
     for (let batch = 0; batch < 10; batch += 1)
       enqueued.push(...idsOf(await here.enqueueBatch(queue, repeat(1_000))));
 
-    const frozen = new FrozenTransactions();
+    const frozen = new FrozenTransactions(spool);
     const demand = { max: 500, workerId: 'frozen', keepaliveTimeoutMs: null };
     const taking = frozen.run({ kind: 'dequeue' }, (transaction) => claimTasks(transaction, queue, [demand]));
     await frozen.freeze.received;

@@ -1,8 +1,14 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createConnection } from 'mysql2/promise';
-import type { Database } from '../../src/database/database.js';
-import { until } from './eventually.js';
+import { Notifier } from '../../src/core/notifier.js';
+import {
+  QueueStatsRecorder,
+  type TaskTransaction,
+  TaskTransactions,
+} from '../../src/core/task-transactions.js';
+import type { Database, TransactionPurpose } from '../../src/database/database.js';
+import { makeSignal, until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 
 /** An installation or a store. */
@@ -176,5 +182,27 @@ export class ResettingProxy {
       socket.on('error', () => undefined);
       socket.once('close', () => other.destroy());
     }
+  }
+}
+
+/** Transactions that stop before their commit, with their locks, until they are thawed. */
+export class FrozenTransactions extends TaskTransactions {
+  readonly freeze = makeSignal();
+  readonly thaw = makeSignal();
+
+  constructor(spool: TestSpool) {
+    super(spool.database, spool.application.app.get(Notifier), spool.application.app.get(QueueStatsRecorder));
+  }
+
+  override run<Result>(
+    purpose: TransactionPurpose,
+    work: (transaction: TaskTransaction) => Promise<Result>,
+  ): Promise<Result> {
+    return super.run(purpose, async (transaction) => {
+      const result = await work(transaction);
+      this.freeze.send();
+      await this.thaw.received;
+      return result;
+    });
   }
 }

@@ -27,6 +27,13 @@ export const eventually = async <Found>(
 export const until = (awaited: string, holds: () => Promise<boolean> | boolean): Promise<true> =>
   eventually(awaited, async () => (await holds()) || null);
 
+/** A promise, and the function that resolves it. */
+export const makeSignal = () => {
+  let send = (): void => undefined;
+  const received = new Promise<void>((resolve) => (send = resolve));
+  return { received, send };
+};
+
 /** Runs the scheduled jobs that change tasks once. */
 export const sweepOnce = async ({
   application: { app },

@@ -88,13 +88,6 @@ export const recordOf = (worker: Worker): WorkerRecord => {
 export const untilSettled = (record: WorkerRecord, count: number): Promise<true> =>
   until(`${count} settled tasks`, () => record.settled.length >= count);
 
-/** A promise that a handler awaits, and the function that resolves it. */
-export const makeGate = (): [passed: Promise<void>, open: () => void] => {
-  let open = (): void => undefined;
-  const passed = new Promise<void>((resolve) => (open = resolve));
-  return [passed, open];
-};
-
 /** One installation and workers for the tests of a file. */
 export interface WorkerStage {
   readonly spool: TestSpool;
