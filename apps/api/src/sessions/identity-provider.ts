@@ -71,8 +71,8 @@ const asProviderFailure = (error: unknown, name: string): SpoolError => {
   if (error instanceof ResponseBodyError) {
     return refused(`${name} did not accept this sign-in: begin again.`, error);
   }
-  if (isUnreachable(error)) return unavailable(`${name} does not answer: try again later.`, error);
-  return refused(`The answer of ${name} could not be trusted: begin again.`, error);
+  if (isUnreachable(error)) return unavailable(`${name} does not respond: try again later.`, error);
+  return refused(`The response of ${name} could not be trusted: begin again.`, error);
 };
 
 /** The values that the provider's response must match; each sign-in has its own. */

@@ -11,10 +11,9 @@ import { expectConsistent } from '../support/consistency.js';
 import { FrozenTransactions } from '../support/database-faults.js';
 import { eventually, sweepOnce, until } from '../support/eventually.js';
 import { openRaw, rawPost } from '../support/fuzz-requests.js';
-import { untilWaiting } from '../support/long-poll.js';
 import { setUpProcesses } from '../support/replicas.js';
 import { setUpSpool } from '../support/spool.js';
-import { repeat, TaskCalls } from '../support/task-calls.js';
+import { repeat, TaskCalls, untilWaiting } from '../support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const tasks = new TaskCalls(spool.call);

@@ -1,8 +1,11 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { open } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
+import { findProgram } from '@spool/test-bed/machine.js';
 import { programOf, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
@@ -12,11 +15,50 @@ import { migrateDown, underMigrationLock } from '../../src/database/prepare-data
 import { setUpStore } from '../support/bare-store.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';
-import { dumpDatabase, restoreDatabase } from '../support/migrations.js';
 import { runProgram } from '../support/replicas.js';
 import { adminPassword, createTestDatabase, forAllTests, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 import { SteadyLoad } from '../support/traffic.js';
+
+const packages = ['mariadb-client'];
+
+const connectionOptions = (databaseUrl: string): string[] => {
+  const { hostname, port, username, pathname } = new URL(databaseUrl);
+  return [`--host=${hostname}`, `--port=${port}`, `--user=${username}`, pathname.slice(1)];
+};
+
+/** Runs a database client with a file as its input or output; throws its error output when it fails. */
+const runClient = async (
+  name: string,
+  options: readonly string[],
+  file: { readonly path: string; readonly flags: 'r' | 'w' },
+): Promise<void> => {
+  const program = await findProgram({ name, packages });
+  const handle = await open(file.path, file.flags);
+  try {
+    const child = spawn(program.path, ['--no-defaults', ...options], {
+      env: program.environment,
+      stdio: file.flags === 'r' ? [handle.fd, 'ignore', 'pipe'] : ['ignore', handle.fd, 'pipe'],
+    });
+    let output = '';
+    child.stderr?.on('data', (chunk: Buffer) => (output += chunk.toString('utf8')));
+    const [code]: unknown[] = await once(child, 'close');
+    if (code !== 0) throw new Error(`${name} ended with ${String(code)}:\n${output}`);
+  } finally {
+    await handle.close();
+  }
+};
+
+/** Dumps a database under load, as in docs/operations.md. */
+const dumpDatabase = (databaseUrl: string, path: string): Promise<void> =>
+  runClient('mariadb-dump', ['--single-transaction', '--quick', ...connectionOptions(databaseUrl)], {
+    path,
+    flags: 'w',
+  });
+
+/** Restores a dump into an empty database. */
+const restoreDatabase = (databaseUrl: string, path: string): Promise<void> =>
+  runClient('mariadb', connectionOptions(databaseUrl), { path, flags: 'r' });
 
 const spool = setUpSpool();
 

@@ -7,9 +7,8 @@ import { LongPollQueues } from '../../src/core/long-poll-queue.js';
 import { expectConsistent } from '../support/consistency.js';
 import { countStatements } from '../support/database-faults.js';
 import { until } from '../support/eventually.js';
-import { untilWaiting } from '../support/long-poll.js';
 import { setUpSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { TaskCalls, untilWaiting } from '../support/task-calls.js';
 
 const spool = setUpSpool({ environment: { SPOOL_EXPIRE_LEASES_INTERVAL_MS: '60000' } });
 const calls = new TaskCalls(spool.call);

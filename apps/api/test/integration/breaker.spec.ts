@@ -9,8 +9,7 @@ import {
 } from '@spool/contracts';
 import { byHand, countStatements } from '../support/database-faults.js';
 import { eventually, lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
-import { untilWaiting } from '../support/long-poll.js';
-import { hourMs, idsOf, repeat, setUpReplicas } from '../support/task-calls.js';
+import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 

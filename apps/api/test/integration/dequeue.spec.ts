@@ -4,10 +4,9 @@ import { Database } from '../../src/database/database.js';
 import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
 import { byHand, countStatements, holdOpen } from '../support/database-faults.js';
 import { openRequest } from '../support/fuzz-requests.js';
-import { untilWaiting } from '../support/long-poll.js';
 import { workOff } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, okOf, repeat, setUpReplicas } from '../support/task-calls.js';
+import { hourMs, idsOf, okOf, repeat, setUpReplicas, untilWaiting } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

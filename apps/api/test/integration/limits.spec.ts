@@ -10,9 +10,16 @@ import { findQueue } from '../../src/store/queues.js';
 import { searchTasks } from '../../src/store/task-search.js';
 import { countStatements } from '../support/database-faults.js';
 import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
-import { untilWaiting } from '../support/long-poll.js';
 import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, invalidAt, refusedEnqueues, repeat, setUpReplicas } from '../support/task-calls.js';
+import {
+  hourMs,
+  idsOf,
+  invalidAt,
+  refusedEnqueues,
+  repeat,
+  setUpReplicas,
+  untilWaiting,
+} from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -1,8 +1,7 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
 import { expectConsistent } from '../support/consistency.js';
-import { howMany } from '../support/console.js';
-import { fillDlq } from '../support/filled-tables.js';
+import { fillDlq, howMany } from '../support/filled-tables.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { setUpSpool } from '../support/spool.js';
 import { CallTimes, flatLimitMs, TaskCalls } from '../support/task-calls.js';

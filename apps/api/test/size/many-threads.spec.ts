@@ -1,5 +1,5 @@
 import { expect, it, jest } from '@jest/globals';
-import { howMany } from '../support/console.js';
+import { howMany } from '../support/filled-tables.js';
 import { setUpSpool } from '../support/spool.js';
 import { CallTimes, drainTiming, enqueueMany, flatLimitMs, TaskCalls } from '../support/task-calls.js';
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import { type Connection, createConnection } from 'mysql2/promise';
-import { howMany } from '../support/console.js';
 import { eventually } from '../support/eventually.js';
+import { howMany } from '../support/filled-tables.js';
 import { setUpSpool } from '../support/spool.js';
 import { CallTimes, drainTiming, enqueueMany, flatLimitMs, TaskCalls } from '../support/task-calls.js';
 

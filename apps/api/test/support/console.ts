@@ -254,7 +254,3 @@ export const takePicture = async (page: Page, name: string): Promise<void> => {
 };
 
 /** A factor on the numbers of the size tests. */
-const factor = Number(process.env['SPOOL_TEST_SIZE'] ?? '1');
-
-/** A number of the size tests, times SPOOL_TEST_SIZE. */
-export const howMany = (count: number): number => Math.max(1, Math.round(count * factor));

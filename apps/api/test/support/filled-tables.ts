@@ -279,3 +279,8 @@ export const noteBusyHour = (database: Database): Promise<void> =>
     for (let minutesAgo = 1; minutesAgo <= minutes; minutesAgo += 1)
       await addStatistics(sql, [trafficOf(minutesAgo)], nowMs - minutesAgo * minuteMs);
   });
+
+const sizeFactor = Number(process.env['SPOOL_TEST_SIZE'] ?? '1');
+
+/** A number of the size tests, times SPOOL_TEST_SIZE. */
+export const howMany = (count: number): number => Math.max(1, Math.round(count * sizeFactor));

@@ -30,8 +30,11 @@ import {
 } from '@spool/contracts';
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
+import { LongPollQueues } from '../../src/core/long-poll-queue.js';
+import { TypeFilter } from '../../src/core/type-search.js';
 import { expectNoRepairs } from './consistency.js';
-import { freshName, setUpSibling, setUpSpool } from './spool.js';
+import { until } from './eventually.js';
+import { freshName, setUpSibling, setUpSpool, type TestSibling } from './spool.js';
 
 /** A task and the token of its lease. */
 export interface TaskLease {
@@ -407,4 +410,18 @@ export const makeListFixtures = async (tasks: TaskCalls): Promise<void> => {
   }
   for (const threadId of ['ledger-1', 'ledger-2']) await tasks.command(threadId, 'hold', { reason: 'audit' });
   await tasks.call('POST', '/v1/api-keys', { name: 'another', scopes: ['read'] });
+};
+
+/** Waits until this number of callers, of these types or of all, have found no task in a queue and wait for one. */
+export const untilWaiting = async (
+  { application }: Pick<TestSibling, 'application'>,
+  queue: string,
+  callers = 1,
+  types?: readonly (string | null)[],
+): Promise<void> => {
+  const filter = types === undefined ? undefined : new TypeFilter(types);
+  await until(
+    `${callers} callers who wait on ${queue}`,
+    () => application.app.get(LongPollQueues).find(queue, filter)?.waitingCount === callers,
+  );
 };
