@@ -68,7 +68,7 @@ const expectEnded = async (signedIn: ApiResponse<unknown>): Promise<void> => {
 };
 
 const usedUp = 'This sign-in took too long or was used already: begin again.';
-const untrusted = 'The answer of Example Login could not be trusted: begin again.';
+const untrusted = 'The response of Example Login could not be trusted: begin again.';
 const unreachable = 'Example Login does not respond: try again later.';
 
 describe('Signing in at the identity provider', () => {
