@@ -4,7 +4,6 @@
  */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { rolldown } from 'rolldown';
 
 const programs = ['main', 'check', 'migrate', 'reset-admin'];
 
@@ -32,6 +31,8 @@ const keepLocations = {
  * @param {string} folder
  */
 export async function bundlePrograms(root, folder) {
+  // A fresh clone has no packages yet when this module is loaded.
+  const { rolldown } = await import('rolldown');
   const bundle = await rolldown({
     input: programs.map((name) => path.join(root, 'apps', 'api', 'dist', `${name}.js`)),
     platform: 'node',

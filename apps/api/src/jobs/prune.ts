@@ -135,7 +135,6 @@ const rowsPerTransaction = 1_000;
  */
 @Injectable()
 export class PruneHousekeeping implements Job {
-  // The earlier name of the job, as metrics and alert rules have it.
   readonly name = 'prune-housekeeping';
   readonly intervalMs = 5_000;
 

@@ -65,6 +65,11 @@ export class OperationStepper {
     return progress;
   }
 
+  /** Takes the last step of an ended operation, which changes no task. */
+  async verify(id: string): Promise<void> {
+    await this.transactions.run({ kind: 'operation' }, (transaction) => stepOperation(transaction, id, 1));
+  }
+
   /** Takes a step; when that fails, a smaller one, so that one corrupt task does not delay the others. */
   private async step(id: string, most: number): Promise<StepResult> {
     try {
@@ -103,24 +108,25 @@ export class StepOperations implements Job {
     this.notifier.onOperation(start);
   }
 
-  /** Takes the steps that are due, for a second at most; returns how many were taken. */
+  /** Takes the steps that are due, for a second at most, and verifies ended operations. Returns the number of steps. */
   async run(): Promise<number> {
-    if (performance.now() >= this.verification.atMs) await this.verifyPage();
     const deadline = performance.now() + longestRunMs;
     let steps = 0;
     for (;;) {
       const taken = await this.stepEach(deadline);
       steps += taken;
-      if (taken === 0 || performance.now() > deadline) return steps;
+      if (taken === 0 || performance.now() > deadline) break;
     }
+    if (performance.now() >= this.verification.atMs) await this.verifyPage();
+    return steps;
   }
 
-  /** Takes the last step of ended operations: they are verified once all their restarted tasks have ended. */
+  /** Verifies those of the next ended operations whose restarted tasks have all ended. */
   private async verifyPage(): Promise<void> {
     const { afterId } = this.verification;
     const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.verify, afterId));
     this.verification = { afterId: lastId ?? '0', atMs: performance.now() + verifyIntervalMs };
-    for (const { id, action } of due) await this.stepper.stepGently(id, action);
+    for (const { id } of due) await this.stepper.verify(id);
   }
 
   /** Takes one step of each operation; returns how many advanced. */
