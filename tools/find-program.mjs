@@ -8,7 +8,7 @@
  * @property {NodeJS.ProcessEnv} environment the environment to start it with
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -130,27 +130,38 @@ function run(command, options, cwd) {
 }
 
 /**
- * Downloads packages with package lists and caches in the workspace; reads the list of installed packages from the
- * system.
+ * Downloads packages into the workspace. It reads the system's package lists, and where they are missing or out of date
+ * it fetches lists of its own.
  *
  * @param {string} workspace
  * @param {readonly (readonly string[])[]} packageSets
  * @returns {string[] | undefined} the package files; undefined when the distribution offers none of the sets
  */
 function downloadPackages(workspace, packageSets) {
-  for (const folder of ['lists/partial', 'cache/archives/partial', 'packages']) {
+  for (const folder of ['lists/partial', 'cache/archives/partial'])
     mkdirSync(path.join(workspace, folder), { recursive: true });
-  }
-  const apt = ['-qq', '-o', `Dir::State::Lists=${workspace}/lists`, '-o', `Dir::Cache=${workspace}/cache`];
-  apt.push('-o', `APT::Sandbox::User=${userInfo().username}`, '-o', 'Debug::NoLocking=1');
+  const apt = ['-qq', '-o', `Dir::Cache=${workspace}/cache`, '-o', 'Debug::NoLocking=1'];
+  apt.push('-o', `APT::Sandbox::User=${userInfo().username}`);
+  const files = downloadFirstSet(apt, workspace, packageSets);
+  if (files !== undefined) return files;
+  apt.push('-o', `Dir::State::Lists=${workspace}/lists`);
   if (run('apt-get', [...apt, 'update']) === undefined) return undefined;
-  const packages = path.join(workspace, 'packages');
+  return downloadFirstSet(apt, workspace, packageSets);
+}
+
+/**
+ * @param {string[]} apt the options of apt-get
+ * @param {string} workspace
+ * @param {readonly (readonly string[])[]} packageSets
+ */
+function downloadFirstSet(apt, workspace, packageSets) {
   for (const names of packageSets) {
     const simulation = run('apt-get', [...apt, 'install', '--simulate', '--no-install-recommends', ...names]);
     const wanted = packagesToInstall(simulation ?? '').filter((entry) => !omittedPackages.test(entry));
     if (wanted.length === 0) continue;
-    if (run('apt-get', [...apt, 'download', ...wanted], packages) === undefined) continue;
-    return readdirSync(packages).map((file) => path.join(packages, file));
+    const folder = mkdtempSync(path.join(workspace, 'packages-'));
+    if (run('apt-get', [...apt, 'download', ...wanted], folder) === undefined) continue;
+    return readdirSync(folder).map((file) => path.join(folder, file));
   }
   return undefined;
 }

@@ -35,7 +35,7 @@ import { runVisibly } from './processes.mjs';
 
 /** Much longer than a part takes; ends a part that hangs. */
 const partTimeoutMs = 4_500_000;
-const proverMinutes = 2;
+const proverMinutes = 1.5;
 /** Each file has its replicas, its database or its browser beside it. Three on two cores miss the deadlines that they test. */
 const workers = availableParallelism() > 2 ? 3 : 2;
 /** Jest's workers leak memory from file to file. */
@@ -65,12 +65,12 @@ const withTimeout = (signal) => AbortSignal.any([signal, AbortSignal.timeout(par
  *
  * @param {string} part
  * @param {string[]} command the path of a program and its options
- * @param {Context} context
+ * @param {Context & { variables?: Record<string, string> }} context `variables`: added to its environment
  * @returns {Promise<PartResult>}
  */
-async function runCommand(part, [program = '', ...options], { root, signal }) {
+async function runCommand(part, [program = '', ...options], { root, signal, variables }) {
   const startedAt = performance.now();
-  const environment = environmentWithoutSettings();
+  const environment = { ...environmentWithoutSettings(), ...variables };
   const code = await runVisibly(program, options, { cwd: root, environment, signal: withTimeout(signal) });
   const seconds = (performance.now() - startedAt) / 1000;
   return { part, passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1, skipped: 0, seconds };
@@ -91,7 +91,7 @@ export function runCheck(part, [program, ...options], context) {
 /**
  * Runs the short form of `npm run prove`.
  *
- * @param {Context} context
+ * @param {Context & { variables: Record<string, string> }} context
  */
 export function runProver(context) {
   console.log('\n── prove');

@@ -1,7 +1,7 @@
 /**
  * `npm test`: lint, types, format and build; the unit tests; the integration tests on every database server that is
  * found, with the query plans of the statements they send; the tests of the HTTP edge and of the console in a browser;
- * and two minutes of `npm run prove`. It starts what it needs and stops what it started.
+ * and the short form of `npm run prove`. It starts what it needs and stops what it started.
  *
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
  */
@@ -53,6 +53,16 @@ const serverAdvice = `The tests start a private MariaDB or MySQL server, and thi
 const testServerOptions = ['--innodb-flush-log-at-trx-commit=0', '--innodb-doublewrite=0'];
 const testServerOptionsOfKind = { mariadb: [], mysql: ['--performance-schema=OFF'] };
 
+/**
+ * The folders that make starts cheap, as variables: the bundled programs, and initialised data directories.
+ *
+ * @param {string} directory
+ */
+const preparedFolders = (directory) => ({
+  SPOOL_TEST_PROGRAMS: path.join(directory, 'programs'),
+  [templatesVariable]: path.join(directory, 'templates'),
+});
+
 /** @param {string} message */
 const report = (message) => console.log(message);
 
@@ -68,9 +78,10 @@ function parseOptions([part, ...patterns]) {
 
 /**
  * @param {DatabaseServer} server
- * @param {{ directory: string, templates: string, browser: string }} context
+ * @param {{ directory: string, browser: string }} context
  */
-async function startDatabase(server, { directory, templates, browser }) {
+async function startDatabase(server, { directory, browser }) {
+  const templates = preparedFolders(directory)[templatesVariable];
   await createDataTemplate(server, templates);
   const database = await startDisposableDatabase(server, {
     directory: path.join(directory, server.kind),
@@ -82,11 +93,10 @@ async function startDatabase(server, { directory, templates, browser }) {
     SPOOL_TEST_DATABASE_URL: database.rootUrl,
     // Each server explains the statements that were sent to either.
     SPOOL_TEST_STATEMENTS: path.join(directory, 'statements'),
-    SPOOL_TEST_PROGRAMS: path.join(directory, 'programs'),
     // Servers that the tests start are of the same kind.
     SPOOL_MYSQLD: server.baseDirectory === undefined ? server.binary : '',
     CHROME_PATH: browser,
-    [templatesVariable]: templates,
+    ...preparedFolders(directory),
   };
   const name = `${serverNames[server.kind]} ${server.version}`;
   return { server: { kind: server.kind, name, environment }, kill: () => database.kill() };
@@ -100,9 +110,8 @@ async function startDatabase(server, { directory, templates, browser }) {
  * @returns {Promise<{ servers: TestServer[], kill: () => Promise<unknown> }>}
  */
 async function startDatabases(servers, { directory, browser }) {
-  const templates = path.join(directory, 'templates');
   const starts = await Promise.allSettled(
-    servers.map((server) => startDatabase(server, { directory, templates, browser })),
+    servers.map((server) => startDatabase(server, { directory, browser })),
   );
   const databases = starts.filter((start) => start.status === 'fulfilled').map((start) => start.value);
   const kill = () => Promise.all(databases.map((database) => database.kill()));
@@ -150,7 +159,7 @@ async function runTests({ parts, patterns }, context) {
       .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
-  if (projects.length > 0) await bundlePrograms(root, path.join(context.directory, 'programs'));
+  if (projects.length > 0) await bundlePrograms(root, preparedFolders(context.directory).SPOOL_TEST_PROGRAMS);
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
   const tests = await runJest(projects, patterns, { ...context, isSequential: parts.has('size') });
@@ -182,8 +191,8 @@ async function test(options) {
   const { parts } = selection;
   const stop = listenForStop();
   const { signal } = stop;
-  await preparePackages(root, { signal });
-  if (parts.has('edge')) await preparePackages(path.join(root, 'tools', 'openapi'), { signal });
+  const folders = parts.has('edge') ? [root, path.join(root, 'tools', 'openapi')] : [root];
+  await Promise.all(folders.map((folder) => preparePackages(folder, { signal })));
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);
@@ -196,7 +205,8 @@ async function test(options) {
     const [{ servers, kill }, checked] = await Promise.all([databases, checks]);
     const context = { root, directory, servers, signal };
     const tests = await runThenKill(() => runTests(selection, context), kill);
-    const proved = parts.has('prove') ? [await runProver(context)] : [];
+    const variables = needsServers ? preparedFolders(directory) : {};
+    const proved = parts.has('prove') ? [await runProver({ ...context, variables })] : [];
     if (signal.aborted) return stop.exitCode();
     const results = [...checked, ...tests.parts, ...proved];
     if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}\n${formatFailures(tests.files)}`);

@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import { describe, expect, it } from '@jest/globals';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { findProgram } from '@spool/test-bed/machine.js';
@@ -50,15 +50,15 @@ const runClient = async (
 };
 
 /** Dumps a database under load, as in docs/operations.md. */
-const dumpDatabase = (databaseUrl: string, path: string): Promise<void> =>
+const dumpDatabase = (databaseUrl: string, file: string): Promise<void> =>
   runClient('mariadb-dump', ['--single-transaction', '--quick', ...connectionOptions(databaseUrl)], {
-    path,
+    path: file,
     flags: 'w',
   });
 
 /** Restores a dump into an empty database. */
-const restoreDatabase = (databaseUrl: string, path: string): Promise<void> =>
-  runClient('mariadb', connectionOptions(databaseUrl), { path, flags: 'r' });
+const restoreDatabase = (databaseUrl: string, file: string): Promise<void> =>
+  runClient('mariadb', connectionOptions(databaseUrl), { path: file, flags: 'r' });
 
 const spool = setUpSpool();
 
@@ -206,6 +206,8 @@ describe('A dump taken under load and read into another server', () => {
   );
   /** The value in docs/operations.md. */
   const moveOn = 1_000_000_000_000n;
+  // A download would block the load.
+  beforeAll(() => findProgram({ name: 'mariadb-dump', packages }));
 
   it('has every task acknowledged before it, is consistent, and repeats no token', async () => {
     const dump = path.join(folder(), 'spool.sql');

@@ -21,7 +21,7 @@ const attribute = z.object({
   }),
 });
 const link = z.object({ traceId: z.string(), spanId: z.string() });
-const span = z.object({
+const exportedSpan = z.object({
   traceId: z.string(),
   spanId: z.string(),
   parentSpanId: z.string().optional(),
@@ -36,7 +36,7 @@ const request = z.object({
   resourceSpans: z.array(
     z.object({
       resource: z.object({ attributes: z.array(attribute) }),
-      scopeSpans: z.array(z.object({ spans: z.array(span) })),
+      scopeSpans: z.array(z.object({ spans: z.array(exportedSpan) })),
     }),
   ),
 });
@@ -47,7 +47,7 @@ const namesAndValues = (attributes: readonly z.output<typeof attribute>[]): Reco
   );
 
 /** A received span. */
-interface ReceivedSpan extends Omit<z.output<typeof span>, 'attributes'> {
+interface ReceivedSpan extends Omit<z.output<typeof exportedSpan>, 'attributes'> {
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly durationMs: number;
 }
