@@ -4,7 +4,7 @@ import type { ApiResponse } from '@spool/test-bed/caller.js';
 import type { Page as BrowserPage } from 'playwright-core';
 import { callerWithCookie, signInAdmin } from '../support/callers.js';
 import { enterCredentials, setUpTab, signOut, toast } from '../support/console.js';
-import { TestIdentityProvider } from '../support/identity-provider.js';
+import { TestIdentityProvider, type TokenChange } from '../support/identity-provider.js';
 import { TestProxy } from '../support/replicas.js';
 import { adminPassword, startSpool, type TestSpool } from '../support/spool.js';
 import { expectShown } from './page-checks.js';
@@ -154,6 +154,24 @@ describe('Signing in at the identity provider', () => {
     const { cookie, query } = await begin();
 
     await expectRejected({ cookie, query: query.replace(/state=[^&]+/, 'state=another') }, untrusted);
+  });
+
+  it('accepts a token with a claim that it does not use', async () => {
+    provider.changeNextToken({ locale: 'en' });
+
+    expect((await finish(await begin())).status).toBe(200);
+  });
+
+  it.each<TokenChange>([
+    { nonce: 'of another sign-in' },
+    { aud: 'another-client' },
+    { iss: 'https://other.example' },
+    { exp: 1 },
+    { alg: 'none' },
+  ])('rejects a token with %j', async (change) => {
+    provider.changeNextToken(change);
+
+    await expectRejected(await begin(), untrusted);
   });
 
   it('rejects a token that another key has signed', async () => {

@@ -1,4 +1,4 @@
-import { generateKeyPairSync } from 'node:crypto';
+import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { Provider, type Configuration, type JWKS } from 'oidc-provider';
@@ -20,9 +20,24 @@ const clientId = 'spool';
 const clientSecret = 'a secret of the tests: 0123456789%+';
 const keyId = 'signing';
 
-const newKeys = (): JWKS => {
-  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
-  return { keys: [{ ...privateKey.export({ format: 'jwk' }), kid: keyId, use: 'sig', alg: 'RS256' }] };
+const newKey = (): KeyObject => generateKeyPairSync('rsa', { modulusLength: 2_048 }).privateKey;
+
+const keySetOf = (key: KeyObject): JWKS => ({
+  keys: [{ ...key.export({ format: 'jwk' }), kid: keyId, use: 'sig', alg: 'RS256' }],
+});
+
+/** The algorithm and the claims that replace those of an ID token. */
+export interface TokenChange {
+  readonly alg?: 'none';
+  readonly [claim: string]: unknown;
+}
+
+const changeToken = (token: string, { alg, ...claims }: TokenChange, key: KeyObject): string => {
+  const payload: unknown = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8'));
+  const text = [{ alg: alg ?? 'RS256', kid: keyId }, Object.assign({}, payload, claims)]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.');
+  return `${text}.${alg === 'none' ? '' : sign('sha256', Buffer.from(text), key).toString('base64url')}`;
 };
 
 const publicPart = ({ keys }: JWKS) => ({
@@ -43,7 +58,9 @@ const readForm = async (request: IncomingMessage): Promise<URLSearchParams> => {
 export class TestIdentityProvider {
   /** The accounts by subject. Changes apply at the next sign-in. */
   readonly accounts = new Map<string, ProviderAccount>();
+  private readonly key = newKey();
   private published: object | null = null;
+  private tokenChange: TokenChange | null = null;
 
   private constructor(
     private readonly server: Server,
@@ -97,11 +114,16 @@ export class TestIdentityProvider {
 
   /** Publishes other keys than its own, until {@link publishOwnKeys}. */
   publishForeignKeys(): void {
-    this.published = publicPart(newKeys());
+    this.published = publicPart(keySetOf(newKey()));
   }
 
   publishOwnKeys(): void {
     this.published = null;
+  }
+
+  /** Changes the next ID token, and signs it again with its own key. */
+  changeNextToken(change: TokenChange): void {
+    this.tokenChange = change;
   }
 
   /** Stops responding, until {@link restart}. */
@@ -122,6 +144,10 @@ export class TestIdentityProvider {
     provider.use(async (context, next) => {
       await next();
       if (context.path === '/jwks' && this.published !== null) context.body = this.published;
+      if (context.path !== '/token' || this.tokenChange === null) return;
+      const body = context.body as { id_token: string };
+      body.id_token = changeToken(body.id_token, this.tokenChange, this.key);
+      this.tokenChange = null;
     });
     const respond = provider.callback();
     this.server.on('request', (request: IncomingMessage, response: ServerResponse) => {
@@ -146,7 +172,7 @@ export class TestIdentityProvider {
 
   private configure(redirectUri: string, claimsIn: ProviderOptions['claimsIn']): Configuration {
     return {
-      jwks: newKeys(),
+      jwks: keySetOf(this.key),
       ttl: {
         AccessToken: 60,
         AuthorizationCode: 60,
