@@ -202,10 +202,10 @@ describe('a queue', () => {
     await form.getByRole('button', { name: 'Save' }).click();
     await expectGone(form);
     expect(await stage.client.queues.get('configured')).toMatchObject({ keepaliveTimeoutMs: 120_000 });
-    // The toast lies over the buttons of the form.
-    await toast(page, 'configured').getByRole('button').click();
     await page.getByRole('button', { name: 'Configure', exact: true }).click();
     await form.getByLabel('Attempts').fill('9');
+    const [notice, panel] = await Promise.all([toast(page, 'configured').boundingBox(), form.boundingBox()]);
+    expect(Number(notice?.x) + Number(notice?.width)).toBeLessThanOrEqual(Number(panel?.x));
     await stage.client.queues.patch('configured', { maxAttempts: 7 });
 
     await form.getByRole('button', { name: 'Save' }).click();
