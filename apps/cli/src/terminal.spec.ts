@@ -45,6 +45,14 @@ describe('A table', () => {
     expect(lines[1]).toMatch(/^customer-注+…\s+1$/);
     expect(lines.join('')).not.toContain('\u001b');
   });
+
+  it('truncates no title, no number and no short name', () => {
+    const withNote = [...columns, { title: 'LAST ERROR', value: () => 'The carrier is away' }];
+    expect(tableLines(withNote, [{ name: 'webhooks', count: 1_234_567 }], 20)).toEqual([
+      'NAME        COUNT  LAST ERROR',
+      'webhooks  1234567  The carri…',
+    ]);
+  });
 });
 
 describe('A progress bar', () => {

@@ -104,19 +104,25 @@ export interface Column<Row> {
 
 const gap = '  ';
 const minWidth = 6;
+/** The first column names the row. */
+const minNameWidth = 20;
 
-/** Narrows the widest columns until the table fits; none becomes narrower than the minimum. */
-const shrink = (widths: readonly number[], room: number): number[] => {
+/** Narrows the widest columns until the table fits, or until each has its least width. */
+const shrink = (widths: readonly number[], least: readonly number[], room: number): number[] => {
   const shrunk = [...widths];
   let excess = shrunk.reduce((sum, width) => sum + width, gap.length * (shrunk.length - 1)) - room;
-  while (excess > 0) {
-    const widest = Math.max(...shrunk);
-    if (widest <= minWidth) break;
-    shrunk[shrunk.indexOf(widest)] = widest - 1;
-    excess -= 1;
+  for (; excess > 0; excess -= 1) {
+    const shrinkable = shrunk.map((width, index) => (width > (least[index] ?? 0) ? width : 0));
+    const widest = Math.max(...shrinkable);
+    if (widest === 0) break;
+    shrunk[shrinkable.indexOf(widest)] = widest - 1;
   }
   return shrunk;
 };
+
+/** Titles and numbers are never truncated. */
+const leastWidthOf = <Row>({ title, align }: Column<Row>, index: number): number =>
+  align === 'right' ? Infinity : Math.max(title.length, index === 0 ? minNameWidth : minWidth);
 
 /** The lines of a table, titles first, within `room` terminal columns (null for no limit). */
 export const tableLines = <Row>(
@@ -127,7 +133,7 @@ export const tableLines = <Row>(
   const texts = rows.map((row) => columns.map(({ value }) => escapeText(String(value(row) ?? ''))));
   const lines = [columns.map(({ title }) => title), ...texts];
   const natural = columns.map((_, index) => Math.max(...lines.map((line) => stringWidth(line[index] ?? ''))));
-  const widths = room === null ? natural : shrink(natural, room);
+  const widths = room === null ? natural : shrink(natural, columns.map(leastWidthOf), room);
   return lines.map((line) =>
     line
       .map((text, index) => {

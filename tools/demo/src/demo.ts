@@ -7,7 +7,8 @@ import type { Finding } from './proof.js';
 const pollMs = 500;
 
 /** Prints a line over the line of progress. */
-export const print = (text: string): void => void process.stdout.write(`\r${text.padEnd(40)}\n`);
+export const print = (text: string): void =>
+  void process.stdout.write(process.stdout.isTTY ? `\r${text.padEnd(40)}\n` : `${text}\n`);
 
 /** Reads SPOOL_URL and SPOOL_API_KEY, else the credentials of the first start. Throws when there are none. */
 const readSettings = async (): Promise<{ readonly url: string; readonly apiKey: string }> => {
@@ -32,7 +33,7 @@ export const untilIdle = async (
   for (;;) {
     const { counts, countedAt } = await client.queues.get(queue);
     const open = counts.ready + counts.scheduled + counts.backoff + counts.waiting + counts.inProgress;
-    process.stdout.write(`\r  ${open} open, ${counts.dead} dead        `);
+    if (process.stdout.isTTY) process.stdout.write(`\r  ${open} open, ${counts.dead} dead        `);
     if (open === 0 && countedAt > sinceTime) return counts;
     await pause(pollMs);
   }

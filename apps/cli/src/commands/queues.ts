@@ -265,7 +265,10 @@ const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
   return { ...file, ...definedSettings(settings) };
 };
 
-const queueColumns: readonly Column<Queue>[] = [
+/** A narrower terminal has no room for the time of the oldest ready task. */
+const wideColumns = 110;
+
+const queueColumns = (room: number | null): readonly Column<Queue>[] => [
   { title: 'QUEUE', value: ({ name }) => name },
   ...(['ready', 'scheduled', 'backoff', 'waiting', 'inProgress', 'dead', 'completed'] as const).map(
     (count): Column<Queue> => ({
@@ -274,7 +277,9 @@ const queueColumns: readonly Column<Queue>[] = [
       align: 'right',
     }),
   ),
-  { title: 'OLDEST READY', value: ({ oldestReadyAt }) => formatTime(oldestReadyAt) },
+  ...(room !== null && room < wideColumns
+    ? []
+    : [{ title: 'OLDEST READY', value: ({ oldestReadyAt }: Queue) => formatTime(oldestReadyAt) }]),
   { title: 'PAUSED', value: ({ paused, pauseReason }) => (paused ? (pauseReason ?? 'yes') : '') },
 ];
 
@@ -349,7 +354,9 @@ const showQueue = async (
 const addReadCommands = (queues: Command): void => {
   listCommand(queues, 'list', 'List queues with their counts').action(
     withContext((context, options: PagingOptions) =>
-      printList(context, queueColumns, options, (paging) => context.client.queues.list(paging)),
+      printList(context, queueColumns(context.output.columns), options, (paging) =>
+        context.client.queues.list(paging),
+      ),
     ),
   );
   subcommand(queues, 'show <queue>', 'Show a queue: its counts and its configuration').action(
