@@ -20,6 +20,7 @@ import { type DeletableTasks, deleteLocked, lockDeletable } from '../core/delete
 import { loadLockedTasks } from '../core/locked-tasks.js';
 import { changePriorities } from '../core/priorities.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
+import { TransactionConflict } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { Cursors, idValue } from '../http/cursor.js';
@@ -221,6 +222,8 @@ const rescheduleIn = async (
     requireSharedThreads(audit.caller);
   const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
   const task = locked.tasks.get(id);
+  if (task === undefined && (seen.state === 'ENQUEUED' || seen.state === 'IN_PROGRESS'))
+    throw new TransactionConflict('A task to be rescheduled moved meanwhile.');
   if (task === undefined || task.lease !== null) {
     const state = task === undefined ? seen.state : 'IN_PROGRESS';
     throw new SpoolError(

@@ -153,6 +153,29 @@ describe('A task that an undo brings back between the reads of two tables', () =
   });
 });
 
+describe('A reschedule of a task that leaves between its read and its lock', () => {
+  const rescheduleAfter = (id: string, leave: () => Promise<unknown>) => {
+    const { app } = spool.application;
+    let leaving: Promise<unknown> | undefined;
+    const database = overtaken(lookAtLive, () => (leaving ??= leave()));
+    const transactions = new TaskTransactions(database, app.get(Notifier), app.get(QueueStatsRecorder));
+    const service = new TasksService(spool.database, transactions, app.get(WorkersSeen), app.get(Cursors));
+    return service.reschedule(id, { scheduledAt: 0 }, testAuditContext());
+  };
+
+  it('R8: does not find a task that was deleted', async () => {
+    const { id } = await calls.enqueue(await calls.makeQueue());
+    const rescheduling = rescheduleAfter(id, () => spool.call('DELETE', `/v1/tasks/${id}`));
+    await expect(rescheduling).rejects.toMatchObject({ code: 'task_not_found' });
+  });
+
+  it('names the state of a task that has ended', async () => {
+    const { held } = await setUpHeld();
+    const rescheduling = rescheduleAfter(held.id, () => calls.complete([held]));
+    await expect(rescheduling).rejects.toThrow(`Task ${held.id} is COMPLETED`);
+  });
+});
+
 const failure = { type: null, message: 'broken', stack: null, group: '0123456789abcdef', lapsed: false };
 
 describe('A deletion', () => {
