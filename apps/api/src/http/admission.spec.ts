@@ -1,6 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
-import type { FastifyReply, FastifyRequest } from 'fastify';
 import { testCaller } from '../../test/support/callers.js';
 import { SpoolError } from '../spool-error.js';
 import { type LoadClass, loadClassOf, LoadShedder, logResponse, RateLimit } from './admission.js';
@@ -183,9 +182,7 @@ const lineOf = (statusCode: number, elapsedTime: number, slowMs = 2_000): Line |
     routeOptions: { config: { spoolRoute: routes.pauseQueue } },
     log: { debug: writerOf('debug'), info: writerOf('info'), warn: writerOf('warn') },
   };
-  const reply = { statusCode, elapsedTime };
-  // The line is made of these parts alone.
-  logResponse(request as unknown as FastifyRequest, reply as FastifyReply, slowMs);
+  logResponse(request, { statusCode, elapsedTime }, slowMs);
   return lines[0];
 };
 

@@ -336,7 +336,14 @@ const checkAccess = async (parts: HookParts, request: FastifyRequest, reply: Fas
 /** Long polls and streams take long on purpose. */
 const waitingRoutes = new Set<Route | undefined>([routes.dequeue, routes.exchange, routes.streamEvents]);
 
-const isWaitingRoute = ({ routeOptions: { config }, url }: FastifyRequest): boolean =>
+/** The parts of a request that its line in the log is made of. */
+interface LoggedRequest
+  extends Pick<FastifyRequest, 'method' | 'url' | 'caller'>, Partial<Pick<FastifyRequest, 'span'>> {
+  readonly routeOptions: { readonly config: { readonly spoolRoute?: Route } };
+  readonly log: Record<'debug' | 'info' | 'warn', (fields: object, text: string) => void>;
+}
+
+const isWaitingRoute = ({ routeOptions: { config }, url }: LoggedRequest): boolean =>
   waitingRoutes.has(config.spoolRoute) || isWaitingRead(config.spoolRoute, url);
 
 const forbidden = 403;
@@ -348,7 +355,11 @@ const lineOf = (isSlow: boolean, status: number): readonly ['debug' | 'info' | '
 };
 
 /** Logs a response: slow ones as a warning, those to callers without the permission as information, others for debugging. */
-export const logResponse = (request: FastifyRequest, reply: FastifyReply, slowMs: number): void => {
+export const logResponse = (
+  request: LoggedRequest,
+  reply: Pick<FastifyReply, 'statusCode' | 'elapsedTime'>,
+  slowMs: number,
+): void => {
   const ms = Math.round(reply.elapsedTime);
   const route = request.routeOptions.config.spoolRoute?.path ?? null;
   const isSlow = ms >= slowMs && !isWaitingRoute(request);
