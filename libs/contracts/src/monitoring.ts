@@ -21,6 +21,7 @@ export const healthProblemKind = z.enum([
   'held-threads',
   'rising-error',
   'late-schedule',
+  'invalid-schedule',
   'falling-behind',
   'long-wait',
   'long-lease',

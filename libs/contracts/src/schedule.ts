@@ -163,6 +163,10 @@ const scheduleSpecOut = z.union([
   z.object({ everyMs: z.int(), anchor: timestampOut }),
 ]);
 
+const warnings = z.array(z.string()).optional().meta({
+  description: 'Where the specs may mean other times than intended. Absent when there is no doubt.',
+});
+
 /** A schedule: its configuration, its next time and its latest outcomes. */
 export const schedule = z.object({
   name: scheduleName,
@@ -193,6 +197,7 @@ export const schedule = z.object({
   nextAt: timestampOut.nullable(),
   /** The latest runs, newest first. */
   lastRuns: z.array(scheduleRun.pick({ dueAt: true, outcome: true })),
+  warnings,
 });
 export type Schedule = z.output<typeof schedule>;
 
@@ -219,7 +224,7 @@ export const previewRequest = z
 export type PreviewRequest = z.output<typeof previewRequest>;
 
 /** The next times of a specification. */
-export const previewResponse = z.object({ items: z.array(z.object({ dueAt: timestampOut })) });
+export const previewResponse = z.object({ items: z.array(z.object({ dueAt: timestampOut })), warnings });
 
 const scheduleParams = z.object({ name: scheduleName });
 

@@ -3,6 +3,7 @@ import {
   type CatchUp,
   collectDue,
   decideRuns,
+  firstTimeAfterChange,
   nextMultiple,
   type Overlap,
   type Recurrence,
@@ -101,6 +102,59 @@ describe('The jitter (R16)', () => {
     const start = { firstAtMs: 10 * minute, most: 100 };
     expect(collectDue(recurrence, everyMinute, { ...start, nowMs: runAtMs - 1 }).dueAtMs).toEqual([]);
     expect(collectDue(recurrence, everyMinute, { ...start, nowMs: runAtMs }).dueAtMs).toEqual([10 * minute]);
+  });
+});
+
+describe('A jitter that is longer than the interval (R18)', () => {
+  it.each<[CatchUp, number]>([
+    ['none', 100],
+    ['none', 1],
+    ['latest', 100],
+    ['all', 100],
+  ])('misses no time with %s, and %i times per turn', (catchUp, most) => {
+    const recurrence = recurrenceOf({ jitterMs: 30_000, catchUp, catchUpWindowMs: 10_000 });
+    const everyTwoSeconds = (afterMs: number) => nextMultiple(afterMs, 2_000, 0);
+    const runs = [];
+    for (let firstAtMs = 0, nowMs = 0; firstAtMs < 10 * minute;) {
+      nowMs = Math.max(nowMs, runAtMsOf(recurrence, firstAtMs));
+      const due = collectDue(recurrence, everyTwoSeconds, { firstAtMs, nowMs, most });
+      runs.push(...decideRuns(recurrence, { due, nowMs, live: 0, hasRun: () => false }));
+      firstAtMs = due.nextAtMs ?? Infinity;
+    }
+    const expected = Array.from({ length: 300 }, (_, index) => ({
+      dueAtMs: index * 2_000,
+      outcome: 'enqueued',
+    }));
+    expect(runs.slice(0, 300)).toEqual(expected);
+  });
+
+  it('does not excuse an outage that lasts longer', () => {
+    expect(play({ jitterMs: 5_000, catchUp: 'none' }, 15)).toBe('E');
+    expect(play({ jitterMs: 5_000, catchUp: 'none' }, 16)).toBe('m');
+  });
+});
+
+describe('The first time after a change (R16)', () => {
+  const every =
+    (minutes: number, anchorMs = 0) =>
+    (afterMs: number) =>
+      nextMultiple(afterMs, minutes * minute, anchorMs);
+
+  it.each([
+    ['the due time, if the new times have it', every(1), 10, 10],
+    ['a later due time that both have', every(3), 10, 12],
+    ['the present time, if both have it', every(7), 10, 14],
+    ['no past time that only the new times have', every(1, 30_000), 10, 14.5],
+    ['the first after now without a due time', every(1), 15, 15],
+    ['the first after now without an undecided time', every(1), null, 15],
+  ])('is %s', (_, after, undecided, expected) => {
+    const undecidedAtMs = undecided === null ? null : undecided * minute;
+    const first = firstTimeAfterChange({ before: everyMinute, after }, undecidedAtMs, 14 * minute);
+    expect(first).toBe(expected * minute);
+  });
+
+  it('is none when the new times have ended', () => {
+    expect(firstTimeAfterChange({ before: everyMinute, after: () => null }, 0, minute)).toBeNull();
   });
 });
 

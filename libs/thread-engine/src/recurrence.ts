@@ -78,6 +78,27 @@ export const collectDue = (
   return { dueAtMs, nextAtMs, hasMore: isDue(nextAtMs) };
 };
 
+/** Bounds the search of {@link firstTimeAfterChange} where two dense series never meet. */
+const maxComparedTimes = 1_000;
+
+/**
+ * The first undecided time of a schedule whose times were replaced. A time that is due and not yet decided is kept if
+ * the new times have it too. Otherwise they begin after now (R16).
+ */
+export const firstTimeAfterChange = (
+  { before, after }: { readonly before: NextTime; readonly after: NextTime },
+  undecidedAtMs: number | null,
+  nowMs: number,
+): number | null => {
+  let dueAtMs = undecidedAtMs;
+  for (let compared = 0; compared < maxComparedTimes && dueAtMs !== null && dueAtMs <= nowMs; compared += 1) {
+    const newAtMs = after(dueAtMs - 1);
+    if (newAtMs === dueAtMs) return dueAtMs;
+    dueAtMs = newAtMs === null ? null : before(newAtMs - 1);
+  }
+  return after(nowMs);
+};
+
 /** The facts that a decision of due times depends on. */
 export interface RunFacts {
   readonly due: DueTimes;
@@ -101,7 +122,8 @@ export const decideRuns = (recurrence: Recurrence, { due, nowMs, live, hasRun }:
   let liveNow = live;
   for (const dueAtMs of due.dueAtMs) {
     if (hasRun(dueAtMs)) continue;
-    const lateMs = nowMs - runAtMsOf(recurrence, dueAtMs);
+    // A time also waits for earlier ones, whose part of the jitter can be larger than its own.
+    const lateMs = nowMs - dueAtMs - recurrence.jitterMs;
     const isMissed = isMissedAt(recurrence, lateMs, dueAtMs === newestAtMs);
     const outcome = isMissed ? 'missed' : outcomeOf(recurrence.overlap, liveNow);
     if (outcome === 'enqueued' || outcome === 'buffered') liveNow += 1;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { scheduleSpecs, type ScheduleSpec } from '@spool/contracts';
-import { issuesOfSpecs, nextTimeOf, type ScheduleTimes, timesBetween } from './schedule-times.js';
+import type { ScheduleSpec } from '@spool/contracts';
+import { nextTimeOf, type ScheduleTimes, timesBetween } from './schedule-times.js';
 
 const timesOf = (specs: readonly ScheduleSpec[], window: Partial<ScheduleTimes> = {}) =>
   nextTimeOf({ specs, startAt: null, endAt: null, ...window });
@@ -23,6 +23,9 @@ describe('The hour that does not exist (R16)', () => {
       '2026-03-29',
       ['03-29T01:00Z', '03-29T12:30Z', '03-30T00:30Z', '03-30T12:30Z'],
     ],
+    ['30 2-23/12 * * *', 'Europe/Berlin', '2026-03-29', ['03-29T01:00Z', '03-29T12:30Z', '03-30T00:30Z']],
+    // Nuuk skips the last hour of 28 March.
+    ['30 23 * * *', 'America/Nuuk', '2026-03-28', ['03-28T01:30Z', '03-29T01:00Z', '03-30T00:30Z']],
     ['0 2 * * *', 'Europe/Berlin', '2026-03-28', ['03-28T01:00Z', '03-29T01:00Z', '03-30T00:00Z']],
     ['30 2 * * *', 'America/New_York', '2026-03-07', ['03-07T07:30Z', '03-08T07:00Z', '03-09T06:30Z']],
     // Lord Howe skips half an hour, 02:00 to 02:30, on 4 October local time.
@@ -38,7 +41,10 @@ describe('The hour that does not exist (R16)', () => {
     );
   });
 
-  it('has no times of an expression with a wildcard', () => {
+  it('has no times of an expression that keeps a pace', () => {
+    expect(
+      between('*/20 1-2 * * *', 'Europe/Berlin', '2026-03-29T00:00:00Z', '2026-03-29T12:00:00Z'),
+    ).toEqual(['2026-03-29T00:00Z', '2026-03-29T00:20Z', '2026-03-29T00:40Z']);
     expect(
       between('*/30 1-3 * * *', 'Europe/Berlin', '2026-03-29T00:00:00Z', '2026-03-29T12:00:00Z'),
     ).toEqual(['2026-03-29T00:00Z', '2026-03-29T00:30Z', '2026-03-29T01:00Z', '2026-03-29T01:30Z']);
@@ -98,6 +104,12 @@ describe('The next time', () => {
     ['0 0 31 * *', ['2026-01-31T00:00Z', '2026-03-31T00:00Z']],
     ['0 0 L 2 *', ['2026-02-28T00:00Z', '2027-02-28T00:00Z']],
     ['0 0 * * FRI#2', ['2026-01-09T00:00Z', '2026-02-13T00:00Z']],
+    ['0 0 * * SUN-SUN', ['2026-01-04T00:00Z', '2026-01-11T00:00Z']],
+    ['0 0 * * 0-sun', ['2026-01-04T00:00Z', '2026-01-11T00:00Z']],
+    ['0 0 * * SAT-SUN', ['2026-01-03T00:00Z', '2026-01-04T00:00Z']],
+    ['0 0 1-7 * */7', ['2026-01-02T00:00Z', '2026-01-03T00:00Z']],
+    ['0 0 1-7 * +*/7', ['2026-01-04T00:00Z', '2026-02-01T00:00Z']],
+    ['0 0 12 ? * MON', ['2026-01-05T12:00Z', '2026-01-12T12:00Z']],
     ['@daily', ['2026-01-02T00:00Z', '2026-01-03T00:00Z']],
     ['0 9 * * MON-FRI', ['2026-01-01T09:00Z', '2026-01-02T09:00Z']],
     ['*/30 * * * * *', ['2026-01-01T00:00:30.000Z', '2026-01-01T00:01Z']],
@@ -129,43 +141,5 @@ describe('The next time', () => {
     expect(timesBetween(timesOf(specs), { fromMs: 0, toMs: 500_000 }, 100)).toEqual([
       0, 120_000, 180_000, 240_000, 360_000, 480_000,
     ]);
-  });
-});
-
-describe('Specifications', () => {
-  const issueOf = (...specs: unknown[]): string => {
-    const parsed = scheduleSpecs.safeParse(specs);
-    if (!parsed.success)
-      return parsed.error.issues.map(({ path, message }) => `${path.join('/')} ${message}`).join();
-    return issuesOfSpecs(parsed.data)
-      .map(({ path, message }) => `${path} ${message}`)
-      .join();
-  };
-
-  it.each([
-    [{ cron: '0 0 30 2 *' }, '/specs/0/cron This time never comes'],
-    [{ cron: '0 0 31 4,6,9,11 *' }, '/specs/0/cron This time never comes'],
-    [{ cron: '61 * * * *' }, '/specs/0/cron This is no cron expression: Invalid value for minute: 61'],
-    [{ cron: '* * * * * * *' }, '/specs/0/cron This is no cron expression'],
-    [{ cron: 'tomorrow' }, '/specs/0/cron This is no cron expression'],
-    [{ cron: '@reboot' }, '/specs/0/cron This is no cron expression'],
-    [{ cron: '2027-01-01T00:00:00' }, '/specs/0/cron This is a date'],
-    [{ cron: '@daily', timeZone: 'Mars/Base' }, '/specs/0/timeZone This is no IANA time zone'],
-    [{ cron: '@daily', timeZone: '+01:00' }, '/specs/0/timeZone This is no IANA time zone'],
-    [{ everyMs: 999 }, '0/everyMs'],
-    [{}, '0 A spec has "cron"'],
-    [{ cron: '@daily', everyMs: 1_000 }, '0/everyMs Send "cron" or "everyMs"'],
-    [{ cron: '@daily', anchor: '2026-01-01T00:00:00Z' }, '0/anchor'],
-    [{ everyMs: 1_000, timeZone: 'UTC' }, '0/timeZone'],
-  ])('such as %j are refused', (spec, reason) => {
-    expect(issueOf(spec)).toContain(reason);
-  });
-
-  it('whose times could be less than a second apart are refused', () => {
-    const half = { everyMs: 2_000, anchor: '2026-01-01T00:00:00.500Z' };
-    expect(issueOf(half)).toBe('');
-    expect(issueOf(half, { cron: '@daily' })).toContain('/specs/0/everyMs');
-    expect(issueOf({ cron: '@daily' }, { everyMs: 1_500 })).toContain('/specs/1/everyMs');
-    expect(issueOf({ everyMs: 2_000 }, { cron: '* * * * * *' })).toBe('');
   });
 });

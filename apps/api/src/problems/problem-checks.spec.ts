@@ -54,6 +54,7 @@ const kindsOf = (facts: Partial<ProblemFacts>): string[] =>
     retries: [],
     errors: [],
     lateSchedules: [],
+    invalidSchedules: [],
     isComplete: true,
     ...facts,
   }).map(({ kind, severity }) => `${kind} ${severity}`);
@@ -137,7 +138,16 @@ describe('A queue', () => {
 
 it('A long wait names only the time that its histogram proves', () => {
   const queues = [queueWith({ flow: { enqueued: 9, finished: 9, waitP95Ms: 14 * minuteMs } })];
-  const facts = { nowMs, queues, leases: [], retries: [], errors: [], lateSchedules: [], isComplete: true };
+  const facts = {
+    nowMs,
+    queues,
+    leases: [],
+    retries: [],
+    errors: [],
+    lateSchedules: [],
+    invalidSchedules: [],
+    isComplete: true,
+  };
   expect(findProblems(facts)[0]?.message).toContain('waited for more than 5 min.');
 });
 
@@ -194,7 +204,16 @@ it.each([
 ])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
   const flow = { enqueued: 100, finished: 20, waitP95Ms: null };
   const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
-  const facts = { nowMs, queues, leases: [], retries: [], errors: [], lateSchedules: [], isComplete: true };
+  const facts = {
+    nowMs,
+    queues,
+    leases: [],
+    retries: [],
+    errors: [],
+    lateSchedules: [],
+    invalidSchedules: [],
+    isComplete: true,
+  };
   expect(findProblems(facts)).toMatchObject([
     {
       since: new Date(nowMs - minutes * minuteMs).toISOString(),

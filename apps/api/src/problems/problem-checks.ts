@@ -476,6 +476,26 @@ const findLateSchedules: Check = ({ lateSchedules, queues, nowMs }) => {
   });
 };
 
+const findInvalidSchedules: Check = ({ invalidSchedules, queues }) => {
+  const names = new Map(queues.map(({ id, name }) => [id, name]));
+  return invalidSchedules.flatMap(({ name, queueId, updatedAtMs, reason }): HealthProblem[] => {
+    const queue = names.get(queueId);
+    if (queue === undefined) return [];
+    return [
+      {
+        kind: 'invalid-schedule',
+        severity: 'warning',
+        since: isoTime(updatedAtMs),
+        queue,
+        subject: { type: 'schedule', id: name, scope: null },
+        taskId: null,
+        message: `Schedule ${name}: ${reason}`,
+        numbers: {},
+      },
+    ];
+  });
+};
+
 /** One check a kind. A new kind is added here, and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': (facts) => [...findNoWorkers(facts), ...findUnhandledTypes(facts)],
@@ -485,6 +505,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'held-threads': findHeldThreads,
   'rising-error': findRisingErrors,
   'late-schedule': findLateSchedules,
+  'invalid-schedule': findInvalidSchedules,
   'falling-behind': findFallingBehind,
   'long-wait': findLongWaits,
   'long-lease': findLongLeases,

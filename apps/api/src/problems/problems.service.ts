@@ -7,6 +7,7 @@ import { queueNotFound } from '../spool-error.js';
 import { type ProblemFacts, readProblemFacts, readRunP95 } from '../store/problem-facts.js';
 import { findQueue, listQueues } from '../store/queues.js';
 import { isoTime } from '../time.js';
+import { InvalidSchedules } from './invalid-schedules.js';
 import { findProblems, leaseBoundsOf } from './problem-checks.js';
 
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
@@ -19,6 +20,7 @@ const usualRunsFreshMs = 300_000;
 @Injectable()
 export class ProblemFactsCache {
   private latest: { readonly facts: ProblemFacts; readonly freshUntilMs: number } | null = null;
+  private readonly invalidSchedules = new InvalidSchedules();
   private reading: Promise<ProblemFacts> | null = null;
   private readonly usualRuns = new Map<
     number,
@@ -41,12 +43,14 @@ export class ProblemFactsCache {
 
   private async readNow(): Promise<ProblemFacts> {
     await this.recorder.flushIfStale();
+    const invalidSchedules = await this.invalidSchedules.read(this.database);
     const startedMs = performance.now();
     await this.refreshUsualRuns();
     const runP95Ms = new Map([...this.usualRuns].map(([id, { p95Ms }]) => [id, p95Ms]));
-    const facts = await this.database.read((sql) =>
+    const stored = await this.database.read((sql) =>
       readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }),
     );
+    const facts = { ...stored, invalidSchedules };
     const endMs = performance.now();
     const freshMs = Math.max(freshBoundsMs.least, (endMs - startedMs) * freshFactor);
     this.latest = { facts, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };

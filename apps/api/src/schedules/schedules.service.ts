@@ -9,10 +9,11 @@ import {
   type SchedulePatch,
   type ScheduleQuery,
 } from '@spool/contracts';
-import { scheduledThreadId } from '@spool/thread-engine';
+import { firstTimeAfterChange, scheduledThreadId } from '@spool/thread-engine';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../auth/caller.js';
+import { issuesOfSpecs, warningsOfSpecs } from '../core/schedule-checks.js';
 import { recurrenceOf, tickOf } from '../core/schedule-runs.js';
-import { issuesOfSpecs, nextTimeOf } from '../core/schedule-times.js';
+import { nextTimeOf } from '../core/schedule-times.js';
 import { errorKindOf, TransactionConflict } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
@@ -80,9 +81,9 @@ export class SchedulesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<{ schedule: Schedule; isNew: boolean }> {
-    requireSpecs(configuration);
     return await this.database.write(async (sql) => {
       const current = await lockSchedule(sql, name);
+      requireSpecs(configuration, current);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
       const before = current === null ? null : await wholeOf(sql, current);
       if (before !== null && !coversQueue(audit.caller, before.queue))
@@ -104,7 +105,7 @@ export class SchedulesService {
       const before = await lockVisible(sql, name, audit.caller);
       checkPrecondition(precondition, { noun: 'schedule', version: before.record.version });
       const configuration = mergeSchedule(before, patch);
-      requireSpecs(configuration);
+      requireSpecs(configuration, before.record);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
       await this.store(sql, { name, before, configuration, queue, audit });
       return toScheduleResponse(await readAgain(sql, name));
@@ -208,7 +209,7 @@ export class SchedulesService {
 
   /** The next times of specifications. Throws `validation_failed`. */
   async preview(request: PreviewRequest) {
-    requireSpecs(request);
+    requireSpecs(request, null);
     const nextTime = nextTimeOf(request);
     const items: { dueAt: string }[] = [];
     let next = nextTime(await this.database.read(readClock));
@@ -216,7 +217,7 @@ export class SchedulesService {
       items.push({ dueAt: isoTime(next) });
       next = nextTime(next);
     }
-    return { items };
+    return { items, ...warningsOfSpecs(request.specs) };
   }
 }
 
@@ -234,8 +235,11 @@ const scheduleNotFound = (name: string): SpoolError =>
     `There is no schedule "${name}", or this caller does not cover its queue. PUT /v1/schedules/${name} makes one.`,
   );
 
-const requireSpecs = ({ specs }: Pick<ScheduleConfiguration, 'specs'>): void => {
-  const issues = issuesOfSpecs(specs);
+const requireSpecs = (
+  { specs }: Pick<ScheduleConfiguration, 'specs'>,
+  current: ScheduleRecord | null,
+): void => {
+  const issues = issuesOfSpecs(specs, current?.configuration.specs);
   if (issues.length > 0) throw validationFailed(issues);
 };
 
@@ -265,22 +269,21 @@ const pauseAfter = (
   return { isPaused, note: isPaused ? (note === undefined ? (current?.note ?? null) : note) : null };
 };
 
-/** A new schedule begins with the first time after now; one whose times stay the same misses none. */
+/** A new schedule begins with the first time after now; a changed one misses no due time that it still has. */
 const nextTick = async (
   sql: Sql,
   name: string,
   configuration: StoredScheduleConfiguration,
   current: ScheduleRecord | null,
 ): Promise<ScheduleTick> => {
-  const isSame =
-    current !== null &&
-    !current.isPaused &&
-    JSON.stringify(timesOf(current.configuration)) === JSON.stringify(timesOf(configuration));
-  const tickAtMs = isSame ? current.tickAtMs : nextTimeOf(configuration)(await readClock(sql));
+  const nowMs = await readClock(sql);
+  const after = nextTimeOf(configuration);
+  const tickAtMs =
+    current === null
+      ? after(nowMs)
+      : firstTimeAfterChange({ before: nextTimeOf(current.configuration), after }, current.tickAtMs, nowMs);
   return tickOf({ name, jitterMs: configuration.jitterMs }, tickAtMs);
 };
-
-const timesOf = ({ specs, startAt, endAt }: StoredScheduleConfiguration) => [specs, startAt, endAt];
 
 const tickWhen = async (sql: Sql, record: ScheduleRecord, isPaused: boolean): Promise<ScheduleTick> => {
   const recurrence = recurrenceOf(record);
@@ -393,5 +396,6 @@ const toScheduleResponse = ({ record, queue, payload, latest }: WholeSchedule): 
     updatedAt: isoTime(record.updatedAtMs),
     nextAt: isoTimeOrNull(record.tickAtMs),
     lastRuns: latest.map(({ dueAtMs, outcome }) => ({ dueAt: isoTime(dueAtMs), outcome })),
+    ...warningsOfSpecs(record.configuration.specs),
   };
 };

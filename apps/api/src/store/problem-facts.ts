@@ -13,6 +13,14 @@ import { inMainLane } from './ready-index.js';
 import { type LateSchedule, readLateSchedules } from './schedules.js';
 import { groupBy, readClock, selectEach, textOrNull } from './sql.js';
 
+/** A stored schedule whose specs a new schedule could not have. */
+export interface InvalidSchedule {
+  readonly name: string;
+  readonly queueId: number;
+  readonly updatedAtMs: number;
+  readonly reason: string;
+}
+
 /** The recent flow of a queue's tasks. */
 export interface QueueFlow {
   readonly enqueued: number;
@@ -78,6 +86,7 @@ export interface ProblemFacts {
   readonly retries: readonly BlockingRetry[];
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
+  readonly invalidSchedules: readonly InvalidSchedule[];
   /** Whether the read covered every lease, late schedule and active error group. */
   readonly isComplete: boolean;
 }
@@ -328,7 +337,10 @@ export interface Expectations {
 }
 
 /** Reads the facts. Each statement reads a bounded number of rows, however many tasks there are. */
-export const readProblemFacts = async (sql: Sql, expected: Expectations): Promise<ProblemFacts> => {
+export const readProblemFacts = async (
+  sql: Sql,
+  expected: Expectations,
+): Promise<Omit<ProblemFacts, 'invalidSchedules'>> => {
   const nowMs = await readClock(sql);
   const records = new Map((await listQueues(sql)).map((queue) => [queue.id, queue]));
   const { queues: numbers } = await readInstallationNumbers(sql);

@@ -109,6 +109,9 @@ const selectByName = `SELECT ${columns} FROM schedules s WHERE s.name = ?`;
 const lockByName = `${selectByName} FOR UPDATE`;
 const selectByIds = `SELECT ${columns} FROM schedules s FORCE INDEX (PRIMARY) WHERE s.id IN (?)`;
 const selectPayloads = 'SELECT s.id, s.payload FROM schedules s FORCE INDEX (PRIMARY) WHERE s.id IN (?)';
+const selectSpecs = `
+  SELECT id, name, queue_id, updated_at, IF(JSON_VALID(configuration), configuration, '{"specs":[]}') AS configuration
+  FROM schedules FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT ?`;
 const selectNames = 'SELECT id, name, queue_id FROM schedules WHERE name > ? ORDER BY name LIMIT ?';
 const selectNamesOfQueue = `
   SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_queue)
@@ -233,6 +236,28 @@ export const listSchedules = async (sql: Sql, selection: ScheduleSelection): Pro
 
 const readSchedules = async (sql: Sql, ids: readonly number[]): Promise<ScheduleRecord[]> =>
   ids.length === 0 ? [] : (await sql.rows<Row>(selectByIds, [ids])).map(scheduleRows.entityOf);
+
+export interface StoredSpecs extends Pick<ScheduleRecord, 'id' | 'name' | 'queueId' | 'updatedAtMs'> {
+  readonly specs: StoredScheduleConfiguration['specs'];
+}
+
+interface SpecsRow {
+  readonly id: number;
+  readonly name: string;
+  readonly queue_id: number;
+  readonly updated_at: Date;
+  readonly configuration: string;
+}
+
+/** The specs of the schedules after an id, by id. A damaged configuration has none, so that it hides no other. */
+export const readSpecsAfter = async (sql: Sql, id: number, limit: number): Promise<StoredSpecs[]> =>
+  (await sql.rows<SpecsRow>(selectSpecs, [id, limit])).map((row) => ({
+    id: row.id,
+    name: row.name,
+    queueId: row.queue_id,
+    updatedAtMs: row.updated_at.getTime(),
+    specs: (JSON.parse(row.configuration) as StoredScheduleConfiguration).specs,
+  }));
 
 /** Creates a schedule; a name that is taken raises the database's duplicate-key error. */
 export const createSchedule = async (sql: Sql, name: string, settings: ScheduleSettings): Promise<void> => {

@@ -209,6 +209,25 @@ describe('The problems', () => {
     expect(problem).toMatchObject({ severity: 'critical', subject: { type: 'schedule', id: name } });
   });
 
+  it('have a stored schedule that a new one could not be, until it is corrected', async () => {
+    const queue = await here.makeQueue();
+    const path = `/v1/schedules/${freshName('london')}`;
+    const specs = [{ cron: '@yearly', timeZone: 'Europe/London' }];
+    await spool.call('PUT', path, { queue, task: { payload: 1 }, specs });
+    await byHand(
+      spool,
+      "UPDATE schedules SET configuration = REPLACE(configuration, 'Europe/London', 'BST') WHERE name = ?",
+      [path.split('/').at(-1)],
+    );
+    const [problem] = await untilKinds(queue, ['invalid-schedule']);
+    expect(problem).toMatchObject({
+      severity: 'warning',
+      message: expect.stringContaining('"Europe/London"'),
+    });
+    await spool.call('PATCH', path, { specs });
+    await untilKinds(queue, []);
+  });
+
   it('have a pause with its age, which is a warning after an hour', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue);

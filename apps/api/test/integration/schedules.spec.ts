@@ -123,6 +123,57 @@ describe('The configuration of a schedule', () => {
     expect(await run()).toBe(0);
   });
 
+  it.each([
+    ['its specs in another order', (specs: object[]) => specs.toReversed()],
+    [
+      'another name of its zone',
+      ([daily, other]: object[]) => [{ ...daily, timeZone: 'Europe/Kyiv' }, other],
+    ],
+    ['a spec less', ([daily]: object[]) => [daily]],
+  ])('keeps a time that waits for its jitter when it gets %s', async (_, change) => {
+    const queue = await tasks.makeQueue();
+    const specs = [{ cron: '0 * * * *', timeZone: 'Europe/Kiev' }, { cron: '@yearly' }];
+    const name = await schedules.make({ queue, specs, jitterMs: 24 * hourMs });
+    const dueAt = new Date(Math.floor(Date.now() / hourMs - 1) * hourMs);
+    await byHand(spool, 'UPDATE schedules SET tick_at = ? WHERE name = ?', [dueAt, name]);
+    const changed = await spool.call('PATCH', `/v1/schedules/${name}`, { specs: change(specs) });
+    expect(parseResponse(scheduleSchema, 200, changed).nextAt).toBe(dueAt.toISOString());
+    await spool.call('DELETE', `/v1/schedules/${name}`);
+  });
+
+  it('has warnings where its specs are in doubt, as has its preview', async () => {
+    const specs = [{ cron: '0 0 1-7 * */7' }];
+    const warnings = [expect.stringContaining('write "+*/7"')];
+    const queue = await tasks.makeQueue();
+    expect(await schedules.put(freshName('doubt'), { queue, specs })).toMatchObject({ warnings });
+    expect((await spool.call('POST', '/v1/schedule-preview', { specs })).body).toMatchObject({ warnings });
+    const plain = await schedules.put(freshName('plain'), { queue, specs: [{ cron: '0 0 1-7 * +SUN' }] });
+    expect(plain).not.toHaveProperty('warnings');
+  });
+
+  it.each([
+    [{ cron: '0 12 * * ? *', timeZone: 'UTC' }, '2090-01-01T00:12:00.000Z'],
+    [{ cron: '0 9 * * *', timeZone: 'BST' }, '2090-01-01T03:00:00.000Z'],
+    [{ cron: 'Jan 5 2090 10:00', timeZone: 'Europe/Berlin' }, '2090-01-05T09:00:00.000Z'],
+  ])('refuses %j, but keeps it running where it is stored', async (spec, nextAt) => {
+    const queue = await tasks.makeQueue();
+    const name = await schedules.make({ queue });
+    const given = { queue, task: { payload: 1 }, specs: [spec], startAt: '2090-01-01T00:00:00Z' };
+    expect(await schedules.refusal('PUT', `/v1/schedules/${name}`, given)).toMatch(
+      /^validation_failed \/specs\/0/,
+    );
+    await byHand(
+      spool,
+      "UPDATE schedules SET configuration = JSON_SET(configuration, '$.specs', JSON_EXTRACT(?, '$')) WHERE name = ?",
+      [JSON.stringify([spec]), name],
+    );
+    const warnings = [expect.stringContaining('may run at other times than intended')];
+    expect(await schedules.put(name, given)).toMatchObject({ nextAt, warnings });
+    await schedules.command(name, 'pause');
+    expect(await schedules.command(name, 'resume')).toMatchObject({ nextAt, warnings });
+    await spool.call('DELETE', `/v1/schedules/${name}`);
+  });
+
   it('pauses where it says so, and else leaves the pause as it is', async () => {
     const queue = await tasks.makeQueue();
     const name = await schedules.make({ queue, paused: true, note: 'not yet' });

@@ -275,6 +275,7 @@ const Configuration = ({ schedule }: ScheduleProps) => {
           From: schedule.startAt !== null && <AbsoluteTime at={schedule.startAt} />,
           To: schedule.endAt !== null && <AbsoluteTime at={schedule.endAt} />,
           Changed: <RelativeTime at={schedule.updatedAt} />,
+          Warnings: schedule.warnings?.map((warning) => <p key={warning}>{warning}</p>),
         }}
       />
     </Section>
