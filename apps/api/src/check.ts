@@ -1,4 +1,4 @@
-import { ConfigError, readConfig } from './config/config.js';
+import { ConfigError, readDatabaseConfig } from './config/config.js';
 import { checkConsistency } from './store/consistency-check.js';
 import { databaseServerOf } from './database/data-source.js';
 import { type Database, withDatabase } from './database/database.js';
@@ -47,7 +47,7 @@ const asText = ({ contradictions, lookedAt }: Findings): string => {
 };
 
 try {
-  const findings = await withDatabase(databaseServerOf(readConfig(process.env)), checkDatabase);
+  const findings = await withDatabase(databaseServerOf(readDatabaseConfig(process.env)), checkDatabase);
   process.stdout.write(`${process.argv.includes('--json') ? JSON.stringify(findings) : asText(findings)}\n`);
   process.exitCode = findings.contradictions.length === 0 ? exitCodes.consistent : exitCodes.inconsistent;
 } catch (error) {

@@ -1,4 +1,4 @@
-import { ConfigError, readConfig } from './config/config.js';
+import { ConfigError, readDatabaseConfig } from './config/config.js';
 import { type DatabaseServer, databaseServerOf } from './database/data-source.js';
 import { Database, withDatabase } from './database/database.js';
 import { migrateDown, migrateUp, underMigrationLock } from './database/prepare-database.js';
@@ -67,7 +67,7 @@ const down = async (server: DatabaseServer, isDry: boolean): Promise<void> => {
 const run = async ([command, ...options]: readonly string[]): Promise<number> => {
   const isDry = options.includes('--dry-run');
   if (options.some((option) => option !== '--dry-run')) throw new ConfigError(usage);
-  const server = databaseServerOf(readConfig(process.env));
+  const server = databaseServerOf(readDatabaseConfig(process.env));
   switch (command) {
     case 'status':
       break;

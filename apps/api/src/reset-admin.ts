@@ -1,5 +1,5 @@
 import { resetAdmin } from './auth/first-credentials.js';
-import { readConfig } from './config/config.js';
+import { readDatabaseConfig } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import { withDatabase } from './database/database.js';
 
@@ -10,7 +10,7 @@ import { withDatabase } from './database/database.js';
 const [username = 'admin'] = process.argv.slice(2);
 
 try {
-  const password = await withDatabase(databaseServerOf(readConfig(process.env)), (database) =>
+  const password = await withDatabase(databaseServerOf(readDatabaseConfig(process.env)), (database) =>
     resetAdmin(database, username),
   );
   process.stdout.write(`Sign in as "${username}" with the password ${password}\nIts sessions have ended.\n`);

@@ -1,7 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
-import { ConfigError, readConfig, serviceUrl, settingsTable, unknownSettings } from './config.js';
+import {
+  ConfigError,
+  readConfig,
+  readDatabaseConfig,
+  serviceUrl,
+  settingsTable,
+  unknownSettings,
+} from './config.js';
 
 const databaseUrl = 'mysql://root@127.0.0.1:3306/spool';
 const key = `spool_test_${'a'.repeat(40)}`;
@@ -68,6 +75,7 @@ describe('The settings', () => {
     ['PORT', ' 80'],
     ['DATABASE_URL', 'postgres://localhost/spool'],
     ['DATABASE_URL', 'mysql://localhost'],
+    ['DATABASE_URL', 'mysql://spool:100%@localhost/spool'],
     ['SPOOL_PUBLIC_URL', 'spool.example'],
     ['SPOOL_PUBLIC_URL', 'https://spool.example/path'],
     ['SPOOL_TRUSTED_PROXIES', 'everyone'],
@@ -194,6 +202,32 @@ describe('The settings', () => {
         .split('\n')
         .map((line) => line.replaceAll(/ +/g, ' ').replaceAll(/-+/g, '-'));
     expect(cellsOf(table)).toEqual(cellsOf(settingsTable()));
+  });
+});
+
+describe('The settings of the connection to the database', () => {
+  it('take any password apart from the URL', () => {
+    const password = `p@ss/w:o?r#d %41 100% '"\\$ä`;
+    const config = readDatabaseConfig({ DATABASE_URL: databaseUrl, SPOOL_DATABASE_PASSWORD: password });
+    const url = new URL(config.databaseUrl);
+    expect([decodeURIComponent(url.password), url.host]).toEqual([password, '127.0.0.1:3306']);
+  });
+
+  it('keep the password of the URL', () => {
+    const url = 'mysql://spool:own@127.0.0.1/spool';
+    expect(readConfig({ DATABASE_URL: url, SPOOL_DATABASE_PASSWORD: 'other' }).databaseUrl).toBe(url);
+  });
+
+  it('are read and checked without the others', () => {
+    const others = {
+      DATABASE_URL: databaseUrl,
+      SPOOL_OIDC_CLIENT_SECRET: 'secret',
+      PORT: 'tcp://10.0.0.1:80',
+    };
+    expect(readDatabaseConfig({ ...others, SPOOL_DATABASE_TLS: 'required' }).databaseTls).toBe('required');
+    expect(() => readDatabaseConfig({ ...others, SPOOL_DATABASE_TLS_CA: '/' })).toThrow(
+      'SPOOL_DATABASE_TLS_CA',
+    );
   });
 });
 

@@ -6,6 +6,7 @@ import { issueMessage, role, type Role } from '@spool/contracts';
 import { z } from 'zod';
 import { parseApiKey } from '../auth/credentials.js';
 import { isRedactionPath } from '../http/redaction.js';
+import { readTracingSettings, type Variables } from './tracing-settings.js';
 
 declare module 'zod' {
   interface GlobalMeta {
@@ -74,6 +75,19 @@ const isHttpUrl = (value: string): boolean => /^https?:$/.test(parseUrl(value)?.
 const isDatabaseUrl = (value: string): boolean => {
   const url = parseUrl(value);
   return url?.protocol === 'mysql:' && url.hostname !== '' && /^\/[^/]+$/.test(url.pathname);
+};
+
+/** The driver decodes the user and the password, and fails on a `%` that encodes nothing. */
+const isEncoded = (value: string): boolean => {
+  const url = parseUrl(value);
+  return url === null || doesNotThrow(() => decodeURIComponent(`${url.username}:${url.password}`));
+};
+
+const withPassword = (value: string, password: string | null): string => {
+  const url = new URL(value);
+  if (password === null || url.password !== '') return value;
+  url.password = encodeURIComponent(password);
+  return url.href;
 };
 
 const isPlainUrl = ({ search, hash, username }: URL): boolean => `${search}${hash}${username}` === '';
@@ -146,9 +160,15 @@ const environmentSchema = z
       .describe('Address to listen on; `0.0.0.0` for all'),
     DATABASE_URL: z
       .string('is required: mysql://user:password@host:port/name')
-      .refine(isDatabaseUrl, 'must be mysql://user:password@host:port/name')
+      .refine(
+        (value) => isDatabaseUrl(value) && isEncoded(value),
+        'must be mysql://user:password@host:port/name; give a password with / ? # or % in SPOOL_DATABASE_PASSWORD instead',
+      )
       .meta({ range: '`mysql://user:password@host:port/name`' })
       .describe('The database. `npm start` provides a private one in the data directory when it is not set'),
+    SPOOL_DATABASE_PASSWORD: optional(text('a text')).describe(
+      'Password of the database, without encoding; it applies when `DATABASE_URL` has none',
+    ),
     SPOOL_DATA_DIR: text('a folder')
       .default('.data')
       .describe('Folder of the private database and of `first-credentials.json`'),
@@ -256,14 +276,6 @@ const environmentSchema = z
     SPOOL_SLOW_REQUEST_MS: wholeNumber(1, 600_000, 'ms')
       .default(2_000)
       .describe('The log warns of a response that takes this long, except of calls that wait'),
-    OTEL_EXPORTER_OTLP_ENDPOINT: optional(
-      text('an http or https address, such as http://collector.example:4318', isHttpUrl),
-    ).describe('Collector of traces (OTLP over HTTP, JSON); tracing is off without it'),
-    OTEL_TRACES_SAMPLER_ARG: text('a number from 0 to 1, such as 0.1', (value) =>
-      /^(0(\.[0-9]+)?|1(\.0+)?)$/.test(value),
-    )
-      .default('1')
-      .describe('Fraction of the traces begun here that is recorded; traces of callers keep their own flag'),
     SPOOL_TRACE_URL: optional(
       text('an http or https URL with {traceId}', (value) => isHttpUrl(value) && value.includes('{traceId}')),
     ).describe('The page of a trace, to which the console links a task'),
@@ -288,10 +300,10 @@ const environmentSchema = z
 
 type Environment = z.output<typeof environmentSchema>;
 
-const configOf = (environment: Environment) => ({
+const configOf = (environment: Environment, variables: Variables) => ({
   port: environment.PORT,
   host: environment.HOST,
-  databaseUrl: environment.DATABASE_URL,
+  databaseUrl: withPassword(environment.DATABASE_URL, environment.SPOOL_DATABASE_PASSWORD),
   dataDirectory: environment.SPOOL_DATA_DIR,
   publicUrl: environment.SPOOL_PUBLIC_URL,
   trustedProxies: environment.SPOOL_TRUSTED_PROXIES ?? [],
@@ -324,8 +336,7 @@ const configOf = (environment: Environment) => ({
   addressRequestsPerSecond: environment.SPOOL_REQUESTS_PER_ADDRESS,
   auditRetentionDays: environment.SPOOL_AUDIT_RETENTION_DAYS,
   slowRequestMs: environment.SPOOL_SLOW_REQUEST_MS,
-  tracesEndpoint: environment.OTEL_EXPORTER_OTLP_ENDPOINT,
-  tracesRatio: environment.OTEL_TRACES_SAMPLER_ARG,
+  tracing: readTracingSettings(variables),
   traceUrl: environment.SPOOL_TRACE_URL,
   metricsQueues: environment.SPOOL_METRICS_QUEUES,
   expireLeasesIntervalMs: environment.SPOOL_EXPIRE_LEASES_INTERVAL_MS,
@@ -398,18 +409,27 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
-type Variables = Readonly<Record<string, string | undefined>>;
-
 /** Reads the settings from the environment. Throws one {@link ConfigError} that names every issue. */
 export const readConfig = (variables: Variables): Config => {
   const set = Object.entries(variables).filter(([, value]) => value !== '');
   const { data, error } = environmentSchema.safeParse(Object.fromEntries(set), { error: issueMessage });
-  if (data !== undefined) return configOf(data);
+  if (data !== undefined) return configOf(data, variables);
   const sentences = error.issues.map(({ path, message }) => `  ${String(path[0])} ${message}.`);
   throw new ConfigError(
     `These settings are wrong:\n${sentences.join('\n')}\nEvery setting is described in docs/operations.md.`,
   );
 };
+
+const connectionVariables = /^(DATABASE_URL|SPOOL_DATABASE_(PASSWORD|TLS(_.*)?))$/;
+
+/**
+ * Reads only the settings of the connection to the database; the others have their defaults. A program that shares its
+ * environment with the service then works without the rest of the service's settings. Throws as {@link readConfig}.
+ */
+export const readDatabaseConfig = (variables: Variables): Config =>
+  readConfig(
+    Object.fromEntries(Object.entries(variables).filter(([name]) => connectionVariables.test(name))),
+  );
 
 /** The address under which users reach the service. */
 export const serviceUrl = (config: Config): string => {

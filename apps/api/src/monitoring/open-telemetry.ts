@@ -10,15 +10,19 @@ import {
   trace,
   type Tracer,
 } from '@opentelemetry/api';
-import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
+import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
+import { OTLPTraceExporter as ProtobufExporter } from '@opentelemetry/exporter-trace-otlp-proto';
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources';
 import {
+  AlwaysOnSampler,
   BatchSpanProcessor,
   ParentBasedSampler,
+  type Sampler,
   TraceIdRatioBasedSampler,
   TracerProvider,
 } from '@opentelemetry/sdk-trace';
 import type { Logger } from 'pino';
+import type { Sampling, TracingSettings } from '../config/tracing-settings.js';
 import type { TransactionPurpose } from '../database/database.js';
 import { withDeadline } from '../time.js';
 import {
@@ -32,12 +36,7 @@ import {
   type Tracing,
 } from './tracing.js';
 
-/** The destination and the sampling of spans. */
-export interface TracingOptions {
-  /** The address of the collector, without `/v1/traces`. */
-  readonly endpoint: string;
-  /** The fraction, 0 to 1, of traces begun here that is recorded. Traces of callers keep their own flag. */
-  readonly ratio: number;
+export interface TracingOptions extends TracingSettings {
   readonly version: string;
   readonly logger: Logger;
 }
@@ -62,15 +61,22 @@ const inThread = (threadId: string | null) => (threadId === null ? {} : { 'spool
 
 const kinds = { send: SpanKind.PRODUCER, receive: SpanKind.CLIENT, settle: SpanKind.CLIENT } as const;
 
-const providerFor = ({ endpoint, ratio, version }: TracingOptions): TracerProvider =>
+const samplerFor = ({ ratio, followsParent }: Sampling): Sampler => {
+  const root = ratio === 1 ? new AlwaysOnSampler() : new TraceIdRatioBasedSampler(ratio);
+  return followsParent ? new ParentBasedSampler({ root }) : root;
+};
+
+const providerFor = ({ url, encoding, sampling, batches, limits, version }: TracingOptions): TracerProvider =>
   new TracerProvider({
     resource: resourceFromAttributes({ 'service.name': 'spool', 'service.version': version }).merge(
       detectResources({ detectors: [envDetector] }),
     ),
-    sampler: new ParentBasedSampler({ root: new TraceIdRatioBasedSampler(ratio) }),
+    sampler: samplerFor(sampling),
+    spanLimits: limits,
     spanProcessors: [
       new BatchSpanProcessor({
-        exporter: new OTLPTraceExporter({ url: `${endpoint.replace(/\/+$/, '')}/v1/traces` }),
+        ...batches,
+        exporter: encoding === 'json' ? new JsonExporter({ url }) : new ProtobufExporter({ url }),
       }),
     ],
   });
@@ -80,6 +86,7 @@ export class OpenTelemetry implements Tracing {
   readonly isOn = true;
   private readonly provider: TracerProvider;
   private readonly tracer: Tracer;
+  private readonly followsParent: boolean;
 
   constructor(options: TracingOptions) {
     const { logger } = options;
@@ -93,6 +100,7 @@ export class OpenTelemetry implements Tracing {
       verbose: () => undefined,
     };
     diag.setLogger(diagLogger, { logLevel: DiagLogLevel.WARN, suppressOverrideMessage: true });
+    this.followsParent = options.sampling.followsParent;
     this.provider = providerFor(options);
     this.tracer = this.provider.getTracer('spool', options.version);
   }
@@ -167,7 +175,7 @@ export class OpenTelemetry implements Tracing {
 
   private recordStep(step: TaskStep, links: readonly Link[]): void {
     const parent = readTraceparent(step.traceparent);
-    if (parent === null || parent.traceFlags === 0) return;
+    if (parent === null || (this.followsParent && parent.traceFlags === 0)) return;
     const isWait = step.kind === 'wait';
     const attributes = {
       ...system,

@@ -43,6 +43,17 @@ export const readTraceparent = (text: string): TraceContext | null => {
   return isInvalid ? null : { traceId, spanId, traceFlags: Number.parseInt(flags, 16) & 1 };
 };
 
+/** A later version may have more fields, which a reader of version 00 drops. */
+const laterVersion = /^(?!00|ff)[0-9a-f]{2}-([0-9a-f]{32}-[0-9a-f]{16})-([0-9a-f]{2})-[^,]*$/;
+
+/** The `traceparent` of a request; undefined without a valid one. */
+const traceparentIn = ({ traceparent: header }: IncomingHttpHeaders): string | undefined => {
+  if (typeof header !== 'string') return undefined;
+  const [, ids, flags = ''] = laterVersion.exec(header) ?? [];
+  const text = ids === undefined ? header : `00-${ids}-0${Number.parseInt(flags, 16) & 1}`;
+  return readTraceparent(text) === null ? undefined : text;
+};
+
 /** A call of a producer or a worker. */
 export interface TracedCall {
   readonly operation: 'send' | 'receive' | 'settle';
@@ -112,27 +123,26 @@ export const withTraceUrl = (task: TaskDetail, template: string | null): TaskDet
     ? task
     : { ...task, traceUrl: template.replaceAll('{traceId}', task.traceId) };
 
-/** Gives tasks without a `traceparent` that of the request; a malformed header is ignored. */
+/** Gives tasks without a `traceparent` that of the request. An invalid one counts as absent. */
 export const withTraceparent = (
   headers: IncomingHttpHeaders,
   tasks: readonly NewTask[],
 ): readonly NewTask[] => {
-  if (headers['traceparent'] === undefined) return tasks;
-  const header = traceparent.safeParse(headers['traceparent']);
-  return header.success ? tasks.map((task) => ({ traceparent: header.data, ...task })) : tasks;
+  const ofRequest = traceparentIn(headers);
+  if (ofRequest === undefined && tasks.every((task) => task.traceparent === undefined)) return tasks;
+  return tasks.map((task) => {
+    if (task.traceparent === undefined) return { traceparent: ofRequest, ...task };
+    return readTraceparent(task.traceparent) === null ? { ...task, traceparent: ofRequest } : task;
+  });
 };
 
 /** Starts tracing when a collector is configured. Otherwise OpenTelemetry is not loaded. */
 export const startTracing = async (config: Config, logger: Logger): Promise<Tracing> => {
-  const { tracesEndpoint, tracesRatio } = config;
-  if (tracesEndpoint === null) return noTracing;
+  const { settings, warnings } = config.tracing;
+  for (const sentence of warnings) logger.warn(sentence);
+  if (settings === null) return noTracing;
   const { OpenTelemetry } = await import('./open-telemetry.js');
-  return new OpenTelemetry({
-    endpoint: tracesEndpoint,
-    ratio: Number(tracesRatio),
-    version: spoolVersion,
-    logger,
-  });
+  return new OpenTelemetry({ ...settings, version: spoolVersion, logger });
 };
 
 /** The traced calls of producers and workers. Keepalives are not traced: they are many, and change no task. */
@@ -187,11 +197,10 @@ const callOf = (request: FastifyRequest, reply: FastifyReply): TracedCall | null
   const route = request.routeOptions.config.spoolRoute;
   const traced = route === undefined ? undefined : tracedRoutes.get(route);
   if (traced === undefined) return null;
-  const header = request.headers['traceparent'];
   return {
     ...traced,
     queue: queueOf(request.params),
-    traceparent: typeof header === 'string' ? header : undefined,
+    traceparent: traceparentIn(request.headers),
     startedAtMs: Date.now() - reply.elapsedTime,
   };
 };

@@ -7,6 +7,7 @@ import { callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { findProgram } from '@spool/test-bed/machine.js';
 import { programOf, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
+import { createConnection } from 'mysql2/promise';
 import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
@@ -242,6 +243,31 @@ describe('A dump taken under load and read into another server', () => {
     } finally {
       await replica.close();
       await dataSource.destroy();
+    }
+  });
+});
+
+describe('The programs of the database', () => {
+  it('take any password apart from the URL, and ignore the settings of the service', async () => {
+    const url = new URL(spool.databaseUrl);
+    const password = String.raw`p@ss/w:o?r#d %41 100% it's "\n" $ä`;
+    const asRoot = await createConnection({ uri: url.href });
+    url.username = `of${url.pathname.slice(-12)}`;
+    url.password = '';
+    const account = [url.username, url.hostname];
+    await asRoot.query('CREATE USER ?@? IDENTIFIED BY ?', [...account, password]);
+    try {
+      await asRoot.query('GRANT ALL ON ??.* TO ?@?', [url.pathname.slice(1), ...account]);
+      const environment = { SPOOL_DATABASE_PASSWORD: password, SPOOL_OIDC_CLIENT_SECRET: 'without the rest' };
+      const results = await Promise.all([
+        runProgram('migrate', ['up'], url.href, environment),
+        runProgram('check', [], url.href, environment),
+        runProgram('reset-admin', ['another'], url.href, environment),
+      ]);
+      expect(results).toMatchObject([{ code: 0 }, { code: 0 }, { code: 0 }]);
+    } finally {
+      await asRoot.query('DROP USER ?@?', account);
+      await asRoot.end();
     }
   });
 });

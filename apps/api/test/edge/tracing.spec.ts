@@ -61,6 +61,8 @@ interface TraceCollector {
   text(): string;
   /** The names of the services that sent spans. */
   readonly services: ReadonlySet<string>;
+  /** The path and the content type of each request. */
+  readonly requests: ReadonlySet<string>;
   close(): Promise<void>;
 }
 
@@ -70,6 +72,7 @@ const nanosAMs = 1_000_000n;
 const startTraceCollector = async (): Promise<TraceCollector> => {
   const spans: ReceivedSpan[] = [];
   const services = new Set<string>();
+  const requests = new Set<string>();
   let text = '';
   const take = (body: string): void => {
     text += body;
@@ -87,6 +90,7 @@ const startTraceCollector = async (): Promise<TraceCollector> => {
     const chunks: Buffer[] = [];
     incoming.on('data', (chunk: Buffer) => chunks.push(chunk));
     incoming.on('end', () => {
+      requests.add(`${incoming.url} ${incoming.headers['content-type']}`);
       if (incoming.url === '/v1/traces') take(Buffer.concat(chunks).toString('utf8'));
       response.setHeader('content-type', 'application/json').end('{}');
     });
@@ -98,6 +102,7 @@ const startTraceCollector = async (): Promise<TraceCollector> => {
     url: `http://127.0.0.1:${address.port}`,
     spans,
     services,
+    requests,
     text: () => text,
     close: async () => {
       server.closeAllConnections();
@@ -282,5 +287,51 @@ describe('A trace', () => {
   it('has no payloads, results and errors, and names the service', () => {
     expect(collector.text()).not.toContain(secret);
     expect(collector.services).toContain('spool');
+  });
+});
+
+describe('The variables of OpenTelemetry', () => {
+  /** What a collector receives from a replica that enqueues and dequeues one task of a trace. */
+  const exportWith = async (
+    variables: (url: string) => Record<string, string>,
+    trace = newTrace(),
+  ): Promise<TraceCollector> => {
+    const own = await startTraceCollector();
+    const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: own.url, ...variables(own.url) };
+    const replica = await startSpool({ environment });
+    try {
+      const replicaCalls = new TaskCalls(replica.call);
+      await replicaCalls.putQueue(queue);
+      await replica.call(
+        'POST',
+        `/v1/queues/${queue}/tasks`,
+        { payload: null },
+        { traceparent: trace.traceparent },
+      );
+      await replicaCalls.takeOne(queue);
+    } finally {
+      await replica.close();
+      await own.close();
+    }
+    return own;
+  };
+
+  it('send protobuf to the endpoint for traces as it is written', async () => {
+    const { requests } = await exportWith((url) => ({
+      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${url}/spans`,
+      OTEL_EXPORTER_OTLP_PROTOCOL: 'http/protobuf',
+    }));
+    expect([...requests]).toEqual(['/spans application/x-protobuf']);
+  });
+
+  it('record nothing with always_off, although the caller records', async () => {
+    expect((await exportWith(() => ({ OTEL_TRACES_SAMPLER: 'always_off' }))).spans).toEqual([]);
+  });
+
+  it('record with always_on what the caller does not, within the limits', async () => {
+    const variables = { OTEL_TRACES_SAMPLER: 'always_on', OTEL_ATTRIBUTE_VALUE_LENGTH_LIMIT: '3' };
+    const { spans } = await exportWith(() => variables, unrecorded);
+    const traced = spans.filter(({ traceId }) => traceId === unrecorded.traceId);
+    expect(outline(traced).sort()).toEqual([`send ${queue} enq`, 'transaction enqueue', `wait ${queue} wai`]);
   });
 });
