@@ -12,6 +12,7 @@ import {
   FirstCredentialsFile,
   makeFirstCredentials,
 } from './auth/first-credentials.js';
+import { useLoopbackCookies } from './auth/loopback-cookies.js';
 import { type Config, ConfigError } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import type { Database } from './database/database.js';
@@ -75,6 +76,7 @@ const buildApplication = async (
   app.useGlobalFilters(new ProblemFilter());
   useBodyParser(server);
   useResponseHeaders(server);
+  useLoopbackCookies(server, parts.config.publicUrl);
   useHooks(server, {
     access: app.get(AccessControl),
     lastKnownCallers: new LastKnownCallers(app.get(AccessControl)),

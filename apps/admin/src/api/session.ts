@@ -1,7 +1,7 @@
 import type { Permission, Session, SignInWays } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
-import { client, errorOf, idOf, useAction, useChange } from './client.js';
+import { client, errorOf, idOf, isSignedOut, useAction, useChange } from './client.js';
 
 const sessionStaleMs = 60_000;
 
@@ -32,12 +32,25 @@ export const signInWaysQuery = queryOptions({
   meta: { isLive: false },
 });
 
+/** Reads a new session back, because a browser discards a cookie without an error. */
+const confirmSession = async (session: Session): Promise<Session> => {
+  try {
+    return await client.session.get();
+  } catch (error) {
+    if (!isSignedOut(error)) return session;
+    throw new Error(
+      'The sign-in was accepted, but this browser did not keep its cookie. Allow cookies for this site, and open Spool at its public address.',
+      { cause: error },
+    );
+  }
+};
+
 /** Signs in with a password and caches the session. */
 export const useSignIn = () => {
   const queryClient = useQueryClient();
   return useAction({
     mutationFn: (credentials: { readonly username: string; readonly password: string }) =>
-      client.session.signIn(credentials),
+      client.session.signIn(credentials).then(confirmSession),
     onSuccess: (session) => queryClient.setQueryData(sessionQuery.queryKey, session),
   });
 };
@@ -59,7 +72,7 @@ export const finishProviderSignIn = async (
 ): Promise<ProviderSignInResult> => {
   try {
     const { session, from } = await client.session.finishAtProvider({ query });
-    queryClient.setQueryData(sessionQuery.queryKey, session);
+    queryClient.setQueryData(sessionQuery.queryKey, await confirmSession(session));
     return { from };
   } catch (error) {
     return { failure: errorOf(error) };

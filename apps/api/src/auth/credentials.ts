@@ -42,7 +42,9 @@ export const secretMatches = (secret: string, storedHash: Buffer): boolean =>
 /** The session cookie. The prefix restricts it to this host, over HTTPS or loopback. */
 export const sessionCookieName = '__Host-spool-session';
 
-const signInCookieName = '__Host-spool-sign-in';
+/** The cookie that binds a sign-in at the identity provider to a browser. */
+export const signInCookieName = '__Host-spool-sign-in';
+
 const tokenForm = /^[A-Za-z0-9_-]{43}$/;
 const cookieAttributes = 'Path=/; Secure; HttpOnly; SameSite=Strict';
 

@@ -1,17 +1,15 @@
-import { isNativeError } from 'node:util/types';
 import { Inject, Injectable } from '@nestjs/common';
 import { role, type Role } from '@spool/contracts';
 import * as openid from 'openid-client';
-import { AuthorizationResponseError, ClientError, ResponseBodyError } from 'openid-client';
 import type { Logger } from 'pino';
 import { type Config, CONFIG, type GroupRoles, isSecureOrigin } from '../config/config.js';
 import { LOGGER } from '../monitoring/logger.js';
-import { SpoolError, unavailable } from '../spool-error.js';
+import { SpoolError } from '../spool-error.js';
+import { ClientAuthentication } from './client-authentication.js';
+import { asProviderFailure, memberOf, reasonOf } from './provider-errors.js';
+import { endSessionAddress } from './provider-sign-out.js';
 
 const maxNameCharacters = 100;
-
-const memberOf = (value: unknown, name: string): unknown =>
-  typeof value === 'object' && value !== null ? new Map(Object.entries(value)).get(name) : undefined;
 
 const claimOf = (claims: object, path: string): unknown =>
   memberOf(claims, path) ?? path.split('.').reduce<unknown>(memberOf, claims);
@@ -24,6 +22,17 @@ export const groupsIn = (claims: object, path: string): readonly string[] | null
   const found = claimOf(claims, path);
   if (typeof found === 'string') return [found];
   return Array.isArray(found) ? found.filter((group) => typeof group === 'string') : null;
+};
+
+/** `overage`: the provider has groups, but only refers to them, as Entra ID does above 200 groups. */
+export type GroupsClaim = 'present' | 'absent' | 'overage';
+
+/** Whether claims list the groups. */
+export const groupsClaimIn = (claims: object, path: string): GroupsClaim => {
+  if (groupsIn(claims, path) !== null) return 'present';
+  const isElsewhere = memberOf(memberOf(claims, '_claim_names'), path) !== undefined;
+  const isLeftOut = path === 'groups' && String(memberOf(claims, 'hasgroups')) === 'true';
+  return isElsewhere || isLeftOut ? 'overage' : 'absent';
 };
 
 /** The highest role of the groups; null when no group has a role. */
@@ -46,35 +55,6 @@ export const nameIn = (claims: object, subject: string): string => {
   return truncateName(name, maxNameCharacters);
 };
 
-const maxDescriptionCharacters = 200;
-
-const unreachableCodes = new Set(['OAUTH_TIMEOUT', 'OAUTH_ABORT', 'OAUTH_RESPONSE_IS_NOT_CONFORM']);
-
-/** Whether the provider was unreachable: no connection, no response in time, or a response such as 502. */
-const isUnreachable = (error: unknown): boolean =>
-  error instanceof ClientError
-    ? unreachableCodes.has(error.code ?? '') || isUnreachable(error.cause)
-    : isNativeError(error) && error.message === 'fetch failed';
-
-const refused = (detail: string, cause: unknown): SpoolError =>
-  new SpoolError('unauthenticated', detail, { cause });
-
-const describeRefusal = (error: AuthorizationResponseError, name: string): string => {
-  if (error.error === 'access_denied') return `The sign-in was cancelled or refused at ${name}.`;
-  const description = (error.error_description ?? error.error).slice(0, maxDescriptionCharacters);
-  return `${name} refused the sign-in: ${description}`;
-};
-
-/** The error for the operator who signs in; the provider's own error is its cause, for the log. */
-const asProviderFailure = (error: unknown, name: string): SpoolError => {
-  if (error instanceof AuthorizationResponseError) return refused(describeRefusal(error, name), error);
-  if (error instanceof ResponseBodyError) {
-    return refused(`${name} did not accept this sign-in: begin again.`, error);
-  }
-  if (isUnreachable(error)) return unavailable(`${name} does not respond: try again later.`, error);
-  return refused(`The response of ${name} could not be trusted: begin again.`, error);
-};
-
 /** The values that the provider's response must match; each sign-in has its own. */
 export interface SignInSecrets {
   readonly state: string;
@@ -90,6 +70,9 @@ export interface ProviderIdentity {
   readonly name: string;
   /** Null when none of the groups has a role. */
   readonly role: Role | null;
+  readonly groupsClaim: GroupsClaim;
+  /** Identifies the sign-in to the provider at the sign-out. */
+  readonly idToken: string;
 }
 
 const timeoutSeconds = 5;
@@ -100,18 +83,6 @@ const responsePath = '/sign-in/answer';
 
 /** The page of the console to which the provider returns the browser after a sign-out. */
 const afterSignOutPath = '/sign-in';
-
-/** The message without causes, which contain data of the provider. */
-const reasonOf = (error: unknown): string => (isNativeError(error) ? error.message : String(error));
-
-/** Sends the secret in the form where the provider accepts that: providers encode a Basic header differently. */
-const authenticateClient =
-  (secret: string): openid.ClientAuth =>
-  (server, ...rest) => {
-    const methods = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic'];
-    const acceptsForm = methods.includes('client_secret_post');
-    (acceptsForm ? openid.ClientSecretPost(secret) : openid.ClientSecretBasic(secret))(server, ...rest);
-  };
 
 /** The client registration at the provider. */
 export interface ProviderSettings {
@@ -144,6 +115,7 @@ const providerSettings = ({
 @Injectable()
 export class IdentityProvider {
   private readonly settings: ProviderSettings | null;
+  private readonly authentication = new ClientAuthentication();
 
   constructor(
     @Inject(CONFIG) private readonly config: Config,
@@ -188,15 +160,19 @@ export class IdentityProvider {
     return await this.call(async (settings) => {
       const address = new URL(settings.redirectUri);
       address.search = query;
-      const client = await this.discover(settings);
-      const tokens = await openid.authorizationCodeGrant(client, address, {
-        expectedState: secrets.state,
-        expectedNonce: secrets.nonce,
-        pkceCodeVerifier: secrets.verifier,
-        idTokenExpected: true,
+      const { client, tokens } = await this.authentication.attempt(settings.clientSecret, async (auth) => {
+        const authenticated = await this.discover(settings, auth);
+        const granted = await openid.authorizationCodeGrant(authenticated, address, {
+          expectedState: secrets.state,
+          expectedNonce: secrets.nonce,
+          pkceCodeVerifier: secrets.verifier,
+          idTokenExpected: true,
+        });
+        return { client: authenticated, tokens: granted };
       });
       const idToken = tokens.claims();
-      if (idToken === undefined) throw new Error('The provider sent no ID token.');
+      if (idToken === undefined || tokens.id_token === undefined)
+        throw new Error('The provider sent no ID token.');
       const claims = await this.completeClaims(client, tokens.access_token, idToken);
       const groups = groupsIn(claims, this.config.oidcGroupsClaim) ?? [];
       return {
@@ -204,26 +180,26 @@ export class IdentityProvider {
         subject: idToken.sub,
         name: nameIn(claims, idToken.sub),
         role: roleOf(groups, this.config.oidcRoles),
+        groupsClaim: groupsClaimIn(claims, this.config.oidcGroupsClaim),
+        idToken: tokens.id_token,
       };
     });
   }
 
   /**
-   * The address at which the browser signs out at the provider, which then returns it to the sign-in page. It names the
-   * client and not the operator, whose tokens are not kept, so the provider may ask for confirmation. Null when switched
-   * off, or when the provider has no such address or does not respond.
+   * The address at which the browser signs out at the provider, which then returns it to the sign-in page. Null when
+   * switched off, when the session is from another provider, or when the provider offers no sign-out or does not respond.
    */
-  async signOutAddress(): Promise<string | null> {
+  async signOutAddress(issuer: string, idToken: string | null): Promise<string | null> {
     if (this.settings === null || this.config.oidcSignOut === 'off') return null;
     try {
       const client = await this.discover(this.settings);
-      if (client.serverMetadata().end_session_endpoint === undefined) return null;
-      const { redirectUri } = this.settings;
-      const returnTo = new URL(afterSignOutPath, redirectUri).href;
-      return openid.buildEndSessionUrl(client, { post_logout_redirect_uri: returnTo }).href;
+      // By origin: the metadata of a provider with tenants has a placeholder in its issuer.
+      if (new URL(client.serverMetadata().issuer).origin !== new URL(issuer).origin) return null;
+      return endSessionAddress(client, new URL(afterSignOutPath, this.settings.redirectUri).href, idToken);
     } catch (error) {
       this.logger.warn(
-        { reason: reasonOf(error) },
+        { reason: await reasonOf(error, this.settings.clientSecret) },
         'The identity provider could not be asked for its sign-out',
       );
       return null;
@@ -236,22 +212,26 @@ export class IdentityProvider {
     accessToken: string,
     idToken: openid.IDToken,
   ): Promise<object> {
-    const isComplete = groupsIn(idToken, this.config.oidcGroupsClaim) !== null;
-    if (isComplete || client.serverMetadata().userinfo_endpoint === undefined) return idToken;
-    return { ...(await openid.fetchUserInfo(client, accessToken, idToken.sub)), ...idToken };
+    const state = groupsClaimIn(idToken, this.config.oidcGroupsClaim);
+    if (state === 'present' || client.serverMetadata().userinfo_endpoint === undefined) return idToken;
+    try {
+      return { ...(await openid.fetchUserInfo(client, accessToken, idToken.sub)), ...idToken };
+    } catch (error) {
+      if (state === 'overage') return idToken;
+      throw error;
+    }
   }
 
-  private async discover({
-    issuer,
-    clientId,
-    clientSecret,
-  }: ProviderSettings): Promise<openid.Configuration> {
+  private async discover(
+    { issuer, clientId }: ProviderSettings,
+    auth?: openid.ClientAuth,
+  ): Promise<openid.Configuration> {
     const isOnThisMachine = issuer.protocol === 'http:' && isSecureOrigin(issuer.href);
     return await openid.discovery(
       issuer,
       clientId,
       { [openid.clockTolerance]: clockToleranceSeconds },
-      authenticateClient(clientSecret),
+      auth,
       {
         timeout: timeoutSeconds,
         execute: [
@@ -267,7 +247,8 @@ export class IdentityProvider {
     try {
       return await work(settings);
     } catch (error) {
-      this.logger.warn({ reason: reasonOf(error) }, 'A sign-in at the identity provider failed');
+      const reason = await reasonOf(error, settings.clientSecret);
+      this.logger.warn({ reason }, 'A sign-in at the identity provider failed');
       throw asProviderFailure(error, this.config.oidcName);
     }
   }

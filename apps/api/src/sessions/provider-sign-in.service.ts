@@ -68,14 +68,15 @@ export class ProviderSignInService {
     const { returnTo: from, ...secrets } = await this.takePending(token);
     const identity = await this.provider.identify(query, secrets);
     const operator = await this.operatorOf(identity, client);
-    return { ...(await this.sessions.start(operator, client)), from };
+    return { ...(await this.sessions.start(operator, client, identity.idToken)), from };
   }
 
   /** Ends the session of a token, and returns the provider's sign-out address; null for a local account or without one. */
   async signOut(token: string, audit: AuditContext): Promise<string | null> {
-    const session = await this.sessions.find(token);
+    const issuer = (await this.sessions.find(token))?.operator.issuer ?? null;
+    const idToken = issuer === null ? null : await this.sessions.findIdToken(token);
     await this.sessions.end(token, audit);
-    return session === null || session.operator.issuer === null ? null : await this.provider.signOutAddress();
+    return issuer === null ? null : await this.provider.signOutAddress(issuer, idToken);
   }
 
   /** Takes a pending sign-in, once over all replicas. */
@@ -83,7 +84,12 @@ export class ProviderSignInService {
     const signIn =
       token === null ? null : await this.database.write((sql) => takeProviderSignIn(sql, hashSecret(token)));
     if (signIn !== null) return signIn;
-    throw new SpoolError('unauthenticated', 'This sign-in took too long or was used already: begin again.');
+    const { origin } = this.provider.requireSettings().redirectUri;
+    const advice = token === null ? ` If this repeats, begin at ${origin} and allow its cookies.` : '';
+    throw new SpoolError(
+      'unauthenticated',
+      `This sign-in took too long or was used already: begin again.${advice}`,
+    );
   }
 
   /** The enabled operator of an identity. Throws `forbidden`. */
@@ -96,12 +102,21 @@ export class ProviderSignInService {
     if (operator?.isEnabled === true) return operator;
     await this.database.write((sql) => refuse(sql, identity, client));
     const subject = `You are known at ${this.provider.name ?? 'the provider'} as ${identity.name}, but`;
-    throw new SpoolError(
-      'forbidden',
-      operator === null ? `${subject} none of your groups has a role here.` : `${subject} are barred here.`,
-    );
+    const reason = operator === null ? reasonsWithoutRole[identity.groupsClaim] : 'are barred here.';
+    throw new SpoolError('forbidden', `${subject} ${reason}`);
   }
 }
+
+const reasonsWithoutRole: Readonly<Record<ProviderIdentity['groupsClaim'], string>> = {
+  present: 'none of your groups has a role here.',
+  absent:
+    'none of your groups has a role here. The provider sent no groups at all: if you have some, an administrator ' +
+    'must check SPOOL_OIDC_GROUPS_CLAIM, SPOOL_OIDC_SCOPES and the claims of the client.',
+  overage:
+    'you have too many groups for a token, so it sent none (groups overage; Entra ID sends up to 200). ' +
+    'An administrator can limit the claim to the groups assigned to the application, or use app roles with ' +
+    'SPOOL_OIDC_GROUPS_CLAIM=roles.',
+};
 
 type IdentityWithRole = ProviderIdentity & { readonly role: Role };
 
@@ -162,10 +177,10 @@ const freeName = ({ name, issuer, subject }: ProviderIdentity, all: readonly Ope
   return [name, hashed(8)].find((candidate) => !taken.has(candidate)) ?? hashed(hash.length);
 };
 
-/** Records the refusal of an identity, and ends the sessions that its operator has. */
+/** Records the refusal of an identity, and ends the sessions that its operator has. An overage proves no loss of a role. */
 const refuse = async (sql: Sql, identity: ProviderIdentity, client: SignInClient): Promise<void> => {
   const known = await findOperatorByIdentity(sql, identity);
-  if (known !== null) await deleteSessionsOf(sql, known.username);
+  if (known !== null && identity.groupsClaim !== 'overage') await deleteSessionsOf(sql, known.username);
   const caller = known === null ? unverifiedCaller(identity.name) : operatorCaller(known);
   recordAudit(sql, signInAuditContext('session.refuse', caller, client), {
     target: { type: 'session', id: null },

@@ -10,6 +10,7 @@ import {
   sessionCookie,
   signInCookie,
 } from '../auth/credentials.js';
+import { setCookie } from '../auth/loopback-cookies.js';
 import { type Config, CONFIG, isSecureOrigin } from '../config/config.js';
 import { type Call, type ResponseOf, Serves } from '../http/serves.js';
 import { SpoolError } from '../spool-error.js';
@@ -61,7 +62,7 @@ export class SessionsController {
     requireSecureTransport(request);
     checkOrigin(request, this.config.publicUrl);
     const { token, session } = await this.sessions.signIn(body, clientOf(request));
-    reply.header('set-cookie', sessionCookie(token)).header('cache-control', 'no-store');
+    setCookie(reply, sessionCookie(token)).header('cache-control', 'no-store');
     return toSessionResponse(session);
   }
 
@@ -73,14 +74,14 @@ export class SessionsController {
   @Serves(routes.signOut)
   async signOut({ request, reply, audit }: Call<typeof routes.signOut>) {
     await this.sessions.end(tokenOf(request), audit);
-    reply.header('set-cookie', endedSessionCookie());
+    setCookie(reply, endedSessionCookie());
   }
 
   @Serves(routes.changePassword)
   async changePassword({ body, request, reply, audit }: Call<typeof routes.changePassword>) {
     requireSecureTransport(request);
     const token = await this.sessions.changePassword(body, tokenOf(request), audit);
-    reply.header('set-cookie', sessionCookie(token)).header('cache-control', 'no-store');
+    setCookie(reply, sessionCookie(token)).header('cache-control', 'no-store');
   }
 
   @Serves(routes.listSessions)
@@ -114,26 +115,24 @@ export class ProviderSignInController {
   async begin({ body, request, reply }: Call<typeof routes.beginProviderSignIn>) {
     this.checkRequest(request);
     const { address, token } = await this.signIns.begin(body.from, clientOf(request));
-    reply
-      .header('set-cookie', signInCookie(token, providerSignInSeconds))
-      .header('cache-control', 'no-store');
+    setCookie(reply, signInCookie(token, providerSignInSeconds)).header('cache-control', 'no-store');
     return { address };
   }
 
   @Serves(routes.finishProviderSignIn)
   async finish({ body, request, reply }: Call<typeof routes.finishProviderSignIn>) {
     this.checkRequest(request);
-    reply.header('set-cookie', endedSignInCookie()).header('cache-control', 'no-store');
+    setCookie(reply, endedSignInCookie()).header('cache-control', 'no-store');
     const signInToken = readSignInToken(request.headers.cookie);
     const { token, session, from } = await this.signIns.finish(signInToken, body.query, clientOf(request));
-    reply.header('set-cookie', sessionCookie(token));
+    setCookie(reply, sessionCookie(token));
     return { session: toSessionResponse(session), from };
   }
 
   @Serves(routes.signOutAtProvider)
   async signOut({ request, reply, audit }: Call<typeof routes.signOutAtProvider>) {
     const address = await this.signIns.signOut(tokenOf(request), audit);
-    reply.header('set-cookie', endedSessionCookie()).header('cache-control', 'no-store');
+    setCookie(reply, endedSessionCookie()).header('cache-control', 'no-store');
     return { address };
   }
 

@@ -21,6 +21,7 @@ import {
   deleteSession,
   deleteSessionById,
   deleteSessionsOf,
+  findSealedIdToken,
   findSession,
   insertSession,
   listSessions,
@@ -30,6 +31,7 @@ import {
   type SessionRecord,
 } from '../store/sessions.js';
 import { isoTime } from '../time.js';
+import { openIdToken, sealIdToken } from './id-token-seal.js';
 import { SignInThrottle } from './sign-in-throttle.js';
 
 /** The client of a request to sign in. */
@@ -80,13 +82,14 @@ export class SessionsService {
   }
 
   /** Starts a session for an authenticated operator. Throws `unauthenticated` when the operator was changed meanwhile. */
-  async start(operator: OperatorRecord, client: SignInClient): Promise<StartedSession> {
+  async start(operator: OperatorRecord, client: SignInClient, idToken?: string): Promise<StartedSession> {
     const token = newToken();
+    const sealedIdToken = idToken === undefined ? null : sealIdToken(idToken, token);
     const tokenHash = hashSecret(token);
     const session = await this.database.write(async (sql) => {
       if (!(await noteSignedIn(sql, operator))) return null;
       await deleteExpiredSessions(sql);
-      await insertSession(sql, { tokenHash, username: operator.username, ...client });
+      await insertSession(sql, { tokenHash, username: operator.username, sealedIdToken, ...client });
       const caller = operatorCaller(operator);
       recordSession(sql, signInAuditContext('session.begin', caller, client), tokenHash);
       const replacedHash = client.token === null ? null : hashSecret(client.token);
@@ -108,6 +111,12 @@ export class SessionsService {
   /** The session of a token; null when it has ended. */
   async find(token: string): Promise<SessionRecord | null> {
     return await this.database.read((sql) => findSession(sql, hashSecret(token)));
+  }
+
+  /** The ID token with which the session of a token began; null when it has none. */
+  async findIdToken(token: string): Promise<string | null> {
+    const sealed = await this.database.read((sql) => findSealedIdToken(sql, hashSecret(token)));
+    return sealed === null ? null : openIdToken(sealed, token);
   }
 
   /** A page of an operator's sessions, newest first; `token` is the one of the call. */

@@ -40,6 +40,8 @@ export interface NewSession {
   readonly username: string;
   readonly address: string;
   readonly userAgent: string | null;
+  /** Null for a local account. */
+  readonly sealedIdToken: Buffer | null;
 }
 
 /** The position after which a page of sessions begins. */
@@ -63,8 +65,9 @@ const selectOwn = (after: string): string => `
 const selectOwnFirst = selectOwn('');
 const selectOwnNext = selectOwn(`AND (s.created_at < ? OR s.created_at = ? AND ${idOf} < ?)`);
 const insert = `
-  INSERT INTO sessions (token_hash, username, created_at, last_used_at, expires_at, address, user_agent)
-  VALUES (?, ?, NOW(3), NOW(3), NOW(3) + INTERVAL ${absoluteHours} HOUR, ?, ?)`;
+  INSERT INTO sessions (token_hash, username, created_at, last_used_at, expires_at, address, user_agent, id_token)
+  VALUES (?, ?, NOW(3), NOW(3), NOW(3) + INTERVAL ${absoluteHours} HOUR, ?, ?, ?)`;
+const selectIdToken = 'SELECT id_token FROM sessions WHERE token_hash = ?';
 const deleteById = `DELETE s FROM sessions s WHERE s.username = ? AND ${isLive} AND ${idOf} = ?`;
 const deleteExpired = 'DELETE FROM sessions WHERE expires_at <= NOW(3) ORDER BY expires_at LIMIT 100';
 const noToken = Buffer.alloc(32);
@@ -125,7 +128,14 @@ export const insertSession = async (sql: Sql, session: NewSession): Promise<void
     Buffer.from(session.username, 'utf8'),
     Buffer.from(session.address, 'utf8'),
     userAgent,
+    session.sealedIdToken,
   ]);
+};
+
+/** The encrypted ID token of a session; null when it has none. */
+export const findSealedIdToken = async (sql: Sql, tokenHash: Buffer): Promise<Buffer | null> => {
+  const [row] = await sql.rows<{ id_token: Buffer | null }>(selectIdToken, [tokenHash]);
+  return row?.id_token ?? null;
 };
 
 /** Prolongs a session's idle time. */

@@ -34,6 +34,41 @@ describe('signing in', () => {
     expect(new URL(page.url()).search).toBe('?queue=orders');
   });
 
+  /** Lets the browser see only some of the cookies that its next sign-in sets. */
+  const keepCookies = (page: Page, isKept: (cookie: string) => boolean) =>
+    page.route(
+      (url) => url.pathname === '/v1/session',
+      async (route) => {
+        const request = route.request();
+        if (request.method() !== 'POST') return await route.fallback();
+        const headers = { 'content-type': 'application/json', origin: new URL(request.url()).origin };
+        const response = await fetch(request.url(), { method: 'POST', headers, body: request.postData() });
+        const kept = response.headers.getSetCookie().filter(isKept).join('\n');
+        return await route.fulfill({
+          json: await response.json(),
+          headers: kept === '' ? {} : { 'set-cookie': kept },
+        });
+      },
+    );
+
+  it('works in a browser that discards Secure cookies over HTTP, as Safari does', async () => {
+    const page = await stage.load('/dlq', null);
+    await keepCookies(page, (cookie) => !cookie.includes('Secure'));
+
+    await enterCredentials(page, 'admin', adminPassword);
+
+    await expectShown(page.getByRole('heading', { name: 'Dead letter queue' }));
+  });
+
+  it('reports a browser that does not keep the cookie', async () => {
+    const page = await stage.load('/dlq', null);
+    await keepCookies(page, () => false);
+
+    await enterCredentials(page, 'admin', adminPassword);
+
+    await expectShown(toast(page, 'this browser did not keep its cookie'));
+  });
+
   it('rejects a wrong password with a message, and opens no event stream', async () => {
     const requested: string[] = [];
     stage.tab.page.on('request', (request) => requested.push(new URL(request.url()).pathname));

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { AuditEntry, Operator, Page, Problem, Session } from '@spool/contracts';
 import type { ApiResponse } from '@spool/test-bed/caller.js';
 import type { Page as BrowserPage } from 'playwright-core';
@@ -26,6 +26,7 @@ beforeAll(async () => {
 beforeEach(() => {
   proxy.routeTo(() => spool.url);
   provider.publishOwnKeys();
+  provider.registeredMethod = null;
   provider.accounts.set('7', { name: 'ann', groups: ['on-call'] });
 });
 
@@ -130,8 +131,8 @@ describe('Signing in at the identity provider', () => {
 
     const second = await finish({ cookie: `${first}; ${cookie}`, query });
 
-    expect(second.headers.getSetCookie().at(-1)).toMatch(
-      /^__Host-spool-session=.+; Secure; HttpOnly; SameSite=Strict$/,
+    expect(second.headers.getSetCookie()).toContainEqual(
+      expect.stringMatching(/^__Host-spool-session=.+; Secure; HttpOnly; SameSite=Strict$/),
     );
     expect(cookieOf(second)).not.toBe(first);
   });
@@ -197,6 +198,77 @@ describe('Signing in at the identity provider', () => {
 
     expect((await finish(signIn)).body.session).toMatchObject({ username: 'ann', role: 'operator' });
     await sibling.close();
+  });
+});
+
+/** The reasons that a replica logs during some work. */
+const reasonsLogged = async (replica: TestSpool, work: () => Promise<void>): Promise<string> => {
+  const warn = jest.spyOn(replica.application.parts.logger, 'warn');
+  try {
+    await work();
+    return JSON.stringify(warn.mock.calls);
+  } finally {
+    warn.mockRestore();
+  }
+};
+
+describe('A provider', () => {
+  it.each(['client_secret_basic', 'client_secret_post'])('may allow the client only %s', async (method) => {
+    provider.registeredMethod = method;
+    expect((await finish(await begin())).status).toBe(200);
+
+    provider.usedMethods.length = 0;
+    expect((await finish(await begin())).status).toBe(200);
+    expect(provider.usedMethods).toEqual([method]);
+  });
+
+  it('that rejects the secret has its error in the log', async () => {
+    const secret = 'not the registered one';
+    const environment = {
+      SPOOL_PUBLIC_URL: proxy.url,
+      ...provider.environment,
+      SPOOL_OIDC_CLIENT_SECRET: secret,
+    };
+    const wrong = await startSpool({ environment });
+    proxy.routeTo(() => wrong.url);
+
+    const logged = await reasonsLogged(wrong, async () =>
+      expectRejected(await begin(), 'check SPOOL_OIDC_CLIENT_ID and SPOOL_OIDC_CLIENT_SECRET'),
+    ).finally(() => wrong.close());
+
+    expect(logged).toMatch(/client_secret_post: .*invalid_client.*client_secret_basic: .*invalid_client/);
+    expect(logged).not.toContain(secret);
+  });
+
+  it.each<[TokenChange, string, string]>([
+    [{ alg: 'HS256' }, 'signs ID tokens with HS256', 'such as RS256'],
+    [{ aud: 'another-client' }, untrusted, '(audience)'],
+  ])('whose token has %j is refused with the reason', async (change, detail, reason) => {
+    provider.changeNextToken(change);
+
+    expect(await reasonsLogged(spool, async () => expectRejected(await begin(), detail))).toContain(reason);
+  });
+
+  it.each<TokenChange>([{ _claim_names: { groups: 'src1' } }, { hasgroups: true }])(
+    'that replaces the groups by %j has its overage named, and ends no session',
+    async (overage) => {
+      const cookie = cookieOf(await finish(await begin()));
+      provider.accounts.set('7', { name: 'ann' });
+      provider.changeNextToken(overage);
+
+      await expectRejected(await begin(), 'groups assigned to the application');
+
+      expect((await callWith(cookie)('GET', '/v1/session')).body).toMatchObject({ role: 'operator' });
+    },
+  );
+
+  it('that sends no groups has the settings named, and ends the sessions', async () => {
+    const signedIn = await finish(await begin());
+    provider.accounts.set('7', { name: 'ann' });
+
+    await expectRejected(await begin(), 'check SPOOL_OIDC_GROUPS_CLAIM');
+
+    await expectEnded(signedIn);
   });
 });
 
@@ -317,6 +389,33 @@ describe('Signing out', () => {
     await expectEnded(signedIn);
   });
 
+  const signOutAddress = async (signedIn: ApiResponse<unknown>): Promise<URL> =>
+    new URL(
+      (await callWith(cookieOf(signedIn))<{ address: string }>('POST', '/v1/session/provider/end')).body
+        .address,
+    );
+
+  it('sends the ID token, which the database holds encrypted', async () => {
+    const signedIn = await finish(await begin());
+    const rows = await spool.database.read((sql) =>
+      sql.rows<{ id_token: Buffer }>('SELECT id_token FROM sessions WHERE id_token IS NOT NULL'),
+    );
+
+    const [, claims = ''] =
+      (await signOutAddress(signedIn)).searchParams.get('id_token_hint')?.split('.') ?? [];
+
+    expect(JSON.parse(Buffer.from(claims, 'base64url').toString())).toMatchObject({ sub: '7', aud: 'spool' });
+    expect(Buffer.concat(rows.map((row) => row.id_token)).includes(claims)).toBe(false);
+  });
+
+  it('leaves out an ID token that is too long for an address', async () => {
+    provider.changeNextToken({ picture: 'a'.repeat(70_000) });
+
+    const { searchParams } = await signOutAddress(await finish(await begin()));
+
+    expect([...searchParams.keys()].sort()).toEqual(['client_id', 'post_logout_redirect_uri']);
+  });
+
   it('does not redirect a local operator', async () => {
     const { call } = await signInAdmin(spool);
     const { status, body, headers } = await call('POST', '/v1/session/provider/end');
@@ -366,7 +465,7 @@ describe('Beginning', () => {
     expect((await post({ from: 'https://evil.example' })).status).toBe(400);
     const { status, headers } = await post({ from: '/tasks' });
     expect(status).toBe(200);
-    expect(headers.get('set-cookie')).toMatch(
+    expect(headers.getSetCookie()[0]).toMatch(
       /^__Host-spool-sign-in=[\w-]{43}; Max-Age=600; Path=\/; Secure; HttpOnly; SameSite=Strict$/,
     );
   });

@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
+import { createHmac, generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { Provider, type Configuration, type JWKS } from 'oidc-provider';
@@ -28,7 +28,7 @@ const keySetOf = (key: KeyObject): JWKS => ({
 
 /** The algorithm and the claims that replace those of an ID token. */
 export interface TokenChange {
-  readonly alg?: 'none';
+  readonly alg?: 'none' | 'HS256';
   readonly [claim: string]: unknown;
 }
 
@@ -37,6 +37,8 @@ const changeToken = (token: string, { alg, ...claims }: TokenChange, key: KeyObj
   const text = [{ alg: alg ?? 'RS256', kid: keyId }, Object.assign({}, payload, claims)]
     .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
     .join('.');
+  if (alg === 'HS256')
+    return `${text}.${createHmac('sha256', clientSecret).update(text).digest('base64url')}`;
   return `${text}.${alg === 'none' ? '' : sign('sha256', Buffer.from(text), key).toString('base64url')}`;
 };
 
@@ -58,6 +60,10 @@ const readForm = async (request: IncomingMessage): Promise<URLSearchParams> => {
 export class TestIdentityProvider {
   /** The accounts by subject. Changes apply at the next sign-in. */
   readonly accounts = new Map<string, ProviderAccount>();
+  /** The only method that the client may use, as at Hydra and Authelia; null for both. */
+  registeredMethod: string | null = null;
+  /** The method of each token request. */
+  readonly usedMethods: string[] = [];
   private readonly key = newKey();
   private published: object | null = null;
   private tokenChange: TokenChange | null = null;
@@ -141,6 +147,15 @@ export class TestIdentityProvider {
 
   private serve({ redirectUri, claimsIn }: ProviderOptions): void {
     const provider = new Provider(this.issuer, this.configure(redirectUri, claimsIn));
+    provider.use(async (context, next) => {
+      if (context.path !== '/token') return await next();
+      const method = context.get('authorization') === '' ? 'client_secret_post' : 'client_secret_basic';
+      this.usedMethods.push(method);
+      if (method === (this.registeredMethod ?? method)) return await next();
+      context.status = 401;
+      context.body = { error: 'invalid_client', error_description: 'The client has another method.' };
+      return undefined;
+    });
     provider.use(async (context, next) => {
       await next();
       if (context.path === '/jwks' && this.published !== null) context.body = this.published;

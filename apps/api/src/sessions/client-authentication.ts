@@ -1,0 +1,51 @@
+import { type ClientAuth, ClientSecretPost, type ServerMetadata } from 'openid-client';
+import { isClientRejection, reasonOf, RejectedClientError } from './provider-errors.js';
+
+/** The library also encodes `-`, `_` and `.` in this header, which fails at providers that do not decode it. */
+const clientSecretBasic =
+  (secret: string): ClientAuth =>
+  (_server, { client_id: id }, _body, headers) =>
+    headers.set('authorization', `Basic ${btoa(`${encodeURIComponent(id)}:${encodeURIComponent(secret)}`)}`);
+
+const methods = { client_secret_basic: clientSecretBasic, client_secret_post: ClientSecretPost };
+
+type Method = keyof typeof methods;
+
+/** The form comes first where the provider lists it, because providers decode a Basic header differently. */
+const listedMethod = ({ token_endpoint_auth_methods_supported: listed = [] }: ServerMetadata): Method =>
+  listed.includes('client_secret_post') ? 'client_secret_post' : 'client_secret_basic';
+
+/**
+ * Finds the way in which the provider takes the client secret. Its metadata lists the methods of the server, but Hydra,
+ * Authelia and others allow a client only the method of its registration.
+ */
+export class ClientAuthentication {
+  private accepted: Method | null = null;
+
+  /**
+   * Runs a token request, and again with the other method when the provider rejects the client. That rejection does not
+   * use up the code. Throws {@link RejectedClientError} when both are rejected.
+   */
+  async attempt<Result>(secret: string, request: (auth: ClientAuth) => Promise<Result>): Promise<Result> {
+    const rejections: string[] = [];
+    const sent: Method[] = [];
+    const auth: ClientAuth = (server, ...rest) => {
+      const other = sent[0] === 'client_secret_post' ? 'client_secret_basic' : 'client_secret_post';
+      const method = sent.length === 0 ? (this.accepted ?? listedMethod(server)) : other;
+      sent.push(method);
+      // Kept before the outcome, so that the next sign-in works even at a provider that did use up the code.
+      this.accepted = method;
+      methods[method](secret)(server, ...rest);
+    };
+    while (rejections.length < Object.keys(methods).length) {
+      try {
+        return await request(auth);
+      } catch (error) {
+        if (sent.length === rejections.length || !isClientRejection(error)) throw error;
+        rejections.push(`${sent.at(-1)}: ${await reasonOf(error, secret)}`);
+      }
+    }
+    this.accepted = null;
+    throw new RejectedClientError(rejections.join('; '));
+  }
+}

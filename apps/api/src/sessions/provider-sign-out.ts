@@ -1,0 +1,33 @@
+import { buildEndSessionUrl, type Configuration } from 'openid-client';
+
+/** Web servers commonly refuse a request line of 8 KiB. */
+export const maxAddressCharacters = 8_000;
+/** Entra ID shows the error AADSTS90015 for a longer one. */
+const maxEntraCharacters = 2_000;
+
+const entraPath = /\/oauth2\/(v2\.0\/)?logout$/;
+const oktaPath = /^\/oauth2\/([^/]+\/)?v1\/logout$/;
+const cognitoIssuer = /^https:\/\/[^/]*cognito-idp\.[^/]+\.amazonaws\.com\//;
+
+/**
+ * The address of the provider's sign-out, with the ID token as its hint where that fits. Null when the provider has no
+ * such address, or would show an error for it.
+ */
+export const endSessionAddress = (
+  client: Configuration,
+  returnTo: string,
+  idToken: string | null,
+): string | null => {
+  const { issuer, end_session_endpoint: endpoint } = client.serverMetadata();
+  if (endpoint === undefined) return null;
+  // Cognito publishes the endpoint, but takes a parameter of its own.
+  if (cognitoIssuer.test(issuer)) return buildEndSessionUrl(client, { logout_uri: returnTo }).href;
+  const parameters = { post_logout_redirect_uri: returnTo };
+  const { pathname } = new URL(endpoint);
+  if (idToken !== null) {
+    const { href } = buildEndSessionUrl(client, { id_token_hint: idToken, ...parameters });
+    if (href.length <= (entraPath.test(pathname) ? maxEntraCharacters : maxAddressCharacters)) return href;
+  }
+  // Okta requires the hint.
+  return oktaPath.test(pathname) ? null : buildEndSessionUrl(client, parameters).href;
+};
