@@ -44,7 +44,7 @@ export default {
     {
       ...shared,
       displayName: 'unit',
-      testPathIgnorePatterns: ['/node_modules/', ...sandboxed],
+      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/tools/deployment/', ...sandboxed],
       testMatch: [
         '<rootDir>/libs/**/*.spec.ts',
         '<rootDir>/examples/test/**/*.spec.ts',
@@ -54,6 +54,11 @@ export default {
         '<rootDir>/prove/test/**/*.spec.ts',
       ],
     },
+    ...['helm', 'compose'].map((name) => ({
+      ...shared,
+      displayName: `deployment ${name}`,
+      testMatch: [`<rootDir>/tools/deployment/${name}.spec.ts`],
+    })),
     ...onEachServer('integration', [
       '<rootDir>/apps/api/test/integration/**/*.spec.ts',
       '<rootDir>/tools/**/*.integration.spec.ts',

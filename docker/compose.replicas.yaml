@@ -5,10 +5,8 @@
 name: spool-replicas
 
 x-replica: &replica
-  build:
-    context: ..
-    dockerfile: docker/Dockerfile
   image: spool
+  pull_policy: never
   init: true
   read_only: true
   cap_drop: [ALL]
@@ -17,7 +15,8 @@ x-replica: &replica
     database:
       condition: service_healthy
   environment:
-    DATABASE_URL: mysql://spool:${SPOOL_DATABASE_PASSWORD:-spool}@database:3306/spool
+    DATABASE_URL: mysql://spool@database:3306/spool
+    SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
     SPOOL_DRAIN_DELAY_MS: '4000'
     SPOOL_TRUSTED_PROXIES: 172.30.99.0/24
   volumes:
@@ -31,7 +30,12 @@ services:
       file: compose.yaml
       service: database
 
-  spool-1: *replica
+  # Only one service builds the image: several builds of one tag at once fail.
+  spool-1:
+    <<: *replica
+    build:
+      context: ..
+      dockerfile: docker/Dockerfile
   spool-2: *replica
   spool-3: *replica
 

@@ -1,12 +1,21 @@
 # MySQL and one Spool on http://localhost:3000:
 #   docker compose -f docker/compose.yaml up --build
 # The first credentials are in the log of the service `spool`. The database is reached from inside only; outside of a
-# trial, give it a password of your own in SPOOL_DATABASE_PASSWORD before the first start.
+# trial, give it a password of your own in SPOOL_DATABASE_PASSWORD before the first start. In a file .env, put it in
+# single quotes when it contains $ or #.
 name: spool
 
 services:
   database:
     image: mysql:8.4
+    # The image writes the password into a statement without escaping it.
+    entrypoint:
+      - bash
+      - -c
+      - |
+        MYSQL_PASSWORD=$$(printf %s "$$MYSQL_PASSWORD" | sed -e 's/\\/\\\\/g' -e "s/'/''/g")
+        exec docker-entrypoint.sh "$$@"
+      - entrypoint
     command:
       - --innodb-flush-log-at-trx-commit=1
       - --innodb-buffer-pool-size=1G
@@ -44,7 +53,8 @@ services:
         condition: service_healthy
     environment:
       # A database beyond this machine: SPOOL_DATABASE_TLS and its files (docs/operations.md, "TLS to the database").
-      DATABASE_URL: mysql://spool:${SPOOL_DATABASE_PASSWORD:-spool}@database:3306/spool
+      DATABASE_URL: mysql://spool@database:3306/spool
+      SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
     ports:
       - '127.0.0.1:${SPOOL_PORT:-3000}:3000'
     volumes:

@@ -46,6 +46,7 @@ const failureLineCount = 8;
 /** Settings of an installation that the shell of the run may have. */
 const installationSettings = [
   'DATABASE_URL',
+  'SPOOL_DATABASE_PASSWORD',
   'PORT',
   'HOST',
   'SPOOL_DATA_DIR',
@@ -55,7 +56,11 @@ const installationSettings = [
 ];
 
 const environmentWithoutSettings = () =>
-  Object.fromEntries(Object.entries(process.env).filter(([name]) => !installationSettings.includes(name)));
+  Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !installationSettings.includes(name) && !name.startsWith('OTEL_'),
+    ),
+  );
 
 /** @param {AbortSignal} signal */
 const withTimeout = (signal) => AbortSignal.any([signal, AbortSignal.timeout(partTimeoutMs)]);

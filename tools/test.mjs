@@ -1,7 +1,8 @@
 /**
- * `npm test`: lint, types, format and build; the unit tests; the integration tests on every database server that is
- * found, with the query plans of the statements they send; the tests of the HTTP edge and of the console in a browser;
- * and the short form of `npm run prove`. It starts what it needs and stops what it started.
+ * `npm test`: lint, types, format and build; the unit tests; the chart and the Compose files where Helm and Docker
+ * Compose are found; the integration tests on every database server that is found, with the query plans of the statements
+ * they send; the tests of the HTTP edge and of the console in a browser; and the short form of `npm run prove`. It starts
+ * what it needs and stops what it started.
  *
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
  */
@@ -9,6 +10,7 @@ import './node-version.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundlePrograms } from './bundle-programs.mjs';
+import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './find-program.mjs';
 import { preparePackages } from './prepare.mjs';
 import {
@@ -36,7 +38,7 @@ import {
 /** @typedef {import('./test-run.mjs').TestServer} TestServer */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const usualParts = ['checks', 'unit', 'integration', 'edge', 'e2e', 'prove'];
+const usualParts = ['checks', 'unit', 'deployment', 'integration', 'edge', 'e2e', 'prove'];
 /** `size` takes too long for every change. */
 const allParts = [...usualParts, 'size'];
 const partsOnServers = ['integration', 'edge', 'e2e', 'size'];
@@ -148,11 +150,11 @@ async function runChecks(context) {
 /**
  * Runs the tests of one or several parts, then the query plans of the statements that a whole integration run recorded.
  *
- * @param {{ parts: Set<string>, patterns: string[] }} selection
+ * @param {{ parts: Set<string>, patterns: string[], deployments: string[] }} selection
  * @param {Context} context
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
-async function runTests({ parts, patterns }, context) {
+async function runTests({ parts, patterns, deployments }, context) {
   const onServers = partsOnServers.filter((part) => parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
@@ -160,6 +162,7 @@ async function runTests({ parts, patterns }, context) {
       .map(({ kind }) => `${part} ${kind}`),
   );
   if (projects.length > 0) await bundlePrograms(root, preparedFolders(context.directory).SPOOL_TEST_PROGRAMS);
+  projects.push(...deployments.map((name) => `deployment ${name}`));
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
   const tests = await runJest(projects, patterns, { ...context, isSequential: parts.has('size') });
@@ -196,6 +199,9 @@ async function test(options) {
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);
+  const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
+  if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
+    throw new Error(describeDeploymentCoverage(deployments));
   const browser = parts.has('e2e') ? await findBrowser(root, report) : '';
   const startedAt = performance.now();
   const directory = makeTestDirectory();
@@ -204,13 +210,14 @@ async function test(options) {
     const checks = parts.has('checks') ? runChecks({ root, directory, servers: [], signal }) : [];
     const [{ servers, kill }, checked] = await Promise.all([databases, checks]);
     const context = { root, directory, servers, signal };
-    const tests = await runThenKill(() => runTests(selection, context), kill);
+    const tests = await runThenKill(() => runTests({ ...selection, deployments }, context), kill);
     const variables = needsServers ? preparedFolders(directory) : {};
     const proved = parts.has('prove') ? [await runProver({ ...context, variables })] : [];
     if (signal.aborted) return stop.exitCode();
     const results = [...checked, ...tests.parts, ...proved];
     if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}\n${formatFailures(tests.files)}`);
     if (needsServers) report(`\n${describeCoverage(servers)}`);
+    if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);
     report(`\n${formatParts(results)}\n\nTook ${minutes} minutes.\n\n${passed} passed, ${failed} failed`);

@@ -5,6 +5,22 @@ rule_files:
 evaluation_interval: 1m
 
 tests:
+  - name: an installation alerts when its last target has disappeared
+    interval: 1m
+    input_series:
+      - { series: 'up{job="spool", instance="a"}', values: '1 1 stale' }
+      - { series: 'up{job="spool", instance="b"}', values: '1x9 stale' }
+    alert_rule_test:
+      - { alertname: SpoolNoReplica, eval_time: 9m, exp_alerts: [] }
+      - alertname: SpoolNoReplica
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: spool }
+            exp_annotations:
+              summary: Prometheus has no replica of Spool to scrape
+              description: No replica runs, or the job that scrapes them is not named spool. No other alert can fire.
+              runbook: docs/runbooks.md#a-replica-will-not-start
+
   - name: a breaker alerts when it stays open, and its workers are not blamed
     interval: 1m
     input_series:

@@ -112,6 +112,16 @@ groups:
           description: 'Prometheus has not reached it for a minute. Look whether its process runs, and at the end of its log.'
           runbook: docs/runbooks.md#a-replica-will-not-start
 
+      # Service discovery removes the target of a pod that is gone, and its series `up` with it.
+      - alert: SpoolNoReplica
+        expr: absent(up{job="spool"})
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Prometheus has no replica of Spool to scrape'
+          description: 'No replica runs, or the job that scrapes them is not named spool. No other alert can fire.'
+          runbook: docs/runbooks.md#a-replica-will-not-start
+
       - alert: SpoolDatabaseGone
         expr: spool_database_reachable == 0
         for: 1m

@@ -4,28 +4,32 @@ image:
   tag: '0.1.0'
   pullPolicy: IfNotPresent
 
+# Secrets for a private registry, such as [{ name: registry }].
+imagePullSecrets: []
+
 replicas: 3
 
 # A secret of yours, there before the chart is installed. Its entries become settings (docs/operations.md): DATABASE_URL;
 # for the first start SPOOL_ADMIN_PASSWORD and SPOOL_API_KEY, or both are random and printed in the log of one pod.
+# A value below overrides the secret when it is set. An empty or null one leaves the setting to the secret.
 existingSecret: spool
 
 # The address in the browser, such as https://spool.example, and the network of the ingress whose X-Forwarded-* are trusted.
 publicUrl: ''
 trustedProxies: ''
 
-# The time that a pod serves after it is not ready, and the limit of its stop after that. The grace period is above the
-# sum of both.
+# The time that a pod serves after it is not ready, and the limit of its stop after that (15000 unless set). The grace
+# period must exceed the sum of both. Unless set, it is the sum of these values plus 10 seconds, and at least 30.
 drainDelayMs: 5000
-shutdownTimeoutMs: 15000
-terminationGracePeriodSeconds: 30
+shutdownTimeoutMs: null
+terminationGracePeriodSeconds: null
 
-databasePoolSize: 10
+databasePoolSize: null
 
 # TLS to the database (docs/operations.md): off, required, verify-ca or verify-identity. The secret is one of yours: ca.pem
 # in it is the authority of the database's certificate; with clientCertificate, client.pem and client.key are Spool's own.
 databaseTls:
-  mode: 'off'
+  mode: ''
   secret: ''
   clientCertificate: false
 
@@ -43,9 +47,12 @@ service:
 migrations:
   backoffLimit: 3
   activeDeadlineSeconds: 3600
+  # For example to keep out the sidecar of a service mesh, with which the job would never end.
+  podAnnotations: {}
 
+# A number or a percentage. Unless set, it is 2, or one less than the replicas when they are fewer than three.
 disruptionBudget:
-  minAvailable: 2
+  minAvailable: null
 
 autoscaling:
   enabled: false
@@ -53,14 +60,26 @@ autoscaling:
   maxReplicas: 6
   cpuPercent: 70
 
-# Lets in whom the selector names, and lets pods out to the database's port and to DNS alone.
+# Lets in these namespaces alone, and lets pods out to DNS and to these ports alone.
 networkPolicy:
   enabled: false
   fromNamespace: ingress
+  # The namespace of Prometheus.
+  monitoringNamespace: ''
+  # The namespaces of producers and workers that call the service directly.
+  clientNamespaces: []
   databasePort: 3306
+  # The port of the identity provider (SPOOL_OIDC_ISSUER), usually 443. For a provider in the cluster, that of its pods.
+  providerPort: null
+  # The port of the collector of traces (OTEL_EXPORTER_OTLP_ENDPOINT), usually 4318.
+  collectorPort: null
+  # More egress rules, as Kubernetes writes them.
+  extraEgress: []
 
 # For the operator of Prometheus: the entry of a secret that holds a key with the permission read.
 serviceMonitor:
   enabled: false
   keySecret: spool-metrics
   keyName: key
+  # The labels by which your Prometheus selects monitors, such as { release: kube-prometheus-stack }.
+  labels: {}

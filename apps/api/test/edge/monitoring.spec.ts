@@ -137,7 +137,10 @@ describe('The dashboard', () => {
     await calls.complete(await calls.dequeue('busy', { max: 2 }));
     await untilSeries('spool_tasks_completed_total{queue="busy"} == 2');
     const { panels, templating } = dashboard.parse(JSON.parse(await readFile(dashboardFile, 'utf8')));
-    expect(templating.list.map(({ query }) => query)).toEqual(['label_values(spool_queue_tasks, queue)']);
+    expect(templating.list.map(({ query }) => query)).toEqual([
+      'prometheus',
+      'label_values(spool_queue_tasks, queue)',
+    ]);
     const expressions = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
     expect(expressions.length).toBeGreaterThan(40);
     for (const expression of expressions) {

@@ -1,30 +1,35 @@
-{{- if .Values.networkPolicy.enabled }}
+{{- $policy := .Values.networkPolicy -}}
+{{- if $policy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
-  labels:
-    app.kubernetes.io/name: spool
-    app.kubernetes.io/instance: {{ .Release.Name }}
+  name: {{ .Release.Name | quote }}
+  labels: {{- include "spool.labels" . | nindent 4 }}
 spec:
   podSelector:
-    matchLabels:
-      app.kubernetes.io/name: spool
-      app.kubernetes.io/instance: {{ .Release.Name }}
+    matchLabels: {{- include "spool.labels" . | nindent 6 }}
   policyTypes: [Ingress, Egress]
   ingress:
+    {{- /* A rule without `from` would let everybody in, so each namespace has a rule of its own. */}}
+    {{- range compact (concat (list $policy.fromNamespace $policy.monitoringNamespace) ($policy.clientNamespaces | default list)) }}
     - from:
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: {{ .Values.networkPolicy.fromNamespace }}
+              kubernetes.io/metadata.name: {{ include "spool.text" . | quote }}
       ports:
         - port: 3000
+    {{- end }}
   egress:
+    {{- range compact (list $policy.databasePort $policy.providerPort $policy.collectorPort) }}
     - ports:
-        - port: {{ .Values.networkPolicy.databasePort }}
+        - port: {{ . }}
+    {{- end }}
     - ports:
         - port: 53
           protocol: UDP
         - port: 53
           protocol: TCP
+    {{- with $policy.extraEgress }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
 {{- end }}

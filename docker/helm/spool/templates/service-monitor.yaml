@@ -2,20 +2,22 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ .Release.Name | quote }}
   labels:
-    app.kubernetes.io/name: spool
-    app.kubernetes.io/instance: {{ .Release.Name }}
+    {{- include "spool.labels" . | nindent 4 }}
+    {{- range $name, $value := .Values.serviceMonitor.labels }}
+    {{ $name }}: {{ include "spool.text" $value | quote }}
+    {{- end }}
 spec:
+  # The alerts and the dashboard select job="spool". Without this, the job has the name of the service.
+  jobLabel: app.kubernetes.io/name
   selector:
-    matchLabels:
-      app.kubernetes.io/name: spool
-      app.kubernetes.io/instance: {{ .Release.Name }}
+    matchLabels: {{- include "spool.labels" . | nindent 6 }}
   endpoints:
     - port: http
       path: /metrics
       authorization:
         credentials:
-          name: {{ .Values.serviceMonitor.keySecret }}
-          key: {{ .Values.serviceMonitor.keyName }}
+          name: {{ include "spool.text" .Values.serviceMonitor.keySecret | quote }}
+          key: {{ include "spool.text" .Values.serviceMonitor.keyName | quote }}
 {{- end }}

@@ -1,16 +1,11 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
-  labels:
-    app.kubernetes.io/name: spool
-    app.kubernetes.io/instance: {{ .Release.Name }}
+  name: {{ .Release.Name | quote }}
+  labels: {{- include "spool.labels" . | nindent 4 }}
 spec:
   ports:
     - name: http
       port: {{ .Values.service.port }}
       targetPort: http
-  selector:
-    app.kubernetes.io/name: spool
-    app.kubernetes.io/instance: {{ .Release.Name }}
-    app.kubernetes.io/component: replica
+  selector: {{- include "spool.replicaLabels" . | nindent 4 }}
