@@ -131,8 +131,8 @@ export const withTraceparent = (
   const ofRequest = traceparentIn(headers);
   if (ofRequest === undefined && tasks.every((task) => task.traceparent === undefined)) return tasks;
   return tasks.map((task) => {
-    if (task.traceparent === undefined) return { traceparent: ofRequest, ...task };
-    return readTraceparent(task.traceparent) === null ? { ...task, traceparent: ofRequest } : task;
+    if (!('traceparent' in task)) return { traceparent: ofRequest, ...task };
+    return readTraceparent(task.traceparent ?? '') === null ? { ...task, traceparent: ofRequest } : task;
   });
 };
 
