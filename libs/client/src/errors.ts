@@ -1,4 +1,4 @@
-import { problem, problemCode, type Problem, type ProblemCode } from '@spool/contracts';
+import { problem, problemCode, problemStatus, type Problem, type ProblemCode } from '@spool/contracts';
 import { z } from 'zod';
 
 /**
@@ -38,7 +38,7 @@ export interface ProblemDescription {
   readonly taskId: string | null;
 }
 
-/** The API refused a call. */
+/** Spool refused a call, or something else responded in its place (`unexpected_answer`). */
 export class SpoolProblem extends Error implements ProblemDescription {
   static {
     brand(this, 'SpoolProblem');
@@ -125,7 +125,8 @@ const parseRetryAfter = (header: string | null): number | null => {
 /** Accepts the unknown code of a newer service, to keep its detail. */
 const problemOfAnyCode = problem.extend({ code: z.string() });
 
-const parsedJson = (text: string): unknown => {
+/** The value of a JSON text; undefined for any other text. */
+export const parsedJson = (text: string): unknown => {
   try {
     return JSON.parse(text);
   } catch {
@@ -133,24 +134,53 @@ const parsedJson = (text: string): unknown => {
   }
 };
 
-/** The error to throw for an error response of Spool, or of a proxy before it. */
-export const problemFrom = (response: Response, text: string): SpoolProblem => {
-  const retryAfterMs = parseRetryAfter(response.headers.get('retry-after'));
-  const parsed = problemOfAnyCode.safeParse(parsedJson(text));
-  if (parsed.success) {
-    const { status, title, detail, requestId, errors = [], taskId = null } = parsed.data;
-    const known = problemCode.safeParse(parsed.data.code);
-    const code = known.success ? known.data : 'unexpected_answer';
-    return new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs, taskId });
-  }
+/** Without the query, which may hold a secret of a sign-in. */
+const redirectOf = ({ redirected, url }: Response): string =>
+  redirected ? ` after a redirect to ${url.replace(/[?#].*/s, '')}` : '';
+
+/** The error for a response that is not Spool's to the call. The effect of the call is unknown. */
+export const unexpectedAnswer = (response: Response): SpoolProblem => {
+  const { ok, status, statusText, headers } = response;
+  const received = `The server responded with ${status}${redirectOf(response)}`;
   return new SpoolProblem({
     code: 'unexpected_answer',
-    status: response.status,
-    title: response.statusText,
-    detail: `The server responded with ${response.status} without a problem document.`,
-    requestId: response.headers.get('x-request-id'),
+    status,
+    title: statusText,
+    detail: ok
+      ? `${received}, but not with Spool's response to this call. Check the address, and any gateway before Spool.`
+      : `${received} without a problem document.`,
+    requestId: headers.get('x-request-id'),
     errors: [],
-    retryAfterMs,
+    retryAfterMs: parseRetryAfter(headers.get('retry-after')),
     taskId: null,
   });
+};
+
+/** Whether an error is a response of something else than Spool, which decides nothing about a task. */
+export const isUnexpectedAnswer = (error: unknown): error is SpoolProblem =>
+  error instanceof SpoolProblem && error.code === 'unexpected_answer';
+
+/** A refusal that the client makes in Spool's place, without a request. */
+export const localProblem = (code: ProblemCode, title: string, detail: string): SpoolProblem =>
+  new SpoolProblem({
+    code,
+    status: problemStatus[code],
+    title,
+    detail,
+    requestId: null,
+    errors: [],
+    retryAfterMs: null,
+    taskId: null,
+  });
+
+/** The error to throw for an error response of Spool, or of a proxy before it. */
+export const problemFrom = (response: Response, text: string): SpoolProblem => {
+  const parsed = problemOfAnyCode.safeParse(parsedJson(text));
+  if (!parsed.success) return unexpectedAnswer(response);
+  const { status, title, requestId, errors = [], taskId = null } = parsed.data;
+  const code = problemCode.safeParse(parsed.data.code).data ?? 'unexpected_answer';
+  // A redirect can turn a POST into a GET, and drop the key.
+  const detail = `${parsed.data.detail}${response.redirected ? ` Spool responded${redirectOf(response)}.` : ''}`;
+  const retryAfterMs = parseRetryAfter(response.headers.get('retry-after'));
+  return new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs, taskId });
 };

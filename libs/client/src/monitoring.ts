@@ -1,5 +1,5 @@
 import { changeEvent, endEvent, routes, type ChangeEvent } from '@spool/contracts';
-import { SpoolConnectionError } from './errors.js';
+import { isUnexpectedAnswer, SpoolConnectionError } from './errors.js';
 import { isTransient, jitteredDelayMs, wait } from './retry.js';
 import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
 
@@ -65,16 +65,20 @@ export class Events {
   async *follow(options: Pick<CallOptions, 'signal'> = {}): AsyncGenerator<SpoolEvent, void, undefined> {
     const position: Position = { lastId: null };
     let failures = 0;
+    let hasConnected = false;
     const isOver = (): boolean => options.signal?.aborted === true;
     while (!isOver()) {
       try {
         for await (const event of this.#stream(position, options)) {
           failures = 0;
+          hasConnected = true;
           yield event;
         }
       } catch (error) {
         if (isOver()) return;
-        if (!isTransient(error)) throw error;
+        // A page in Spool's place passes like an outage, once the address has proved right.
+        const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 300;
+        if (!isTransient(error) && !isPage) throw error;
       }
       failures += 1;
       await wait(jitteredDelayMs(failures, reconnectDelays, { random: Math.random() }), options.signal);

@@ -1,21 +1,12 @@
 import { routes, type Thread, type ThreadSummary } from '@spool/contracts';
-import { SpoolProblem } from './errors.js';
+import { localProblem } from './errors.js';
 import { isDotSegment, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
 
 /** A thread. `next` and `deadCount` are missing for the ids `.` and `..`, which only the list returns. */
 export type ThreadView = ThreadSummary & Partial<Pick<Thread, 'next' | 'ifItFails' | 'deadCount'>>;
 
-const threadNotFound = (threadId: string): SpoolProblem =>
-  new SpoolProblem({
-    code: 'thread_not_found',
-    status: 404,
-    title: 'Not Found',
-    detail: `No thread "${threadId}" has members.`,
-    requestId: null,
-    errors: [],
-    retryAfterMs: null,
-    taskId: null,
-  });
+const threadNotFound = (threadId: string) =>
+  localProblem('thread_not_found', 'Not Found', `No thread "${threadId}" has members.`);
 
 /** `queue` names a queue with its own threads. */
 type Scoped<Body> = Body & QueryOf<typeof routes.getThread>;

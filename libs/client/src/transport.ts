@@ -1,8 +1,15 @@
-import type { HttpMethod, Page, Route } from '@spool/contracts';
+import { bodyBytesOf, utf8Bytes, type HttpMethod, type Page, type Route } from '@spool/contracts';
 import type { z } from 'zod';
-import { problemFrom, SpoolConnectionError, SpoolTimeoutError } from './errors.js';
+import {
+  localProblem,
+  problemFrom,
+  SpoolConnectionError,
+  SpoolTimeoutError,
+  unexpectedAnswer,
+} from './errors.js';
 import { assertSerializableBody, type Input } from './json.js';
 import { silentLogger, type Logger } from './logger.js';
+import { resultOf, identitiesIn, type Asked } from './responses.js';
 import {
   isEnqueue,
   retryPolicyOf,
@@ -135,6 +142,14 @@ const bodyTextOf = (route: Route, body: unknown): string | null => {
   return body === undefined ? null : JSON.stringify(body);
 };
 
+/** Spool closes the connection of a body that is too large, often before the sender has read the refusal. */
+const assertWithinLimit = (route: Route, body: string): void => {
+  const maxBytes = bodyBytesOf(route);
+  if (utf8Bytes(body, maxBytes) <= maxBytes) return;
+  const detail = `The body of this call may have ${maxBytes} bytes: send less at once, or a reference to data stored elsewhere.`;
+  throw localProblem('payload_too_large', 'Payload Too Large', detail);
+};
+
 async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Promise<unknown>) {
   for (let result = first; ;) {
     const { items, nextCursor } = (await result) as Page<unknown>;
@@ -190,8 +205,8 @@ const connected = async <Value>(signal: AbortSignal | undefined, work: () => Pro
 };
 
 /**
- * Makes the calls of the route catalogue. Responses are typed by the contract and not validated: the service owns
- * their shape, and validation would cost workers more than parsing does.
+ * Makes the calls of the route catalogue. Responses are typed by the contract, and checked only as far as it takes to
+ * recognise them: full validation would cost workers more than parsing does.
  */
 export class Transport {
   readonly #url: string;
@@ -239,20 +254,23 @@ export class Transport {
     const url = `${this.#url}${fillPath(route.path, request.params ?? {})}${queryString(request.query ?? {})}`;
     const headers = { ...this.#headers, ...options.headers };
     const call: Call = { method: route.method, route: route.path, url, body: request.body, headers };
+    const id = request.params?.['id']?.toString();
     const from = (index: number): Promise<unknown> =>
-      this.#middleware[index]?.(call, () => from(index + 1)) ?? this.#withDeadline(route, call, options);
+      this.#middleware[index]?.(call, () => from(index + 1)) ?? this.#withDeadline(route, id, call, options);
     return from(0);
   }
 
-  async #withDeadline(route: Route, call: Call, options: CallOptions): Promise<unknown> {
+  async #withDeadline(route: Route, id: Asked['id'], call: Call, options: CallOptions): Promise<unknown> {
     const body = bodyTextOf(route, call.body);
+    if (body !== null) assertWithinLimit(route, body);
+    const asked = { route, id, body: call.body instanceof JsonBody ? undefined : identitiesIn(call.body) };
     const given = { route, body: call.body, headers: call.headers };
     const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
     const deadline = new Deadline(options.timeoutMs ?? this.#timeoutMs, options.signal);
     const { signal } = deadline;
     const init: AbortableInit = { ...this.#init(route, sent.headers, body !== null), body, signal };
     try {
-      return await this.#withRetries(() => this.#send(call.url, init), sent, deadline);
+      return await this.#withRetries(() => this.#send(asked, call.url, init), sent, deadline);
     } finally {
       deadline.clear();
     }
@@ -268,6 +286,10 @@ export class Transport {
       this.#fetch(`${this.#url}${fillPath(route.path, {})}`, init),
     );
     if (!response.ok) throw problemFrom(response, await response.text());
+    if (response.headers.get('content-type')?.includes('text/event-stream') !== true) {
+      await response.body?.cancel().catch(() => undefined);
+      throw unexpectedAnswer(response);
+    }
     const decoder = new TextDecoder();
     const reader: ReadableStreamDefaultReader<Uint8Array> | undefined = response.body?.getReader();
     try {
@@ -311,15 +333,11 @@ export class Transport {
     }
   }
 
-  async #send(address: string, init: AbortableInit): Promise<unknown> {
+  async #send(asked: Asked, address: string, init: AbortableInit): Promise<unknown> {
     const { response, text } = await connected(init.signal, async () => {
       const received = await this.#fetch(address, init);
       return { response: received, text: await received.text() };
     });
-    if (!response.ok) throw problemFrom(response, text);
-    if (text === '') return undefined;
-    const isJson = response.headers.get('content-type')?.includes('json') === true;
-    const result: unknown = isJson ? JSON.parse(text) : text;
-    return result;
+    return resultOf(asked, response, text);
   }
 }

@@ -3,7 +3,7 @@ import { routes, type Route } from '@spool/contracts';
 import { z } from 'zod';
 import { NotSerializableError, SpoolClient, withDates, type CallMiddleware } from '../src/index.js';
 import { EventParser } from '../src/monitoring.js';
-import { json, startRecordingServer, type RecordingServer } from './recording-server.js';
+import { accept, json, startRecordingServer, type RecordingServer } from './recording-server.js';
 
 let server: RecordingServer;
 let client: SpoolClient;
@@ -15,7 +15,7 @@ beforeAll(async () => {
 
 beforeEach(() => {
   server.requests.length = 0;
-  server.respondWith(json(200, { items: [], nextCursor: null }));
+  server.respondWith(accept());
 });
 
 afterAll(() => server.stop());
@@ -154,6 +154,22 @@ describe('The client and the route catalogue', () => {
       expect(body === undefined).toBe(route.body === undefined);
     },
   );
+
+  it.each([
+    ['a page', '<html>'],
+    ['no body', ''],
+    ['null', 'null'],
+    ['an empty object', '{}'],
+    ['a list', '[]'],
+    ['other JSON', '{"ok":true,"message":"Sign in."}'],
+    ['a part of JSON', '{"tasks":['],
+  ])('reject every call that gets a 200 with %s', async (_, text) => {
+    server.respondWith(
+      (response) => void response.writeHead(200, { 'content-type': 'application/json' }).end(text),
+    );
+    for (const call of Object.values(everyCall))
+      await expect(call()).rejects.toMatchObject({ name: 'SpoolProblem', code: 'unexpected_answer' });
+  });
 });
 
 describe('Addresses', () => {
@@ -310,7 +326,7 @@ describe('A time', () => {
 
   it('of a response becomes a Date on request, except in a payload', async () => {
     server.respondWith(
-      json(200, {
+      accept({
         enqueuedAt: time,
         payload: { paidAt: time },
         history: [{ startedAt: time, endedAt: null }],
@@ -327,14 +343,21 @@ describe('A time', () => {
 
 describe('A list', () => {
   it('yields the items of all pages, past an empty one', async () => {
+    const task = { queue: 'orders', threadId: null, state: 'ENQUEUED', maxAttempts: 1 };
     const pages = [
-      { items: [{ id: '3' }, { id: '2' }], nextCursor: 'a' },
+      {
+        items: [
+          { ...task, id: '3' },
+          { ...task, id: '2' },
+        ],
+        nextCursor: 'a',
+      },
       { items: [], nextCursor: 'b' },
-      { items: [{ id: '1' }], nextCursor: null },
+      { items: [{ ...task, id: '1' }], nextCursor: null },
     ];
     server.respondWith((response, request) => json(200, pages.shift())(response, request));
     const ids: string[] = [];
-    for await (const task of client.tasks.list({ queue: 'orders' })) ids.push(task.id);
+    for await (const { id } of client.tasks.list({ queue: 'orders' })) ids.push(id);
     expect(ids).toEqual(['3', '2', '1']);
     expect(server.lastRequest().url).toBe('/v1/tasks?queue=orders&cursor=b');
   });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '../src/index.js';
-import { json, startRecordingServer, type RecordingServer } from './recording-server.js';
+import { accept, json, startRecordingServer, type RecordingServer } from './recording-server.js';
 
 let server: RecordingServer;
 let client: SpoolClient;
@@ -25,9 +25,9 @@ const problem = {
 describe('Responses', () => {
   it('are returned with numbers and keys unchanged', async () => {
     const task = { id: '9007199254740993', payload: { __proto__x: 1, constructor: [1e-7, null] } };
-    server.respondWith(json(200, task));
+    server.respondWith(accept(task));
 
-    expect(await client.tasks.get('9007199254740993')).toEqual(task);
+    expect(await client.tasks.get('9007199254740993')).toMatchObject(task);
   });
 
   it('without a body are undefined', async () => {
@@ -153,7 +153,7 @@ describe('Calls without a response', () => {
     const { signal } = new AbortController();
     const added = jest.spyOn(signal, 'addEventListener');
     const removed = jest.spyOn(signal, 'removeEventListener');
-    server.respondWith(json(200, {}));
+    server.respondWith(accept());
 
     await client.queues.get('orders', { signal });
 

@@ -56,3 +56,42 @@ export const startRecordingServer = async () => {
 
 /** A running recording server. */
 export type RecordingServer = Awaited<ReturnType<typeof startRecordingServer>>;
+
+type Listed = Readonly<Record<string, readonly (string | { readonly id?: string })[] | undefined>>;
+
+/** Responds with the members by which the client recognises the response of any route, and with `more`. */
+export const accept =
+  (more: object = {}): Reply =>
+  (response, request) => {
+    const { method, url } = request;
+    if (method === 'DELETE' || (method === 'POST' && /\/(logs?|password)$/.test(url)))
+      return json(204, undefined)(response, request);
+    const body = (request.body ?? {}) as Listed;
+    const named = {
+      name: 'orders',
+      queue: 'orders',
+      threadId: null,
+      username: 'ann',
+      group: 'g',
+      queues: [],
+    };
+    const task = { ...named, state: 'ENQUEUED', status: 'ok', maxAttempts: 1, action: 'restart' };
+    const resultsOf = (items: Listed[string] = []) =>
+      items.map((item) => ({ ...task, id: typeof item === 'string' ? item : (item.id ?? '1') }));
+    json(200, {
+      ...task,
+      id: /tasks\/(\d+)/.exec(url)?.[1] ?? '1',
+      threadId: 'customer-42',
+      tasks: resultsOf(body['tasks']),
+      complete: resultsOf(body['complete']),
+      fail: resultsOf(body['fail']),
+      results: resultsOf(body['items'] ?? body['ids']),
+      ...Object.fromEntries(['items', 'causes', 'lost', 'lines', 'runs', 'points'].map((name) => [name, []])),
+      nextCursor: null,
+      local: true,
+      address: '/',
+      dueAt: '2026-11-30T01:02:03.004Z',
+      session: named,
+      ...more,
+    })(response, request);
+  };

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SpoolClient, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '../src/index.js';
 import { jitteredDelayMs } from '../src/retry.js';
-import { json, startRecordingServer, type RecordingServer, type Reply } from './recording-server.js';
+import { accept, json, startRecordingServer, type RecordingServer, type Reply } from './recording-server.js';
 
 let server: RecordingServer;
 let client: SpoolClient;
@@ -29,7 +29,7 @@ const refuse = (status: number, code = 'unavailable', headers: Record<string, st
     { type: 'about:blank', title: code, status, code, detail: 'Not now.', requestId: 'r-1' },
     headers,
   );
-const succeed = json(200, { items: [], nextCursor: null, results: [] });
+const succeed = accept();
 
 /** Responds with each reply in turn, and then always with the last one. */
 const respondInTurn = (...replies: [Reply, ...Reply[]]): void => {

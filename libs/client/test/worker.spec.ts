@@ -8,6 +8,7 @@ import {
   type WorkerEvents,
 } from '../src/index.js';
 import {
+  accept,
   json,
   startRecordingServer,
   type RecordedRequest,
@@ -33,7 +34,14 @@ interface ExchangeBody {
   readonly fail: readonly Item[];
 }
 
-const leased = (id: string) => ({ id, queue: 'orders', type: null, threadId: null, leaseToken: '7' });
+const leased = (id: string) => ({
+  id,
+  queue: 'orders',
+  type: null,
+  threadId: null,
+  leaseToken: '7',
+  maxAttempts: 1,
+});
 
 const problem = (status: number, code: string) =>
   json(status, { type: 'about:blank', title: code, status, code, detail: code, requestId: 'r' });
@@ -42,7 +50,7 @@ const problem = (status: number, code: string) =>
 const serve = (
   ids: readonly string[],
   exchange: (body: ExchangeBody) => ReturnType<typeof json>,
-  queue = json(200, { keepaliveTimeoutMs: 60_000 }),
+  queue = accept({ keepaliveTimeoutMs: 60_000 }),
 ): void => {
   let rest = [...ids];
   server.respondWith((response, request: RecordedRequest) => {
@@ -164,7 +172,7 @@ describe('A worker', () => {
     let asked = 0;
     serve(['1'], ok, (response, request) => {
       asked += 1;
-      const answer = asked < 3 ? problem(404, 'queue_not_found') : json(200, { keepaliveTimeoutMs: 5_000 });
+      const answer = asked < 3 ? problem(404, 'queue_not_found') : accept({ keepaliveTimeoutMs: 5_000 });
       answer(response, request);
     });
     const running = start(undefined, { waitForQueue: true });
@@ -289,7 +297,7 @@ describe('A handler that ignores its signal', () => {
     let left = ['1', '2', '3'];
     server.respondWith((response, request) => {
       const { method, url, body } = request;
-      if (method === 'GET') return json(200, { keepaliveTimeoutMs: 60_000 })(response, request);
+      if (method === 'GET') return accept({ keepaliveTimeoutMs: 60_000 })(response, request);
       if (url.endsWith('/exchange')) {
         exchanges.push(body);
         return settleAll(body as ExchangeBody)(response, request);
@@ -322,7 +330,7 @@ describe('A handler that ignores its signal', () => {
     let answerPoll: () => void = () => undefined;
     server.respondWith((response, request) => {
       const { method, url, body } = request;
-      if (method === 'GET') return json(200, { keepaliveTimeoutMs: 60_000 })(response, request);
+      if (method === 'GET') return accept({ keepaliveTimeoutMs: 60_000 })(response, request);
       if (url.endsWith('/exchange')) {
         settleAll(body as ExchangeBody)(response, request);
         const answer = answerPoll;

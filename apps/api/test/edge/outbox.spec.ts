@@ -114,6 +114,25 @@ describe('An outbox', () => {
     expect([await typesIn('ann'), await typesIn('Ann')]).toEqual([['behind'], ['other', 'early']]);
   });
 
+  it.each([200, 401, 403, 404, 413])(
+    'keeps its rows unmarked while a gateway responds with %p',
+    async (status) => {
+      const { pool, outbox, client } = shop();
+      const queue = await makeQueue();
+      for (const type of 'abc') await outbox.enqueue(pool, queue, { type, threadId: queue, payload: null });
+      const behindGateway = client.child({
+        fetch: () => Promise.resolve(new Response('<html>', { status })),
+      });
+
+      await expect(outbox.relay({ client: behindGateway }).flush()).rejects.toMatchObject({
+        code: 'unexpected_answer',
+      });
+      expect(await outbox.status()).toMatchObject({ pending: 3, refused: 0 });
+      await outbox.relay({ client }).flush();
+      expect(await typesIn(queue)).toEqual(['a', 'b', 'c']);
+    },
+  );
+
   it('refuses options out of range, and a task that is not safe to send twice', async () => {
     await expect(
       shop().outbox.enqueue(shop().pool, 'orders', { payload: 1, dedupMode: 'replace' }),

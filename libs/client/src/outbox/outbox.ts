@@ -1,6 +1,6 @@
 import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
 import { z } from 'zod';
-import { SpoolProblem, type SpoolProblemCode } from '../errors.js';
+import { isUnexpectedAnswer, SpoolProblem, type SpoolProblemCode } from '../errors.js';
 import { assertSerializable, isRecord } from '../json.js';
 import type { Logger } from '../logger.js';
 import { jitteredDelayMs, wait } from '../retry.js';
@@ -134,10 +134,14 @@ const refusalCodes: ReadonlySet<SpoolProblemCode> = new Set([
   'forbidden',
   'queue_not_found',
   'dedup_conflict',
+  'payload_too_large',
 ]);
 
 const isRefusal = (error: unknown): error is SpoolProblem =>
-  error instanceof SpoolProblem && (refusalCodes.has(error.code) || error.status === 413);
+  error instanceof SpoolProblem && refusalCodes.has(error.code);
+
+/** A gateway may take smaller requests than Spool does. */
+const isTooLargeForGateway = (error: unknown): boolean => isUnexpectedAnswer(error) && error.status === 413;
 
 const delayBounds = [1, 3_600_000] as const;
 const failureDelays = { initialMs: 200, maxMs: 5_000 };
@@ -183,7 +187,9 @@ export class OutboxRelay {
     for (;;) {
       const rows = await this.table.readDue(startedAtMs);
       const heldThreads = new Set<unknown>();
-      for (const batch of batchesOf(rows)) await this.#send(batch, heldThreads);
+      const blocked: unknown[] = [];
+      for (const batch of batchesOf(rows)) await this.#send(batch, heldThreads, blocked);
+      if (blocked.length > 0) throw blocked[0];
       if (rows.length < pageRows) return;
     }
   }
@@ -205,7 +211,7 @@ export class OutboxRelay {
   }
 
   /** A batch is all or nothing, so the rows of a refused one are sent one by one. */
-  async #send({ queue, rows: all }: Batch, heldThreads: Set<unknown>): Promise<void> {
+  async #send({ queue, rows: all }: Batch, heldThreads: Set<unknown>, blocked: unknown[]): Promise<void> {
     const { client, logger, refusedRetryMs } = this.#options;
     const rows = all.filter(({ task }) => !heldThreads.has(task.threadId));
     const [first] = rows;
@@ -218,12 +224,14 @@ export class OutboxRelay {
       );
       await this.table.delete(rows.map(({ id }) => id));
     } catch (error) {
-      if (!isRefusal(error)) throw error;
-      if (rows.length > 1) {
-        for (const row of rows) await this.#send({ queue, rows: [row] }, heldThreads);
+      if (rows.length > 1 && (isRefusal(error) || isTooLargeForGateway(error))) {
+        for (const row of rows) await this.#send({ queue, rows: [row] }, heldThreads, blocked);
         return;
       }
       if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
+      // Spool has not seen the row, so it is not marked. The other threads go on before the flush fails.
+      if (isTooLargeForGateway(error)) return void blocked.push(error);
+      if (!isRefusal(error)) throw error;
       await this.table.markRefused(first.id, `${error.code}: ${error.detail}`, Date.now() + refusedRetryMs);
       logger.error({ err: error, outboxId: first.id, queue }, 'Spool refuses a task of the outbox.');
     }

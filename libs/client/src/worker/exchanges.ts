@@ -189,7 +189,10 @@ type SettleResult =
 
 /** Whether the request itself is invalid, so that sending it again would fail too. */
 const isInvalidRequest = (error: unknown): boolean =>
-  error instanceof SpoolProblem && (error.status === 400 || error.status === 413);
+  error instanceof SpoolProblem && (error.code === 'validation_failed' || error.code === 'payload_too_large');
+
+/** The statuses with which a gateway refuses a request for its size or its content. */
+const contentStatuses: ReadonlySet<number> = new Set([400, 403, 413]);
 
 /** The dependencies of {@link Exchanges}. */
 export interface ExchangeParts {
@@ -351,7 +354,7 @@ export class Exchanges {
     if (this.#ending.signal.aborted) return;
     const isInvalid = isInvalidRequest(error);
     for (const held of sent) {
-      if (isInvalid) held.isSentAlone = true;
+      if (error instanceof SpoolProblem && contentStatuses.has(error.status)) held.isSentAlone = true;
       this.parts.held.move(held, 'settled');
       if (isInvalid && sent.length === 1) this.parts.leases.lose(held, 'refused');
       else this.parts.leases.watchUntil(held.leaseEndsAtMs);

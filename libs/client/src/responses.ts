@@ -1,0 +1,106 @@
+import { routes, type Route } from '@spool/contracts';
+import { z } from 'zod';
+import { parsedJson, problemFrom, unexpectedAnswer } from './errors.js';
+import { isRecord } from './json.js';
+
+/**
+ * The members by which a response is recognised. Every release of the service sends them wherever a schema requires
+ * them. All others are ignored, so older and newer services pass, and payloads are not walked.
+ */
+const identifyingNames: ReadonlySet<string> = new Set(
+  `action address causes complete deduplicated dueAt fail group id items leaseToken lines local lost maxAttempts name nextCursor
+   points queue queues results runs session state status tasks threadId username`.split(/\s+/),
+);
+
+type Check = (value: unknown) => boolean;
+
+const checkOf = (schema: z.core.$ZodType): Check => {
+  if (schema instanceof z.ZodObject) {
+    const members = Object.entries<z.core.$ZodType>(schema.shape)
+      .filter(([name]) => identifyingNames.has(name))
+      .map(([name, member]) => ({ name, check: checkOf(member) }));
+    return (value) => isRecord(value) && members.every(({ name, check }) => check(value[name]));
+  }
+  if (schema instanceof z.ZodArray) {
+    const check = checkOf(schema.element);
+    return (value) => Array.isArray(value) && value.every(check);
+  }
+  if (schema instanceof z.ZodUnion) {
+    const checks = schema.options.map(checkOf);
+    return (value) => checks.some((check) => check(value));
+  }
+  if (schema instanceof z.ZodNullable) {
+    const check = checkOf(schema.unwrap());
+    return (value) => value === null || check(value);
+  }
+  // A later service may have further values of an enum.
+  if (schema instanceof z.ZodString || schema instanceof z.ZodEnum)
+    return (value) => typeof value === 'string';
+  if (schema instanceof z.ZodLiteral) return (value) => z.safeParse(schema, value).success;
+  return schema instanceof z.ZodOptional ? () => true : (value) => value !== undefined;
+};
+
+const checksByRoute = new Map<Route, Check[]>();
+
+const hasShapeOf = (route: Route, value: unknown): boolean => {
+  const checks =
+    checksByRoute.get(route) ??
+    Object.values(route.responses).flatMap((schema) => (schema === null ? [] : [checkOf(schema)]));
+  checksByRoute.set(route, checks);
+  return checks.some((check) => check(value));
+};
+
+const memberOf = (value: unknown, name: string): unknown => (isRecord(value) ? value[name] : undefined);
+
+const listOf = (value: unknown, name: string): readonly unknown[] => {
+  const list = memberOf(value, name);
+  return Array.isArray(list) ? list : [];
+};
+
+const pairsUp = (
+  sent: readonly unknown[],
+  results: readonly unknown[],
+  matches: (item: unknown, result: unknown) => boolean,
+): boolean => sent.length === results.length && sent.every((item, index) => matches(item, results[index]));
+
+const hasIdOf = (item: unknown, result: unknown): boolean => item === memberOf(result, 'id');
+
+const isTask = (result: unknown): boolean => /^\d+$/.test(String(memberOf(result, 'id')));
+
+/** A call as its response must reflect it. `body` is undefined where the caller wrote the JSON text. */
+export interface Asked {
+  readonly route: Route;
+  readonly id: string | undefined;
+  readonly body: unknown;
+}
+
+/** The ids in the lists of a body, as a copy: its caller may reuse the body while the call is under way. */
+export const identitiesIn = (body: unknown): unknown => {
+  const identityOf = (item: unknown) => (isRecord(item) ? item['id'] : item);
+  if (!isRecord(body)) return body;
+  const lists = ['tasks', 'items', 'ids', 'complete', 'fail'].map(
+    (name) => [name, listOf(body, name).map(identityOf)] as const,
+  );
+  return Object.fromEntries(lists);
+};
+
+/** Whether a response is about the tasks of the request: one result per item, in their order. */
+const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
+  if (route === routes.enqueueTask) return isTask(value);
+  if (route === routes.enqueueBatch)
+    return pairsUp(listOf(body, 'tasks'), listOf(value, 'tasks'), (_sent, result) => isTask(result));
+  if (route === routes.exchange)
+    return ['complete', 'fail'].every((name) => pairsUp(listOf(body, name), listOf(value, name), hasIdOf));
+  if (route.path.startsWith('/v1/tasks/:id')) return (memberOf(value, 'id') ?? id) === id;
+  if (body === undefined || memberOf(value, 'results') === undefined) return true;
+  return pairsUp([...listOf(body, 'items'), ...listOf(body, 'ids')], listOf(value, 'results'), hasIdOf);
+};
+
+/** The result of a call. Throws a SpoolProblem for a refusal, and for a response that is not Spool's to this call. */
+export const resultOf = (asked: Asked, response: Response, text: string): unknown => {
+  if (!response.ok) throw problemFrom(response, text);
+  if (response.status === 204 && 204 in asked.route.responses) return undefined;
+  const value = parsedJson(text);
+  if (hasShapeOf(asked.route, value) && isAbout(asked, value)) return value;
+  throw unexpectedAnswer(response);
+};
