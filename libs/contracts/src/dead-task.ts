@@ -127,6 +127,7 @@ export const deadTaskRoutes = {
     summary: 'Restart dead tasks as new arrivals (R9)',
     query: noMembers,
     body: restartRequest,
+    bodyBytes: limits.taskBodyBytes,
     responses: { 200: resultsOf(restartResult) },
   }),
   deleteDeadTasks: route('POST', '/v1/dead-tasks/delete', {

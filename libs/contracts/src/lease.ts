@@ -7,6 +7,8 @@ import {
   keepaliveTimeoutMs,
   leaseToken,
   limits,
+  orDefault,
+  orUnset,
   queueName,
   taskId,
   taskType,
@@ -30,11 +32,11 @@ const typesToDequeue = z
 
 /** A request for tasks; it waits up to `waitMs` for the first. */
 export const dequeueRequest = z.strictObject({
-  max: wholeNumber(1, limits.dequeueTasks).default(1),
-  waitMs: wholeNumber(0, limits.waitMs).default(0),
+  max: orDefault(wholeNumber(1, limits.dequeueTasks), 1),
+  waitMs: orDefault(wholeNumber(0, limits.waitMs), 0),
   workerId,
-  keepaliveTimeoutMs: keepaliveTimeoutMs.optional(),
-  types: typesToDequeue.optional(),
+  keepaliveTimeoutMs: orUnset(keepaliveTimeoutMs),
+  types: orUnset(typesToDequeue),
 });
 export type DequeueRequest = z.output<typeof dequeueRequest>;
 
@@ -65,7 +67,7 @@ export const dequeueResponse = z.object({ tasks: z.array(leasedTask) });
 const leased = { id: taskId, leaseToken };
 const keepaliveFields = {
   leaseToken,
-  extendMs: keepaliveTimeoutMs.optional(),
+  extendMs: orUnset(keepaliveTimeoutMs),
   progress: jsonText(limits.progressBytes, 'progress').optional(),
 };
 const completeFields = { leaseToken, result: jsonText(limits.resultBytes, 'result').optional() };
@@ -76,10 +78,10 @@ const failFields = {
     type: z.string().nullable().optional(),
     stack: z.string().nullable().optional(),
   }),
-  retryAfterMs: delayMs.optional(),
-  retryable: z.boolean().default(true),
+  retryAfterMs: orUnset(delayMs),
+  retryable: orDefault(z.boolean(), true),
 };
-const releaseFields = { leaseToken, delayMs: delayMs.optional() };
+const releaseFields = { leaseToken, delayMs: orUnset(delayMs) };
 
 /** Prolongs a lease (R12). */
 export const keepaliveItem = z.strictObject({ ...leased, ...keepaliveFields });
@@ -167,9 +169,9 @@ export type TakeBackResult = z.infer<typeof takeBackResult>;
 /** Settles tasks and dequeues others in one transaction. */
 export const exchangeRequest = z
   .strictObject({
-    complete: z.array(completeItem).max(limits.batchItems).default([]),
-    fail: z.array(failItem).max(limits.batchItems).default([]),
-    dequeue: dequeueRequest.optional(),
+    complete: orDefault(z.array(completeItem).max(limits.batchItems), []),
+    fail: orDefault(z.array(failItem).max(limits.batchItems), []),
+    dequeue: orUnset(dequeueRequest),
   })
   .refine(({ complete, fail }) => complete.length + fail.length <= limits.batchItems, {
     message: `An exchange settles at most ${limits.batchItems} tasks: send the rest in the next.`,

@@ -297,9 +297,23 @@ export const traceparent = z
 const earliestMs = 0;
 const latestMs = Date.parse('9999-12-31T23:59:59.999Z');
 
+const timeForm =
+  /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d+))?)? ?(?:Z|UTC|([+-]\d\d)(?::?(\d\d))?)(?:\[[\w/+-]+\])?$/i;
+
+/** Rewrites the forms that psql, Java and `date` print as RFC 3339. Each has an offset, so none is ambiguous. */
+const asRfc3339 = (text: string): string => {
+  const [, day, minute, second = '00', fraction = '0', hours, minutes = '00'] = timeForm.exec(text) ?? [];
+  if (day === undefined) return text;
+  return `${day}T${minute}:${second}.${fraction}${hours === undefined ? 'Z' : `${hours}:${minutes}`}`;
+};
+
+const timeRule = 'A time is ISO 8601 with an offset, such as "2026-11-30T01:02:03.004Z".';
+
 /** A time in a request: ISO 8601 with any offset, parsed to milliseconds since 1970. */
-export const timestampIn = z.iso
-  .datetime({ offset: true, error: 'A time is ISO 8601 with an offset, such as "2026-11-30T01:02:03.004Z".' })
+export const timestampIn = z
+  .string(timeRule)
+  .overwrite(asRfc3339)
+  .check(z.iso.datetime({ offset: true, error: timeRule }))
   .transform((text) => Date.parse(text))
   .refine((ms) => ms >= earliestMs && ms <= latestMs, 'A time lies between 1970 and 9999.')
   .meta({ description: 'ISO 8601 with any offset, from 1970 on.' });
@@ -309,6 +323,23 @@ export const timestampOut = z.string().meta({ format: 'date-time', examples: ['2
 
 /** The two optional bounds of a time range: `from` is included, `to` is not. */
 export const timeRange = { from: timestampIn.optional(), to: timestampIn.optional() };
+
+/** A member that may be left out or be null, as the serializers of many languages write one that is not set. */
+export const orUnset = <Schema extends z.ZodType>(schema: Schema) =>
+  schema
+    .nullable()
+    .transform((value) => value ?? undefined)
+    .optional();
+
+/** The same for a member with a default. */
+export const orDefault = <Schema extends z.ZodType>(
+  schema: Schema,
+  fallback: z.core.util.NoUndefined<z.output<Schema>>,
+) =>
+  schema
+    .nullable()
+    .default(fallback)
+    .transform((value) => value ?? fallback);
 
 /** A whole number within bounds. */
 export const wholeNumber = (minimum: number, maximum: number) => z.int().min(minimum).max(maximum);
@@ -370,11 +401,19 @@ interface JsonIssue {
   readonly message: string;
 }
 
+/**
+ * Whether a number is written as a whole number whose last digits may be rounded, as happens to a long id. A double
+ * keeps any 15 digits, and from 1e21 on it is written with an exponent.
+ */
+const mayBeRounded = (value: number): boolean =>
+  Math.abs(value) > Number.MAX_SAFE_INTEGER &&
+  Math.abs(value) < 1e21 &&
+  Number(value.toPrecision(15)) !== value;
+
 /** Why a number would not come out of the API as it went in; null for any other number. */
 export const findNumberIssue = (value: number): string | null => {
   if (!Number.isFinite(value)) return 'This number is too large for JSON consumers: send it as a string.';
-  if (Number.isInteger(value) && !Number.isSafeInteger(value))
-    return 'A whole number beyond ±(2^53 − 1) would lose digits: send it as a string.';
+  if (mayBeRounded(value)) return 'A whole number beyond ±(2^53 − 1) would lose digits: send it as a string.';
   return Object.is(value, -0) ? '-0 would lose its sign: send 0, or a string.' : null;
 };
 

@@ -54,7 +54,7 @@ describe('A new task', () => {
     [{ maxAttempts: 0 }, 'maxAttempts'],
     [{ maxAttempts: limits.attempts + 1 }, 'maxAttempts'],
     [{ backoff: { initialMs: 5, maxMs: 4 } }, 'backoff/maxMs'],
-    [{ dedupKey: null }, 'dedupKey'],
+    [{ dedupKey: 7 }, 'dedupKey'],
     [{ traceparent: 'x' }, 'traceparent'],
     [{ state: 'COMPLETED' }, ''],
   ])('is refused with %j', (more, path) => {
@@ -93,6 +93,6 @@ describe('A request for tasks by type', () => {
       '"types" names at least one type: leave it out to dequeue tasks of every type.',
     ]);
     expect(messagesOf([''])).toEqual(['"type" has at least one character.']);
-    expect(messagesOf(null)).toHaveLength(1);
+    expect(messagesOf('report')).toHaveLength(1);
   });
 });

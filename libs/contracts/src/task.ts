@@ -19,6 +19,7 @@ import {
   taskId,
   taskType,
   threadId,
+  orUnset,
   timeRange,
   timestampIn,
   timestampOut,
@@ -148,27 +149,29 @@ export const dedupMatch = z.enum(['task', 'key']);
 export const dedupMode = z.enum(['keep', 'replace', 'debounce']);
 export type DedupMode = z.infer<typeof dedupMode>;
 
+const isUnset = (member: string) => ({ properties: { [member]: { type: 'null' } } });
+
 /** A new task in a request. */
 export const newTask = z
   .strictObject({
     payload: jsonText(limits.payloadBytes, 'payload'),
     type: taskType.nullable().optional(),
     threadId: threadId.nullable().optional(),
-    scheduledAt: timestampIn.optional(),
-    delayMs: delayMs.optional(),
-    priority: priority.optional(),
+    scheduledAt: orUnset(timestampIn),
+    delayMs: orUnset(delayMs),
+    priority: orUnset(priority),
     limitKey: limitKey.nullable().optional(),
-    tags: tags.optional(),
-    maxAttempts: wholeNumber(1, limits.attempts).optional(),
-    backoff: backoff.optional(),
-    dedupKey: dedupKey.optional(),
-    dedupMatch: dedupMatch.optional(),
-    dedupMode: dedupMode.optional(),
-    dedupWindowMs: wholeNumber(0, limits.dedupWindowMs)
-      .optional()
-      .meta({ description: 'The window of its `dedupKey`, instead of that of the queue.' }),
-    traceparent: traceparent.optional(),
-    awaited: z.boolean().optional().meta({
+    tags: orUnset(tags),
+    maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
+    backoff: orUnset(backoff),
+    dedupKey: orUnset(dedupKey),
+    dedupMatch: orUnset(dedupMatch),
+    dedupMode: orUnset(dedupMode),
+    dedupWindowMs: orUnset(wholeNumber(0, limits.dedupWindowMs)).meta({
+      description: 'The window of its `dedupKey`, instead of that of the queue.',
+    }),
+    traceparent: orUnset(traceparent),
+    awaited: orUnset(z.boolean()).meta({
       description:
         'Whether a read with `waitMs` follows, which then gets the outcome whatever the queue retains.',
     }),
@@ -186,8 +189,15 @@ export const newTask = z
     message: 'A debounce needs "delayMs": the quiet time after which the task runs.',
   })
   .meta({
-    dependentRequired: { dedupMode: ['dedupKey'] },
-    dependentSchemas: { scheduledAt: { properties: { delayMs: { not: {} } } } },
+    dependentSchemas: {
+      dedupMode: {
+        anyOf: [
+          isUnset('dedupMode'),
+          { properties: { dedupKey: { type: 'string' } }, required: ['dedupKey'] },
+        ],
+      },
+      scheduledAt: { anyOf: [isUnset('scheduledAt'), isUnset('delayMs')] },
+    },
   });
 /** A new task after validation: the payload is JSON text, times are milliseconds. */
 export type NewTask = z.output<typeof newTask>;

@@ -3,6 +3,7 @@ import { type Problem, type ProblemCode, problemStatus } from '@spool/contracts'
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { isFailedStatement, errorKindOf } from '../database/database-error.js';
 import { SpoolError, unavailable } from '../spool-error.js';
+import { lingerOnClose } from './lingering-close.js';
 
 const titles: Readonly<Record<ProblemCode, string>> = {
   validation_failed: 'The request is not valid',
@@ -111,6 +112,7 @@ export const sendProblem = (request: FastifyRequest, reply: FastifyReply, error:
     request.log.warn({ err: known.cause }, 'A request was given up with 503');
   }
   if (reply.sent) return;
+  if (!request.raw.complete && known.code !== 'request_timeout') lingerOnClose(request.raw);
   const problem = problemOf(known, request.id);
   reply.header('x-request-id', request.id).headers(problemHeaders(known));
   void reply.status(problem.status).send(JSON.stringify(problem));

@@ -45,7 +45,11 @@ const findLoss = (text: string): string | null => {
     return 'This number is too close to 0 for JSON consumers: send it as a string.';
   const issue = findNumberIssue(value);
   if (issue !== null || digits === '') return issue;
-  const isKept = digits.length <= mostDigits && digits === digitsOf(value.toExponential(digits.length - 1));
+  // Consumers with long integers read a whole number digit by digit, so it must come out with the same digits.
+  const kept = /[.eE]/.test(text)
+    ? value.toExponential(Math.min(digits.length, mostDigits) - 1)
+    : String(value);
+  const isKept = digits === digitsOf(kept);
   return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
 };
 

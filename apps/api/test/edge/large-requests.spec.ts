@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Problem } from '@spool/contracts';
 import { eventually } from '../support/eventually.js';
-import { openRaw, rawPost } from '../support/fuzz-requests.js';
+import { openRaw, rawPost, sendRaw } from '../support/fuzz-requests.js';
 import { ReplicaGroup } from '../support/replicas.js';
 import { createTestDatabase, freshName, type TestDatabase } from '../support/spool.js';
 import { repeat, TaskCalls } from '../support/task-calls.js';
@@ -16,6 +16,7 @@ let testDatabase: TestDatabase;
 let group: ReplicaGroup;
 let tasks: TaskCalls;
 let url: string;
+let apiKey: string;
 
 beforeAll(async () => {
   testDatabase = await createTestDatabase();
@@ -24,6 +25,7 @@ beforeAll(async () => {
   const [replica] = await group.start(1);
   if (replica === undefined) throw new Error('There is no replica.');
   url = replica.url;
+  apiKey = group.apiKey;
   tasks = new TaskCalls(replica.call);
 });
 
@@ -50,6 +52,20 @@ const whileLeaseIsKept = async (keepaliveTimeoutMs: number, work: () => Promise<
 };
 
 const emptyObjects = (count: number): string => `[${Array.from({ length: count }, () => '{}').join(',')}]`;
+
+describe('A client that sends its whole request before it reads', () => {
+  it.each([
+    ['far over its limit', 413, (): string => apiKey],
+    ['without a valid key', 401, (): string => 'unknown'],
+  ])('gets the refusal of a body %s, and no broken pipe', async (_, status, key) => {
+    const body = JSON.stringify({ payload: 'x'.repeat(20_000_000) });
+    const request = rawPost(key(), '/v1/queues/any/tasks', body).replace(
+      'host:',
+      'connection: close\r\nhost:',
+    );
+    expect(await sendRaw(url, request)).toMatch(`HTTP/1.1 ${status} `);
+  });
+});
 
 describe('A replica with a small heap', () => {
   it('refuses a task of millions of values before it builds them', async () => {

@@ -115,7 +115,9 @@ describe('The OpenAPI document', () => {
   });
 
   it('has the bounds that the service checks, also of queries and patches', () => {
-    expect(targetOf('#/components/schemas/NewTask/properties/dedupKey')).toMatchObject({ maxLength: 100 });
+    expect(targetOf('#/components/schemas/NewTask/properties/dedupKey')).toMatchObject({
+      anyOf: [{ maxLength: 100 }, { type: 'null' }],
+    });
     expect(targetOf('#/components/schemas/QueuePatch/properties/maxAttempts')).toMatchObject({
       anyOf: [{ type: 'integer', maximum: 1_000 }, { type: 'null' }],
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Problem } from '@spool/contracts';
+import { limits, type Problem } from '@spool/contracts';
 import { byHand } from '../support/database-faults.js';
 import { sweepOnce } from '../support/eventually.js';
 import { makeDead, workOff } from '../support/operation-calls.js';
@@ -12,6 +12,15 @@ const newIdsOf = (results: Awaited<ReturnType<TaskCalls['restart']>>): string[] 
   results.flatMap((result) => (result.status === 'ok' ? [result.newId] : []));
 
 describe('R9: A restart', () => {
+  it('takes the largest payload', async () => {
+    const queue = await here.makeQueue({ maxAttempts: 1 });
+    const { id } = await here.enqueue(queue);
+    await here.fail([await here.takeOne(queue)]);
+    const payload = 'x'.repeat(limits.payloadBytes - 2);
+    await here.restart({ ids: [id], payload });
+    expect((await here.takeOne(queue)).payload).toBe(payload);
+  });
+
   it('keeps queue, thread, type, payload and retry policy under a new id, without attempts', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
