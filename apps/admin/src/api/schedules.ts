@@ -1,3 +1,4 @@
+import { SpoolProblem } from '@spool/client';
 import type { Schedule } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
@@ -31,7 +32,12 @@ export const useScheduleRuns = (name: string) =>
 export const useNextTimes = ({ name, version, specs, startAt, endAt, nextAt }: Schedule) =>
   useQuery({
     queryKey: ['schedules', 'preview', name, version, nextAt],
-    queryFn: ({ signal }) => client.schedules.preview({ specs, startAt, endAt }, { signal }),
+    queryFn: ({ signal }) =>
+      client.schedules.preview({ specs, startAt, endAt }, { signal }).catch((error: unknown) => {
+        // A stored schedule can have specs that a preview refuses.
+        if (!(error instanceof SpoolProblem) || error.code !== 'validation_failed') throw error;
+        return { items: nextAt === null ? [] : [{ dueAt: nextAt }] };
+      }),
     meta: { isLive: false },
   });
 
