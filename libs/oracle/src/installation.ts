@@ -48,6 +48,7 @@ export interface Lease {
   workerId: string;
   startedAtMs: number;
   expiresAtMs: number;
+  timeoutMs: number;
   /** The progress that its worker last reported; undefined for none. */
   progress?: unknown;
 }

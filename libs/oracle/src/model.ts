@@ -422,7 +422,7 @@ function claim(
   applyChange(installation, nowMs, () => {
     task.state = 'IN_PROGRESS';
     task.attempt += 1;
-    task.lease = { token, workerId: worker.workerId, startedAtMs: nowMs, expiresAtMs };
+    task.lease = { token, workerId: worker.workerId, startedAtMs: nowMs, expiresAtMs, timeoutMs };
   });
   return { id: task.id, status: 'ok', token, attempt: task.attempt, leaseExpiresAtMs: expiresAtMs };
 }
@@ -486,13 +486,13 @@ function undo(installation: Installation, items: readonly LeaseProof[], nowMs: n
   return release(installation, withoutDelay, nowMs);
 }
 
-/** Extends leases to now + `extendMs` (default: the queue's timeout), at most to `maxRunMs` after their start. */
+/** Extends leases to now + `extendMs` (default: the timeout of their dequeue), at most to `maxRunMs` after their start. */
 function keepalive(installation: Installation, items: readonly Extension[], nowMs: number): ItemResult[] {
   return items.map((item): ItemResult => {
     const held = proveLease(installation, item);
     if ('status' in held) return held;
     const queue = queueNamed(installation, held.task.queue);
-    const wantedMs = nowMs + (item.extendMs ?? queue.keepaliveTimeoutMs);
+    const wantedMs = nowMs + (item.extendMs ?? held.lease.timeoutMs);
     held.lease.expiresAtMs = expiry(queue, held.lease.startedAtMs, wantedMs);
     if (item.progress !== undefined) held.lease.progress = item.progress;
     return { id: item.id, status: 'ok', leaseExpiresAtMs: held.lease.expiresAtMs };

@@ -30,6 +30,8 @@ export interface OpenBreaker {
   readonly sinceMs: number;
   /** The start of the last probe; before the first, the time of the opening. */
   readonly probedAtMs: number;
+  /** The tasks of the latest probes, oldest first. */
+  readonly probedIds?: readonly string[];
   readonly reason: string | null;
 }
 
@@ -53,11 +55,30 @@ export const closeBreaker = (breaker: Breaker, nowMs: number): Breaker =>
 export const nextProbeAtMs = ({ probeEveryMs }: BreakerPolicy, { probedAtMs }: OpenBreaker): number =>
   probedAtMs + probeEveryMs;
 
-/** A breaker after its probe has started (B2). */
-export const startProbe = (breaker: OpenBreaker, nowMs: number): Breaker => ({
-  ...breaker,
-  probedAtMs: nowMs,
-});
+const rememberedProbes = 100;
+
+/** A breaker after its probe has started (B2). A forecast starts one without a task. */
+export const startProbe = (breaker: OpenBreaker, nowMs: number, taskId?: string): OpenBreaker => {
+  if (taskId === undefined) return { ...breaker, probedAtMs: nowMs };
+  const others = (breaker.probedIds ?? []).filter((id) => id !== taskId);
+  return { ...breaker, probedAtMs: nowMs, probedIds: [...others, taskId].slice(-rememberedProbes) };
+};
+
+/** Among so many of the first ready tasks, one was not probed lately. */
+export const probeCandidates = ({ probedIds = [] }: OpenBreaker): number => probedIds.length + 1;
+
+export const wasProbed = ({ probedIds = [] }: OpenBreaker, taskId: string): boolean =>
+  probedIds.includes(taskId);
+
+/**
+ * Of ready tasks in order, the first that was not probed lately, or else the one probed longest ago (B2). A task that
+ * always fails and is always first would otherwise keep the breaker open.
+ */
+export const chooseProbe = <Task extends { readonly id: string }>(
+  { probedIds = [] }: OpenBreaker,
+  ready: readonly Task[],
+): Task | undefined =>
+  ready.toSorted((left, right) => probedIds.indexOf(left.id) - probedIds.indexOf(right.id))[0];
 
 const rampSteps = 10;
 

@@ -11,6 +11,9 @@ import {
   newBreaker,
   openBreaker,
   startProbe,
+  chooseProbe,
+  probeCandidates,
+  wasProbed,
 } from '../src/breaker.js';
 
 const policy: BreakerPolicy = {
@@ -124,6 +127,23 @@ describe('The oracle', () => {
         }
       }),
     );
+  });
+
+  it('B2: probes the ready tasks in turn, and remembers the last hundred', () => {
+    const probeAll = (count: number, probes: number): string[] => {
+      const ready = Array.from({ length: count }, (_, index) => ({ id: String(index + 1) }));
+      const fresh = { state: 'open', sinceMs: 0, probedAtMs: 0, reason: null } as const;
+      let breaker = startProbe(fresh, 0);
+      return Array.from({ length: probes }, () => {
+        const id = chooseProbe(breaker, ready.slice(0, probeCandidates(breaker)))?.id ?? '';
+        expect(wasProbed(fresh, id)).toBe(false);
+        breaker = startProbe(breaker, 0, id);
+        expect(wasProbed(breaker, id)).toBe(true);
+        return id;
+      });
+    };
+    expect(probeAll(3, 7)).toEqual(['1', '2', '3', '1', '2', '3', '1']);
+    expect(probeAll(200, 103).slice(99)).toEqual(['100', '101', '1', '2']);
   });
 
   it('B2: allows the probes of a greedy worker, and none more', () => {

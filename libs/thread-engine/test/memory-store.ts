@@ -36,6 +36,7 @@ export const realEngine: Engine = threadEngine;
 interface TaskRow extends LiveTask {
   readonly backoff: BackoffPolicy;
   readonly leaseStartedAtMs: number | null;
+  readonly leaseTimeoutMs?: number;
 }
 
 /** A task that is no longer live. */
@@ -389,6 +390,7 @@ function dequeue({ tables, engine, nowMs }: Transaction, command: CommandOf<'deq
     const term = { startedAtMs: nowMs, nowMs, extendMs, maxRunMs: queue.maxRunMs };
     const leaseExpiresAtMs = engine.leaseExpiryMs(term);
     const token = tables.insertLease(task, leaseExpiresAtMs, nowMs);
+    tables.updateTask(task.id, { leaseTimeoutMs: extendMs });
     return { id: task.id, status: 'ok', token, attempt: task.attempt + 1, leaseExpiresAtMs };
   });
 }
@@ -411,7 +413,7 @@ function keepalive(transaction: Transaction, { items }: CommandOf<'keepalive'>):
     const task = transaction.checkLease(item);
     if ('status' in task) return task;
     const { keepaliveTimeoutMs, maxRunMs } = tables.queueNamed(task.queue);
-    const extendMs = item.extendMs ?? keepaliveTimeoutMs;
+    const extendMs = item.extendMs ?? task.leaseTimeoutMs ?? keepaliveTimeoutMs;
     const startedAtMs = task.leaseStartedAtMs ?? nowMs;
     const leaseExpiresAtMs = engine.leaseExpiryMs({ startedAtMs, nowMs, extendMs, maxRunMs });
     tables.updateTask(task.id, { leaseExpiresAtMs });

@@ -237,7 +237,8 @@ const leasesAreBounded: Check = ({ evidence: { holds, recordsOfTask }, queues })
     return ofLease.flatMap(({ item, result, entry }): Finding[] => {
       const expiresAtMs = result?.leaseExpiresAtMs;
       if (item.verb !== 'keepalive' || expiresAtMs === undefined) return [];
-      const extendMs = item.extendMs ?? queue?.keepaliveTimeoutMs ?? 0;
+      const extendMs =
+        item.extendMs ?? hold.entry.request.claim?.keepaliveTimeoutMs ?? queue?.keepaliveTimeoutMs ?? 0;
       const boundMs = maxRunMs === 0 ? Infinity : startedAtMs + maxRunMs;
       const fromMs = Math.min(boundMs, entry.startedAtMs + extendMs - clockSlackMs);
       const untilMs = Math.min(boundMs, entry.endedAtMs + extendMs + clockSlackMs);

@@ -103,7 +103,7 @@ const instantOf = (
         : result.scheduledAtMs - item.delayMs;
     case 'keepalive': {
       const queue = model.queues.find(({ name }) => name === taskOf(model, item.id)?.queue);
-      const extendMs = item.extendMs ?? queue?.keepaliveTimeoutMs ?? 0;
+      const extendMs = item.extendMs ?? taskOf(model, item.id)?.lease?.timeoutMs ?? 0;
       const { leaseExpiresAtMs } = result ?? {};
       const startedAtMs = taskOf(model, item.id)?.lease?.startedAtMs ?? 0;
       // A lease that ends at its bound does not show when it was extended.

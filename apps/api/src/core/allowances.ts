@@ -7,6 +7,7 @@ import {
   freeSlots,
   type Limit,
   nextProbeAtMs,
+  type OpenBreaker,
   rateFreeAtMs,
   startProbe,
   takeTokens,
@@ -33,6 +34,7 @@ export class Allowances {
   /** The buckets that were read; null for a full one. */
   private readonly buckets = new Map<string, Bucket | null>();
   private breakerNow: BreakerNow | null = null;
+  private isProbing = false;
 
   private constructor(
     private readonly sql: Sql,
@@ -67,9 +69,19 @@ export class Allowances {
   of(key: string): number {
     const usage = this.usageOf(key);
     const ofLimit = allowanceOf(this.limitOf(key), usage, this.nowMs);
-    if (key !== wholeQueue || this.breakerNow === null) return ofLimit;
+    // Only one of the candidates for a probe starts, so a key with any room admits them all.
+    if (key !== wholeQueue) return this.isProbing && ofLimit > 0 ? Infinity : ofLimit;
+    if (this.breakerNow === null) return ofLimit;
     const { policy, breaker } = this.breakerNow;
     return Math.min(ofLimit, breakerAllowance(policy, breaker, usage.inProgress, this.nowMs));
+  }
+
+  /** Begins the search for a probe, if the breaker is open. Returns it, and for how long the probe has been due. */
+  beginProbe(): { readonly breaker: OpenBreaker; readonly dueForMs: number } | null {
+    if (this.breakerNow?.breaker.state !== 'open') return null;
+    const { policy, breaker } = this.breakerNow;
+    this.isProbing = true;
+    return { breaker, dueForMs: this.nowMs - nextProbeAtMs(policy, breaker) };
   }
 
   /** Of tasks in order, those that their keys allow. */
@@ -100,7 +112,7 @@ export class Allowances {
   }
 
   /** Takes the tokens or the probe for tasks whose leases start at a time. Their slots are the leases themselves (L5). */
-  spend(tasks: readonly Keyed[], startedAtMs: number): void {
+  spend(tasks: readonly (Keyed & { readonly id: string })[], startedAtMs: number): void {
     const spenders = groupBy(
       tasks.flatMap(({ limitKey }) => (limitKey === null ? [wholeQueue] : [wholeQueue, limitKey])),
       (key) => key,
@@ -114,7 +126,7 @@ export class Allowances {
     storeBuckets(this.sql, this.queue.id, buckets);
     const breaker = this.breakerNow?.breaker;
     if (breaker?.state === 'open' && tasks.length > 0)
-      storeBreaker(this.sql, this.queue.id, startProbe(breaker, startedAtMs));
+      storeBreaker(this.sql, this.queue.id, startProbe(breaker, startedAtMs, tasks[0]?.id));
   }
 
   /** The limits that hold a ready task back, those of its key first (L7). */

@@ -208,10 +208,11 @@ const leasesOf = (
   tasks: readonly ReadyTask[],
   { queue: { id: queueId, configuration }, nowMs }: QueueNow,
 ): NewLease[] => {
+  const timeoutMs = keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs;
   const expiresAtMs = leaseExpiryMs({
     startedAtMs: nowMs,
     nowMs,
-    extendMs: keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs,
+    extendMs: timeoutMs,
     maxRunMs: configuration.maxRunMs,
   });
   return tasks.map(({ id, threadKey, limitKey }) => ({
@@ -221,6 +222,7 @@ const leasesOf = (
     workerId,
     startedAtMs: nowMs,
     expiresAtMs,
+    timeoutMs,
     limitKey,
   }));
 };

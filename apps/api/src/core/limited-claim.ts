@@ -1,10 +1,17 @@
-import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import {
+  chooseProbe,
+  comparePositions,
+  type OpenBreaker,
+  probeCandidates,
+  type ReadyPosition,
+  wasProbed,
+} from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { lockBreaker } from '../store/breakers.js';
 import { findKeyed, findLanes, findParked, type ParkedEntry, parkTasks } from '../store/lanes.js';
 import { lockLimits, wholeQueue } from '../store/limit-usage.js';
 import { findQueueNow, hasLimits, type QueueRecord } from '../store/queues.js';
-import { firstPosition, lockReady, type ReadyTask } from '../store/ready-index.js';
+import { findReady, firstPosition, lockReady, type ReadyTask } from '../store/ready-index.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { Allowances } from './allowances.js';
 import { type ReadySelection, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
@@ -15,6 +22,8 @@ const parkedPerStep = 1_000;
 const parkingSteps = 5;
 const depthGrowth = 4;
 const mostMerges = 5;
+/** Several times the interval at which waiting callers of other replicas look for tasks. */
+const probeYieldMs = 250;
 
 /**
  * Locks the first ready tasks that the limits of their queue allow, and takes their tokens (L1 to L4). The claims of a
@@ -32,11 +41,42 @@ export const lockWithinLimits = async (
   lockLimits(sql, queue.id);
   const allowances = await Allowances.read(sql, queue);
   const wanted = Math.min(selection.wanted, allowances.of(wholeQueue));
-  const tasks =
-    wanted === 0 ? [] : await new LaneMerge(transaction, { ...selection, wanted }, allowances).lock();
+  const { tasks, retryInMs } =
+    wanted === 0 ? { tasks: [] } : await lockAllowed(transaction, { ...selection, wanted }, allowances);
   const queueNow = await findQueueNow(sql, queue.name);
   if (tasks !== null && queueNow !== null) allowances.spend(tasks, queueNow.nowMs);
-  return { tasks: tasks ?? [], queueNow, isUnfinished: tasks === null, retryInMs: allowances.retryInMs };
+  return {
+    tasks: tasks ?? [],
+    queueNow,
+    isUnfinished: tasks === null,
+    retryInMs: retryInMs ?? allowances.retryInMs,
+  };
+};
+
+/** The tasks are null when the main lane needs more than one transaction. */
+const lockAllowed = async (
+  transaction: TaskTransaction,
+  selection: ReadySelection,
+  allowances: Allowances,
+): Promise<{ readonly tasks: readonly ReadyTask[] | null; readonly retryInMs?: number }> => {
+  const probing = allowances.beginProbe();
+  const wanted = probing === null ? selection.wanted : probeCandidates(probing.breaker);
+  const tasks = await new LaneMerge(transaction, { ...selection, wanted }, allowances).lock();
+  if (probing === null || tasks === null) return { tasks };
+  const { breaker, dueForMs } = probing;
+  const probe = chooseProbe(breaker, tasks);
+  if (probe === undefined) return { tasks: [] };
+  // The workers of a failing type must not take every probe from the workers of other types.
+  const mayYield = selection.types !== undefined && dueForMs < probeYieldMs && wasProbed(breaker, probe.id);
+  if (mayYield && (await hasUnprobed(transaction.sql, selection.queue, breaker)))
+    return { tasks: [], retryInMs: probeYieldMs - dueForMs };
+  return { tasks: [probe] };
+};
+
+const hasUnprobed = async (sql: Sql, { id }: QueueRecord, breaker: OpenBreaker): Promise<boolean> => {
+  const step = { queueId: id, after: firstPosition, entries: probeCandidates(breaker) };
+  const [ready, lanes] = await Promise.all([findReady(sql, step), findLanes(sql, step)]);
+  return [...ready, ...lanes].some((task) => !wasProbed(breaker, task.id));
 };
 
 const hasLanes = async (sql: Sql, { id }: QueueRecord): Promise<boolean> =>

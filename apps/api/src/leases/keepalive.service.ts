@@ -132,7 +132,7 @@ const extensionOf = (item: KeepaliveItem, { holders, queues, nowMs }: LockedHold
   const expiresAtMs = leaseExpiryMs({
     startedAtMs: holder.lease.startedAtMs,
     nowMs,
-    extendMs: item.extendMs ?? keepaliveTimeoutMs,
+    extendMs: item.extendMs ?? holder.lease.timeoutMs ?? keepaliveTimeoutMs,
     maxRunMs,
   });
   return { key: holder.lease.key, expiresAtMs, progress: item.progress ?? null };

@@ -46,6 +46,8 @@ export interface NewLease {
   readonly workerId: string;
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
+  /** What a keepalive without `extendMs` renews it by. Null in a lease of an older release. */
+  readonly timeoutMs: number | null;
   readonly limitKey: string | null;
 }
 
@@ -70,9 +72,11 @@ interface LeaseRow {
   worker_id: Buffer;
   started_at: Date;
   expires_at: Date;
+  timeout_ms: number | null;
 }
 
-const columns = 'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at';
+const columns =
+  'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at, l.timeout_ms';
 const selectByKey = `SELECT ${columns} FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot IN (?)`;
 const lockByKey = `${selectByKey} FOR UPDATE`;
 const deleteByKey = deletionByKey('leases', 'slot');
@@ -81,7 +85,7 @@ const extendByKey = `
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
   SET l.expires_at = j.expires, l.heard_at = NOW(3), l.progress = COALESCE(j.progress, l.progress)`;
 const insertRows =
-  'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at, limit_key) VALUES ?';
+  'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key) VALUES ?';
 const selectLapsed = `
   SELECT l.task_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
@@ -95,6 +99,7 @@ const leaseOf = (row: LeaseRow): Lease => ({
   workerId: row.worker_id.toString('utf8'),
   startedAtMs: row.started_at.getTime(),
   expiresAtMs: row.expires_at.getTime(),
+  timeoutMs: row.timeout_ms,
 });
 
 const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> => indexBy(rows.map(leaseOf), ({ key }) => key);
@@ -123,6 +128,7 @@ export const insertLeases = async (
     lease.workerId,
     sqlTime(lease.startedAtMs),
     sqlTime(lease.expiresAtMs),
+    lease.timeoutMs,
     lease.limitKey,
   ]);
   const tokens = await insertGeneratingAtEnd(sql, insertRows, rows);

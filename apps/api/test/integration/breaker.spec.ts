@@ -80,6 +80,44 @@ describe('A breaker', () => {
     ]);
   });
 
+  it.each([
+    ['alone', {}, {}],
+    ['in one limit key', { limits: { perKey: { maxInProgress: 1 } } }, { limitKey: 'customer' }],
+  ])('B2: probes a good task behind urgent ones that always fail, %s', async (_, settings, given) => {
+    const breaker = { minAttempts: 1, windowMs: hourMs, probeEveryMs: hourMs };
+    const queue = await here.makeQueue({ breaker, ...settings });
+    const tasks = await here.enqueueBatch(
+      queue,
+      [0, 0, 5].map((priority) => ({ priority, ...given })),
+    );
+    await here.fail(await take(queue, 1), outage);
+    const probed = [];
+    for (let probes = 0; probes < 4; probes += 1) {
+      await makeProbeDue(queue);
+      const probe = await take(queue);
+      probed.push(...idsOf(probe));
+      await (probes < 3 ? here.fail(probe, outage) : here.complete(probe));
+    }
+    const [first, second, good] = idsOf(tasks);
+    expect(probed).toEqual([second, first, good, second]);
+    expect(await statusOf(queue)).toMatchObject({ state: 'closed' });
+  });
+
+  it('B2: leaves a probe to the workers of another type before it repeats one', async () => {
+    const queue = await here.makeQueue({ breaker: { minAttempts: 1, windowMs: hourMs, probeEveryMs: 1 } });
+    await here.enqueue(queue, { type: 'failing', priority: 0 });
+    await here.enqueue(queue, { type: 'good' });
+    const takeOf = (type: string) => here.dequeue(queue, { types: [type], waitMs: 30_000 });
+    await here.fail(await takeOf('failing'), outage);
+    const [first] = await takeOf('failing');
+    await here.fail(first === undefined ? [] : [first], outage);
+    const [repeated] = await takeOf('failing');
+    const betweenMs = Date.parse(repeated?.leaseExpiresAt ?? '') - Date.parse(first?.leaseExpiresAt ?? '');
+    expect(betweenMs).toBeGreaterThanOrEqual(250);
+    await here.complete(await takeOf('good'));
+    expect(await statusOf(queue)).toMatchObject({ state: 'closed' });
+  });
+
   it('B5: refunds an attempt once, keeps it in the history, and leaves restarts alone', async () => {
     const queue = await makeQueue({ minAttempts: 1 });
     const task = await here.takeOne(queue);

@@ -13,7 +13,7 @@ const spanMs = (from: string | undefined, to: string | null | undefined): number
   Date.parse(to ?? '') - Date.parse(from ?? '');
 
 describe('A lease', () => {
-  it('lasts for the requested time, else for the queue’s timeout, from each call on', async () => {
+  it('lasts for the requested time, else for the timeout of its dequeue, from each call on', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 20_000 });
     const { id } = await here.enqueue(queue);
     const held = await here.takeOne(queue, { keepaliveTimeoutMs: 5_000 });
@@ -22,12 +22,28 @@ describe('A lease', () => {
     expect(spanMs(lease?.startedAt, lease?.expiresAt)).toBe(5_000);
 
     const { leaseExpiresAt: expiresAt } = okOf(await here.keepalive([held]));
-    expect(spanMs(lease?.startedAt, expiresAt)).toBeGreaterThanOrEqual(20_000);
+    expect(spanMs(lease?.startedAt, expiresAt)).toBeGreaterThanOrEqual(5_000);
+    expect(spanMs(lease?.startedAt, expiresAt)).toBeLessThan(20_000);
     const { leaseExpiresAt: extendedTo } = okOf(await here.keepalive([held], { extendMs: hourMs }));
     expect(spanMs(lease?.startedAt, extendedTo)).toBeGreaterThanOrEqual(hourMs);
     const { lease: later } = await here.task(id);
     expect(later).toEqual({ ...lease, heardAt: later?.heardAt, expiresAt: extendedTo });
     expect(spanMs(lease?.heardAt, later?.heardAt ?? '')).toBeGreaterThan(0);
+    await here.complete([held]);
+  });
+
+  it.each([
+    ['its own dequeue', { keepaliveTimeoutMs: 5_000 }, { keepaliveTimeoutMs: 10 * hourMs }],
+    ['its queue at the dequeue', { keepaliveTimeoutMs: 10 * hourMs }, {}],
+  ])('renews by the timeout of %s, whatever the queue has later', async (_, ofQueue, ofDequeue) => {
+    const queue = await here.makeQueue(ofQueue);
+    await here.enqueue(queue);
+    const held = await here.takeOne(queue, ofDequeue);
+    await here.putQueue(queue, { keepaliveTimeoutMs: 5_000 });
+    await here.keepalive([held], { extendMs: hourMs });
+    const { leaseExpiresAt } = okOf(await here.keepalive([held]));
+    expect(spanMs(held.leaseExpiresAt, leaseExpiresAt)).toBeGreaterThanOrEqual(0);
+    expect(spanMs(held.leaseExpiresAt, leaseExpiresAt)).toBeLessThan(hourMs);
     await here.complete([held]);
   });
 

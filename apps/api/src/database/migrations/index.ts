@@ -31,6 +31,7 @@ import { ExtendOperations1764752000000 } from './1764752000000-extend-operations
 import { CreateAwaitedEndings1764753000000 } from './1764753000000-create-awaited-endings.js';
 import { CreateTaskLogs1764753001000 } from './1764753001000-create-task-logs.js';
 import { CreateIdempotencyKeys1764753002000 } from './1764753002000-create-idempotency-keys.js';
+import { KeepTimeoutsOfLeases1764760000000 } from './1764760000000-keep-timeouts-of-leases.js';
 import { KeepIdTokens1764760001000 } from './1764760001000-keep-id-tokens.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
@@ -70,5 +71,6 @@ export const migrations: readonly Migration[] = [
   CreateAwaitedEndings1764753000000,
   CreateTaskLogs1764753001000,
   CreateIdempotencyKeys1764753002000,
+  KeepTimeoutsOfLeases1764760000000,
   KeepIdTokens1764760001000,
 ];
