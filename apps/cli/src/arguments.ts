@@ -1,8 +1,9 @@
 import { durationText, limits, timestampIn, type Page } from '@spool/contracts';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { CommandContext } from './context.js';
-import { messageOf } from './errors.js';
-import { escapedJson, type Column } from './terminal.js';
+import { endedEarly } from './errors.js';
+import { parseJson } from './input/json.js';
+import { escapedJson, formatCounted, type Column } from './terminal.js';
 
 const valueOf = (parsed: ReturnType<typeof durationText.safeParse>): number => {
   if (parsed.success) return parsed.data;
@@ -31,7 +32,9 @@ export const timeArgument = (text: string): string => {
   const { sign, length } = /^(?<sign>[+-])(?<length>\w+)$/.exec(text)?.groups ?? {};
   if (length === undefined) return new Date(valueOf(timestampIn.safeParse(text))).toISOString();
   const ms = durationArgument(length);
-  return new Date(Date.now() + (sign === '-' ? -ms : ms)).toISOString();
+  const time = new Date(Date.now() + (sign === '-' ? -ms : ms));
+  if (Number.isNaN(time.getTime())) throw new InvalidArgumentError('A time lies between 1970 and 9999.');
+  return time.toISOString();
 };
 
 /** Collects the values of an option that can be repeated. */
@@ -39,11 +42,9 @@ export const repeatedArgument = (text: string, before: readonly string[] = []): 
 
 /** Parses a JSON value. */
 export const jsonArgument = (text: string): unknown => {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    throw new InvalidArgumentError(`It is no JSON: ${messageOf(error)}.`);
-  }
+  const parsed = parseJson(text);
+  if ('issue' in parsed) throw new InvalidArgumentError(parsed.issue);
+  return parsed.value;
 };
 
 /** The options of a list: its length, and where it begins. */
@@ -98,6 +99,31 @@ export const readAll = async <Item>(read: ReadPage<Item>): Promise<Item[]> => {
   return all;
 };
 
+/** Passes pages on while somebody reads them. An error or a signal after the first page names the cursor of the next. */
+async function* whileRead<Item>(
+  { output, signal }: CommandContext,
+  pages: AsyncIterable<Page<Item>>,
+): AsyncGenerator<Page<Item>> {
+  let count = 0;
+  let cursor: string | null = null;
+  const describe = (): string =>
+    cursor === null
+      ? 'The list is incomplete.'
+      : `Listed: ${formatCounted(count, 'item')}. Go on with --cursor ${cursor}`;
+  output.terminal.ending.describe = describe;
+  try {
+    for await (const page of pages) {
+      yield page;
+      if (output.isLost) return;
+      count += page.items.length;
+      cursor = page.nextCursor;
+      if (cursor !== null) signal.throwIfAborted();
+    }
+  } catch (error) {
+    throw cursor === null ? error : endedEarly(error === signal.reason ? null : error, describe());
+  }
+}
+
 /**
  * Prints a list as one JSON document, page by page. Nothing is printed if the first page cannot be read. If a later one
  * cannot be read, the document ends with the cursor of that page.
@@ -130,7 +156,7 @@ export const printList = async <Item>(
   read: ReadPage<Item>,
 ): Promise<void> => {
   const { output } = context;
-  const pages = pagesOf(read, options);
+  const pages = whileRead(context, pagesOf(read, options));
   if (output.isJson) return await printJsonList(context, pages);
   let nextCursor: string | null = null;
   let count = 0;
@@ -139,6 +165,7 @@ export const printList = async <Item>(
     count += page.items.length;
     ({ nextCursor } = page);
   }
+  if (output.isLost) return;
   if (count === 0) output.note(nextCursor === null ? 'There are none.' : 'None were found so far.');
   if (nextCursor !== null) output.note(`There are more: --all, or --cursor ${nextCursor}`);
 };

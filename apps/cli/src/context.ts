@@ -1,11 +1,23 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { SpoolClient, SpoolConnectionError } from '@spool/client';
+import { setTimeout as wait } from 'node:timers/promises';
+import {
+  SpoolClient,
+  SpoolConnectionError,
+  SpoolProblem,
+  SpoolTimeoutError,
+  type CallMiddleware,
+} from '@spool/client';
 import { Command } from 'commander';
-import { CommandError, exitCodes, messageOf, usageError } from './errors.js';
+import { CommandError, endedEarly, exitCodes, isOutcomeUnknown, messageOf, usageError } from './errors.js';
+import { readJsonFile } from './input/json.js';
+import { readTextFile } from './input/text.js';
 import { Output, type Terminal } from './terminal.js';
+
+/** The directory of the package, from the sources and from the bundle. */
+export const packageRoot = new URL('..', import.meta.url);
 
 /** An installation by name. It names the file of its key, so that no copy of a secret is made. */
 export interface Profile {
@@ -16,8 +28,21 @@ export interface Profile {
   readonly isDefault?: boolean | undefined;
 }
 
+/** The user of a container may have no home. */
+const homeDirectory = (): string => {
+  try {
+    return homedir();
+  } catch {
+    return '/';
+  }
+};
+
 const profilesFile = ({ environment }: Terminal): string =>
-  path.join(environment['XDG_CONFIG_HOME'] || path.join(homedir(), '.config'), 'spool', 'profiles.json');
+  path.join(
+    environment['XDG_CONFIG_HOME'] || path.join(homeDirectory(), '.config'),
+    'spool',
+    'profiles.json',
+  );
 
 const isProfile = (value: unknown): value is Profile =>
   typeof value === 'object' &&
@@ -29,13 +54,11 @@ const isProfile = (value: unknown): value is Profile =>
 export const readProfiles = async (terminal: Terminal): Promise<Profile[]> => {
   const file = profilesFile(terminal);
   if (!existsSync(file)) return [];
-  try {
-    const parsed: unknown = JSON.parse(await readFile(file, 'utf8'));
-    if (Array.isArray(parsed) && parsed.every(isProfile)) return parsed;
-    throw new Error('it is no list of objects with "name" and "url"');
-  } catch (error) {
-    throw usageError(`${file} cannot be read (${messageOf(error)}): correct or delete it.`);
-  }
+  const { value: parsed } = await readJsonFile(file).catch((error: unknown) => {
+    throw usageError(`${messageOf(error)}\nCorrect or delete this file of profiles.`);
+  });
+  if (Array.isArray(parsed) && parsed.every(isProfile)) return parsed;
+  throw usageError(`${file} is no list of objects with "name" and "url": correct or delete it.`);
 };
 
 /** Replaces the user's profiles, whole or not at all. */
@@ -83,11 +106,15 @@ interface Credentials {
 const defaultUrl = 'http://127.0.0.1:3000';
 const withoutSlash = (url: string): string => url.replace(/\/+$/, '');
 
-/** Reads a file that the command line names. Throws a usage error if it cannot be read. */
-export const readTextFile = (file: string): Promise<string> =>
-  readFile(file, 'utf8').catch((error: unknown) => {
-    throw usageError(`${file} cannot be read: ${messageOf(error)}`);
-  });
+/** A key that no header can carry would look like a failed connection. */
+const checkKey = (text: string, origin: string): string => {
+  const key = text.trim();
+  if (/^[!-~]*$/.test(key)) return key;
+  throw usageError(`${origin} has more than an API key: it takes the key alone, on one line.`);
+};
+
+/** Reads the API key of a file. Throws a usage error if the file has anything else. */
+export const readKeyFile = async (file: string): Promise<string> => checkKey(await readTextFile(file), file);
 
 const isCredentials = (value: unknown): value is Credentials =>
   typeof value === 'object' &&
@@ -100,12 +127,8 @@ const isCredentials = (value: unknown): value is Credentials =>
 /** The credentials that the first start wrote into the data directory; null if there are none. */
 const readFirstCredentials = async ({ environment }: Terminal): Promise<Credentials | null> => {
   const file = path.join(environment['SPOOL_DATA_DIR'] ?? '.data', 'first-credentials.json');
-  try {
-    const parsed: unknown = JSON.parse(await readFile(file, 'utf8'));
-    return isCredentials(parsed) ? parsed : null;
-  } catch {
-    return null;
-  }
+  const { value: parsed } = await readJsonFile(file).catch(() => ({ value: null }));
+  return isCredentials(parsed) ? parsed : null;
 };
 
 /** An address without its last slash. Throws a usage error for an invalid one. */
@@ -123,7 +146,7 @@ export const checkUrl = (url: string): string => {
 export const readSettings = async (options: GlobalOptions, terminal: Terminal) => {
   const { environment } = terminal;
   const profiles = await readProfiles(terminal);
-  const name = options.profile ?? environment['SPOOL_PROFILE'];
+  const name = options.profile ?? (environment['SPOOL_PROFILE'] || undefined);
   const named = name === undefined ? undefined : profileNamed(profiles, name);
   const byDefault = profiles.find(({ isDefault }) => isDefault === true);
   const first = (await readFirstCredentials(terminal)) ?? undefined;
@@ -133,10 +156,11 @@ export const readSettings = async (options: GlobalOptions, terminal: Terminal) =
   const ofThisUrl = <Stored extends { readonly url: string }>(stored: Stored | undefined) =>
     stored !== undefined && withoutSlash(stored.url) === url ? stored : undefined;
   const readKey = async (file: string | undefined) =>
-    file === undefined ? undefined : (await readTextFile(file)).trim();
+    file === undefined ? undefined : await readKeyFile(file);
+  const variable = environment['SPOOL_API_KEY'];
   const apiKey =
     (await readKey(options.apiKeyFile ?? ofThisUrl(named)?.apiKeyFile)) ??
-    environment['SPOOL_API_KEY'] ??
+    (variable === undefined ? undefined : checkKey(variable, 'SPOOL_API_KEY')) ??
     (await readKey(ofThisUrl(byDefault)?.apiKeyFile)) ??
     ofThisUrl(first)?.apiKey;
   return { url, apiKey };
@@ -145,11 +169,35 @@ export const readSettings = async (options: GlobalOptions, terminal: Terminal) =
 /** The context of a running command. */
 export interface CommandContext {
   readonly client: SpoolClient;
+  /** A further client, whose calls pass a middleware. */
+  readonly clientWith: (middleware: CallMiddleware) => SpoolClient;
   readonly url: string;
   readonly output: Output;
   /** Fires on Ctrl-C. */
   readonly signal: AbortSignal;
 }
+
+const defaultDelayMs = 1_000;
+
+/** Makes a call. Over the rate limit it has no effect, and is made again after the delay in `Retry-After`. */
+export const whenAllowed = async <Result>(
+  { signal }: CommandContext,
+  call: () => Promise<Result>,
+): Promise<Result> => {
+  for (;;) {
+    signal.throwIfAborted();
+    try {
+      return await call();
+    } catch (error) {
+      if (!(error instanceof SpoolProblem) || error.code !== 'rate_limited') throw error;
+      await wait(error.retryAfterMs ?? defaultDelayMs, undefined, { signal }).catch(() => undefined);
+    }
+  }
+};
+
+/** The client refuses an argument that no path can carry: an empty one, `.` and `..`. */
+const isInvalidPath = (error: unknown): error is TypeError =>
+  error instanceof TypeError && /^"\w+" (is missing from|cannot be)/.test(error.message);
 
 /** Makes the action of a command from a function of a context, the arguments and the options. */
 export const withContext =
@@ -161,16 +209,30 @@ export const withContext =
     const terminal = terminalOf(command);
     const { url, apiKey } = await readSettings(options, terminal);
     // A person waits for the command: an enqueue gives up as early as a read.
-    const client = new SpoolClient({ url, apiKey, retry: { retries: 4 } });
+    const clientWith = (...middleware: CallMiddleware[]) =>
+      new SpoolClient({ url, apiKey, retry: { retries: 4 }, middleware });
+    let mayHaveChanged = false;
+    const client = clientWith((call, next) => {
+      mayHaveChanged = call.method !== 'GET';
+      return next();
+    });
     const output = new Output(terminal, options.json === true);
     try {
-      const context = { client, url, output, signal: terminal.signal };
+      const context = { client, clientWith, url, output, signal: terminal.signal };
       // To TypeScript, a slice of a tuple is an array.
       const values: readonly unknown[] = given.slice(0, -1);
       await run(context, ...(values as Given));
     } catch (error) {
-      if (!(error instanceof SpoolConnectionError)) throw error;
-      const message = `Spool cannot be reached at ${url}. Does it run there?`;
-      throw new CommandError(message, exitCodes.unreachable);
+      if (isInvalidPath(error)) throw usageError(error.message);
+      const isUnknown = mayHaveChanged && isOutcomeUnknown(error);
+      const effect = isUnknown
+        ? ' It is unknown whether the command took effect: check before you repeat it.'
+        : '';
+      if (error instanceof SpoolConnectionError)
+        throw new CommandError(
+          `Spool cannot be reached at ${url}. Does it run there?${effect}`,
+          exitCodes.unreachable,
+        );
+      throw isUnknown && error instanceof SpoolTimeoutError ? endedEarly(error, effect.trim()) : error;
     }
   };

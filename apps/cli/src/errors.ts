@@ -11,7 +11,7 @@ export const exitCodes = {
   unreachable: 3,
   /** The key is unknown, or lacks the permission. */
   notAllowed: 4,
-  /** Ctrl-C. */
+  /** Ctrl-C, SIGTERM or SIGHUP. */
   interrupted: 130,
 } as const;
 
@@ -46,6 +46,12 @@ export const usageError = (message: string): CommandError => new CommandError(me
 /** The message of a thrown value. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
+/** Adds to an error how far the command has come. A null `cause` stands for a signal. */
+export const endedEarly = (cause: unknown, progress: string): CommandError =>
+  cause === null
+    ? new CommandError(progress, exitCodes.interrupted)
+    : new CommandError(progress, errorReportOf(cause)?.exitCode ?? exitCodes.refused, { cause });
+
 /** The printed parts of an error. */
 export interface ErrorReport {
   readonly message: string;
@@ -58,7 +64,13 @@ export interface ErrorReport {
 const notAllowedStatuses: ReadonlySet<number> = new Set([401, 403]);
 const transientStatuses: ReadonlySet<number> = new Set([429, 502, 503, 504]);
 
-const exitCodeOf = ({ status }: SpoolProblem): ExitCode => {
+/** Whether something else has answered in Spool's place, such as a gateway with its sign-in page. */
+const isForeignAnswer = ({ code, status }: SpoolProblem): boolean =>
+  code === 'unexpected_answer' && status < 400;
+
+const exitCodeOf = (problem: SpoolProblem): ExitCode => {
+  const { status } = problem;
+  if (isForeignAnswer(problem)) return exitCodes.unreachable;
   if (notAllowedStatuses.has(status)) return exitCodes.notAllowed;
   return transientStatuses.has(status) ? exitCodes.unreachable : exitCodes.refused;
 };
@@ -67,22 +79,24 @@ const exitCodeOf = ({ status }: SpoolProblem): ExitCode => {
 export const isOutcomeUnknown = (error: unknown): boolean =>
   error instanceof SpoolConnectionError ||
   error instanceof SpoolTimeoutError ||
-  (error instanceof SpoolProblem && error.status >= 500);
+  (error instanceof SpoolProblem && (error.status >= 500 || isForeignAnswer(error)));
 
 /** The report of an error that ends the program; null for a bug of the program. */
 export const errorReportOf = (error: unknown): ErrorReport | null => {
   if (error instanceof CommandError) {
     const { message, exitCode } = error;
-    const cause = error.cause === undefined ? null : errorReportOf(error.cause);
-    return cause === null
-      ? { message, exitCode }
-      : { ...cause, message: `${cause.message}\n${message}`, exitCode };
+    if (error.cause === undefined) return { message, exitCode };
+    const cause = errorReportOf(error.cause) ?? { message: messageOf(error.cause) };
+    return { ...cause, message: `${cause.message}\n${message}`, exitCode };
   }
   if (error instanceof SpoolProblem) {
     const { detail, code, requestId, errors } = error;
-    return { message: detail, exitCode: exitCodeOf(error), code, requestId, errors };
+    const message = detail.replace('"dedupMatch": "key"', '--dedup-match key');
+    return { message, exitCode: exitCodeOf(error), code, requestId, errors };
   }
   if (error instanceof SpoolConnectionError || error instanceof SpoolTimeoutError)
     return { message: error.message, exitCode: exitCodes.unreachable };
+  if (error instanceof Error && 'syscall' in error)
+    return { message: error.message, exitCode: exitCodes.refused };
   return null;
 };

@@ -14,9 +14,18 @@ import { addTail } from './commands/tail.js';
 import { addTasks } from './commands/tasks.js';
 import { addThreads } from './commands/threads.js';
 import { addWork } from './commands/work.js';
-import { Program } from './context.js';
-import { errorReportOf, exitCodes, ReportedError, type ErrorReport, type ExitCode } from './errors.js';
-import { escapedJson, escapeText, Output, styled, type Terminal } from './terminal.js';
+import { packageRoot, Program } from './context.js';
+import { Ending } from './ending.js';
+import {
+  errorReportOf,
+  exitCodes,
+  ReportedError,
+  usageError,
+  type ErrorReport,
+  type ExitCode,
+} from './errors.js';
+import { findTextIssue } from './input/text.js';
+import { escapedJson, escapeText, Output, styled, type Surroundings } from './terminal.js';
 
 const helpFooter = `
 Environment:
@@ -37,7 +46,7 @@ Examples:
   spool tail orders
   spool dead restart --queue orders --error-type HTTP_503 --canary 5`;
 
-const manifest = new URL('../package.json', import.meta.url);
+const manifest = new URL('package.json', packageRoot);
 const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { readonly version: string };
 
 /** Whether the command line asks for JSON. An invalid one may not have been parsed as far as that option. */
@@ -46,10 +55,11 @@ const isJsonRequested = (given: readonly string[]): boolean => {
   return given.slice(0, end === -1 ? undefined : end).includes('--json');
 };
 
-const makeProgram = ({ terminal, isJson }: Output): Program => {
+const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Program => {
   const program = new Program(terminal)
     .description('Spool’s command line, for operators and scripts.')
-    .version(version)
+    // Commander would also find -V at the start of a value, such as that of --thread -Vx7.
+    .version(version, given.includes('-V') ? '-V, --version' : '--version')
     .option('--url <url>', 'the address of Spool (default: that of npm start here, or http://127.0.0.1:3000)')
     .option('--api-key-file <file>', 'a file with the API key')
     .option('--profile <profile>', 'the address and the key of a profile')
@@ -58,7 +68,7 @@ const makeProgram = ({ terminal, isJson }: Output): Program => {
     .showHelpAfterError('(see spool --help, or --help after any command)')
     .exitOverride()
     .configureOutput({
-      writeOut: (text) => void terminal.stdout.write(text),
+      writeOut: (text) => void terminal.ending.write(text),
       // With --json, printError prints the errors of the command line.
       writeErr: isJson ? () => undefined : (text) => void terminal.stderr.write(text),
     })
@@ -98,9 +108,8 @@ const printJsonError = (
   { message, code, requestId, errors = [] }: Omit<ErrorReport, 'exitCode'>,
 ): void => void stderr.write(`${escapedJson({ error: { message, code, requestId, errors } })}\n`);
 
-/** Commander throws also for help and version, with exit code 0. It has printed all but the errors of --json. */
-const printCommanderError = (output: Output, { exitCode, code, message }: CommanderError): ExitCode => {
-  if (exitCode === 0) return exitCodes.done;
+/** Commander has printed all but the errors of --json. */
+const printCommanderError = (output: Output, { code, message }: CommanderError): ExitCode => {
   const isHelp = code === 'commander.help';
   if (output.isJson)
     printJsonError(output, {
@@ -114,8 +123,10 @@ const printError = (output: Output, error: unknown): number => {
   const { signal } = output.terminal;
   if (error instanceof ReportedError) return error.exitCode;
   if (error instanceof CommanderError) return printCommanderError(output, error);
-  if (signal.aborted && error === signal.reason) return exitCodes.interrupted;
-  const report = errorReportOf(error);
+  const isInterrupted = signal.aborted && error === signal.reason;
+  const report: ErrorReport | null = isInterrupted
+    ? { message: 'Interrupted.', exitCode: exitCodes.interrupted }
+    : errorReportOf(error);
   if (report === null) {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     if (output.isJson) printJsonError(output, { message: text });
@@ -130,15 +141,31 @@ const printError = (output: Output, error: unknown): number => {
   printErrorLines(output, message);
   for (const issue of errors) printErrorLines(output, `  ${issue.path}: ${issue.message}`);
   const request = requestId === undefined || requestId === null ? '' : `, request ${requestId}`;
-  if (code !== undefined) printErrorLines(output, `  (${code}${request})`);
+  if (code !== undefined && (code !== 'unexpected_answer' || request !== ''))
+    printErrorLines(output, `  (${code}${request})`);
   return exitCode;
 };
 
-/** Runs a command line, prints its result or its error, and returns the exit code. */
-export const runProgram = async (given: readonly string[], terminal: Terminal): Promise<number> => {
-  const output = new Output(terminal, isJsonRequested(given));
+const runCommand = async (output: Output, given: readonly string[]): Promise<void> => {
+  const invalid = given.find((text) => findTextIssue(text) !== null);
+  if (invalid !== undefined) throw usageError(`The argument ${invalid} is not UTF-8: convert it to UTF-8.`);
   try {
-    await makeProgram(output).parseAsync(given, { from: 'user' });
+    await makeProgram(output, given).parseAsync(given, { from: 'user' });
+  } catch (error) {
+    // Commander throws also for help and version.
+    if (!(error instanceof CommanderError) || error.exitCode !== 0) throw error;
+  }
+  await output.terminal.ending.checkOutput();
+};
+
+/** Runs a command line, prints its result or its error, and returns the exit code. */
+export const runProgram = async (given: readonly string[], surroundings: Surroundings): Promise<number> => {
+  const ending = new Ending(surroundings.stdout);
+  // Without standard error, the exit code still reports the outcome.
+  surroundings.stderr.on('error', () => undefined);
+  const output = new Output(Object.assign(surroundings, { ending }), isJsonRequested(given));
+  try {
+    await Promise.race([runCommand(output, given), ending.rejectAt(surroundings.secondSignal)]);
     return exitCodes.done;
   } catch (error) {
     return printError(output, error);

@@ -1,21 +1,28 @@
-import { once } from 'node:events';
 import { createInterface } from 'node:readline/promises';
 import type { Readable, Writable } from 'node:stream';
 import { styleText } from 'node:util';
 import stringWidth from 'fast-string-width';
+import type { Ending } from './ending.js';
 import { CommandError, exitCodes, usageError } from './errors.js';
 
 /** An output stream, with its width if it is a terminal. */
 export type OutputStream = Writable & { readonly isTTY?: boolean; readonly columns?: number };
 
 /** The surroundings of one run of the program. */
-export interface Terminal {
+export interface Surroundings {
   readonly stdin: Readable & { readonly isTTY?: boolean };
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Fires on Ctrl-C. */
+  /** Fires on Ctrl-C, SIGTERM and SIGHUP. The command then ends by itself. */
   readonly signal: AbortSignal;
+  /** Fires when the program must end without waiting for the command. */
+  readonly secondSignal?: AbortSignal;
+}
+
+/** The surroundings as commands get them. */
+export interface Terminal extends Surroundings {
+  readonly ending: Ending;
 }
 
 /** Control characters, and characters that change the direction of writing. */
@@ -167,9 +174,14 @@ export class Output {
     return this.terminal.stdout.columns ?? null;
   }
 
+  /** Whether standard output has failed. Commands that only print end then. */
+  get isLost(): boolean {
+    return this.terminal.ending.outputLost.aborted;
+  }
+
   /** Writes to standard output, with backpressure. */
-  async write(text: string): Promise<void> {
-    if (!this.terminal.stdout.write(text)) await once(this.terminal.stdout, 'drain');
+  write(text: string): Promise<void> {
+    return this.terminal.ending.write(text);
   }
 
   async line(text: string): Promise<void> {
@@ -189,6 +201,13 @@ export class Output {
   /** Prints a JSON document, or a sentence for people. */
   async result(value: unknown, sentence: string): Promise<void> {
     await (this.isJson ? this.document(value) : this.line(escapeText(sentence)));
+  }
+
+  /** Prints a result that cannot be read again. Throws a CommandError with the remedy if it is lost. */
+  async secret(value: unknown, text: string, remedy: string): Promise<void> {
+    await this.result(value, text);
+    if (this.isLost)
+      throw new CommandError(`${this.terminal.ending.outputFailure}\n${remedy}`, exitCodes.refused);
   }
 
   /** Prints a table. */
@@ -218,15 +237,29 @@ export class Output {
     else this.note(message);
   }
 
-  /** Asks for confirmation. Throws a CommandError for a no, and without a terminal. */
+  /** Prints a warning to standard error. */
+  warning(message: string): void {
+    if (this.isJson) this.terminal.stderr.write(`${escapedJson({ warning: { message } })}\n`);
+    else this.note(`Warning: ${message}`);
+  }
+
+  /** Asks for confirmation. Throws a CommandError for a no, after a signal, and without a terminal. */
   async confirm(question: string, { yes }: ConfirmOptions): Promise<void> {
+    const interrupted = new CommandError('Interrupted. Nothing was changed.', exitCodes.interrupted);
+    if (this.terminal.signal.aborted) throw interrupted;
     if (yes === true) return;
     const { stdin, stderr, signal } = this.terminal;
     if (stdin.isTTY !== true || stderr.isTTY !== true)
       throw usageError(`${question} There is no terminal to confirm on: use --yes.`);
     const prompt = createInterface({ input: stdin, output: stderr });
     try {
-      const answer = await prompt.question(`${escapeText(question)} [y/N] `, { signal });
+      // At a prompt, Ctrl-C and Ctrl-D are keys, and leave the question open.
+      const answer = await new Promise<string>((resolve, reject) => {
+        prompt.on('SIGINT', () => reject(interrupted)).on('close', () => resolve(''));
+        prompt.question(`${escapeText(question)} [y/N] `, { signal }).then(resolve, () => {
+          if (signal.aborted) reject(interrupted);
+        });
+      });
       if (!/^y(es)?$/i.test(answer.trim())) throw new CommandError('Nothing was changed.', exitCodes.refused);
     } finally {
       prompt.close();

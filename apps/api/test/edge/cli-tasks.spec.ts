@@ -38,6 +38,15 @@ describe('The command line: the DLQ and operations', () => {
     expect(await tasks.tasks({ queue })).toEqual([]);
   });
 
+  it.each(['restart', 'delete'])('changes nothing in a dry run of %s with ids', async (verb) => {
+    const ids = await makeDead(`dry-${verb}`, 2);
+    expect(await cli.run(['dead', verb, ids[0] ?? '', '--dry-run', '--yes'])).toMatchObject({
+      code: 0,
+      stdout: `This would ${verb} 1 dead task (1 of dry-${verb}).\n`,
+    });
+    expect((await cli.json<Page<unknown>>('dead', '-q', `dry-${verb}`)).items).toHaveLength(2);
+  });
+
   it('restarts by ids, and prints each result', async () => {
     const [first = '', second = ''] = await makeDead('by-ids', 2);
     const restarted = await cli.run(['dead', 'restart', first, '999999']);
@@ -235,13 +244,13 @@ describe('The command line: enqueue', () => {
     expect(checked).toMatchObject({
       code: 2,
       stdout: 'Good: 29 tasks; nothing was sent.\n',
-      stderr: expect.stringMatching(/^line 15: It is no JSON: .*\nspool: Bad: 1 line\.\n$/),
+      stderr: expect.stringMatching(/bad\.ndjson: line 15: It is no JSON: .*\nspool: Bad: 1 line\.\n$/),
     });
 
     const ended = await cli.run(['enqueue', 'bad', '--file', file, '--batch', '10']);
     expect(ended).toMatchObject({ code: 2, stdout: '' });
     expect(ended.stderr).toMatch(
-      /^spool: line 15: It is no JSON: .*\nspool: Accepted: 14 tasks, lines 1 to 14\. Go on with --skip 14\.\n$/,
+      /^spool: .*bad\.ndjson: line 15: It is no JSON: .*\nspool: Accepted: 14 tasks, lines 1 to 14\. Go on with --skip 14\.\n$/,
     );
     await writeFile(file, lines(1, 30));
     expect(await cli.run(['enqueue', 'bad', '--file', file, '--skip', '14'])).toMatchObject({ code: 0 });
@@ -284,6 +293,34 @@ describe('The command line: enqueue', () => {
     );
     expect(invalid).toMatchObject({ code: 2, stderr: expect.stringContaining('line 2: ') });
     expect(invalid.stderr).toContain('delay');
+  });
+
+  it('keeps the first task of a changed line with a warning, unless the whole task must match', async () => {
+    const queue = await tasks.makeQueue();
+    const given = ['enqueue', queue, '--dedup-prefix', 'import-'];
+    await cli.run(given, '1\n2\n');
+    expect(await cli.run([...given, '--dedup-match', 'task'], '1\n20\n3\n')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('or --dedup-match key to get that task'),
+    });
+    expect(await cli.run(given, '1\n20\n3\n')).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('2 of which were there already'),
+      stderr: expect.stringMatching(
+        /^Warning: The dedupKey "import-2" belongs to task \d+, with another payload/,
+      ),
+    });
+    expect((await cli.run(['enqueue', queue, '30', '--dedup-key', 'import-3'])).code).toBe(0);
+    const whole = '{"payload":30,"dedupKey":"import-3"}';
+    expect((await cli.run(['enqueue', queue, '--tasks', whole])).code).toBe(1);
+    expect((await cli.run(['enqueue', queue, '--tasks', whole, '--dedup-match', 'key'])).code).toBe(0);
+    expect(await payloadsIn(queue)).toEqual([1, 2, 3]);
+  });
+
+  it('takes a value that begins with -V for no request of the version', async () => {
+    const queue = await tasks.makeQueue();
+    await cli.run(['enqueue', queue, '1', '--thread', '-Vx7']);
+    expect(await tasks.dequeue(queue)).toMatchObject([{ threadId: '-Vx7' }]);
   });
 
   it('prints the line numbers of rejected tasks', async () => {

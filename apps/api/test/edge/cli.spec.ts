@@ -49,8 +49,26 @@ describe('The command line: address and credentials', () => {
     });
   });
 
+  it('reads a key file of PowerShell, and refuses one with more than a key', async () => {
+    const file = path.join(folder(), 'saved.key');
+    const given = ['workers', '--api-key-file', file];
+    await writeFile(file, `\ufeff${spool.apiKey}\r\n`, 'utf16le');
+    expect(await cli.run(given)).toMatchObject({ code: 0 });
+    await writeFile(file, `# the shop\n${spool.apiKey}\n`);
+    expect(await cli.run(given)).toMatchObject({
+      code: 2,
+      stderr: `spool: ${file} has more than an API key: it takes the key alone, on one line.\n`,
+    });
+  });
+
   it('has exit codes for usage errors and rejections', async () => {
-    const usage = [['queues', 'show'], ['frobnicate'], ['--url', 'ftp://spool', 'queues']];
+    const usage = [
+      ['queues', 'show'],
+      ['queues', 'show', ''],
+      ['tasks', '--to', '+9999999999999d'],
+      ['frobnicate'],
+      ['--url', 'ftp://spool', 'queues'],
+    ];
     for (const given of usage) expect([given, (await cli.run(given)).code]).toEqual([given, 2]);
     expect(await cli.start('queues', 'show', 'nosuch').ended()).toEqual({
       code: 1,
@@ -315,6 +333,11 @@ describe('The command line: queues, tasks and threads', () => {
       code: 1,
       stderr: expect.stringMatching(/\/maxAttempts: .*\n.*\(validation_failed, request /),
     });
+    await writeFile(config, '{\n  "backoff": {\n    "factor": 99\n  }\n}');
+    expect(await cli.run(['queues', 'set', 'made', '--config', config])).toMatchObject({
+      code: 2,
+      stderr: `spool: ${config}: line 3: /backoff/factor: This must be at most 10.\n`,
+    });
     await cli.json('queues', 'set', 'made', '--max-in-progress', '10', '--key-rate', '100/1m+20');
     expect(await cli.json('queues', 'set', 'made', '--max-in-progress', 'none')).toHaveProperty('limits', {
       perKey: { rate: { tasks: 100, perMs: 60_000, burst: 20 } },
@@ -467,9 +490,30 @@ describe('spool schedules', () => {
     expect((await apply(hourly, '--prune', '--yes')).stderr).toBe('- yearly-report\n');
     expect(await names()).toEqual(['nightly-report']);
     expect(await apply(hourly.replace('0 *', '61 *'), '--yes')).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('/specs/0/cron'),
+      code: 2,
+      stderr: expect.stringContaining('schedules.yaml: line 5: schedule nightly-report: specs.0.cron: '),
     });
+  });
+
+  it('apply checks the times and the queues of all schedules before it changes one', async () => {
+    const queue = await tasks.makeQueue();
+    const file = path.join(folder(), 'checked.yaml');
+    const line = (name: string, to: string, cron: string) =>
+      `  ${name}: { queue: ${to}, task: { payload: 1 }, specs: [{ cron: '${cron}' }] }\n`;
+    await writeFile(
+      file,
+      `schedules:\n${line('good', queue, '@daily')}${line('late', queue, '0 25 * * *')}${line('lost', 'nosuch', '@daily')}`,
+    );
+    for (const option of ['--dry-run', '--yes']) {
+      const { code, stderr } = await cli.run(['schedules', 'apply', file, option]);
+      expect([code, ...stderr.trim().split('\n')]).toEqual([
+        2,
+        expect.stringContaining(`${file}: line 3: schedule late: specs.0.cron: `),
+        expect.stringContaining(`${file}: line 4: schedule lost: queue: There is no queue "nosuch"`),
+        'spool: Nothing was changed.',
+      ]);
+    }
+    expect((await cli.json<Page<Schedule>>('schedules', '-q', queue)).items).toEqual([]);
   });
 
   it('show, preview, pause, resume, trigger, backfill and delete', async () => {

@@ -1,10 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { PassThrough, type Readable } from 'node:stream';
+import { PassThrough, Writable, type Readable } from 'node:stream';
 import { text as readText } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { runProgram } from '../../../cli/src/program.js';
+import type { Surroundings } from '../../../cli/src/terminal.js';
 import { until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 
@@ -38,6 +39,8 @@ export interface CommandLine {
   start(...given: string[]): Run;
   /** Runs a command in this process, with a text on standard input. */
   run(given: readonly string[], input?: string): Promise<RunResult>;
+  /** Runs a command in this process, with streams or signals of the test. */
+  runWith(given: readonly string[], surroundings: Partial<Surroundings>, input?: string): Promise<RunResult>;
   /** Runs a command in this process and reads the JSON document that it prints. */
   json<Printed = Record<string, unknown>>(...given: string[]): Promise<Printed>;
 }
@@ -73,16 +76,21 @@ const runHere = async (
   given: readonly string[],
   environment: Environment,
   input = '',
+  surroundings: Partial<Surroundings> = {},
 ): Promise<RunResult> => {
   const [stdin, stdout, stderr] = [new PassThrough().end(input), new PassThrough(), new PassThrough()];
   const printed = Promise.all([readText(stdout), readText(stderr)]);
   const { signal } = new AbortController();
-  const code = await runProgram(given, { stdin, stdout, stderr, environment, signal });
+  const code = await runProgram(given, { stdin, stdout, stderr, environment, signal, ...surroundings });
   stdout.end();
   stderr.end();
   const [output, errors] = await printed;
   return { code, stdout: output, stderr: errors };
 };
+
+/** A stream whose writes fail as those to a closed pipe or a full disk do. */
+export const failingStream = (code: 'EPIPE' | 'ENOSPC'): Writable =>
+  new Writable({ write: (_chunk, _encoding, done) => done(Object.assign(new Error(code), { code })) });
 
 /** The command line with these environment variables, and a directory for its data and its profiles. */
 export const commandLine = (variables: Environment, directory = '/nowhere'): CommandLine => {
@@ -90,6 +98,7 @@ export const commandLine = (variables: Environment, directory = '/nowhere'): Com
   return {
     start: (...given) => startProcess(given, environment()),
     run: (given, input) => runHere(given, environment(), input),
+    runWith: (given, surroundings, input) => runHere(given, environment(), input, surroundings),
     json: async (...given) => {
       const { code, stdout, stderr } = await runHere([...given, '--json'], environment());
       if (code !== 0) throw new Error(`spool ${given.join(' ')} ended with ${code}: ${stderr}`);

@@ -19,8 +19,9 @@ import {
   timeArgument,
   type PagingOptions,
 } from '../arguments.js';
-import { readTextFile, withContext, type CommandContext } from '../context.js';
+import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes } from '../errors.js';
+import { readTextFile } from '../input/text.js';
 import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 
 const keyColumns: readonly Column<ApiKey>[] = [
@@ -59,7 +60,11 @@ const addKeyCreation = (keys: Command): void => {
         const key = { name, scopes: scope, queues: queue, expiresAt: expires, sharesThreads: sharedThreads };
         const created = await client.apiKeys.create(key);
         output.note('The key is shown this once:');
-        await output.result(created, created.key);
+        await output.secret(
+          created,
+          created.key,
+          `The key exists. Get a new secret: spool keys rotate ${created.id} --overlap 0`,
+        );
       }),
     );
 };
@@ -83,7 +88,11 @@ export const addKeys = (program: Command): void => {
       withContext(async ({ client, output }, id: string, { overlap }: { readonly overlap?: number }) => {
         const rotated = await client.apiKeys.rotate(id, { overlapMs: overlap });
         output.note('The key is shown this once:');
-        await output.result(rotated, rotated.key);
+        await output.secret(
+          rotated,
+          rotated.key,
+          `The key is rotated, and its new secret is lost. Get another: spool keys rotate ${id}`,
+        );
       }),
     );
   subcommand(keys, 'revoke <id>', 'Revoke an API key; it ends within a second on every replica')
@@ -127,7 +136,7 @@ const withOperatorOptions = (command: Command): Command =>
 /** The changes that the options name. A password is read from a file: other users can see arguments. */
 const changesOf = async ({ role: newRole, queues, passwordFile }: OperatorOptions) => {
   const text = passwordFile === undefined ? undefined : await readTextFile(passwordFile);
-  return { role: newRole, queues, password: text?.replace(/\r?\n$/, '') };
+  return { role: newRole, queues, password: text?.replace(/[\r\n]+$/, '') };
 };
 
 const findByName = async ({ client }: CommandContext, username: string): Promise<Operator> => {
@@ -154,8 +163,13 @@ const addOperatorChanges = (operators: Command): void => {
         const operator = { ...changes, username, role: changes.role ?? 'viewer' };
         const created = await client.operators.create(operator);
         const { password } = created;
-        if (password !== undefined) output.note('The password is shown this once:');
-        await output.result(created, password ?? `${username} may sign in.`);
+        if (password === undefined) return await output.result(created, `${username} may sign in.`);
+        output.note('The password is shown this once:');
+        await output.secret(
+          created,
+          password,
+          `The operator exists. Set a password: spool operators set ${username} --password-file <file>`,
+        );
       }),
     );
   withOperatorOptions(

@@ -109,15 +109,15 @@ const rejoined = (words: readonly string[]): string[] =>
 
 /** Adds `spool completion`, and the hidden command that its scripts call with the words up to the cursor. */
 export const addCompletion = (program: Program): void => {
-  const { stdout } = program.terminal;
+  const { ending } = program.terminal;
   subcommand(program, 'completion', 'Print the script that completes commands, options and queue names')
     .addArgument(new Argument('[shell]', 'the shell').choices(Object.keys(scripts)).default('bash'))
     .addHelpText('after', help)
-    .action((shell: keyof typeof scripts) => void stdout.write(`${scripts[shell]}\n`));
+    .action((shell: keyof typeof scripts) => ending.write(`${scripts[shell]}\n`));
   program.command('__complete [words...]', { hidden: true }).action(async (given: string[]) => {
     const words = rejoined(given);
     const begun = words.pop() ?? '';
     for (const word of await candidatesOf(program, words, begun))
-      if (word.startsWith(begun)) stdout.write(`${word}\n`);
+      if (word.startsWith(begun)) await ending.write(`${word}\n`);
   });
 };

@@ -128,10 +128,14 @@ const addRestart = (dead: Command): void => {
     )
     .action(
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
+        const { at: scheduledAt, payload } = options;
+        if (ids.length === 0 && (scheduledAt !== undefined || payload !== undefined))
+          context.output.warning('--at and --payload go with ids, and have no effect with a filter.');
         if (ids.length === 0)
           return await runOperation(context, { action: 'restart', filter: filterOf(options) }, options);
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
-        const { at: scheduledAt, payload } = options;
+        if (options.dryRun === true)
+          return await runOperation(context, { action: 'restart', filter: { ids } }, options);
         const request = { ids: [...ids], scheduledAt, payload };
         const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');
@@ -151,6 +155,8 @@ const addDelete = (dead: Command): void => {
       if (ids.length === 0)
         return await runOperation(context, { action: 'delete', filter: filterOf(options) }, options);
       if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
+      if (options.dryRun === true)
+        return await runOperation(context, { action: 'delete', filter: { ids } }, options);
       await context.output.confirm(`Delete ${formatCounted(ids.length, 'dead task')} for good?`, options);
       const { results } = await context.client.deadTasks.delete(ids);
       await printResults(context, results, 'deleted');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type InputItem, readElements, readLines } from './enqueue-input.js';
+import { type InputItem, parseTask, readElements, readLines } from './enqueue-input.js';
 
 /** A file in chunks of a number of bytes. */
 async function* chunksOf(content: string | Uint8Array, size: number): AsyncGenerator<Uint8Array> {
@@ -13,6 +13,8 @@ const all = async (items: AsyncIterable<InputItem>): Promise<InputItem[]> => {
   return found;
 };
 
+const parse = (item: InputItem) => parseTask(item, { isWholeTask: false, defaults: {}, dedupPrefix: null });
+
 describe('The lines of a file', () => {
   it('are read with their numbers, wherever the file is split', async () => {
     const lines = [
@@ -24,13 +26,21 @@ describe('The lines of a file', () => {
       expect(await all(readLines(chunksOf('{"é":"注"}\r\n\n2\n"last"', size)))).toEqual(lines);
   });
 
-  it('are refused if they are not UTF-8, or too long', async () => {
-    await expect(all(readLines(chunksOf(new Uint8Array([0x31, 0x0a, 0xc3, 0x28]), 2)))).rejects.toMatchObject(
-      {
-        number: 2,
-        message: 'It is not UTF-8.',
-      },
-    );
+  it('are refused one by one if they are not UTF-8', async () => {
+    const lines = await all(readLines(chunksOf(Buffer.from('1\n2\n"Müller"\n4', 'latin1'), 1_000)));
+    expect(lines.map(parse)).toMatchObject([
+      { task: { payload: 1 } },
+      { task: { payload: 2 } },
+      { number: 3, issue: expect.stringContaining('It is not UTF-8') },
+      { task: { payload: 4 } },
+    ]);
+  });
+
+  it('count towards a batch by their bytes', () => {
+    expect(parse({ number: 1, text: '"注注"' })).toMatchObject({ bytes: '{"payload":""}'.length + 6 });
+  });
+
+  it('are refused if they are too long', async () => {
     await expect(all(readLines(chunksOf('x'.repeat(5 * 1024 * 1024), 1 << 16)))).rejects.toMatchObject({
       number: 1,
       message: expect.stringContaining('longer than 4 MiB'),
@@ -55,10 +65,16 @@ describe('The elements of an array', () => {
     ['[1] 2', 'not one JSON array'],
     ['[1][2]', 'not one JSON array'],
     ['', 'not one JSON array'],
+    ['[1,\n2}', 'A } in line 2 closes nothing'],
     ['[1, 2', 'does not end'],
     ['["a', 'does not end'],
   ])('are refused from %s', async (content, message) => {
     await expect(texts(content, 3)).rejects.toThrow(message);
+  });
+
+  it('are refused with the line of the issue', async () => {
+    const elements = await all(readElements(chunksOf('[\n 1,\n {\n  "a": 1,\n  "a": 2\n }\n]', 4)));
+    expect(elements.map(parse)).toMatchObject([{ task: { payload: 1 } }, { number: 2, line: 5 }]);
   });
 
   it('include missing elements, for the parser to refuse', async () => {

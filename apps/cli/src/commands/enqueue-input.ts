@@ -1,8 +1,7 @@
-import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
 import { addAbortSignal } from 'node:stream';
 import { isObject, issueMessage, newTask, type NewTaskInput } from '@spool/contracts';
-import { messageOf, usageError } from '../errors.js';
+import { parseJson } from '../input/json.js';
+import { decode, findTextIssue, lineAt, openFile } from '../input/text.js';
 import type { Terminal } from '../terminal.js';
 
 /** An input and the number of its bytes that were read. */
@@ -30,16 +29,16 @@ const sourceOf = (input: AsyncIterable<Uint8Array>, size: number | null): Source
  */
 export const openSource = async (file: string, { stdin, signal }: Terminal): Promise<Source> => {
   if (file === '-') return sourceOf(addAbortSignal(signal, stdin), null);
-  const found = await stat(file).catch((error: unknown) => {
-    throw usageError(`${file} cannot be read: ${messageOf(error)}`);
-  });
-  return sourceOf(createReadStream(file, { signal }), found.isFile() ? found.size : null);
+  const { stream, size } = await openFile(file);
+  return sourceOf(addAbortSignal(signal, stream), size);
 };
 
 /** The text of a line, element or argument, with its number from 1. */
 export interface InputItem {
   readonly number: number;
   readonly text: string;
+  /** The line at which the text of an element begins. */
+  readonly line?: number;
 }
 
 /** An invalid input that cannot be read further, with the number of the item. */
@@ -62,25 +61,11 @@ const checkLength = (number: number, text: string): void => {
   throw new InputError(number, 'It is longer than 4 MiB: is each task on a line of its own?');
 };
 
-/** Decodes UTF-8; refuses invalid bytes. */
-async function* decode(source: AsyncIterable<Uint8Array>, numberNow: () => number): AsyncGenerator<string> {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  const textOf = (chunk: Uint8Array, stream: boolean): string => {
-    try {
-      return decoder.decode(chunk, { stream });
-    } catch {
-      throw new InputError(numberNow(), 'It is not UTF-8.');
-    }
-  };
-  for await (const chunk of source) yield textOf(chunk, true);
-  yield textOf(new Uint8Array(), false);
-}
-
 /** Reads the lines that are not blank. It holds one line at most. */
 export async function* readLines(source: AsyncIterable<Uint8Array>): AsyncGenerator<InputItem> {
   let incomplete = '';
   let number = 1;
-  for await (const text of decode(source, () => number)) {
+  for await (const text of decode(source)) {
     const lines = `${incomplete}${text}`.split('\n');
     incomplete = lines.pop() ?? '';
     for (const line of lines) {
@@ -99,22 +84,24 @@ class ArraySplitter {
   #isEscaped = false;
   #hasStarted = false;
   #element = '';
+  #line = 1;
+  #elementLine = 1;
   number = 1;
 
-  /** Takes the next chunk and returns the elements that it completes. */
-  split(text: string): InputItem[] {
-    const items: InputItem[] = [];
+  /** Takes the next chunk and yields the elements that it completes. */
+  *split(text: string): Generator<InputItem> {
     for (const character of text) {
+      if (this.#element === '') this.#elementLine = this.#line;
+      if (character === '\n') this.#line += 1;
       if (this.#endsElement(character)) {
         const isEmptyArray = character === ']' && this.#element.trim() === '' && this.number === 1;
-        if (!isEmptyArray) items.push({ number: this.number, text: this.#element });
+        if (!isEmptyArray) yield { number: this.number, text: this.#element, line: this.#elementLine };
         this.number += 1;
         this.#element = '';
       } else if (this.#depth > 0 || this.#isInString) this.#element += character;
       this.#advance(character);
     }
     checkLength(this.number, this.#element);
-    return items;
   }
 
   /** Throws unless the array has ended. */
@@ -142,6 +129,8 @@ class ArraySplitter {
       if (character !== '[' || this.#hasStarted) throw this.#notAnArray();
       this.#hasStarted = true;
     }
+    if (this.#depth === 1 && character === '}')
+      throw new InputError(this.number, `A } in line ${this.#line} closes nothing.`);
     if (character === '"') this.#isInString = true;
     else if (character === '[' || character === '{') this.#depth += 1;
     else if (character === ']' || character === '}') this.#depth -= 1;
@@ -151,7 +140,7 @@ class ArraySplitter {
 /** Reads the elements of a JSON array. It holds one element at most. */
 export async function* readElements(source: AsyncIterable<Uint8Array>): AsyncGenerator<InputItem> {
   const splitter = new ArraySplitter();
-  for await (const text of decode(source, () => splitter.number)) yield* splitter.split(text);
+  for await (const text of decode(source)) yield* splitter.split(text);
   splitter.end();
 }
 
@@ -165,31 +154,59 @@ export interface ItemFormat {
   readonly dedupPrefix: string | null;
 }
 
-/** A valid task, or the issue of an invalid item. */
-export type ParsedTask =
-  | { readonly number: number; readonly task: NewTaskInput; readonly bytes: number }
-  | { readonly number: number; readonly issue: string };
+/** A valid task. */
+export interface ValidTask {
+  readonly number: number;
+  readonly task: NewTaskInput;
+  /** Its size in a request. */
+  readonly bytes: number;
+  /** Whether its dedup key comes from an option, and nothing names a `dedupMatch`. */
+  readonly hasKeyOfOption: boolean;
+}
+
+/** The issue of an invalid item, with its line where the item is an element. */
+export interface InvalidItem {
+  readonly number: number;
+  readonly issue: string;
+  readonly line?: number | undefined;
+}
+
+/** The advice for a line that is no JSON, where the input seems to have another form. */
+const adviceFor = (line: string): string => {
+  if (line.startsWith('[') && !line.endsWith(']'))
+    return ' For one JSON array over several lines, use --array.';
+  if (line === '{') return ' Put each value on one line, for example with jq -c.';
+  return line.includes('\r') ? ' Lines end with LF or CR LF, not with CR alone.' : '';
+};
 
 /** Parses an item and validates it as the service does. */
-export const parseTask = ({ number, text }: InputItem, format: ItemFormat): ParsedTask => {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch (error) {
-    return { number, issue: `It is no JSON: ${messageOf(error)}` };
-  }
+export const parseTask = ({ number, text, line }: InputItem, format: ItemFormat): ValidTask | InvalidItem => {
+  const refuse = (issue: string, lineInText = lineAt(text, Math.max(0, text.search(/\S/)))): InvalidItem => ({
+    number,
+    issue,
+    line: line === undefined ? undefined : line + lineInText - 1,
+  });
+  const textIssue = findTextIssue(text);
+  if (textIssue !== null) return refuse(textIssue, text.split('\n').findIndex(findTextIssue) + 1);
+  // Files that were joined have a byte order mark each.
+  const parsed = parseJson(text.replace(/^\ufeff/, ''));
+  if ('issue' in parsed)
+    return refuse(`${parsed.issue}${line === undefined ? adviceFor(text.trim()) : ''}`, parsed.line);
+  const { value } = parsed;
   if (format.isWholeTask && !isObject(value))
-    return {
-      number,
-      issue: 'It is no task: an object with a payload. Leave --tasks out if it is a payload.',
-    };
+    return refuse('It is no task: an object with a payload. Leave --tasks out if it is a payload.');
   const fields = format.isWholeTask && isObject(value) ? value : { payload: value };
   const dedup = format.dedupPrefix === null ? {} : { dedupKey: `${format.dedupPrefix}${number}` };
-  const task = { ...format.defaults, ...dedup, ...fields };
-  const checked = newTask.safeParse(task, { error: issueMessage });
+  const given = { ...format.defaults, ...dedup, ...fields };
+  const checked = newTask.safeParse(given, { error: issueMessage });
+  if (!checked.success) {
+    const [issue] = checked.error.issues;
+    const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
+    return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is no task.'}`);
+  }
   // The schema has validated it.
-  if (checked.success) return { number, task: task as NewTaskInput, bytes: text.length };
-  const [issue] = checked.error.issues;
-  const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
-  return { number, issue: `${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is no task.'}` };
+  const task = given as NewTaskInput;
+  const hasKeyOfOption =
+    task.dedupKey !== undefined && !('dedupKey' in fields) && task.dedupMatch === undefined;
+  return { number, task, bytes: Buffer.byteLength(JSON.stringify(task)), hasKeyOfOption };
 };

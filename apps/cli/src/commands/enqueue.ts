@@ -1,6 +1,5 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { SpoolProblem } from '@spool/client';
-import { limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
+import { dedupMatch, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -9,8 +8,8 @@ import {
   timeArgument,
   wholeNumberArgument,
 } from '../arguments.js';
-import { withContext, type CommandContext } from '../context.js';
-import { CommandError, errorReportOf, exitCodes, isOutcomeUnknown, usageError } from '../errors.js';
+import { whenAllowed, withContext, type CommandContext } from '../context.js';
+import { CommandError, endedEarly, exitCodes, isOutcomeUnknown, messageOf, usageError } from '../errors.js';
 import { formatCounted, ProgressBar, type Terminal } from '../terminal.js';
 import {
   InputError,
@@ -19,8 +18,10 @@ import {
   readElements,
   readLines,
   type InputItem,
+  type InvalidItem,
   type ItemFormat,
   type Source,
+  type ValidTask,
 } from './enqueue-input.js';
 
 interface EnqueueOptions {
@@ -37,6 +38,7 @@ interface EnqueueOptions {
   readonly tag?: string[];
   readonly dedupKey?: string;
   readonly dedupMode?: DedupMode;
+  readonly dedupMatch?: NewTaskInput['dedupMatch'];
   readonly dedupPrefix?: string;
   readonly batch: number;
   readonly skip: number;
@@ -48,6 +50,8 @@ interface EnqueueOptions {
 interface Input {
   readonly items: AsyncIterable<InputItem> | Iterable<InputItem>;
   readonly noun: 'line' | 'element' | 'argument';
+  /** Null for arguments and standard input. */
+  readonly file: string | null;
   readonly source: Source | null;
   readonly format: ItemFormat;
 }
@@ -55,7 +59,9 @@ interface Input {
 /** Well below the 16 MiB of a request. */
 const maxBatchBytes = 8 * 1024 * 1024;
 const maxShownIds = 10;
-const defaultDelayMs = 1_000;
+
+const describeIssue = ({ file, noun }: Input, { number, line, issue }: InvalidItem): string =>
+  `${file === null ? '' : `${file}: `}${noun} ${number}${line === undefined ? '' : ` (line ${line})`}: ${issue}`;
 
 /**
  * Enqueues items in their order, in batches; it reads the next batch after the last one was accepted. Thus all items up
@@ -69,7 +75,8 @@ class BulkEnqueue {
   /** The ids of the accepted tasks, if these are few. */
   readonly ids: string[] = [];
   #lastAccepted: number;
-  #batch: { readonly number: number; readonly task: NewTaskInput }[] = [];
+  #batch: ValidTask[] = [];
+  #isSending = false;
   #batchBytes = 0;
   readonly #bar: ProgressBar;
 
@@ -84,30 +91,35 @@ class BulkEnqueue {
   }
 
   async run(): Promise<void> {
+    const { ending } = this.context.output.terminal;
+    ending.describe = () => this.#describeProgress(this.#isSending);
     try {
       await this.#addAll();
       await this.#send();
     } finally {
       this.#bar.clear();
     }
+    ending.describe = () => `Accepted: ${formatCounted(this.accepted, 'task')}. The whole input is done.`;
   }
 
   async #addAll(): Promise<void> {
     try {
       for await (const item of this.input.items) if (item.number > this.options.skip) await this.#add(item);
     } catch (error) {
-      if (this.context.signal.aborted) throw this.#interrupted();
-      if (!(error instanceof InputError)) throw error;
-      await this.#failAt(error.number, error.message);
+      if (error instanceof CommandError) throw error;
+      if (this.context.signal.aborted) throw endedEarly(null, this.#describeProgress(false));
+      if (error instanceof InputError) await this.#failAt({ number: error.number, issue: error.message });
+      const unreadable = usageError(`${this.input.file ?? 'The input'} cannot be read: ${messageOf(error)}`);
+      throw endedEarly(unreadable, this.#describeProgress(false));
     }
   }
 
   async #add(item: InputItem): Promise<void> {
     const parsed = parseTask(item, this.input.format);
     if ('issue' in parsed) {
-      if (this.options.keepGoing !== true) await this.#failAt(parsed.number, parsed.issue);
+      if (this.options.keepGoing !== true) await this.#failAt(parsed);
       this.invalid += 1;
-      this.context.output.problem(`${this.#place(parsed.number)}: ${parsed.issue}`);
+      this.context.output.problem(describeIssue(this.input, parsed));
       return;
     }
     if (this.#batchBytes + parsed.bytes > maxBatchBytes) await this.#send();
@@ -117,63 +129,79 @@ class BulkEnqueue {
   }
 
   /** Enqueues the items before an invalid one, and fails. */
-  async #failAt(number: number, issue: string): Promise<never> {
+  async #failAt(item: InvalidItem): Promise<never> {
     await this.#send();
-    const message = `${this.#place(number)}: ${issue}\n${this.#describeAccepted(number - 1)}`;
+    const message = `${describeIssue(this.input, item)}\n${this.#describeAccepted(item.number - 1)}`;
     throw new CommandError(message, exitCodes.usage);
   }
 
   async #send(): Promise<void> {
-    const { output, signal } = this.context;
+    const { output } = this.context;
     const numbers = this.#batch.map(({ number }) => number);
     const [first] = numbers;
     const last = numbers.at(-1);
     if (first === undefined || last === undefined) return;
-    if (signal.aborted) throw this.#interrupted();
-    const tasks = this.#batch.map(({ task }) => task);
-    const response = await this.#enqueue(tasks).catch((error: unknown) => this.#fail(error, numbers));
+    const response = await this.#enqueue().catch((error: unknown) => this.#fail(error, numbers));
     const deduplicated = response.tasks.filter((task) => task.deduplicated === true).length;
     const ids = response.tasks.map(({ id }) => id);
     this.#batch = [];
     this.#batchBytes = 0;
     this.#lastAccepted = last;
-    this.accepted += tasks.length;
+    this.accepted += ids.length;
     this.deduplicated += deduplicated;
     if (this.ids.length + ids.length <= maxShownIds) this.ids.push(...ids);
-    if (output.isJson) await output.jsonLine({ first, last, tasks: tasks.length, deduplicated, ids });
+    if (output.isJson) await output.jsonLine({ first, last, tasks: ids.length, deduplicated, ids });
     const { source } = this.input;
     const text = formatCounted(this.accepted, 'task');
     this.#bar.show({ done: source?.readBytes() ?? 0, total: source?.size ?? null, text });
   }
 
-  /** Enqueues tasks. A call over the rate limit has no effect; it is sent again after the delay in `Retry-After`. */
-  async #enqueue(tasks: NewTaskInput[]) {
-    const { client, signal } = this.context;
-    for (;;) {
-      try {
-        return await client.tasks.enqueueBatch(this.queue, tasks);
-      } catch (error) {
-        if (!(error instanceof SpoolProblem) || error.code !== 'rate_limited') throw error;
-        await wait(error.retryAfterMs ?? defaultDelayMs, undefined, { signal }).catch(() => {
-          throw this.#interrupted();
-        });
-      }
+  /** A key from an option stands for its line, whatever the line has. The first call finds out whether one has changed. */
+  async #enqueue() {
+    try {
+      return await this.#call(this.#batch.map(({ task }) => task));
+    } catch (error) {
+      const isConflict = error instanceof SpoolProblem && error.code === 'dedup_conflict';
+      if (!isConflict || !this.#batch.some(({ hasKeyOfOption }) => hasKeyOfOption)) throw error;
+      const response = await this.#call(
+        this.#batch.map(({ task, hasKeyOfOption }) =>
+          hasKeyOfOption ? { ...task, dedupMatch: 'key' } : task,
+        ),
+      );
+      const conflict = error.detail.replace(/: send another key.*/, '');
+      this.context.output.warning(
+        `${conflict}. That task stays as it is, and so does any other whose ${this.input.noun} has changed.`,
+      );
+      return response;
     }
   }
 
-  #interrupted(): CommandError {
-    return new CommandError(this.#describeAccepted(this.#lastAccepted), exitCodes.interrupted);
+  #call(tasks: NewTaskInput[]) {
+    return whenAllowed(this.context, () => {
+      this.#isSending = true;
+      return this.context.client.tasks
+        .enqueueBatch(this.queue, tasks)
+        .finally(() => (this.#isSending = false));
+    });
   }
 
   #fail(error: unknown, numbers: readonly number[]): never {
-    if (error instanceof CommandError) throw error;
-    const range = this.#describeRange(numbers[0] ?? 0, numbers.at(-1) ?? 0);
-    const effect = isOutcomeUnknown(error)
-      ? `It is unknown whether ${range} took effect: check before you send them again, unless each has a dedup key.`
-      : `Not accepted: ${range}. A batch is all or nothing.`;
+    if (error === this.context.signal.reason) throw endedEarly(null, this.#describeProgress(false));
+    if (isOutcomeUnknown(error)) throw endedEarly(error, this.#describeProgress(true));
     const issues = error instanceof SpoolProblem ? this.#issuesOf(error, numbers) : [];
-    const message = [...issues, this.#describeAccepted(this.#lastAccepted), effect].join('\n');
-    throw new CommandError(message, errorReportOf(error)?.exitCode ?? exitCodes.refused, { cause: error });
+    const refused = `Not accepted: ${this.#describeBatch()}. A batch is all or nothing.`;
+    throw endedEarly(error, [...issues, this.#describeProgress(false), refused].join('\n'));
+  }
+
+  #describeProgress(isBatchUnknown: boolean): string {
+    const accepted = this.#describeAccepted(this.#lastAccepted);
+    if (!isBatchUnknown) return accepted;
+    const unknown = `It is unknown whether ${this.#describeBatch()} took effect: check before you send them again, unless each has a dedup key.`;
+    return this.accepted === 0 ? unknown : `${accepted}\n${unknown}`;
+  }
+
+  #describeBatch(): string {
+    return this.#describeRange(this.#batch[0]?.number ?? 0, this.#batch.at(-1)?.number ?? 0);
   }
 
   /** The issues of the response, with the items' numbers instead of their places in the batch. */
@@ -219,6 +247,7 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
       tags: options.tag,
       dedupKey,
       dedupMode: options.dedupMode,
+      dedupMatch: options.dedupMatch,
     },
   };
 };
@@ -232,14 +261,15 @@ const openInput = async (
   if (payloads.length > 0) {
     if (options.file !== undefined) throw usageError('Give payloads or --file, not both.');
     const items = payloads.map((text, index) => ({ number: index + 1, text }));
-    return { items, noun: 'argument', source: null, format };
+    return { items, noun: 'argument', file: null, source: null, format };
   }
   if (options.file === undefined && terminal.stdin.isTTY === true)
     throw usageError('Give a payload, --file, or something on standard input.');
   const source = await openSource(options.file ?? '-', terminal);
+  const file = options.file === '-' ? null : (options.file ?? null);
   return options.array === true
-    ? { items: readElements(source.bytes), noun: 'element', source, format }
-    : { items: readLines(source.bytes), noun: 'line', source, format };
+    ? { items: readElements(source.bytes), noun: 'element', file, source, format }
+    : { items: readLines(source.bytes), noun: 'line', file, source, format };
 };
 
 const printSummary = async (
@@ -256,22 +286,25 @@ const printSummary = async (
 };
 
 /** Reads and validates everything, prints the issues, and sends nothing. */
-const checkAll = async ({ output }: CommandContext, { items, noun, format }: Input): Promise<void> => {
+const checkAll = async ({ output, signal }: CommandContext, input: Input): Promise<void> => {
+  const { items, noun, format } = input;
+  output.terminal.ending.describe = () => 'Nothing was sent.';
   let good = 0;
   const issues: { readonly number: number; readonly flaw: string }[] = [];
-  const report = (number: number, issue: string): void => {
-    issues.push({ number, flaw: issue });
-    output.note(`${noun} ${number}: ${issue}`);
+  const report = (item: InvalidItem): void => {
+    issues.push({ number: item.number, flaw: item.issue });
+    output.note(describeIssue(input, item));
   };
   try {
     for await (const item of items) {
       const parsed = parseTask(item, format);
-      if ('issue' in parsed) report(parsed.number, parsed.issue);
+      if ('issue' in parsed) report(parsed);
       else good += 1;
     }
   } catch (error) {
+    if (signal.aborted) throw endedEarly(null, 'Interrupted. Nothing was sent.');
     if (!(error instanceof InputError)) throw error;
-    report(error.number, error.message);
+    report({ number: error.number, issue: error.message });
   }
   const summary = { good, bad: issues.length, flaws: issues };
   await output.result(summary, `Good: ${formatCounted(good, 'task')}; nothing was sent.`);
@@ -308,6 +341,11 @@ export const addEnqueue = (program: Command): void => {
     .option('--max-attempts <number>', 'instead of the queue’s', wholeNumberArgument)
     .option('--dedup-key <key>', 'the dedup key of one payload: a second enqueue returns the first task')
     .option('--dedup-mode <mode>', 'replace or debounce: a second enqueue changes the waiting task')
+    .addOption(
+      new Option('--dedup-match <match>', 'whether a known key needs the same task, or is enough').choices(
+        dedupMatch.options,
+      ),
+    )
     .option('--dedup-prefix <text>', 'the prefix of dedup keys, which end with the number of the line')
     .option('--batch <number>', 'tasks per call', wholeNumberArgument, limits.batchItems)
     .option('--skip <number>', 'skip so many lines', wholeNumberArgument, 0)

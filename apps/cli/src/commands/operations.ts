@@ -26,7 +26,7 @@ import {
   type PagingOptions,
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
-import { CommandError, exitCodes, usageError } from '../errors.js';
+import { CommandError, endedEarly, exitCodes, usageError } from '../errors.js';
 import {
   formatCounted,
   formatError,
@@ -150,6 +150,8 @@ const followOperation = async (
   options: FollowOptions = {},
 ): Promise<OperationDetail> => {
   const bar = new ProgressBar(output.terminal.stderr);
+  const continues = `Operation ${id} continues. Show it: spool operations show ${id}; stop it: spool operations cancel ${id}`;
+  output.terminal.ending.describe = () => `Show its state: spool operations show ${id}`;
   try {
     for (;;) {
       const operation = await client.operations.get(id, { signal });
@@ -163,11 +165,7 @@ const followOperation = async (
       await wait(pollIntervalMs, undefined, { signal });
     }
   } catch (error) {
-    if (!signal.aborted) throw error;
-    throw new CommandError(
-      `Operation ${id} continues. Show it: spool operations show ${id}; stop it: spool operations cancel ${id}`,
-      exitCodes.interrupted,
-    );
+    throw error instanceof CommandError ? error : endedEarly(signal.aborted ? null : error, continues);
   } finally {
     bar.clear();
   }
@@ -296,7 +294,9 @@ export const runOperation = async (
   const { action, filter } = request;
   const { subject, isFinal } = actionTraits[action];
   if (Object.keys(filter).length === 0 && options.all !== true)
-    throw usageError(`Say which ${subject}s to ${action}: ids, a filter such as --queue, or --all.`);
+    throw usageError(
+      `Say which ${subject}s to ${action}: ${subject === 'dead task' ? 'ids, ' : ''}a filter such as --queue, or --all.`,
+    );
   const preview = await client.operations.preview(request, { limit: 1 });
   const { eligible, queues, takenAt } = preview;
   const byQueue = queues.map(({ queue, count }) => `${count} of ${queue}`).join(', ');
@@ -314,6 +314,7 @@ export const runOperation = async (
     reason: options.reason,
   });
   const { id } = operation;
+  output.terminal.ending.describe = () => `Operation ${id} has started: spool operations show ${id}`;
   if (!options.wait)
     return await output.result(operation, `Operation ${id} has started: spool operations show ${id}`);
   await printOutcome(context, await followOperation(context, id, options));

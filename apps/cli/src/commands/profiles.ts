@@ -3,8 +3,8 @@ import { subcommand } from '../arguments.js';
 import {
   checkUrl,
   profileNamed,
+  readKeyFile,
   readProfiles,
-  readTextFile,
   writeProfiles,
   type GlobalOptions,
   type Profile,
@@ -26,7 +26,7 @@ const set: Change = async (profiles, name, options) => {
   const before = profiles.find((one) => one.name === name);
   if (options.url === undefined) throw usageError('A profile needs an address: give --url.');
   const apiKeyFile = options.apiKeyFile === undefined ? undefined : path.resolve(options.apiKeyFile);
-  if (apiKeyFile !== undefined) await readTextFile(apiKeyFile);
+  if (apiKeyFile !== undefined) await readKeyFile(apiKeyFile);
   return [
     ...profiles.filter((one) => one !== before),
     { ...before, name, url: checkUrl(options.url), apiKeyFile },

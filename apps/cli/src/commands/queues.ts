@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+import { SpoolProblem } from '@spool/client';
 import {
   isObject,
   type Queue,
@@ -18,8 +20,9 @@ import {
   wholeNumberArgument,
   type PagingOptions,
 } from '../arguments.js';
-import { readTextFile, withContext, type CommandContext } from '../context.js';
-import { messageOf, usageError } from '../errors.js';
+import { withContext, type CommandContext } from '../context.js';
+import { usageError } from '../errors.js';
+import { readJsonFile } from '../input/json.js';
 import { formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addPurge } from './operations.js';
 
@@ -197,18 +200,6 @@ const withQueueOptions = (command: Command): Command =>
 
 type Settings = Record<string, unknown>;
 
-const readConfig = async (file: string | undefined): Promise<Settings> => {
-  if (file === undefined) return {};
-  const text = await readTextFile(file);
-  try {
-    const parsed: unknown = JSON.parse(text);
-    if (isObject(parsed)) return parsed;
-  } catch (error) {
-    throw usageError(`${file} cannot be read: ${messageOf(error)}`);
-  }
-  throw usageError(`${file} is no JSON object.`);
-};
-
 /** The settings that are not undefined; undefined without any. */
 const definedSettings = (settings: Settings): Settings | undefined => {
   const entries = Object.entries(settings).filter(([, value]) => value !== undefined);
@@ -231,8 +222,7 @@ const limitsOf = (ofFile: unknown, options: QueueOptions): unknown => {
 };
 
 /** The settings of the file and of the options, as in the REST API. */
-const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
-  const file = await readConfig(options.config);
+const configurationOf = (file: Settings, options: QueueOptions): QueuePatch => {
   const backoff = {
     type: options.backoff,
     initialMs: options.backoffInitial,
@@ -263,6 +253,34 @@ const configurationOf = async (options: QueueOptions): Promise<QueuePatch> => {
     description: options.description,
   };
   return { ...file, ...definedSettings(settings) };
+};
+
+const valueAt = (root: unknown, path: readonly string[]): unknown =>
+  path.reduce(
+    (value, name): unknown =>
+      typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined,
+    root,
+  );
+
+/** Sends the configuration, which the service validates as a whole. A refused setting of the file is a usage error. */
+const configure = async (
+  options: QueueOptions,
+  send: (configuration: QueuePatch) => Promise<Queue>,
+): Promise<Queue> => {
+  const { config: file } = options;
+  if (file === undefined) return await send(configurationOf({}, options));
+  const { value: settings, lineOf } = await readJsonFile(file);
+  if (!isObject(settings)) throw usageError(`${file} is no JSON object.`);
+  const configuration = configurationOf(settings, options);
+  return await send(configuration).catch((error: unknown) => {
+    const issues = (error instanceof SpoolProblem ? error.errors : []).flatMap(({ path, message }) => {
+      const parts = path.split('/').slice(1);
+      const value = valueAt(settings, parts);
+      const isOfFile = value !== undefined && isDeepStrictEqual(value, valueAt(configuration, parts));
+      return isOfFile ? [`${file}: line ${lineOf(parts)}: ${path}: ${message}`] : [];
+    });
+    throw issues.length === 0 ? error : usageError(issues.join('\n'));
+  });
 };
 
 /** A narrower terminal has no room for the time of the oldest ready task. */
@@ -373,17 +391,20 @@ const addConfigurationCommands = (queues: Command): void => {
     )
     .action(
       withContext(async (context, name: string, options: QueueOptions & { readonly replace?: true }) => {
-        // The service validates the configuration as a whole.
-        const configuration = (await configurationOf(options)) as Partial<QueueConfiguration>;
         const condition = options.replace === true ? {} : { condition: { onlyCreate: true } as const };
-        await showQueue(context, await context.client.queues.put(name, configuration, condition));
+        const put = (configuration: QueuePatch) =>
+          context.client.queues.put(name, configuration as Partial<QueueConfiguration>, condition);
+        await showQueue(context, await configure(options, put));
       }),
     );
   withQueueOptions(subcommand(queues, 'set <queue>', 'Change settings of a queue'))
     .addHelpText('after', '\nExample:\n  spool queues set orders --keepalive-timeout 5m')
     .action(
       withContext(async (context, name: string, options: QueueOptions) =>
-        showQueue(context, await context.client.queues.patch(name, await configurationOf(options))),
+        showQueue(
+          context,
+          await configure(options, (configuration) => context.client.queues.patch(name, configuration)),
+        ),
       ),
     );
 };

@@ -142,6 +142,7 @@ const follow = async (
       if (output.isJson) await output.jsonLine(change);
       else await output.line(lineOf(change, output));
     }
+    if (output.isLost) return;
   }
 };
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Schedule } from '@spool/contracts';
-import { changesBetween, readSchedules } from './schedules.js';
+import { changesBetween, readSchedules } from './schedules-file.js';
 
 const file = `
 schedules:
@@ -64,10 +64,22 @@ describe('A file of schedules', () => {
     expect(namesOf([present], false, `${file}    paused: true\n`)).toEqual([]);
   });
 
+  it('differs by a note only while the schedule is paused', () => {
+    const noted = `${file}    note: owned by billing\n`;
+    expect(namesOf([{ ...present, paused: false, note: null }], false, noted)).toEqual([]);
+    expect(namesOf([present], false, noted)).toEqual(['replace nightly-report note']);
+  });
+
+  it('may keep anchors in members that begin with x-', () => {
+    const shared = `x-shared: &shared { jitterMs: 5 }${file}    <<: *shared\n`;
+    expect(namesOf([present], false, shared)).toEqual(['replace nightly-report jitterMs']);
+  });
+
   it.each([
-    ['schedules: [', 'file.yaml: '],
-    ['nightly: {}', 'file.yaml has one member, "schedules"'],
-    ['schedules: { a/b: {} }', 'file.yaml: schedule a/b:  A schedule name has'],
+    [`${file}    jiterMs: 5\n`, 'file.yaml: line 9: schedule nightly-report: jiterMs: '],
+    ['schedules: [', 'file.yaml: line 1: '],
+    ['nightly: {}', 'file.yaml: line 1: The file has "schedules"'],
+    ['schedules: { a/b: {} }', 'file.yaml: line 1: schedule a/b: A schedule name has'],
     [
       'schedules: { a: { queue: q, specs: [{ everyMs: 10 }], task: { payload: 1 } } }',
       'schedule a: specs.0.everyMs',

@@ -1,0 +1,103 @@
+import { findNumberIssue } from '@spool/contracts';
+import { messageOf } from '../errors.js';
+import { fileError, lineAt, readTextFile, type ParsedFile } from './text.js';
+
+/** A value, or the issue of its text with the line in that text. */
+export type ParsedJson = { readonly value: unknown } | { readonly issue: string; readonly line: number };
+
+const longestNumber = 1_000;
+/** A double is identified by 17 digits. */
+const mostDigits = 17;
+
+const digitsOf = (number: string): string => number.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '');
+
+/** Why the service refuses a number of JSON that is written so; null if it keeps the number. */
+export const findNumberTextIssue = (text: string): string | null => {
+  if (text.length > longestNumber) return `A number has at most ${longestNumber} characters: send a string.`;
+  const value = Number(text);
+  const digits = digitsOf(text);
+  if (value === 0 && digits !== '')
+    return 'This number is too close to 0 for JSON consumers: send it as a string.';
+  const issue = findNumberIssue(value);
+  if (issue !== null || digits === '') return issue;
+  const isKept = digits.length <= mostDigits && digits === digitsOf(value.toExponential(digits.length - 1));
+  return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
+};
+
+/** The strings, keys, numbers and braces of a valid text. */
+const tokens = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)|[{}]/g;
+const shownCharacters = 50;
+
+/** Finds the first number that JSON.parse changes, or member that it drops. */
+const findLoss = (text: string): ParsedJson | null => {
+  const objects: Set<unknown>[] = [];
+  for (const { 0: token, 1: string = '', 2: colon, 3: number, index } of text.matchAll(tokens)) {
+    let issue: string | null = null;
+    if (token === '{') objects.push(new Set());
+    else if (token === '}') objects.pop();
+    else if (number !== undefined) issue = findNumberTextIssue(number);
+    else if (colon !== undefined) {
+      const key: unknown = JSON.parse(string);
+      if (objects.at(-1)?.has(key) === true) issue = 'This member is here twice: send each member once.';
+      objects.at(-1)?.add(key);
+    }
+    if (issue !== null)
+      return {
+        issue: `${(number ?? string).slice(0, shownCharacters)}: ${issue}`,
+        line: lineAt(text, index),
+      };
+  }
+  return null;
+};
+
+const hasUnexpectedToken = (text: string): boolean => {
+  try {
+    JSON.parse(text);
+    return false;
+  } catch (error) {
+    return messageOf(error).startsWith('Unexpected token');
+  }
+};
+
+/** The message of an unexpected token has no position, so the shortest beginning with that error is searched. */
+const offsetOf = (text: string, message: string): number => {
+  const [, position] = /at position (\d+)/.exec(message) ?? [];
+  if (position !== undefined) return Number(position);
+  let [low, high] = [0, text.trimEnd().length];
+  while (high - low > 1) {
+    const middle = Math.floor((low + high) / 2);
+    if (hasUnexpectedToken(text.slice(0, middle))) high = middle;
+    else low = middle;
+  }
+  return low;
+};
+
+/** Parses JSON as the service does: it refuses a number that would change, and a member that is there twice. */
+export const parseJson = (text: string): ParsedJson => {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch (error) {
+    const message = messageOf(error);
+    return {
+      issue: `It is no JSON: ${message.replaceAll(/\s+/g, ' ')}`,
+      line: lineAt(text, offsetOf(text, message)),
+    };
+  }
+  return findLoss(text) ?? { value };
+};
+
+/** The line of the last key of a path, each searched behind the one before it. */
+const lineOfPath = (text: string, path: readonly PropertyKey[]): number =>
+  lineAt(
+    text,
+    path.reduce<number>((from, key) => Math.max(from, text.indexOf(JSON.stringify(key), from)), 0),
+  );
+
+/** Reads the value of a JSON file. Throws a usage error that names the line. */
+export const readJsonFile = async (file: string): Promise<ParsedFile> => {
+  const text = await readTextFile(file);
+  const parsed = parseJson(text);
+  if ('issue' in parsed) throw fileError(file, parsed.line, parsed.issue);
+  return { value: parsed.value, lineOf: (path) => lineOfPath(text, path) };
+};

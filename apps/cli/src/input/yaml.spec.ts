@@ -1,0 +1,48 @@
+import { describe, expect, it } from '@jest/globals';
+import { parseYaml } from './yaml.js';
+
+describe('A YAML text', () => {
+  it.each([
+    [
+      "[1.10, 12e3, -5, .5, '01234', NO, 2027-03-04, 9:30]",
+      [1.1, 12_000, -5, 0.5, '01234', 'NO', '2027-03-04', '9:30'],
+    ],
+    ['{ 007: a, 1.10: b, null: c }', { '007': 'a', '1.10': 'b', null: 'c' }],
+    ['a: &a { x: 1, y: 1 }\nb: { y: 2, <<: *a }', { a: { x: 1, y: 1 }, b: { x: 1, y: 2 } }],
+    ['---\n# none\n---\na: 1\n---\n', { a: 1 }],
+    ['a: 1\rb: 2\r', { a: 1, b: 2 }],
+    ['', null],
+  ])('such as %j is parsed', (text, value) => {
+    expect(parseYaml(text, 'f').value).toEqual(value);
+  });
+
+  it('may use an anchor many times, but not multiply aliases', () => {
+    expect(parseYaml(`[&a 1${', *a'.repeat(500)}]`, 'f').value).toHaveLength(501);
+    const levels = Array.from({ length: 9 }, (_, level) => `- &a${level + 1} [${`*a${level}, `.repeat(9)}]`);
+    expect(() => parseYaml(['- &a0 x', ...levels].join('\n'), 'f')).toThrow('f: Excessive alias count');
+  });
+
+  it.each([
+    ['zip: 01234', "Quote it to keep it as text: '01234'"],
+    ['phone: +4930123456', 'Quote it'],
+    ['code: 0x1F', 'Quote it'],
+    ['size: .inf', 'Quote it'],
+    ['price: 123456789.123456789', 'more digits'],
+    ['first: 2', 'here twice'],
+    ['b: *typo', 'no anchor &typo'],
+    ['cron: */5 * * * *', 'Put the cron expression in quotes'],
+    ['cron: @daily', 'Put the cron expression in quotes'],
+    ['b: !Ref queue', 'Remove the tag'],
+    ['b: !!binary aGk=', 'Remove the tag'],
+    ['---\nb: 1', 'second document'],
+  ])('with %j is refused with its line and the remedy', (text, issue) => {
+    const parse = () => parseYaml(`first: 1\n${text}\n`, 'f');
+    expect(parse).toThrow(/^f: line 2: .*$/);
+    expect(parse).toThrow(issue);
+  });
+
+  it('has the line of a part, also behind an alias', () => {
+    const { lineOf } = parseYaml('a: &list\n  - 1\n  - b: 2\nc: *list\n', 'f');
+    expect([lineOf(['a', 1, 'b']), lineOf(['c', '0']), lineOf(['c', 7])]).toEqual([3, 2, 4]);
+  });
+});

@@ -1,0 +1,97 @@
+import {
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  parseAllDocuments,
+  visit,
+  type Document,
+  type Scalar,
+  type YAMLError,
+} from 'yaml';
+import { messageOf, usageError } from '../errors.js';
+import { findNumberTextIssue } from './json.js';
+import { fileError, lineAt, type ParsedFile } from './text.js';
+
+/** Room for a file in which every schedule uses the same anchors, and none for aliases that multiply each other. */
+const maxAliasCount = 100_000;
+
+/** A number as JSON has it, or with a bare point. Other forms, such as 01234 and +49301, are most often meant as text. */
+const plainNumber = /^-?((0|[1-9]\d*)(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
+
+const findScalarIssue = ({ value, source = '' }: Scalar): string | null => {
+  if (typeof value === 'object' && value !== null)
+    return 'JSON has no such value: write it as text in quotes.';
+  if (typeof value !== 'number') return null;
+  if (!plainNumber.test(source))
+    return `YAML reads ${source} as the number ${value}. Quote it to keep it as text: '${source}'.`;
+  const issue = findNumberTextIssue(source);
+  return issue === null ? null : `${source}: ${issue} Quote it: '${source}'.`;
+};
+
+/** An unquoted cron expression, in which YAML gives `*`, `@` and `,` a meaning. */
+const unquotedCron = /\bcron:\s+[^\s'"]/;
+const quoteCron = "Put the cron expression in quotes, such as cron: '*/5 * * * *'.";
+
+const syntaxIssueOf = ({ code, message }: YAMLError): string => {
+  if (code === 'DUPLICATE_KEY') return 'This key is here twice: write each key once.';
+  if (code === 'TAG_RESOLVE_FAILED') return `${message}. Remove the tag, or quote the value.`;
+  return `${message.replace(/\.$/, '')}.`;
+};
+
+const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
+  let node: unknown = document.contents;
+  let offset = document.contents?.range?.[0] ?? 0;
+  for (const part of path) {
+    if (isAlias(node)) node = node.resolve(document);
+    const pair = isMap(node)
+      ? node.items.find(({ key }) => isScalar(key) && key.value === String(part))
+      : undefined;
+    node = isSeq(node) ? node.items[Number(part)] : pair?.value;
+    const place = pair?.key ?? node;
+    if (!isNode(place)) break;
+    offset = place.range?.[0] ?? offset;
+  }
+  return offset;
+};
+
+const isEmpty = ({ contents, errors }: Document): boolean =>
+  errors.length === 0 && (contents === null || (isScalar(contents) && contents.source === ''));
+
+/** Parses YAML with merge keys to the values of JSON. Throws a usage error with the line of anything that would change. */
+export const parseYaml = (written: string, file: string): ParsedFile => {
+  const text = written.replaceAll(/\r\n?/g, '\n');
+  const refuse = (offset: number | undefined, issue: string): never => {
+    throw fileError(file, lineAt(text, offset ?? 0), issue);
+  };
+  const refuseSyntax = (offset: number | undefined, issue: string): never => {
+    const line = text.split('\n')[lineAt(text, offset ?? 0) - 1] ?? '';
+    return refuse(offset, unquotedCron.test(line) ? `${issue} ${quoteCron}` : issue);
+  };
+  const options = { merge: true, stringKeys: true, resolveKnownTags: false, prettyErrors: false };
+  const [document, second] = parseAllDocuments(text, options).filter((one) => !isEmpty(one));
+  if (document === undefined) return { value: null, lineOf: () => 1 };
+  const error = document.errors[0] ?? document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED');
+  if (error !== undefined) refuseSyntax(error.pos[0], syntaxIssueOf(error));
+  if (second !== undefined) refuse(second.range[0], 'A second document begins here: join it with the first.');
+  const anchors = new Map<string | undefined, unknown>();
+  visit(document, {
+    Node: (_, node) => {
+      if (isAlias(node) && !anchors.has(node.source))
+        refuseSyntax(
+          node.range?.[0],
+          `There is no anchor &${node.source} above: add it, or quote a text that begins with *.`,
+        );
+      anchors.set(node.anchor, node);
+      const issue = isScalar(node) ? findScalarIssue(node) : null;
+      if (issue !== null) refuse(node.range?.[0], issue);
+    },
+  });
+  try {
+    const value: unknown = document.toJS({ maxAliasCount });
+    return { value, lineOf: (path) => lineAt(text, offsetOf(document, path)) };
+  } catch (cause) {
+    throw usageError(`${file}: ${messageOf(cause)}.`);
+  }
+};

@@ -1,0 +1,134 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { setTimeout as wait } from 'node:timers/promises';
+import { NonRetryableError, type WorkerTask } from '@spool/client';
+import { findJsonIssue, limits } from '@spool/contracts';
+import { parseJson } from '../input/json.js';
+import { decode } from '../input/text.js';
+import { CommandProcesses } from './processes.js';
+import type { Watchdog } from './watchdog.js';
+
+/** The exit code with which a command declares a failure final: EX_DATAERR of sysexits.h. */
+export const finalFailureCode = 65;
+
+/** Less than the half second that a handler has after its signal. */
+const killAfterMs = 400;
+const lookEveryMs = 25;
+
+const environmentOf = (task: WorkerTask): NodeJS.ProcessEnv => ({
+  ...process.env,
+  SPOOL_TASK_ID: task.id,
+  SPOOL_TASK_QUEUE: task.queue,
+  SPOOL_TASK_TYPE: task.type ?? '',
+  SPOOL_TASK_THREAD_ID: task.threadId ?? '',
+  SPOOL_TASK_ATTEMPT: String(task.attempt),
+  SPOOL_TASK_LEASE_TOKEN: task.leaseToken,
+});
+
+/** The output as JSON where Spool keeps that value, else as text. */
+const valueOf = (text: string): unknown => {
+  const parsed = parseJson(text);
+  return 'value' in parsed && findJsonIssue(parsed.value) === null ? parsed.value : text.trimEnd();
+};
+
+/** Reads the result from standard output. A command that succeeded does not fail for what it printed. */
+const readResult = async (stream: Readable, task: WorkerTask): Promise<unknown> => {
+  let text = '';
+  for await (const part of decode(stream)) if (text.length <= limits.resultBytes) text += part;
+  if (text === '') return undefined;
+  const value = valueOf(text);
+  if (Math.max(text.length, Buffer.byteLength(JSON.stringify(value))) > limits.resultBytes)
+    task.log(`The output is not kept: a result has at most ${limits.resultBytes} bytes.`, 'warn');
+  else if (!text.isWellFormed()) task.log('The output is not kept: it is not UTF-8.', 'warn');
+  else return value;
+  return undefined;
+};
+
+/** Adds the lines of standard error to the task's log; returns the last one. */
+const logLines = async (stream: Readable, task: WorkerTask): Promise<string> => {
+  let last = '';
+  let unfinished = '';
+  const log = (line: string): void => {
+    if (line.trim() === '') return;
+    last = line.toWellFormed();
+    task.log(last);
+  };
+  for await (const part of decode(stream)) {
+    const lines = `${unfinished}${part}`.split(/\r?\n/);
+    unfinished = (lines.pop() ?? '').slice(0, limits.logLineBytes);
+    lines.forEach(log);
+  }
+  log(unfinished);
+  return last;
+};
+
+/** Sends SIGTERM, and SIGKILL to the processes that do not end by it. */
+const terminate = async (processes: CommandProcesses): Promise<void> => {
+  if (!processes.areRunning) return;
+  const killAtMs = performance.now() + killAfterMs;
+  processes.signal('SIGTERM');
+  while (performance.now() < killAtMs) {
+    await wait(lookEveryMs);
+    if (!processes.areRunning) return;
+  }
+  processes.signal('SIGKILL');
+};
+
+/** Runs a shell command for each task, with the payload on standard input. No part of a task enters the command's text. */
+export class ShellCommands {
+  readonly #running = new Map<WorkerTask, CommandProcesses>();
+  #isKilled = false;
+
+  constructor(
+    private readonly command: string,
+    private readonly watchdog: Watchdog,
+  ) {}
+
+  /** The handler. Every process of the command has ended when it returns. */
+  readonly handle = async (task: WorkerTask): Promise<unknown> => {
+    try {
+      return await this.#run(task);
+    } finally {
+      // A command that the program kills on its way out has not failed.
+      if (this.#isKilled) await new Promise(() => undefined);
+    }
+  };
+
+  /** Kills all commands before the program exits, and leaves their tasks unsettled. Returns those tasks. */
+  kill(): WorkerTask[] {
+    this.#isKilled = true;
+    for (const processes of this.#running.values()) processes.signal('SIGKILL');
+    return [...this.#running.keys()];
+  }
+
+  async #run(task: WorkerTask): Promise<unknown> {
+    this.watchdog.start();
+    const child = spawn(this.command, { shell: true, detached: true, env: environmentOf(task) });
+    if (child.pid === undefined) throw ((await once(child, 'error')) as [Error])[0];
+    const processes = new CommandProcesses(child.pid);
+    this.watchdog.watch(child.pid);
+    this.#running.set(task, processes);
+    // A command need not read its input.
+    child.stdin.on('error', () => undefined).end(`${JSON.stringify(task.payload)}\n`);
+    try {
+      const ended = Promise.all([
+        readResult(child.stdout, task),
+        logLines(child.stderr, task),
+        once(child, 'close'),
+      ]);
+      await Promise.race([ended, once(task.signal, 'abort')]);
+      task.signal.throwIfAborted();
+      const [result, lastLine] = await ended;
+      if (child.exitCode === 0) return result;
+      const message = `The command ended with ${child.exitCode ?? child.signalCode}. ${lastLine}`.trim();
+      throw child.exitCode === finalFailureCode ? new NonRetryableError(message) : new Error(message);
+    } finally {
+      await terminate(processes);
+      // A daemon that has left the command may still hold the other ends.
+      for (const stream of child.stdio) stream?.destroy();
+      this.#running.delete(task);
+      this.watchdog.forget(child.pid);
+    }
+  }
+}
