@@ -7,6 +7,7 @@ import type { NewTask } from './tasks.js';
 import type { CallOptions } from './transport.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
+import { storedResultOf } from './worker/stored-values.js';
 
 /** The schemas of one type of task, of any library that implements Standard Schema. */
 export interface JobDefinition {
@@ -109,11 +110,7 @@ export class JobFailedError extends Error {
 /** A value as its reader gets it. A schema that JSON cannot satisfy, such as that of a Date, thus fails at the writer. */
 const asStored = (value: unknown, part: Part): unknown => {
   if (value === undefined) return undefined;
-  try {
-    assertSerializable(value, `/${part}`);
-  } catch (error) {
-    throw part === 'result' ? new UnusableResultError(error) : error;
-  }
+  assertSerializable(value, `/${part}`);
   return JSON.parse(JSON.stringify(value));
 };
 
@@ -171,9 +168,17 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
       const result = await handle(
         Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
       );
-      if (hasResult) await this.#parse(type, 'result', asStored(result, 'result'));
+      if (hasResult) await this.#validateResult(type, result);
       return result;
     };
+  }
+
+  /** The worker leaves out a result that cannot be stored, which only a schema that takes `undefined` allows. */
+  async #validateResult(type: string, result: unknown): Promise<void> {
+    const { value, loss } = storedResultOf(result);
+    await this.#parse(type, 'result', value).catch((error: unknown) => {
+      throw loss === null ? error : new UnusableResultError(loss);
+    });
   }
 
   #definitionOf(type: string): JobDefinition {

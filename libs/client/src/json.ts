@@ -80,13 +80,25 @@ export const assertSerializable = (value: unknown, path: string): void => {
 /** The members of requests and responses that hold the application's own values. */
 const isDataName = (name: string): boolean => name === 'payload' || name === 'result' || name === 'progress';
 
-/** Applies {@link assertSerializable} to every payload, result and progress of a request. */
+/** JSON writes these as null, which Spool reads as "none". That is the meaning of an infinite limit, but not of a delay. */
+const isLostTime = (name: string, value: unknown): boolean => {
+  if (name === 'delayMs' && typeof value === 'number') return !Number.isFinite(value);
+  if (name.endsWith('Ms')) return Number.isNaN(value);
+  return name.endsWith('At') && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));
+};
+
+/**
+ * Applies {@link assertSerializable} to every payload, result and progress of a request. Throws a RangeError for a time
+ * or a duration that JSON loses.
+ */
 export const assertSerializableBody = (body: unknown, needsPayload: boolean, path = ''): void => {
   if (!isRecord(body)) return;
   for (const name of Object.keys(body)) {
     const member = body[name];
     if (isDataName(name)) {
       if (member !== undefined || needsPayload) assertSerializable(member, `${path}/${name}`);
+    } else if (isLostTime(name, member)) {
+      throw new RangeError(`${path}/${name} cannot be ${String(member)}.`);
     } else if (isRecord(member)) {
       assertSerializableBody(member, needsPayload, `${path}/${name}`);
     }

@@ -1,4 +1,5 @@
 import { routes, type Route } from '@spool/contracts';
+import { duration, fromDigits, startTimer } from './durations.js';
 import { SpoolConnectionError, SpoolProblem } from './errors.js';
 import { isRecord } from './json.js';
 
@@ -50,11 +51,11 @@ export const jitteredDelayMs = (
 export const wait = (delayMs: number, signal: AbortSignal | undefined): Promise<void> =>
   new Promise((resolve) => {
     const end = (): void => {
-      clearTimeout(timer);
+      cancelTimer();
       signal?.removeEventListener('abort', end);
       resolve();
     };
-    const timer = setTimeout(end, delayMs);
+    const cancelTimer = startTimer(delayMs, end);
     if (signal?.aborted === true) end();
     else signal?.addEventListener('abort', end);
   });
@@ -119,15 +120,18 @@ const unconnectedCodes: ReadonlySet<unknown> = new Set([
 ]);
 
 /** Whether a call certainly had no effect: no connection was made, or Spool refused it before it read the body. */
-const hadNoEffect = (error: unknown): boolean =>
+export const hadNoEffect = (error: unknown): boolean =>
   isRecord(error) &&
   (error['code'] === 'rate_limited' || unconnectedCodes.has(error['code']) || hadNoEffect(error['cause']));
 
-/** The retry policy of a client. */
+/** The retry policy of a client. Throws a RangeError for a delay that is no duration. */
 export const retryPolicyOf = (options: RetryOptions | false | undefined): RetryPolicy => {
   if (options === false) return () => null;
   const { retries, initialDelayMs = 100, maxDelayMs = 5_000 } = options ?? {};
-  const growth = { initialMs: initialDelayMs, maxMs: maxDelayMs };
+  const growth = {
+    initialMs: duration('initialDelayMs', fromDigits(initialDelayMs)),
+    maxMs: duration('maxDelayMs', fromDigits(maxDelayMs)),
+  };
   return (call, failures, error) => {
     const maxRetries = retries ?? (isEnqueue(call.route) ? Number.POSITIVE_INFINITY : 4);
     const isSafe = isIdempotent(call) || (isEnqueue(call.route) && hadNoEffect(error));

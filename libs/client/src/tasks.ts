@@ -1,4 +1,5 @@
 import { isLive, limits, routes } from '@spool/contracts';
+import { duration, fromDigits } from './durations.js';
 import { SpoolTimeoutError } from './errors.js';
 import type { Serializable } from './json.js';
 import { wait } from './retry.js';
@@ -52,7 +53,8 @@ export class Tasks {
    * Waits for the end of a task, and returns it: COMPLETED with its `result`, or in another state such as DEAD.
    * `timeoutMs` bounds the whole wait, which has no bound by default. Rejects with `task_not_found` after a deletion.
    */
-  async waitFor(id: string, { timeoutMs = Number.POSITIVE_INFINITY, ...options }: CallOptions = {}) {
+  async waitFor(id: string, { timeoutMs: given = Number.POSITIVE_INFINITY, ...options }: CallOptions = {}) {
+    const timeoutMs = duration('timeoutMs', fromDigits(given));
     const endsAtMs = performance.now() + timeoutMs;
     const request = { params: { id }, query: { waitMs: String(limits.waitMs) } };
     const longestCallMs = this.transport.timeoutWithWait(limits.waitMs, {});

@@ -7,6 +7,7 @@ import {
   SpoolTimeoutError,
   unexpectedAnswer,
 } from './errors.js';
+import { fromDigits, positiveDuration, startTimer } from './durations.js';
 import { assertSerializableBody, type Input } from './json.js';
 import { silentLogger, type Logger } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
@@ -163,14 +164,14 @@ async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Pro
 class Deadline {
   readonly #controller = new AbortController();
   readonly #endsAtMs: number;
-  readonly #timer: ReturnType<typeof setTimeout>;
+  readonly #cancelTimer: () => void;
   readonly #callerSignal: AbortSignal | undefined;
   readonly #abort = (): void => this.#controller.abort(this.#callerSignal?.reason);
 
   constructor(timeoutMs: number, callerSignal: AbortSignal | undefined) {
     this.#callerSignal = callerSignal;
     this.#endsAtMs = performance.now() + timeoutMs;
-    this.#timer = setTimeout(() => this.#controller.abort(new SpoolTimeoutError(timeoutMs)), timeoutMs);
+    this.#cancelTimer = startTimer(timeoutMs, () => this.#controller.abort(new SpoolTimeoutError(timeoutMs)));
     if (callerSignal?.aborted === true) this.#abort();
     callerSignal?.addEventListener('abort', this.#abort, { once: true });
   }
@@ -187,7 +188,7 @@ class Deadline {
 
   /** Removes the timer and the listener on the caller's signal. */
   clear(): void {
-    clearTimeout(this.#timer);
+    this.#cancelTimer();
     this.#callerSignal?.removeEventListener('abort', this.#abort);
   }
 }
@@ -223,7 +224,7 @@ export class Transport {
     this.#url = options.url.replace(/\/+$/, '');
     this.#apiKey = options.apiKey;
     this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
-    this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
+    this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
     this.#headers = options.headers;
@@ -233,7 +234,9 @@ export class Transport {
 
   /** The timeout of a call that may wait on the service for `waitMs`. */
   timeoutWithWait(waitMs: number, options: CallOptions): number {
-    return (options.timeoutMs ?? this.#timeoutMs) + waitMs;
+    const timeoutMs = fromDigits(options.timeoutMs ?? this.#timeoutMs);
+    // The call rejects for a timeout that is no duration, and Spool refuses such a wait.
+    return timeoutMs >= 0 && waitMs > 0 ? timeoutMs + waitMs : timeoutMs;
   }
 
   /** Makes one call; rejects with SpoolProblem, SpoolTimeoutError, SpoolConnectionError or the signal's reason. */
@@ -266,7 +269,10 @@ export class Transport {
     const asked = { route, id, body: call.body instanceof JsonBody ? undefined : identitiesIn(call.body) };
     const given = { route, body: call.body, headers: call.headers };
     const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
-    const deadline = new Deadline(options.timeoutMs ?? this.#timeoutMs, options.signal);
+    const deadline = new Deadline(
+      positiveDuration('timeoutMs', options.timeoutMs ?? this.#timeoutMs),
+      options.signal,
+    );
     const { signal } = deadline;
     const init: AbortableInit = { ...this.#init(route, sent.headers, body !== null), body, signal };
     try {

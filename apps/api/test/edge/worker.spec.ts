@@ -210,7 +210,7 @@ describe('A handler', () => {
     expect(await here.task(others[1]?.id ?? '')).toMatchObject({ attempt: 1, result: 'whatever' });
   });
 
-  it('whose result is no JSON fails permanently, without effect on other tasks', async () => {
+  it('whose result is no JSON completes without it', async () => {
     const queue = await here.makeQueue();
     const { id: bad } = await here.enqueue(queue, { payload: 'bad' });
     const { id: good } = await here.enqueue(queue, { payload: 'good' });
@@ -218,7 +218,8 @@ describe('A handler', () => {
 
     await untilSettled(record, 2);
 
-    expect(await here.task(bad)).toMatchObject({ state: 'DEAD', error: { type: 'UNUSABLE_RESULT' } });
+    expect(await here.task(bad)).toMatchObject({ state: 'COMPLETED', attempt: 1 });
+    expect(record.resultDropped).toMatchObject([{ task: { id: bad } }]);
     expect(await here.task(good)).toMatchObject({ state: 'COMPLETED', result: 'good' });
   });
 
@@ -241,6 +242,37 @@ describe('A handler', () => {
     await untilSettled(record, 1);
 
     expect(record.failed).toEqual([]);
+  });
+});
+
+describe('A stop', () => {
+  it('just after an enqueue runs the task or releases it', async () => {
+    const queue = await here.makeQueue({ maxAttempts: 1 });
+    const client = makeClient();
+    for (let delayMs = 0; delayMs < 8; delayMs += 1) {
+      const worker = new Worker({ client, queue, handlers: () => undefined });
+      await worker.start();
+      const enqueued = here.enqueue(queue);
+      await pause(delayMs);
+      await worker.stop();
+      const { state, attempt } = await here.task((await enqueued).id);
+      expect(['COMPLETED 1', 'ENQUEUED 0']).toContain(`${state} ${attempt}`);
+    }
+  });
+
+  it('ends the waits of its own worker only', async () => {
+    const queue = await here.makeQueue();
+    const { tasks } = makeClient();
+    const other = tasks.dequeue(queue, { workerId: 'other', waitMs: 30_000 });
+    const ends: unknown[] = [];
+    const own = tasks.dequeue(queue, { workerId: 'own', waitMs: 30_000 }).then((end) => ends.push(end));
+    await until('the end of the wait', async () => {
+      await tasks.dequeue(queue, { workerId: 'own', types: ['spool:end-waits'] });
+      return ends.length > 0;
+    });
+    await own;
+    const { id } = await here.enqueue(queue);
+    expect([...ends, await other]).toMatchObject([{ tasks: [] }, { tasks: [{ id }] }]);
   });
 });
 

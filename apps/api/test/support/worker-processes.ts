@@ -64,6 +64,7 @@ export const recordOf = (worker: Worker): WorkerRecord => {
   const record: WorkerRecord = {
     taken: [],
     completed: [],
+    resultDropped: [],
     failed: [],
     settled: [],
     leaseLost: [],
@@ -74,6 +75,7 @@ export const recordOf = (worker: Worker): WorkerRecord => {
   };
   worker.on('taken', (event) => record.taken.push(event));
   worker.on('completed', (event) => record.completed.push(event));
+  worker.on('resultDropped', (event) => record.resultDropped.push(event));
   worker.on('failed', (event) => record.failed.push(event));
   worker.on('settled', (event) => record.settled.push(event));
   worker.on('leaseLost', (event) => record.leaseLost.push(event));

@@ -1,7 +1,8 @@
 import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
 import { z } from 'zod';
+import { positiveDuration } from '../durations.js';
 import { isUnexpectedAnswer, SpoolProblem, type SpoolProblemCode } from '../errors.js';
-import { assertSerializable, isRecord } from '../json.js';
+import { assertSerializableBody, isRecord } from '../json.js';
 import type { Logger } from '../logger.js';
 import { jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
@@ -62,7 +63,7 @@ export class Outbox<Transaction> {
       throw new TypeError(
         'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
       );
-    assertSerializable(task.payload, '/payload');
+    assertSerializableBody({ ...task, payload: task.payload }, true);
     const dedupKey = task.dedupKey ?? `outbox-${globalThis.crypto.randomUUID()}`;
     const keyed = {
       ...task,
@@ -143,7 +144,6 @@ const isRefusal = (error: unknown): error is SpoolProblem =>
 /** A gateway may take smaller requests than Spool does. */
 const isTooLargeForGateway = (error: unknown): boolean => isUnexpectedAnswer(error) && error.status === 413;
 
-const delayBounds = [1, 3_600_000] as const;
 const failureDelays = { initialMs: 200, maxMs: 5_000 };
 
 /**
@@ -163,8 +163,8 @@ export class OutboxRelay {
     this.#options = {
       client,
       logger,
-      pollMs: wholeNumber('pollMs', pollMs, delayBounds),
-      refusedRetryMs: wholeNumber('refusedRetryMs', refusedRetryMs, delayBounds),
+      pollMs: positiveDuration('pollMs', pollMs),
+      refusedRetryMs: positiveDuration('refusedRetryMs', refusedRetryMs),
     };
   }
 
@@ -232,7 +232,8 @@ export class OutboxRelay {
       // Spool has not seen the row, so it is not marked. The other threads go on before the flush fails.
       if (isTooLargeForGateway(error)) return void blocked.push(error);
       if (!isRefusal(error)) throw error;
-      await this.table.markRefused(first.id, `${error.code}: ${error.detail}`, Date.now() + refusedRetryMs);
+      const retryAtMs = Math.min(Math.ceil(Date.now() + refusedRetryMs), Number.MAX_SAFE_INTEGER);
+      await this.table.markRefused(first.id, `${error.code}: ${error.detail}`, retryAtMs);
       logger.error({ err: error, outboxId: first.id, queue }, 'Spool refuses a task of the outbox.');
     }
   }

@@ -25,6 +25,7 @@ import {
   takeTokens,
   type Limit,
 } from '@spool/thread-engine';
+import { endWaitsType } from '../worker/exchanges.js';
 import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
 import { Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
@@ -78,7 +79,14 @@ const claim = (
   for (const [key, { rate }] of limitsOf(task))
     if (rate !== undefined) buckets.set(key, takeTokens(rate, buckets.get(key) ?? null, 1, nowMs));
   const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
-  task.lease = { token: store.nextId(), workerId, startedAtMs: nowMs, heardAtMs: nowMs, expiresAtMs };
+  task.lease = {
+    token: store.nextId(),
+    workerId,
+    startedAtMs: nowMs,
+    heardAtMs: nowMs,
+    expiresAtMs,
+    durationMs: keepaliveTimeoutMs,
+  };
   task.state = 'IN_PROGRESS';
   task.attempt += 1;
   task.eligibleAtMs = null;
@@ -91,8 +99,15 @@ const dequeue = async (
   request: DequeueRequest,
   signal: AbortSignal | null,
 ) => {
+  const { endedWaits } = queue;
+  const endedBefore = endedWaits.get(request.workerId) ?? 0;
+  if (request.types?.length === 1 && request.types[0] === endWaitsType) {
+    endedWaits.set(request.workerId, endedBefore + 1);
+    return [];
+  }
   const claimed: LeasedTask[] = [];
   const claimReady = (): boolean => {
+    if ((endedWaits.get(request.workerId) ?? 0) > endedBefore) return true;
     for (const task of readyTasks(store, queue)) {
       if (request.types?.includes(task.fields.type ?? null) !== false)
         claimed.push(claim(store, task, request));
@@ -228,7 +243,7 @@ const release = (store: Store, item: ReleaseItem): ReleaseResult => {
 const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
   const { task, lease } = heldBy(store, item);
   lease.heardAtMs = store.nowMs;
-  lease.expiresAtMs = expiryMsOf(store, task, lease.startedAtMs, item.extendMs);
+  lease.expiresAtMs = expiryMsOf(store, task, lease.startedAtMs, item.extendMs ?? lease.durationMs);
   lease.progress = item.progress ?? lease.progress;
   return { id: task.id, status: 'ok', leaseExpiresAt: isoTime(lease.expiresAtMs) };
 };

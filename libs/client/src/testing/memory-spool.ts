@@ -1,4 +1,5 @@
 import { limits, queueConfiguration, queueName, type routes, type TaskDetail } from '@spool/contracts';
+import { duration, fromDigits } from '../durations.js';
 import { SpoolClient } from '../spool-client.js';
 import type { BodyOf } from '../transport.js';
 import { wholeNumber } from '../worker/options.js';
@@ -21,9 +22,12 @@ export interface MemorySpoolOptions {
 export interface DrainOptions {
   /** Waits for this queue only. */
   readonly queue?: string;
-  /** In milliseconds of real time; default 30,000. */
+  /** In milliseconds of real time; default 30,000, or 2,000 without any task in progress. */
   readonly timeoutMs?: number;
 }
+
+/** A worker that runs takes a ready task at once. */
+const untakenMs = 2_000;
 
 /**
  * A Spool in memory, for tests. The service's contracts validate its requests, and the service's engine decides order,
@@ -81,12 +85,28 @@ export class MemorySpool {
   }
 
   /** Waits until workers have settled every task that can run now. Rejects after the timeout, naming one that is left. */
-  async drain({ queue, timeoutMs = 30_000 }: DrainOptions = {}): Promise<void> {
+  async drain({ queue, timeoutMs: given }: DrainOptions = {}): Promise<void> {
+    const store = this.#store;
+    const timeoutMs = duration('timeoutMs', fromDigits(given ?? 30_000));
+    const endsAtMs = performance.now() + timeoutMs;
+    const leftMs = () => Math.max(0, endsAtMs - performance.now());
+    const isBusy = () => store.list().some(({ lease }) => lease !== null);
     let left: TaskRecord | undefined;
-    await this.#store.until(() => (left = this.#firstUnfinished(queue)) === undefined, timeoutMs, null);
+    const isDrained = () => (left = this.#firstUnfinished(queue)) === undefined;
+    let isUntaken = false;
+    while (!isDrained() && leftMs() > 0 && !isUntaken) {
+      const wasBusy = isBusy();
+      const mayGiveUp = !wasBusy && given === undefined;
+      let hasChanged = false;
+      const waitMs = mayGiveUp ? Math.min(untakenMs, leftMs()) : leftMs();
+      await store.until(() => (hasChanged = isDrained() || isBusy() !== wasBusy), waitMs, null);
+      isUntaken = mayGiveUp && !hasChanged;
+    }
     if (left === undefined) return;
     const reason = left.lease === null ? 'is ready: start a worker for its type' : 'is still in progress';
-    throw new Error(`Not drained within ${timeoutMs} ms. Task ${left.id} of "${left.queue.name}" ${reason}.`);
+    throw new Error(
+      `Not drained within ${isUntaken ? untakenMs : timeoutMs} ms. Task ${left.id} of "${left.queue.name}" ${reason}.`,
+    );
   }
 
   #firstUnfinished(name: string | undefined): TaskRecord | undefined {

@@ -60,6 +60,7 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
     pause: null,
     dedupKeys: new Map(),
     buckets: new Map(),
+    endedWaits: new Map(),
   };
   if (
     configuration.threadScope !== queue.configuration.threadScope &&
@@ -149,10 +150,10 @@ export const threadHandlers = (store: Store): RouteHandlers => {
       return { ...pageOf(holds, query, ['threadId']), total: holds.length };
     },
     listMembers: ({ params, query: { queue, ...query } }) => {
-      const { current, members } = named(params, queue);
+      const { current, members, isPinned } = named(params, queue);
       if (current === null)
         throw new Refusal('thread_not_found', `No thread "${params.threadId}" has members.`);
-      const inOrder = new Set([current, ...[...members].sort(compareMembers)]);
+      const inOrder = new Set([...(isPinned ? [current] : []), ...[...members].sort(compareMembers)]);
       return pageOf(
         [...inOrder].map((task) => toSummary(store, task)),
         query,

@@ -18,6 +18,7 @@ import {
   type SettledOutcome,
   type ThreadChange,
 } from '@spool/thread-engine';
+import { startTimer } from '../durations.js';
 import { Refusal } from './router.js';
 
 /** A queue with the state of its keys and rates. */
@@ -27,6 +28,8 @@ export interface QueueRecord {
   readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
   /** By limit key; null for the whole queue. */
   readonly buckets: Map<string | null, Bucket>;
+  /** How often each worker has ended its waits. */
+  readonly endedWaits: Map<string, number>;
   configuration: QueueConfiguration;
   version: number;
   updatedAtMs: number;
@@ -49,6 +52,8 @@ export interface LeaseRecord {
   readonly token: string;
   readonly workerId: string;
   readonly startedAtMs: number;
+  /** The `keepaliveTimeoutMs` of its dequeue. */
+  readonly durationMs: number | undefined;
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;
@@ -172,7 +177,7 @@ export class Store {
     if (holds() || waitMs === 0) return Promise.resolve();
     return new Promise((resolve) => {
       const end = (): void => {
-        clearTimeout(timer);
+        cancelTimer();
         this.#waiting.delete(check);
         signal?.removeEventListener('abort', end);
         resolve();
@@ -180,7 +185,7 @@ export class Store {
       const check = (): void => {
         if (holds()) end();
       };
-      const timer = setTimeout(end, waitMs);
+      const cancelTimer = startTimer(waitMs, end);
       this.#waiting.add(check);
       signal?.addEventListener('abort', end);
     });

@@ -89,7 +89,7 @@ export class NoHandlerError extends Error {
   }
 }
 
-/** The error of a result that cannot be stored. It is not retried: a second run would repeat the work in vain. */
+/** The error of a result that its schema requires and that cannot be stored. It is not retried: a second run would repeat the work in vain. */
 export class UnusableResultError extends NonRetryableError {
   override readonly name: string = 'UNUSABLE_RESULT';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { nextRequest, prefetchCount, type PendingResult, type WorkerState } from './exchanges.js';
+import { nextRequest, type PendingResult, type WorkerState } from './exchanges.js';
+import { prefetchCount } from './prefetch.js';
 
 const results = (count: number, more: Partial<PendingResult> = {}): PendingResult[] =>
   Array.from({ length: count }, () => ({ bytes: 100, isSentAlone: false, ...more }));

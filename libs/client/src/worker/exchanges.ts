@@ -4,41 +4,10 @@ import { jitteredDelayMs } from '../retry.js';
 import type { BodyOf } from '../transport.js';
 import { HeldTask, leaseEndAfterWaitMs, type HeldTasks, type Leases } from './leases.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
+import type { Startup } from './startup.js';
 
-/** A wrong name, key or address: repeating the request does not help. */
-const permanentStatuses: ReadonlySet<number> = new Set([400, 401, 403, 404, 405]);
-
-/** The start of a worker. It lasts until Spool accepts the first dequeue, which does not wait for tasks. */
-export class Startup {
-  #settle: { resolve(): void; reject(error: Error): void } | null = null;
-  readonly ended = new Promise<void>((resolve, reject) => (this.#settle = { resolve, reject }));
-
-  constructor(
-    private readonly waitForQueue: boolean,
-    private readonly onFailure: () => void,
-  ) {}
-
-  get isPending(): boolean {
-    return this.#settle !== null;
-  }
-
-  /** Resolves {@link ended}. Later refusals are reported and retried, so a worker survives the repair of a key. */
-  end(): void {
-    this.#settle?.resolve();
-    this.#settle = null;
-  }
-
-  /** Rejects {@link ended} if the error is permanent; returns whether it did. */
-  failsWith(error: unknown): boolean {
-    if (this.#settle === null || !(error instanceof SpoolProblem) || !permanentStatuses.has(error.status))
-      return false;
-    if (this.waitForQueue && error.code === 'queue_not_found') return false;
-    this.#settle.reject(error);
-    this.#settle = null;
-    this.onFailure();
-    return true;
-  }
-}
+/** A maintenance page may ask for hours, while finished work waits. */
+const longestRetryAfterMs = 30_000;
 
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
 export class Backoff {
@@ -57,7 +26,8 @@ export class Backoff {
   recordFailure(error: unknown): void {
     if (this.#timer !== null) return;
     this.#failures += 1;
-    const retryAfterMs = error instanceof SpoolProblem ? error.retryAfterMs : null;
+    const retryAfterMs =
+      error instanceof SpoolProblem ? Math.min(error.retryAfterMs ?? 0, longestRetryAfterMs) : null;
     const growth = { initialMs: 100, maxMs: 5_000 };
     const delayMs = jitteredDelayMs(this.#failures, growth, { random: Math.random(), retryAfterMs });
     this.#timer = setTimeout(() => {
@@ -134,22 +104,18 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   const max = isStopping ? 0 : Math.min(free, limits.dequeueTasks);
   if (pending.length > 0) {
     if (settling >= maxSettling) return { kind: 'none' };
-    return { kind: 'settle', count: resultsThatFit(pending), max };
+    // A request that was refused may be refused again, and must not keep the worker from dequeueing.
+    return {
+      kind: 'settle',
+      count: resultsThatFit(pending),
+      max: pending[0]?.isSentAlone === true ? 0 : max,
+    };
   }
   return max > 0 && !isPolling ? { kind: 'poll', max } : { kind: 'none' };
 };
 
-const maxPrefetchedWaitMs = 100;
-
-/**
- * The number of tasks to hold beyond those that run: those that would begin within 100 ms, since another worker could
- * run them. None while the duration of runs is unknown (`averageRunMs` null).
- */
-export const prefetchCount = (prefetch: number, concurrency: number, averageRunMs: number | null): number => {
-  if (averageRunMs === null) return 0;
-  const startedInTime = Math.floor((concurrency * maxPrefetchedWaitMs) / Math.max(averageRunMs, 1));
-  return Math.min(prefetch, startedInTime);
-};
+/** A dequeue of this type alone claims nothing, and ends the waits of its worker. Older services only return no task. */
+export const endWaitsType = 'spool:end-waits';
 
 type ExchangeBody = BodyOf<typeof routes.exchange>;
 
@@ -202,6 +168,7 @@ export interface ExchangeParts {
   readonly events: WorkerEmitter;
   readonly backoff: Backoff;
   readonly startup: Startup;
+  readonly isStopping: () => boolean;
   readonly onTaken: (taken: readonly HeldTask[]) => void;
   /** Called after each request, whatever its result. */
   readonly onEnd: () => void;
@@ -227,14 +194,28 @@ export class Exchanges {
   }
 
   /** Aborts a poll. Tasks in its response are dequeued again after their leases. */
-  endPolling(): void {
+  abortPoll(): void {
     this.#polling.abort(new Error('The worker stops.'));
   }
 
   /** Aborts every request. */
   end(): void {
-    this.endPolling();
+    this.abortPoll();
     this.#ending.abort(new Error('The worker has ended.'));
+  }
+
+  /** Makes the replica that gets this call respond to the polls of this worker at once. Never rejects. */
+  async endWaits(keepaliveTimeoutMs: number): Promise<void> {
+    const { client, queue, workerId } = this.parts.settings;
+    const request = { workerId, keepaliveTimeoutMs, types: [endWaitsType] };
+    const sentAtMs = performance.now();
+    try {
+      const { tasks } = await client.tasks.dequeue(queue, request, { signal: this.#polling.signal });
+      if (tasks.length > 0) this.#take(tasks, sentAtMs + keepaliveTimeoutMs);
+    } catch {
+      // The polls are aborted in the end.
+    }
+    this.parts.onEnd();
   }
 
   /** Waits for up to `max` tasks. */
@@ -252,7 +233,8 @@ export class Exchanges {
       const respondedAtMs = performance.now();
       const durationMs = respondedAtMs - sentAtMs;
       // A service that does not let calls wait, such as a stopping one, is not polled again at once.
-      if (tasks.length === 0 && durationMs < waitMs / 2) backoff.recordFailure(null);
+      if (tasks.length === 0 && durationMs < waitMs / 2 && !this.parts.isStopping())
+        backoff.recordFailure(null);
       else backoff.recordSuccess();
       // The dequeue of the start does not wait, so it does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
@@ -408,9 +390,8 @@ export class LimitedTypes {
     }
   }
 
-  /** Aborts the polls. */
-  end(): void {
-    for (const { exchanges } of this.#polls) exchanges.end();
+  abortPolls(): void {
+    for (const { exchanges } of this.#polls) exchanges.abortPoll();
   }
 
   #heldOf(type: string): number {

@@ -1,10 +1,16 @@
 import { limits, type ItemRefusal, type KeepaliveResult, type LeasedTask } from '@spool/contracts';
+import { hadNoEffect } from '../retry.js';
 import { LeaseLostError, type Failure, type LeaseLoss } from './errors.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
 
 /** The settlement of a task; `bytes` is its approximate size in a request. */
 export type Settlement =
-  | { readonly kind: 'complete'; readonly result: unknown; readonly bytes: number }
+  | {
+      readonly kind: 'complete';
+      readonly result: unknown;
+      readonly loss: Error | null;
+      readonly bytes: number;
+    }
   | { readonly kind: 'fail'; readonly failure: Failure; readonly thrown: unknown; readonly bytes: number }
   | { readonly kind: 'release'; readonly bytes: number };
 
@@ -17,12 +23,15 @@ export type LeaseStage = 'waiting' | 'running' | 'settled' | 'sending' | 'done';
 /** A task that the worker holds. */
 export class HeldTask {
   stage: LeaseStage = 'waiting';
+  readonly takenAtMs = performance.now();
+  /** The latest end of the lease, if keepalives whose responses are missing have reached Spool. */
+  mayLastUntilMs = 0;
   /** Whether its lease is lost. Its run may not have returned yet. */
   isLost = false;
   settlement: Settlement | null = null;
   /** Whether its settlement is sent alone, after a request with others was refused. */
   isSentAlone = false;
-  /** The progress to send with the next keepalive. */
+  /** The progress that Spool does not have yet. */
   progress: { readonly value: unknown } | null = null;
   /** Why its run was cancelled; null while it was not. */
   cancelReason: Error | null = null;
@@ -170,7 +179,8 @@ export class Leases {
     this.#isSendingProgress = true;
     try {
       let tasks = this.#withProgress();
-      while (tasks.length > 0 && (await this.#extend(tasks))) tasks = this.#withProgress();
+      while (tasks.length > 0 && (await this.#extend(tasks, { withProgress: true })))
+        tasks = this.#withProgress();
     } finally {
       this.#isSendingProgress = false;
     }
@@ -187,8 +197,10 @@ export class Leases {
     for (const held of this.held.leased()) {
       // The response decides about a settlement that is being sent.
       if (held.stage === 'sending') continue;
-      if (held.leaseEndsAtMs <= nowMs) this.lose(held, 'lapsed');
-      else this.watchUntil(held.leaseEndsAtMs);
+      // A run must end when its lease may have, but a settlement is worth sending while its lease may last.
+      const endsAtMs = Math.max(held.leaseEndsAtMs, held.stage === 'settled' ? held.mayLastUntilMs : 0);
+      if (endsAtMs <= nowMs) this.lose(held, 'lapsed');
+      else this.watchUntil(endsAtMs);
     }
   }
 
@@ -216,7 +228,10 @@ export class Leases {
   }
 
   #withProgress(): HeldTask[] {
-    return this.held.leased().filter(({ stage, progress }) => stage === 'running' && progress !== null);
+    return this.held
+      .leased()
+      .filter(({ stage, progress }) => stage === 'running' && progress !== null)
+      .slice(0, limits.batchItems);
   }
 
   #scheduleKeepalive(hasFailed: boolean): void {
@@ -230,24 +245,28 @@ export class Leases {
     const batches = inBatches(this.held.leased());
     const succeeded = await Promise.all(batches.map((batch) => this.#extend(batch)));
     this.#scheduleKeepalive(succeeded.includes(false));
+    void this.sendProgress();
   }
 
-  /** Extends the leases of a batch; returns false if no response arrived. */
-  async #extend(batch: readonly HeldTask[]): Promise<boolean> {
+  /**
+   * Extends the leases of a batch; returns false if no response arrived. The regular keepalives carry no progress, for
+   * which a gateway might refuse them.
+   */
+  async #extend(batch: readonly HeldTask[], { withProgress = false } = {}): Promise<boolean> {
     const sentAtMs = performance.now();
     const sent = batch.map(({ progress }) => progress);
     const items = batch.map(({ task: { id, leaseToken }, progress }) => ({
       id,
       leaseToken,
       extendMs: this.#timeoutMs,
-      ...(progress === null ? {} : { progress: progress.value }),
+      ...(progress === null || !withProgress ? {} : { progress: progress.value }),
     }));
     const options = { signal: this.#ending.signal, timeoutMs: Math.ceil(this.#timeoutMs / 4) };
     try {
       const { results } = await this.settings.client.tasks.keepaliveBatch(items, options);
       let refused = 0;
       for (const [index, held] of batch.entries()) {
-        if (held.progress === sent[index]) held.progress = null;
+        if (withProgress && held.progress === sent[index]) held.progress = null;
         // Counted from the request, the lease never ends later than by Spool's clock.
         if (!this.#apply(held, results[index], sentAtMs + this.#timeoutMs)) refused += 1;
       }
@@ -255,6 +274,8 @@ export class Leases {
       this.events.measure({ name: 'keepalive', leases: batch.length, refused, durationMs });
       return true;
     } catch (error) {
+      if (!hadNoEffect(error))
+        for (const held of batch) held.mayLastUntilMs = performance.now() + this.#timeoutMs;
       if (!this.#ending.signal.aborted) this.events.reportError(error, 'keeping alive');
       return false;
     }
@@ -267,7 +288,8 @@ export class Leases {
       return true;
     }
     // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.
-    if (held.stage !== 'sending') this.lose(held, 'refused');
+    if (held.stage !== 'sending' && (held.stage !== 'settled' || result?.outcome === undefined))
+      this.lose(held, 'refused');
     return false;
   }
 }

@@ -87,9 +87,9 @@ describe('The types that a worker asks for', () => {
   const many = (count: number): Record<string, () => string> =>
     Object.fromEntries(Array.from({ length: count }, (_, index) => [`type-${index}`, mail]));
 
-  it('are at most 200, unless there is a handler for the others', () => {
+  it('are named up to 200, and all beyond that', () => {
     expect(typesOf(many(200))).toHaveLength(200);
-    expect(() => typesOf(many(201))).toThrow(/201 types .* at most 200 .* add a handler "\*"/);
+    expect(typesOf(many(201))).toBeNull();
     expect(typesOf({ ...many(201), '*': other })).toBeNull();
   });
 

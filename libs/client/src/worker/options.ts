@@ -1,6 +1,8 @@
 import { limits, type LeasedTask, type LogLevel, type SettledOutcome, taskType } from '@spool/contracts';
+import { positiveDuration } from '../durations.js';
 import { childLogger, type Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
+import type { SpoolClientOptions } from '../transport.js';
 import { errorOf, failureOf, type LeaseLoss } from './errors.js';
 
 /** A task as its handler sees it. */
@@ -14,7 +16,7 @@ export interface WorkerTask<Payload = unknown> extends LeasedTask {
    * process until it does.
    */
   readonly signal: AbortSignal;
-  /** Sends the progress of the task: any JSON up to 8 KiB; the latest counts. Throws a TypeError for more. */
+  /** Sends a copy of the task's progress: any JSON up to 8 KiB; the latest counts. Throws a TypeError for more. */
   progress(value: unknown): void;
   /** Adds a line to the log that Spool keeps with the task: the latest 1,000 lines within 64 KiB. Default level `info`. */
   log(message: string, level?: LogLevel): void;
@@ -110,6 +112,8 @@ export interface WorkerEvents {
   readonly taken: { readonly tasks: readonly LeasedTask[] };
   /** A handler returned; its result is sent next. */
   readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
+  /** A result cannot be stored, so its task completes without it. Without a listener it becomes a process warning. */
+  readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
   /** A handler threw, timed out or did not exist; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
   /** Spool has the task's outcome. */
@@ -188,6 +192,14 @@ export class WorkerEmitter {
     process.emitWarning(message, { type: 'SpoolWorker' });
   }
 
+  /** Emits a `resultDropped` event, or a process warning if it has no listener. */
+  reportDroppedResult(task: LeasedTask, error: Error): void {
+    if (this.emit('resultDropped', { task, error })) return;
+    process.emitWarning(`Task ${task.id} completes without its result: ${error.message}`, {
+      type: 'SpoolWorker',
+    });
+  }
+
   /** Passes a measurement on. */
   measure(metric: WorkerMetric): void {
     try {
@@ -206,6 +218,9 @@ export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt 
 export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
   events.on('failed', ({ task, error }) =>
     taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
+  );
+  events.on('resultDropped', ({ task, error }) =>
+    taskLogger(logger, task).warn({ err: error }, 'The task completes without its result.'),
   );
   events.on('leaseLost', ({ task, loss }) => taskLogger(logger, task).warn({ loss }, 'The lease is lost.'));
   events.on('overdue', ({ task }) => taskLogger(logger, task).warn({}, 'The handler ignores its signal.'));
@@ -240,7 +255,6 @@ export interface WorkerSettings {
 /** Shorter waits would only add requests. */
 const minWaitMs = 1_000;
 const maxTasks = 10_000;
-const maxTimerMs = 2 ** 31 - 1;
 
 /** Returns the value of an option. Throws a RangeError unless it is a whole number within the bounds. */
 export const wholeNumber = (name: string, value: number, [min, max]: readonly [number, number]): number => {
@@ -248,17 +262,21 @@ export const wholeNumber = (name: string, value: number, [min, max]: readonly [n
   throw new RangeError(`"${name}" is a whole number from ${min} to ${max}, not ${value}.`);
 };
 
-/** `timeoutMs` of a worker limits handlers, and not the calls of the client. */
-const clientOf = (connection: WorkerConnection): SpoolClient =>
-  'client' in connection
-    ? connection.client
-    : new SpoolClient({ url: connection.url, apiKey: connection.apiKey });
+/** `timeoutMs`, `middleware` and `logger` of a worker are not those of its client. */
+const clientOf = (connection: WorkerConnection): SpoolClient => {
+  if ('client' in connection) return connection.client;
+  const options: SpoolClientOptions = connection;
+  const { timeoutMs: _timeoutMs, middleware: _middleware, logger: _logger, ...ofClient } = options;
+  return new SpoolClient(ofClient);
+};
 
 const handlerChoiceOf = (handlers: Handlers, timeoutMs: number | undefined): HandlerChoice => {
-  const limit =
-    timeoutMs === undefined ? {} : { timeoutMs: wholeNumber('timeoutMs', timeoutMs, [1, maxTimerMs]) };
-  const timed = (handler: Handler | TimedHandler): TimedHandler =>
-    typeof handler === 'function' ? { ...limit, handle: handler } : { ...limit, ...handler };
+  const limit = timeoutMs === undefined ? {} : { timeoutMs: positiveDuration('timeoutMs', timeoutMs) };
+  const timed = (handler: Handler | TimedHandler): TimedHandler => {
+    if (typeof handler === 'function') return { ...limit, handle: handler };
+    if (handler.timeoutMs === undefined) return { ...limit, ...handler };
+    return { ...handler, timeoutMs: positiveDuration('timeoutMs', handler.timeoutMs) };
+  };
   if (typeof handlers === 'function') {
     const handler = timed(handlers);
     return () => handler;
@@ -267,7 +285,7 @@ const handlerChoiceOf = (handlers: Handlers, timeoutMs: number | undefined): Han
   return (type) => (type === null ? undefined : byType.get(type)) ?? byType.get('*') ?? null;
 };
 
-/** The types to dequeue: those with a handler; null if there is a handler for every task. Throws a RangeError. */
+/** The types to dequeue: those with a handler; null for `*`, and for more than a dequeue can name. Throws a RangeError. */
 const typesOf = (handlers: Handlers): readonly string[] | null => {
   if (typeof handlers === 'function') return null;
   const types = Object.keys(handlers);
@@ -277,13 +295,7 @@ const typesOf = (handlers: Handlers): readonly string[] | null => {
   }
   if (types.includes('*')) return null;
   if (types.length === 0) throw new RangeError('"handlers" has at least one handler.');
-  if (types.length > limits.dequeueTypes) {
-    throw new RangeError(
-      `"handlers" has ${types.length} types and no "*". A worker dequeues by at most ${limits.dequeueTypes} types: ` +
-        'add a handler "*", or pass one function that chooses.',
-    );
-  }
-  return types;
+  return types.length > limits.dequeueTypes ? null : types;
 };
 
 const concurrencyByTypeOf = (handlers: Handlers): Map<string, number> => {

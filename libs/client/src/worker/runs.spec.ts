@@ -31,12 +31,14 @@ describe('A run that was not cancelled', () => {
     ['a BigInt', { n: 1n }],
     ['a function', () => 1],
     ['a Map', { byId: new Map() }],
-    ['a number that JSON changes', { n: 2 ** 60 }],
+    ['a number that JSON changes', { n: Number.NaN }],
+    ['a Response', new Response('Sent.')],
     ['too long a text', 'x'.repeat(70_000)],
-  ])('fails without a retry when its result is %s', (_, value) => {
+  ])('completes without a result that is %s', (_, value) => {
     expect(settlementOf(returned(value), null)).toMatchObject({
-      kind: 'fail',
-      failure: { retryable: false, error: { type: 'UNUSABLE_RESULT' } },
+      kind: 'complete',
+      result: undefined,
+      loss: { message: expect.any(String) },
     });
   });
 

@@ -1,5 +1,5 @@
-import { jsonText, limits, type LeasedTask, type LogLevel, type NewLogLine } from '@spool/contracts';
-import { assertSerializable } from '../json.js';
+import { limits, type LeasedTask, type LogLevel, type NewLogLine } from '@spool/contracts';
+import { startTimer } from '../durations.js';
 import { silentLogger, type Logger } from '../logger.js';
 import {
   errorOf,
@@ -9,11 +9,11 @@ import {
   NoHandlerError,
   NonRetryableError,
   RetryAfterError,
-  UnusableResultError,
   WorkerStoppedError,
 } from './errors.js';
 import type { HeldTask, HeldTasks, Settlement } from './leases.js';
 import { taskLogger, type WorkerEmitter, type WorkerSettings, type WorkerTask } from './options.js';
+import { storedProgressOf, storedResultOf } from './stored-values.js';
 
 const gatherMs = 500;
 /** The settlement of a task waits for its last lines, but not for long. */
@@ -75,33 +75,23 @@ export type RunEnding =
   | { readonly kind: 'abandoned' };
 
 const itemBytes = 100;
-const resultText = jsonText(limits.resultBytes, 'result');
-const progressText = jsonText(limits.progressBytes, 'progress');
 
 /** Releases a task. */
 export const release: Settlement = { kind: 'release', bytes: itemBytes };
 
 const fail = (thrown: unknown): Settlement => {
-  const failure = failureOf(thrown);
-  const { message, stack = '' } = failure.error;
-  return { kind: 'fail', failure, thrown, bytes: itemBytes + message.length + stack.length };
-};
-
-/** Throws a TypeError for a value that JSON changes, or that the service refuses. */
-const jsonTextOf = (value: unknown, path: string, schema: typeof resultText): string => {
-  assertSerializable(value, path);
-  const checked = schema.safeParse(value);
-  if (!checked.success) throw new TypeError(checked.error.issues.map(({ message }) => message).join(' '));
-  return checked.data;
-};
-
-const complete = (result: unknown): Settlement => {
-  if (result === undefined) return { kind: 'complete', result, bytes: itemBytes };
   try {
-    return { kind: 'complete', result, bytes: itemBytes + jsonTextOf(result, '/result', resultText).length };
-  } catch (cause) {
-    return fail(new UnusableResultError(cause));
+    const failure = failureOf(thrown);
+    const { message, stack = '' } = failure.error;
+    return { kind: 'fail', failure, thrown, bytes: itemBytes + message.length + stack.length };
+  } catch {
+    return fail(new Error('The handler threw an error whose members cannot be read.'));
   }
+};
+
+const complete = (returned: unknown): Settlement => {
+  const { value: result, bytes, loss } = storedResultOf(returned);
+  return { kind: 'complete', result, loss, bytes: itemBytes + bytes };
 };
 
 const decidesRetry = (ending: RunEnding): boolean =>
@@ -133,12 +123,12 @@ const endingOf = (
 ): Promise<RunEnding> =>
   new Promise((resolve) => {
     let grace: ReturnType<typeof setTimeout> | undefined;
-    const timeout =
+    const cancelTimeout =
       timeoutMs === undefined
         ? undefined
-        : setTimeout(() => held.cancel(new HandlerTimeoutError(timeoutMs)), timeoutMs);
+        : startTimer(timeoutMs, () => held.cancel(new HandlerTimeoutError(timeoutMs)));
     const end = (ending: RunEnding): void => {
-      clearTimeout(timeout);
+      cancelTimeout?.();
       clearTimeout(grace);
       resolve(ending);
     };
@@ -179,8 +169,7 @@ const workerTaskOf = (
     logger: logger === null ? silentLogger : taskLogger(logger, held.task),
     log: (message, level) => log.add(message, level),
     progress: (value) => {
-      jsonTextOf(value, '/progress', progressText);
-      held.progress = { value };
+      held.progress = { value: storedProgressOf(value) };
       onProgress();
     },
   };
@@ -197,6 +186,7 @@ interface RunParts {
   readonly held: HeldTasks;
   readonly events: WorkerEmitter;
   readonly onProgress: () => void;
+  readonly onReturn: () => void;
   /** Called after each run, when its slot is free. */
   readonly onEnd: () => void;
 }
@@ -233,6 +223,11 @@ export class Runs {
 
   constructor(private readonly parts: RunParts) {}
 
+  /** The waiting tasks that another worker could run: all but those behind an abandoned run of their thread. */
+  get releasable(): HeldTask[] {
+    return [...this.parts.held.in('waiting')].filter(({ task }) => !occupiedKeys.has(exclusionKeyOf(task)));
+  }
+
   /** Starts waiting tasks while there are free slots, but none whose exclusion key an abandoned run occupies. */
   start(): void {
     const { held, settings, onEnd } = this.parts;
@@ -257,6 +252,7 @@ export class Runs {
     const averageMs = this.averageMs ?? durationMs;
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatestRun;
     this.#settle(held, ending, durationMs);
+    this.parts.onReturn();
     this.parts.onEnd();
   }
 
@@ -315,7 +311,12 @@ export class Runs {
     const name = settlement === null ? 'lost' : endingNames[settlement.kind];
     events.measure({ name: 'run', type: task.type, ending: name, durationMs });
     if (settlement?.kind === 'complete') {
-      events.emit('completed', { task, result: settlement.result, durationMs });
+      if (settlement.loss !== null) events.reportDroppedResult(task, settlement.loss);
+      events.emit('completed', {
+        task,
+        result: ending.kind === 'returned' ? ending.value : undefined,
+        durationMs,
+      });
     } else if (settlement?.kind === 'fail') {
       const error = errorOf(ending.kind === 'threw' ? ending.thrown : settlement.thrown);
       events.emit('failed', { task, error, durationMs });

@@ -1,14 +1,8 @@
+import { duration, startTimer } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
+import { wait } from '../retry.js';
 import { WorkerStoppedError } from './errors.js';
-import {
-  Backoff,
-  Exchanges,
-  LimitedTypes,
-  nextRequest,
-  prefetchCount,
-  Startup,
-  type ExchangeParts,
-} from './exchanges.js';
+import { Backoff, Exchanges, LimitedTypes, nextRequest, type ExchangeParts } from './exchanges.js';
 import { HeldTasks, Leases, type HeldTask } from './leases.js';
 import {
   logEvents,
@@ -19,7 +13,9 @@ import {
   type WorkerOptions,
   type WorkerSettings,
 } from './options.js';
+import { prefetchCount, WaitLimit } from './prefetch.js';
 import { abortGraceMs, release, Runs } from './runs.js';
+import { Startup } from './startup.js';
 
 /** How to stop a worker. */
 export interface StopOptions {
@@ -40,6 +36,9 @@ export interface WorkerCounts {
 const defaultGraceMs = 25_000;
 /** The time for the last settlements, after the grace period. */
 const lastSettlementsMs = 5_000;
+/** An aborted poll may lose tasks, so a stop asks Spool to end it: repeatedly, since a call reaches one replica. */
+const endWaitsEveryMs = 50;
+const pollEndMs = 2_000;
 const defaultKeepaliveTimeoutMs = 30_000;
 
 /**
@@ -51,6 +50,13 @@ export class Worker {
   readonly #events: WorkerEmitter;
   readonly #held = new HeldTasks();
   readonly #backoff = new Backoff(() => this.#schedule());
+  readonly #waitLimit = new WaitLimit(
+    () => this.#runs.releasable,
+    (late) => {
+      this.#release(late);
+      this.#schedule();
+    },
+  );
   readonly #leases: Leases;
   readonly #exchanges: Exchanges;
   readonly #limitedTypes: LimitedTypes;
@@ -84,13 +90,15 @@ export class Worker {
       events,
       backoff: this.#backoff,
       startup: this.#startup,
+      isStopping: () => this.#stopping !== null,
       onTaken: (taken) => this.#accept(taken),
       onEnd: schedule,
     };
     this.#exchanges = new Exchanges(parts);
     this.#limitedTypes = new LimitedTypes(parts);
     const onProgress = (): void => void leases.sendProgress();
-    this.#runs = new Runs({ settings, held, events, onProgress, onEnd: schedule });
+    const onReturn = (): void => this.#waitLimit.noteEndOfRun();
+    this.#runs = new Runs({ settings, held, events, onProgress, onReturn, onEnd: schedule });
   }
 
   /** Its name in Spool. */
@@ -112,8 +120,8 @@ export class Worker {
 
   /**
    * Starts the worker. Resolves when Spool has accepted its first dequeue, or at {@link stop}; it waits while Spool is
-   * away. For a wrong key, scope or queue it rejects with the SpoolProblem, and the worker stops. A second call waits for
-   * the same start. Throws an Error after {@link stop}.
+   * away. For a wrong key, scope or queue it rejects with the SpoolProblem, and the worker stops; if nothing awaits
+   * the start, the worker reports the error and tries again. A second call waits for the same start. Throws an Error after {@link stop}.
    */
   start(): Promise<void> {
     if (this.#stopping !== null) throw new Error('This worker was stopped: make a new one.');
@@ -128,28 +136,50 @@ export class Worker {
   /**
    * Dequeues nothing more, releases waiting tasks, and lets running handlers finish within the grace period. Then it
    * fires their signals and releases the tasks of handlers that do not return. Resolves when Spool has confirmed all
-   * settlements, at the latest 5.5 s after the grace period. A second call waits for the same end.
+   * settlements, at the latest 5.5 s after the grace period. A second call waits for the same end. Rejects with a
+   * RangeError, and stops nothing, for a `graceMs` that is no duration.
    */
-  stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
-    this.#stopping ??= this.#stop(graceMs);
-    return this.#stopping;
+  async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
+    this.#stopping ??= this.#stop(duration('graceMs', graceMs));
+    await this.#stopping;
   }
 
   async #stop(graceMs: number): Promise<void> {
     const empty = new Promise<void>((resolve) => (this.#onEmpty = resolve));
     this.#startup.end();
-    this.#exchanges.endPolling();
-    this.#limitedTypes.end();
+    this.#waitLimit.stop();
+    // The last settlements must not wait for the end of a long delay.
+    this.#backoff.stop();
+    this.#backoff.recordSuccess();
     this.#release([...this.#held.in('waiting')]);
-    const grace = setTimeout(() => this.#cancelRuns(), graceMs);
-    const end = setTimeout(() => this.#abandonAll(), graceMs + abortGraceMs + lastSettlementsMs);
+    const timers = [
+      startTimer(pollEndMs, () => this.#abortPolls()),
+      startTimer(graceMs, () => this.#cancelRuns()),
+      startTimer(graceMs + abortGraceMs + lastSettlementsMs, () => this.#abandonAll()),
+    ];
+    void this.#endPolls();
     this.#schedule();
     await empty;
-    clearTimeout(grace);
-    clearTimeout(end);
+    for (const cancel of timers) cancel();
     this.#exchanges.end();
     this.#leases.stop();
     this.#backoff.stop();
+  }
+
+  get #isPolling(): boolean {
+    return this.#exchanges.isPolling || this.#limitedTypes.isPolling;
+  }
+
+  async #endPolls(): Promise<void> {
+    while (this.#isPolling && this.#keepaliveTimeoutMs !== null) {
+      await this.#exchanges.endWaits(this.#keepaliveTimeoutMs);
+      if (this.#isPolling) await wait(endWaitsEveryMs, undefined);
+    }
+  }
+
+  #abortPolls(): void {
+    this.#exchanges.abortPoll();
+    this.#limitedTypes.abortPolls();
   }
 
   #cancelRuns(): void {
@@ -209,7 +239,10 @@ export class Worker {
   }
 
   #advance(): void {
-    if (this.#stopping === null) this.#runs.start();
+    if (this.#stopping === null) {
+      this.#runs.start();
+      this.#waitLimit.watch();
+    }
     this.#reportIdle();
     this.#endIfEmpty();
     const keepaliveTimeoutMs = this.#keepaliveTimeoutMs;
@@ -224,16 +257,19 @@ export class Worker {
   /** The number of tasks that may be running or waiting, beside those of limited types. */
   get #capacity(): number {
     const { concurrency, prefetch, types } = this.#settings;
-    return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, this.#runs.averageMs);
+    const averageMs = this.#waitLimit.isStalled ? null : this.#runs.averageMs;
+    return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, averageMs);
   }
 
   /** Sends the next request; returns false if there is none. */
   #sendNext(keepaliveTimeoutMs: number): boolean {
     const { requested, settling, isPolling } = this.#exchanges;
     const settled = [...this.#held.in('settled')];
+    // Refused settlements keep their slots, so a worker whose results do not arrive runs no further tasks.
+    const refused = [...settled, ...this.#held.in('sending')].filter(({ isSentAlone }) => isSentAlone).length;
     const next = nextRequest({
       capacity: this.#capacity + this.#limitedTypes.held,
-      held: this.#held.in('waiting').size + this.#held.in('running').size + this.#runs.overdue,
+      held: this.#held.in('waiting').size + this.#held.in('running').size + this.#runs.overdue + refused,
       requested,
       pending: settled.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
       settling,
@@ -261,7 +297,6 @@ export class Worker {
 
   #endIfEmpty(): void {
     if (this.#onEmpty === null || !this.#held.isEmpty) return;
-    const { settling, isPolling } = this.#exchanges;
-    if (settling === 0 && !isPolling && !this.#limitedTypes.isPolling) this.#onEmpty();
+    if (this.#exchanges.settling === 0 && !this.#isPolling) this.#onEmpty();
   }
 }

@@ -1,0 +1,151 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { describe, expect, it } from '@jest/globals';
+import { RetryAfterError, SpoolClient, Worker, type Handler, type LeasedTask } from '@spool/client';
+import { until } from '../support/eventually.js';
+import { freshName, setUpSpool } from '../support/spool.js';
+
+const spool = setUpSpool();
+
+const firstSeed = Number(process.env['SPOOL_TEST_SEED'] ?? 1);
+const seeds = Array.from(
+  { length: Number(process.env['SPOOL_TEST_SEEDS'] ?? 2) },
+  (_, index) => firstSeed + index,
+);
+
+/** The seed fixes the series of choices. The timing decides which request meets which. */
+const choicesOf = (seed: number) => {
+  let state = (seed * 7_919) % 2_147_483_647;
+  const below = (bound: number): number => (state = (state * 48_271) % 2_147_483_647) % bound;
+  return { below, oneOf: <Item>(items: readonly Item[]) => items[below(items.length)] as Item };
+};
+type Choices = ReturnType<typeof choicesOf>;
+
+const foreignResponses = [
+  ...[200, 400, 401, 403, 404, 413, 502].map((status) => () => new Response('<html>', { status })),
+  () => new Response(null, { status: 204 }),
+  () => Response.json({ results: [], complete: [], fail: [], tasks: [] }),
+];
+
+/** Stands between workers and Spool: delays, outages, responses of its own, and lost responses. */
+class Gateway {
+  isCalm = false;
+  #awayUntilMs = 0;
+
+  constructor(
+    private readonly choices: Choices,
+    private readonly direct: SpoolClient,
+  ) {}
+
+  readonly fetch: typeof fetch = async (address, init) => {
+    const { below, oneOf } = this.choices;
+    const fate = this.isCalm ? -1 : below(40);
+    if (fate === 0) this.#awayUntilMs = performance.now() + below(150);
+    if (performance.now() < this.#awayUntilMs) throw new Error('Away.');
+    if (fate > 0 && fate <= 4) return oneOf(foreignResponses)();
+    const response = await fetch(address, init);
+    const text = await response.text();
+    if (fate === 5 || fate === 6) {
+      await this.#releaseTasksIn(text);
+      throw new Error('Lost.');
+    }
+    await pause(below(30), null, { signal: init?.signal ?? undefined });
+    return new Response(text === '' ? null : text, { status: response.status, headers: response.headers });
+  };
+
+  /** No worker can know of these leases, so they would lapse and count (R7). */
+  async #releaseTasksIn(text: string): Promise<void> {
+    const { tasks = [] } = JSON.parse(text === '' ? '{}' : text) as { tasks?: LeasedTask[] };
+    if (tasks.length > 0)
+      await this.direct.tasks.releaseBatch(tasks.map(({ id, leaseToken }) => ({ id, leaseToken })));
+  }
+}
+
+const oddResults = [() => new Response('Sent.'), () => 1n, () => 'x'.repeat(70_000), () => [Number.NaN]];
+
+/** A handler, and its record: the runs of each task, the results of those that succeeded, and the threads that overlapped. */
+const recordingHandler = ({ below, oneOf }: Choices) => {
+  const runs = new Map<string, number>();
+  const results = new Map<string, unknown[]>();
+  const running = new Set<string>();
+  const overlaps: string[] = [];
+  const handle: Handler = async (task) => {
+    const { id } = task;
+    const thread = task.threadId ?? id;
+    if (running.has(thread)) overlaps.push(thread);
+    running.add(thread);
+    runs.set(id, (runs.get(id) ?? 0) + 1);
+    const progress = { text: '' };
+    task.progress(progress);
+    task.progress(progress);
+    progress.text = 'x'.repeat(9_000);
+    await pause(below(20));
+    running.delete(thread);
+    if (below(6) === 0) throw new RetryAfterError(0);
+    const isOdd = below(4) === 0;
+    results.set(id, [...(results.get(id) ?? []), isOdd ? undefined : id]);
+    return isOdd ? oneOf<() => unknown>(oddResults)() : id;
+  };
+  return { handle, runs, results, overlaps };
+};
+
+describe('Workers behind a faulty gateway, which stop at any moment,', () => {
+  it.each(seeds)(
+    'count only attempts that ran, drop no finished work and never overlap (seed %p)',
+    async (seed) => {
+      const choices = choicesOf(seed);
+      const { below, oneOf } = choices;
+      const direct = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+      const { name: queue } = await direct.queues.put(freshName('queue'), {
+        maxAttempts: 100,
+        keepaliveTimeoutMs: 600_000,
+      });
+      const gateway = new Gateway(choices, direct);
+      const { handle, runs, results, overlaps } = recordingHandler(choices);
+      const startWorker = (): Worker => {
+        const worker = new Worker({
+          client: direct.child({ fetch: gateway.fetch }),
+          queue,
+          concurrency: 1 + below(4),
+          handlers: { plain: handle, limited: { handle, concurrency: 1 } },
+        });
+        for (const name of ['error', 'resultDropped'] as const) worker.on(name, () => undefined);
+        void worker.start();
+        return worker;
+      };
+
+      const ids: string[] = [];
+      const workers = [startWorker(), startWorker()];
+      const stops: Promise<void>[] = [];
+      for (let step = 0; step < 30; step += 1) {
+        const threadId = oneOf([null, `${queue}-a`, `${queue}-b`]);
+        ids.push(
+          (await direct.tasks.enqueue(queue, { type: oneOf(['plain', 'limited']), threadId, payload: step }))
+            .id,
+        );
+        await pause(below(15));
+        if (below(3) === 0) {
+          const stopped = workers.splice(below(2), 1, startWorker());
+          stops.push(
+            ...stopped.map((worker) => worker.stop({ graceMs: oneOf([20_000, Number.POSITIVE_INFINITY]) })),
+          );
+        }
+        await pause(below(60));
+      }
+      gateway.isCalm = true;
+      await Promise.all([...stops, ...workers.map((worker) => worker.stop())]);
+      expect((await direct.tasks.list({ queue, state: 'IN_PROGRESS' })).items).toEqual([]);
+
+      const last = startWorker();
+      const isDone = async () =>
+        (await direct.tasks.list({ queue, state: ['ENQUEUED', 'IN_PROGRESS'] })).items.length === 0;
+      await until('the end of every task', isDone).finally(() => last.stop());
+      const tasks = await Promise.all(ids.map((id) => direct.tasks.get(id)));
+      expect(
+        tasks.map(({ id, state, attempt, result }) => ({ id, state, attempt, results: [result] })),
+      ).toEqual(
+        ids.map((id) => ({ id, state: 'COMPLETED', attempt: runs.get(id), results: results.get(id) })),
+      );
+      expect(overlaps).toEqual([]);
+    },
+  );
+});

@@ -1,0 +1,63 @@
+import type { HeldTask } from './leases.js';
+
+const maxPrefetchedWaitMs = 100;
+
+/**
+ * The number of tasks to hold beyond those that run: those that would begin within 100 ms, since another worker could
+ * run them. None while the duration of runs is unknown (`averageRunMs` null).
+ */
+export const prefetchCount = (prefetch: number, concurrency: number, averageRunMs: number | null): number => {
+  if (averageRunMs === null) return 0;
+  const startedInTime = Math.floor((concurrency * maxPrefetchedWaitMs) / Math.max(averageRunMs, 1));
+  return Math.min(prefetch, startedInTime);
+};
+
+const firstLimitMs = 500;
+const longestLimitMs = 30_000;
+
+/**
+ * Finds the waiting tasks that have not begun in time. The limit doubles until a run ends: a task whose type is at its
+ * concurrency comes back whenever no other worker takes it.
+ */
+export class WaitLimit {
+  #limitMs = firstLimitMs;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly waiting: () => readonly HeldTask[],
+    private readonly onLate: (late: readonly HeldTask[]) => void,
+  ) {}
+
+  /** Whether tasks were late since the last run ended, so that the duration of earlier runs predicts nothing. */
+  get isStalled(): boolean {
+    return this.#limitMs > firstLimitMs;
+  }
+
+  noteEndOfRun(): void {
+    this.#limitMs = firstLimitMs;
+  }
+
+  /** Watches the tasks that wait now. */
+  watch(): void {
+    if (this.#timer !== undefined) return;
+    const [oldest] = this.waiting();
+    if (oldest === undefined) return;
+    const leftMs = oldest.takenAtMs + this.#limitMs - performance.now();
+    this.#timer = setTimeout(() => this.#check(), Math.max(1, Math.min(leftMs, firstLimitMs)));
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  #check(): void {
+    this.#timer = undefined;
+    const latestMs = performance.now() - this.#limitMs;
+    const late = this.waiting().filter(({ takenAtMs }) => takenAtMs <= latestMs);
+    if (late.length > 0) {
+      this.#limitMs = Math.min(longestLimitMs, 2 * this.#limitMs);
+      this.onLate(late);
+    }
+    this.watch();
+  }
+}

@@ -1,0 +1,61 @@
+import { SpoolProblem } from '../errors.js';
+
+/** A wrong name, key or address: repeating the request does not help. */
+const permanentStatuses: ReadonlySet<number> = new Set([400, 401, 403, 404, 405]);
+
+/** `await`, `catch`, `finally` and `Promise.all` all call `then` of a subclass. */
+class ObservedPromise extends Promise<void> {
+  static override get [Symbol.species](): PromiseConstructor {
+    return Promise;
+  }
+
+  isObserved = false;
+
+  // oxlint-disable-next-line unicorn/no-thenable -- It is a promise.
+  override then<Fulfilled = void, Rejected = never>(
+    onFulfilled?: ((value: void) => Fulfilled | PromiseLike<Fulfilled>) | null,
+    onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
+  ): Promise<Fulfilled | Rejected> {
+    this.isObserved = true;
+    return super.then(onFulfilled, onRejected);
+  }
+}
+
+/** The start of a worker. It lasts until Spool accepts the first dequeue, which does not wait for tasks. */
+export class Startup {
+  #settle: { resolve(): void; reject(error: Error): void } | null = null;
+  readonly #ended = new ObservedPromise((resolve, reject) => (this.#settle = { resolve, reject }));
+
+  constructor(
+    private readonly waitForQueue: boolean,
+    private readonly onFailure: () => void,
+  ) {}
+
+  get ended(): Promise<void> {
+    return this.#ended;
+  }
+
+  get isPending(): boolean {
+    return this.#settle !== null;
+  }
+
+  /** Resolves {@link ended}. Later refusals are reported and retried, so a worker survives the repair of a key. */
+  end(): void {
+    this.#settle?.resolve();
+    this.#settle = null;
+  }
+
+  /**
+   * Rejects {@link ended} if the error is permanent; returns whether it did. A rejection that nothing awaits would end
+   * the process, so such a start goes on.
+   */
+  failsWith(error: unknown): boolean {
+    if (this.#settle === null || !this.#ended.isObserved) return false;
+    if (!(error instanceof SpoolProblem) || !permanentStatuses.has(error.status)) return false;
+    if (this.waitForQueue && error.code === 'queue_not_found') return false;
+    this.#settle.reject(error);
+    this.#settle = null;
+    this.onFailure();
+    return true;
+  }
+}
