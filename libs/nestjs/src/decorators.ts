@@ -1,4 +1,4 @@
-import { applyDecorators, Inject, Injectable, SetMetadata, type ScopeOptions } from '@nestjs/common';
+import { applyDecorators, Inject, Injectable, type ScopeOptions } from '@nestjs/common';
 import type { HandlerLimits, HandlersByType, WorkerEvents } from '@spool/client';
 import type { WorkerDefaults } from './module-options.js';
 
@@ -15,7 +15,14 @@ export interface Metadata {
   readonly 'spool:event': keyof WorkerEvents;
 }
 
-const mark = <Key extends keyof Metadata>(key: Key, value: Metadata[Key]) => SetMetadata(key, value);
+/** Adds to a list, so that a class or a method can have a decorator several times. */
+const mark =
+  <Key extends keyof Metadata>(key: Key, value: Metadata[Key]) =>
+  (target: object, _name?: string | symbol, descriptor?: { readonly value?: unknown }): void => {
+    const marked = descriptor?.value ?? target;
+    const others = (Reflect.getOwnMetadata(key, marked) ?? []) as Metadata[Key][];
+    Reflect.defineMetadata(key, [value, ...others], marked);
+  };
 
 /** Marks a provider whose {@link OnTask} methods handle tasks of a queue. Each processor has one worker. */
 export const Processor = (queue: string, { scope, ...options }: ProcessorOptions = {}): ClassDecorator =>

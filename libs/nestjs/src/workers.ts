@@ -5,7 +5,14 @@ import {
   type OnApplicationBootstrap,
   type OnModuleDestroy,
 } from '@nestjs/common';
-import { ContextIdFactory, DiscoveryService, MetadataScanner, ModuleRef, Reflector } from '@nestjs/core';
+import {
+  ContextIdFactory,
+  DiscoveryService,
+  MetadataScanner,
+  ModuleRef,
+  ModulesContainer,
+  Reflector,
+} from '@nestjs/core';
 import {
   SpoolClient,
   Worker,
@@ -14,6 +21,7 @@ import {
   type Logger,
   type TimedHandler,
 } from '@spool/client';
+import { afterBootstrap, beforeWaits } from './bootstrap.js';
 import type { Metadata } from './decorators.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
 
@@ -36,14 +44,13 @@ interface FoundProcessor {
 }
 
 const metadataOf = <Key extends keyof Metadata>(key: Key, target: ProviderClass | Method | undefined) =>
-  target === undefined ? undefined : new Reflector().get<Metadata[Key] | undefined>(key, target);
+  (target === undefined ? undefined : new Reflector().get<Metadata[Key][] | undefined>(key, target)) ?? [];
 
 /** The methods of a class that have a decorator, with its metadata. */
 const methodsWith = <Key extends keyof Metadata>(key: Key, { prototype }: ProviderClass) =>
-  new MetadataScanner().getAllMethodNames(prototype).flatMap((method) => {
-    const metadata = metadataOf(key, prototype[method]);
-    return metadata === undefined ? [] : [{ method, metadata }];
-  });
+  new MetadataScanner()
+    .getAllMethodNames(prototype)
+    .flatMap((method) => metadataOf(key, prototype[method]).map((metadata) => ({ method, metadata })));
 
 const handlersOf = ({ type: processor, options, bind }: FoundProcessor): HandlersByType => {
   const handlers = new Map<string, TimedHandler>();
@@ -74,32 +81,47 @@ const start = (worker: Worker, logger: Logger): Promise<unknown> =>
     });
   });
 
-/** Runs a worker for each `@Processor`, from the start of the application to its shutdown. */
+/** Runs a worker for each `@Processor`, from the end of the application's start to its shutdown. */
 @Injectable()
 export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
-  readonly #workers: Worker[] = [];
+  readonly #workers = new Map<Worker, Logger>();
+  #starting: Promise<void> | null = null;
+  #isStopped = false;
+  #restoreClient: (() => void) | null = null;
 
   constructor(
     @Inject(optionsToken) private readonly options: SpoolModuleOptions,
     @Inject(SpoolClient) private readonly client: SpoolClient,
     @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
     @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
-  ) {}
+  ) {
+    // The shutdown is too late to learn of it.
+    const { graceMs = 0 } = options;
+    if (typeof graceMs !== 'number' || !(graceMs >= 0))
+      throw new RangeError(
+        `"graceMs" is a number of milliseconds from 0 to Infinity, not the ${typeof graceMs} ${graceMs}.`,
+      );
+  }
 
   /** The workers of the processors. */
   get all(): readonly Worker[] {
-    return this.#workers;
+    return [...this.#workers.keys()];
   }
 
   async onApplicationBootstrap(): Promise<void> {
     if (this.options.workers === false) return;
-    const processors = this.discovery.getProviders().flatMap((provider) => this.#processorOf(provider) ?? []);
-    try {
-      await Promise.all(processors.map((processor) => this.#start(processor)));
-    } catch (error) {
-      await this.stop();
-      throw error;
-    }
+    const processors = this.discovery.getProviders().flatMap((provider) => this.#processorsOf(provider));
+    if (processors.length === 0) return;
+    for (const processor of processors) this.#add(processor);
+    const startAll = () => (this.#starting ??= this.#startAll());
+    this.#restoreClient = beforeWaits(this.client, startAll);
+    if (
+      !afterBootstrap(this.moduleRef.get(ModulesContainer, { strict: false }), {
+        start: startAll,
+        onFailure: () => this.stop(),
+      })
+    )
+      await startAll();
   }
 
   onModuleDestroy(): Promise<void> {
@@ -108,27 +130,37 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
 
   /** Stops every worker gracefully. Await it in an `onModuleDestroy` that closes a resource of the handlers. */
   async stop(): Promise<void> {
-    await Promise.all(this.#workers.map((worker) => worker.stop(this.options)));
+    this.#isStopped = true;
+    await Promise.all(this.all.map((worker) => worker.stop(this.options)));
   }
 
-  async #start(processor: FoundProcessor): Promise<void> {
+  async #startAll(): Promise<void> {
+    this.#restoreClient?.();
+    if (this.#isStopped) return;
+    try {
+      await Promise.all([...this.#workers].map(([worker, logger]) => start(worker, logger)));
+    } catch (error) {
+      await this.stop();
+      throw error;
+    }
+  }
+
+  #add(processor: FoundProcessor): void {
     const { type, bind } = processor;
     const options = { logger: loggerOf(type.name), ...this.options.workers, ...processor.options };
     const worker = new Worker({ ...options, client: this.client, handlers: handlersOf(processor) });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
-    this.#workers.push(worker);
-    await start(worker, options.logger);
+    this.#workers.set(worker, options.logger);
   }
 
-  #processorOf(provider: Discovered): FoundProcessor | null {
+  #processorsOf(provider: Discovered): FoundProcessor[] {
     const type: ProviderClass | undefined = provider.instance?.constructor ?? provider.metatype ?? undefined;
-    const options = typeof type === 'function' ? metadataOf('spool:processor', type) : undefined;
-    if (type === undefined || options === undefined || provider.isAlias) return null;
+    if (typeof type !== 'function' || provider.isAlias) return [];
     const bind = (method: string) => async (argument: unknown) => {
       const instance = await this.#instanceFor(provider, argument);
       return instance[method]?.(argument);
     };
-    return { type, options, bind };
+    return metadataOf('spool:processor', type).map((options) => ({ type, options, bind }));
   }
 
   async #instanceFor(provider: Discovered, request: unknown): Promise<ProviderClass['prototype']> {

@@ -1,4 +1,5 @@
 import { EventEmitter, once } from 'node:events';
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Inject, Module, Scope, type INestApplicationContext, type Provider } from '@nestjs/common';
 import { NestFactory, REQUEST } from '@nestjs/core';
@@ -83,6 +84,42 @@ describe('A processor', () => {
     expect(spool.tasks()).toMatchObject([{ state: 'DEAD' }, { state: 'COMPLETED' }]);
   });
 
+  it('has one method for several types and several events', async () => {
+    const events: unknown[] = [];
+    @Processor('mails')
+    class Both {
+      @OnTask('a')
+      @OnTask('b')
+      handle({ type }: WorkerTask) {
+        return type;
+      }
+
+      @OnWorkerEvent('taken')
+      @OnWorkerEvent('completed')
+      note(event: unknown) {
+        events.push(event);
+      }
+    }
+    const { mails } = await start([Both]);
+    for (const type of 'ab') expect(await mails.enqueueAndWait(type, null)).toBe(type);
+    expect(events).toHaveLength(4);
+  });
+
+  it('serves several queues', async () => {
+    @Processor('mails')
+    @Processor('faxes')
+    class Sender {
+      @OnTask()
+      send({ queue }: WorkerTask) {
+        return queue;
+      }
+    }
+    await spool.client.queues.put('faxes');
+    await start([Sender]);
+    for (const queue of ['mails', 'faxes'])
+      expect(await spool.client.tasks.enqueueAndWait(queue, { payload: 1 })).toMatchObject({ result: queue });
+  });
+
   it('of request scope has an instance for each task', async () => {
     @Processor('mails', { scope: Scope.REQUEST })
     class Scoped {
@@ -106,6 +143,44 @@ describe('The start of an application', () => {
     class Empty {}
     await expect(start([Mailer, Misspelt])).rejects.toMatchObject({ code: 'queue_not_found' });
     await expect(start([Empty])).rejects.toThrow('Empty has no handler');
+  });
+
+  it('runs no task before every bootstrap hook has ended, and none after one has failed', async () => {
+    const steps: string[] = [];
+    @Processor('mails')
+    class Warming {
+      async onApplicationBootstrap() {
+        await pause(100);
+        steps.push('warm');
+      }
+
+      @OnTask()
+      handle() {
+        steps.push('run');
+      }
+    }
+    const failing = {
+      onApplicationBootstrap: () => pause(150).then(() => Promise.reject(new Error('No cache.'))),
+    };
+    await spool.client.tasks.enqueue('mails', { payload: null });
+    await expect(start([Warming, { provide: 'cache', useValue: failing }])).rejects.toThrow('No cache.');
+    expect(spool.tasks()).toMatchObject([{ state: 'ENQUEUED', attempt: 0 }]);
+    steps.length = 0;
+    await start([Warming]);
+    await spool.drain();
+    expect(steps).toEqual(['warm', 'run']);
+  });
+
+  it('starts the workers for a bootstrap hook that waits for a task', async () => {
+    const seeding = {
+      onApplicationBootstrap: () => spool.client.tasks.enqueueAndWait('mails', { payload: 1 }),
+    };
+    await start([Mailer, { provide: 'seed', useValue: seeding }]);
+    expect(spool.tasks()).toMatchObject([{ state: 'DEAD' }]);
+  });
+
+  it('fails for a graceMs that is no duration', async () => {
+    await expect(start([Mailer], { client: spool.client, graceMs: Number.NaN })).rejects.toThrow(RangeError);
   });
 
   it('succeeds while Spool is away, and the worker begins when it is back', async () => {
