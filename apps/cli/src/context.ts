@@ -11,7 +11,15 @@ import {
   type CallMiddleware,
 } from '@spool/client';
 import { Command } from 'commander';
-import { CommandError, endedEarly, exitCodes, isOutcomeUnknown, messageOf, usageError } from './errors.js';
+import {
+  CommandError,
+  endedEarly,
+  exitCodes,
+  isOutcomeUnknown,
+  messageOf,
+  reasonOf,
+  usageError,
+} from './errors.js';
 import { readJsonFile } from './input/json.js';
 import { readTextFile } from './input/text.js';
 import { Output, type Terminal } from './terminal.js';
@@ -230,7 +238,7 @@ export const withContext =
         : '';
       if (error instanceof SpoolConnectionError)
         throw new CommandError(
-          `Spool cannot be reached at ${url}. Does it run there?${effect}`,
+          `Spool cannot be reached at ${url}${reasonOf(error)}. Does it run there?${effect}`,
           exitCodes.unreachable,
         );
       throw isUnknown && error instanceof SpoolTimeoutError ? endedEarly(error, effect.trim()) : error;

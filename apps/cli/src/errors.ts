@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '@spool/client';
 
 /** The exit codes of the program; documented in docs/cli.md. */
@@ -52,6 +53,18 @@ export const endedEarly = (cause: unknown, progress: string): CommandError =>
     ? new CommandError(progress, exitCodes.interrupted)
     : new CommandError(progress, errorReportOf(cause)?.exitCode ?? exitCodes.refused, { cause });
 
+/** Why a connection failed, in parentheses, such as a certificate or a loop of redirects. Empty for a refused one. */
+export const reasonOf = (error: Error): string => {
+  if (types.isNativeError(error.cause)) return reasonOf(error.cause);
+  return error.message === '' || error.message.includes('ECONNREFUSED') ? '' : ` (${error.message})`;
+};
+
+/** Replaces the members that Spool advises with the options that set them. */
+const withOptions = (advice: string): string =>
+  advice
+    .replace('"dedupMatch": "key"', '--dedup-match key')
+    .replace('send that as "timeZone"', 'give that as --time-zone');
+
 /** The printed parts of an error. */
 export interface ErrorReport {
   readonly message: string;
@@ -65,8 +78,8 @@ const notAllowedStatuses: ReadonlySet<number> = new Set([401, 403]);
 const transientStatuses: ReadonlySet<number> = new Set([429, 502, 503, 504]);
 
 /** Whether something else has answered in Spool's place, such as a gateway with its sign-in page. */
-const isForeignAnswer = ({ code, status }: SpoolProblem): boolean =>
-  code === 'unexpected_answer' && status < 400;
+export const isForeignAnswer = (error: unknown): boolean =>
+  error instanceof SpoolProblem && error.code === 'unexpected_answer' && error.status < 400;
 
 const exitCodeOf = (problem: SpoolProblem): ExitCode => {
   const { status } = problem;
@@ -90,12 +103,13 @@ export const errorReportOf = (error: unknown): ErrorReport | null => {
     return { ...cause, message: `${cause.message}\n${message}`, exitCode };
   }
   if (error instanceof SpoolProblem) {
-    const { detail, code, requestId, errors } = error;
-    const message = detail.replace('"dedupMatch": "key"', '--dedup-match key');
-    return { message, exitCode: exitCodeOf(error), code, requestId, errors };
+    const { detail, code, requestId } = error;
+    const errors = error.errors.map((issue) => ({ ...issue, message: withOptions(issue.message) }));
+    return { message: withOptions(detail), exitCode: exitCodeOf(error), code, requestId, errors };
   }
-  if (error instanceof SpoolConnectionError || error instanceof SpoolTimeoutError)
-    return { message: error.message, exitCode: exitCodes.unreachable };
+  if (error instanceof SpoolConnectionError)
+    return { message: `The connection to Spool failed${reasonOf(error)}.`, exitCode: exitCodes.unreachable };
+  if (error instanceof SpoolTimeoutError) return { message: error.message, exitCode: exitCodes.unreachable };
   if (error instanceof Error && 'syscall' in error)
     return { message: error.message, exitCode: exitCodes.refused };
   return null;

@@ -99,6 +99,27 @@ const behindGateway = async (intercepts: (...given: Parameters<RequestListener>)
   return commandLine({ SPOOL_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
 };
 
+describe('The command line behind a sign-in page', () => {
+  it.each(['enqueue orders 1', 'queues', 'tail', 'work orders --exec true'])(
+    'ends %s with a clear message',
+    async (line) => {
+      const gated = await behindGateway(({ url }, response) => {
+        if (url === '/sign-in')
+          response.writeHead(200, { 'content-type': 'text/html' }).end('<h1>Sign in</h1>');
+        else response.writeHead(302, { location: '/sign-in' }).end();
+        return true;
+      });
+      expect(await gated.run(line.split(' '))).toEqual({
+        code: 3,
+        stdout: '',
+        stderr: expect.stringMatching(
+          /^spool: .* redirect to .*\/sign-in.*\n(spool: It is unknown whether .*\n)?$/,
+        ),
+      });
+    },
+  );
+});
+
 describe('The command line half-way', () => {
   it('names the unknown lines at a second signal', async () => {
     const queue = await tasks.makeQueue();

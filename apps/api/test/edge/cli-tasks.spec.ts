@@ -317,6 +317,49 @@ describe('The command line: enqueue', () => {
     expect(await payloadsIn(queue)).toEqual([1, 2, 3]);
   });
 
+  it('accepts and refuses the same tasks as the REST API', async () => {
+    const queue = await tasks.makeQueue();
+    const numberTexts = [
+      '6.022e23',
+      '1e20',
+      '602200000000000000000000',
+      '1234567890123456800000000',
+      '1180591620717411303424',
+      '12345678901234567e8',
+      '99999999999999992000000',
+      '9007199254740993',
+      '0.30000000000000004',
+      '0.10000000000000001',
+      '0.1000000000000000055',
+      '1.10',
+      '-0',
+      '-0.0',
+      '5e-324',
+      '1e-400',
+      '1e400',
+    ];
+    const texts = [
+      ...numberTexts.map((text) => `{"payload":${text}}`),
+      ...['2027-03-04 10:00:00Z', '2027-01-01T10:00+0100', '2027-01-01 10:00'].map(
+        (time) => `{"payload":1,"scheduledAt":"${time}"}`,
+      ),
+      '{"payload":1,"delayMs":null}',
+      '{"payload":1,"payload":2}',
+      '{"payload":"\\ud800"}',
+    ];
+    const headers = { authorization: `Bearer ${spool.apiKey}`, 'content-type': 'application/json' };
+    for (const body of texts) {
+      const response = await fetch(`${spool.url}/v1/queues/${queue}/tasks`, {
+        method: 'POST',
+        headers,
+        body,
+      });
+      await response.text();
+      const { code } = await cli.run(['enqueue', queue, '--tasks'], body);
+      expect([body, code]).toEqual([body, response.ok ? 0 : 2]);
+    }
+  });
+
   it('takes a value that begins with -V for no request of the version', async () => {
     const queue = await tasks.makeQueue();
     await cli.run(['enqueue', queue, '1', '--thread', '-Vx7']);

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import type { ApiKey, CreatedApiKey, Page, Schedule, ScheduleRun, TaskSummary } from '@spool/contracts';
 import { findFreePort, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
+import { byHand } from '../support/database-faults.js';
 import { commandLine, commandLineOf } from '../support/command-line.js';
 import { setUpFolder } from '../support/eventually.js';
 import { setUpSpool } from '../support/spool.js';
@@ -102,7 +103,10 @@ describe('The command line: address and credentials', () => {
   });
 
   it('ends a list of which a page cannot be read as a document that names that page', async () => {
-    const page = { items: [{ id: '12', state: 'ENQUEUED' }], nextCursor: 'second' };
+    const page = {
+      items: [{ id: '12', queue: 'orders', threadId: null, state: 'ENQUEUED', maxAttempts: 1 }],
+      nextCursor: 'second',
+    };
     const answers = [page];
     const port = await findFreePort();
     const server = createServer((_, response) => {
@@ -514,6 +518,33 @@ describe('spool schedules', () => {
       ]);
     }
     expect((await cli.json<Page<Schedule>>('schedules', '-q', queue)).items).toEqual([]);
+  });
+
+  it('apply prints warnings, and keeps a stored expression that a new schedule may not have', async () => {
+    const queue = await tasks.makeQueue();
+    const file = path.join(folder(), 'stored.yaml');
+    const apply = async (spec: object, payload: number, option = '--yes') => {
+      await writeFile(
+        file,
+        JSON.stringify({ schedules: { stored: { queue, task: { payload }, specs: [spec] } } }),
+      );
+      return await cli.run(['schedules', 'apply', file, option]);
+    };
+    const warning = /^Warning: .*: line 1: schedule stored: specs: /m;
+    for (const option of ['--dry-run', '--yes'])
+      expect((await apply({ cron: '0 0 1-7 * */7' }, 1, option)).stderr).toMatch(warning);
+    expect((await cli.run(['schedules', 'preview', '0 0 1-7 * */7'])).stderr).toMatch(/^Warning: /);
+
+    const refused = { cron: '0 12 1 1 *', timeZone: 'BST' };
+    expect(await apply(refused, 1)).toMatchObject({ code: 2 });
+    await byHand(
+      spool,
+      "UPDATE schedules SET configuration = JSON_SET(configuration, '$.specs', JSON_EXTRACT(?, '$')) WHERE name = 'stored'",
+      [JSON.stringify([refused])],
+    );
+    const stderr = expect.stringMatching(warning);
+    expect(await apply(refused, 1)).toEqual({ code: 0, stdout: '0 changes applied.\n', stderr });
+    expect(await apply(refused, 2)).toEqual({ code: 0, stdout: '1 change applied.\n', stderr });
   });
 
   it('show, preview, pause, resume, trigger, backfill and delete', async () => {

@@ -36,6 +36,14 @@ describe('The lines of a file', () => {
     ]);
   });
 
+  it('leave a member that is null to the options, except a thread', () => {
+    const text = '{"payload":null,"dedupKey":null,"delayMs":null,"threadId":null}';
+    const format = { isWholeTask: true, defaults: { delayMs: 5, threadId: 't' }, dedupPrefix: 'import-' };
+    expect(parseTask({ number: 7, text }, format)).toMatchObject({
+      task: { payload: null, dedupKey: 'import-7', delayMs: 5, threadId: null },
+    });
+  });
+
   it('count towards a batch by their bytes', () => {
     expect(parse({ number: 1, text: '"注注"' })).toMatchObject({ bytes: '{"payload":""}'.length + 6 });
   });

@@ -179,6 +179,10 @@ const adviceFor = (line: string): string => {
   return line.includes('\r') ? ' Lines end with LF or CR LF, not with CR alone.' : '';
 };
 
+/** Null is the same as no member, and leaves it to the option. For a thread, a type and a limit key it means none. */
+const isUnset = (name: string, member: unknown, defaults: object): boolean =>
+  member === null && Object.hasOwn(defaults, name) && !['threadId', 'type', 'limitKey'].includes(name);
+
 /** Parses an item and validates it as the service does. */
 export const parseTask = ({ number, text, line }: InputItem, format: ItemFormat): ValidTask | InvalidItem => {
   const refuse = (issue: string, lineInText = lineAt(text, Math.max(0, text.search(/\S/)))): InvalidItem => ({
@@ -197,7 +201,11 @@ export const parseTask = ({ number, text, line }: InputItem, format: ItemFormat)
     return refuse('It is no task: an object with a payload. Leave --tasks out if it is a payload.');
   const fields = format.isWholeTask && isObject(value) ? value : { payload: value };
   const dedup = format.dedupPrefix === null ? {} : { dedupKey: `${format.dedupPrefix}${number}` };
-  const given = { ...format.defaults, ...dedup, ...fields };
+  const defaults = { ...format.defaults, ...dedup };
+  const own = Object.fromEntries(
+    Object.entries(fields).filter(([name, member]) => !isUnset(name, member, defaults)),
+  );
+  const given = { ...defaults, ...own };
   const checked = newTask.safeParse(given, { error: issueMessage });
   if (!checked.success) {
     const [issue] = checked.error.issues;
@@ -207,6 +215,6 @@ export const parseTask = ({ number, text, line }: InputItem, format: ItemFormat)
   // The schema has validated it.
   const task = given as NewTaskInput;
   const hasKeyOfOption =
-    task.dedupKey !== undefined && !('dedupKey' in fields) && task.dedupMatch === undefined;
+    typeof task.dedupKey === 'string' && !('dedupKey' in own) && task.dedupMatch === undefined;
   return { number, task, bytes: Buffer.byteLength(JSON.stringify(task)), hasKeyOfOption };
 };

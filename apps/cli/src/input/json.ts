@@ -20,7 +20,11 @@ export const findNumberTextIssue = (text: string): string | null => {
     return 'This number is too close to 0 for JSON consumers: send it as a string.';
   const issue = findNumberIssue(value);
   if (issue !== null || digits === '') return issue;
-  const isKept = digits.length <= mostDigits && digits === digitsOf(value.toExponential(digits.length - 1));
+  // Consumers with long integers read a whole number digit by digit.
+  const kept = /[.e]/i.test(text)
+    ? value.toExponential(Math.min(digits.length, mostDigits) - 1)
+    : String(value);
+  const isKept = digits === digitsOf(kept);
   return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
 };
 
@@ -80,7 +84,7 @@ export const parseJson = (text: string): ParsedJson => {
   } catch (error) {
     const message = messageOf(error);
     return {
-      issue: `It is no JSON: ${message.replaceAll(/\s+/g, ' ')}`,
+      issue: `It is no JSON: ${message.replaceAll(/\s+/g, ' ')}.`,
       line: lineAt(text, offsetOf(text, message)),
     };
   }

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { SpoolProblem, Worker, type SpoolClient, type WorkerMetric } from '@spool/client';
 import type { CommandContext } from '../context.js';
-import { CommandError, errorReportOf, exitCodes, messageOf, usageError } from '../errors.js';
+import { CommandError, errorReportOf, exitCodes, isForeignAnswer, messageOf, usageError } from '../errors.js';
 import { formatCounted } from '../terminal.js';
 import { ShellCommands } from './shell-commands.js';
 import { Watchdog } from './watchdog.js';
@@ -44,6 +44,8 @@ class WorkRun {
   /** The time that dequeues have waited since the last task; null while none has come back empty. */
   #waitedInVainMs: number | null = null;
   #mayList = true;
+  #isStarted = false;
+  #startFailure: Error | null = null;
   #isFinished = false;
   readonly #end = new AbortController();
 
@@ -72,6 +74,8 @@ class WorkRun {
     if (!hasEnd) ending.outputLost.addEventListener('abort', () => this.#end.abort());
     try {
       await this.#worker.start();
+      this.#isStarted = true;
+      if (this.#startFailure !== null) throw this.#startFailure;
       if (untilEmpty === true) await this.#stopWhenEmpty();
       await stopped;
     } finally {
@@ -136,7 +140,13 @@ class WorkRun {
       return print(task.id, 'lost');
     });
     worker.on('failed', ({ task, error }) => output.problem(`Task ${task.id}: ${error.message}`));
-    worker.on('error', ({ error, during }) => output.problem(`While ${during}: ${error.message}`));
+    worker.on('error', ({ error, during }) => {
+      if (this.#isStarted || !isForeignAnswer(error))
+        return output.problem(`While ${during}: ${error.message}`);
+      // At the start this is a wrong address, and no outage to wait for.
+      this.#startFailure = error;
+      this.#end.abort();
+    });
     if (this.options.once === true)
       for (const end of ['completed', 'failed', 'leaseLost'] as const) worker.on(end, () => this.#finish());
   }
