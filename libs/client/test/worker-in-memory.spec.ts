@@ -115,6 +115,16 @@ describe('A worker', () => {
     expect(memory.tasks()).toMatchObject([{ result: 200 }]);
   });
 
+  it('keeps the lines of a log beside one of an unknown level', async () => {
+    const { tasks } = await enqueue('talk');
+    const worker = makeWorker((task) => {
+      task.log('First.');
+      task.log('Second.', 'verbose' as 'info');
+    });
+    await Promise.all([worker.start(), memory.drain()]);
+    expect((await memory.client.tasks.logs(tasks[0]?.id ?? '')).lines).toHaveLength(2);
+  });
+
   it('waits for its queue when nothing awaits its start', async () => {
     const worker = makeWorker(() => undefined, { queue: 'later' });
     void worker.start();

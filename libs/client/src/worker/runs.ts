@@ -1,4 +1,4 @@
-import { limits, type LeasedTask, type LogLevel, type NewLogLine } from '@spool/contracts';
+import { limits, logLevel, type LeasedTask, type LogLevel, type NewLogLine } from '@spool/contracts';
 import { startTimer } from '../durations.js';
 import { silentLogger, type Logger } from '../logger.js';
 import {
@@ -34,7 +34,11 @@ class RunLog {
   /** Adds a line. No more is held than Spool would keep. */
   add(message: string, level: LogLevel = 'info'): void {
     if (this.#isClosed) return;
-    this.#lines.push({ message: message.slice(0, limits.logLineBytes), level });
+    // Spool would refuse all lines of the call for one unknown level.
+    this.#lines.push({
+      message: message.slice(0, limits.logLineBytes),
+      level: logLevel.safeParse(level).data ?? 'info',
+    });
     if (this.#lines.length > limits.logLines) this.#lines.shift();
     this.#timer ??= setTimeout(() => this.#startSending(), gatherMs);
   }
