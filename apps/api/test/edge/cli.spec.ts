@@ -67,6 +67,7 @@ describe('The command line: address and credentials', () => {
       ['queues', 'show'],
       ['queues', 'show', ''],
       ['tasks', '--to', '+9999999999999d'],
+      ['work', 'orders', '--exec', 'true', '--timeout', '0'],
       ['frobnicate'],
       ['--url', 'ftp://spool', 'queues'],
     ];

@@ -91,6 +91,7 @@ class WorkRun {
 
   #makeWorker(): Worker {
     const { type: types, concurrency, timeout, worker, untilEmpty } = this.options;
+    if (timeout === 0) throw usageError('--timeout is longer than 0. Leave it out for no limit.');
     const { handle } = this.#commands;
     try {
       return new Worker({
@@ -105,9 +106,7 @@ class WorkRun {
         ...(worker === undefined ? {} : { workerId: worker }),
       });
     } catch (error) {
-      throw usageError(
-        messageOf(error).replace('"concurrency"', '--concurrency').replace('"timeoutMs"', '--timeout'),
-      );
+      throw usageError(messageOf(error).replace('"concurrency"', '--concurrency'));
     }
   }
 
