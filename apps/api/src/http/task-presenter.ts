@@ -11,6 +11,7 @@ import type {
 } from '@spool/contracts';
 import { type Caller, coversQueue } from '../auth/caller.js';
 import type { ClaimedTask } from '../core/claim.js';
+import { readTraceparent } from '../monitoring/tracing.js';
 import { SpoolError } from '../spool-error.js';
 import type { FailedAttempt } from '../store/failed-attempts.js';
 import { parseTags } from '../store/task-tags.js';
@@ -177,7 +178,9 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   enqueuedAt: isoTime(task.enqueuedAtMs),
   leaseToken: task.leaseToken,
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
-  traceparent: task.traceparent ?? undefined,
+  // A stored one may have ids of zeros.
+  traceparent:
+    task.traceparent !== null && readTraceparent(task.traceparent) !== null ? task.traceparent : undefined,
   schedule: scheduledByOf(task) ?? undefined,
   limitKey: task.limitKey ?? undefined,
   tags: parseTags(task.tags) ?? undefined,
