@@ -74,7 +74,11 @@ const completeFields = { leaseToken, result: jsonText(limits.resultBytes, 'resul
 const failFields = {
   leaseToken,
   error: z.strictObject({
-    message: z.string(),
+    // An exception in Java can have null for a message.
+    message: z
+      .string()
+      .nullable()
+      .transform((message) => message ?? ''),
     type: z.string().nullable().optional(),
     stack: z.string().nullable().optional(),
   }),

@@ -1,15 +1,24 @@
 import { z } from 'zod';
 import { listQuery, noMembers, route } from './route.js';
-import { keepaliveTimeoutMs, limits, pageOf, queueName, timestampOut, wholeNumber } from './scalars.js';
+import {
+  keepaliveTimeoutMs,
+  limits,
+  orDefault,
+  orUnset,
+  pageOf,
+  queueName,
+  timestampOut,
+  wholeNumber,
+} from './scalars.js';
 
 /** The delays between the attempts of a task. Every part has a default. */
 export const backoff = z
   .strictObject({
-    type: z.enum(['fixed', 'exponential']).default('exponential'),
-    initialMs: wholeNumber(0, limits.backoffInitialMs).default(1_000),
-    factor: z.number().min(1).max(limits.backoffFactor).default(2),
-    maxMs: wholeNumber(0, limits.backoffMaxMs).optional(),
-    jitter: z.number().min(0).max(1).default(0),
+    type: orDefault(z.enum(['fixed', 'exponential']), 'exponential'),
+    initialMs: orDefault(wholeNumber(0, limits.backoffInitialMs), 1_000),
+    factor: orDefault(z.number().min(1).max(limits.backoffFactor), 2),
+    maxMs: orUnset(wholeNumber(0, limits.backoffMaxMs)),
+    jitter: orDefault(z.number().min(0).max(1), 0),
   })
   .transform((given) => ({ ...given, maxMs: given.maxMs ?? Math.max(3_600_000, given.initialMs) }))
   .refine((given) => given.maxMs >= given.initialMs, {

@@ -4,8 +4,8 @@ import { z } from 'zod';
 export const limits = {
   /** Of a batch. */
   requestBodyBytes: 16 * 1024 * 1024,
-  /** Of one task: white space and escapes may make its JSON four times as long. */
-  taskBodyBytes: 1024 * 1024,
+  /** Of one task: white space and escapes may make its JSON six times as long. */
+  taskBodyBytes: 2 * 1024 * 1024,
   /** Of a failure, and of an item of a batch: the texts of an error are cut, not refused. */
   itemBodyBytes: 4 * 1024 * 1024,
   /** Of every other request. */

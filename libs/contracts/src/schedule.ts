@@ -5,6 +5,7 @@ import {
   jsonText,
   limitKey,
   limits,
+  orUnset,
   pageOf,
   paging,
   priority,
@@ -50,10 +51,10 @@ export type ScheduleSpec = CronSpec | IntervalSpec;
 /** A specification of times: `cron` in a `timeZone`, or `everyMs` from an `anchor`. */
 export const scheduleSpec = z
   .strictObject({
-    cron: z.string().min(1).max(limits.cronCharacters).optional(),
-    timeZone: z.string().min(1).max(limits.labelCharacters).optional(),
-    everyMs: wholeNumber(limits.minEveryMs, limits.everyMs).optional(),
-    anchor: timestampIn.optional(),
+    cron: orUnset(z.string().min(1).max(limits.cronCharacters)),
+    timeZone: orUnset(z.string().min(1).max(limits.labelCharacters)),
+    everyMs: orUnset(wholeNumber(limits.minEveryMs, limits.everyMs)),
+    anchor: orUnset(timestampIn),
   })
   .transform(({ cron, timeZone, everyMs, anchor }, context): ScheduleSpec => {
     const refuse = (path: string[], message: string): ScheduleSpec => {
@@ -89,11 +90,11 @@ export const scheduledTask = z.strictObject({
   payload: jsonText(limits.payloadBytes, 'payload'),
   type: taskType.nullable().default(null),
   threadId: threadId.nullable().default(null),
-  priority: priority.optional(),
+  priority: orUnset(priority),
   limitKey: limitKey.nullable().optional(),
-  tags: tags.optional(),
-  maxAttempts: wholeNumber(1, limits.attempts).optional(),
-  backoff: backoff.optional(),
+  tags: orUnset(tags),
+  maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
+  backoff: orUnset(backoff),
 });
 
 /** The behaviour of a schedule when a time comes while the task of an earlier run is live (R17). */

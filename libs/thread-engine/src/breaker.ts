@@ -32,6 +32,8 @@ export interface OpenBreaker {
   readonly probedAtMs: number;
   /** The tasks of the latest probes, oldest first. */
   readonly probedIds?: readonly string[];
+  /** The priority of the last probe. */
+  readonly probedPriority?: number;
   readonly reason: string | null;
 }
 
@@ -58,10 +60,15 @@ export const nextProbeAtMs = ({ probeEveryMs }: BreakerPolicy, { probedAtMs }: O
 const rememberedProbes = 100;
 
 /** A breaker after its probe has started (B2). A forecast starts one without a task. */
-export const startProbe = (breaker: OpenBreaker, nowMs: number, taskId?: string): OpenBreaker => {
-  if (taskId === undefined) return { ...breaker, probedAtMs: nowMs };
-  const others = (breaker.probedIds ?? []).filter((id) => id !== taskId);
-  return { ...breaker, probedAtMs: nowMs, probedIds: [...others, taskId].slice(-rememberedProbes) };
+export const startProbe = (
+  breaker: OpenBreaker,
+  nowMs: number,
+  task?: { readonly id: string; readonly priority: number },
+): OpenBreaker => {
+  if (task === undefined) return { ...breaker, probedAtMs: nowMs };
+  const others = (breaker.probedIds ?? []).filter((id) => id !== task.id);
+  const probedIds = [...others, task.id].slice(-rememberedProbes);
+  return { ...breaker, probedAtMs: nowMs, probedIds, probedPriority: task.priority };
 };
 
 /** Among so many of the first ready tasks, one was not probed lately. */

@@ -137,7 +137,7 @@ describe('The oracle', () => {
       return Array.from({ length: probes }, () => {
         const id = chooseProbe(breaker, ready.slice(0, probeCandidates(breaker)))?.id ?? '';
         expect(wasProbed(fresh, id)).toBe(false);
-        breaker = startProbe(breaker, 0, id);
+        breaker = startProbe(breaker, 0, { id, priority: 5 });
         expect(wasProbed(breaker, id)).toBe(true);
         return id;
       });

@@ -9,6 +9,8 @@ import {
   nextProbeAtMs,
   type OpenBreaker,
   rateFreeAtMs,
+  type ReadyPosition,
+  splitRank,
   startProbe,
   takeTokens,
   type Usage,
@@ -112,7 +114,7 @@ export class Allowances {
   }
 
   /** Takes the tokens or the probe for tasks whose leases start at a time. Their slots are the leases themselves (L5). */
-  spend(tasks: readonly (Keyed & { readonly id: string })[], startedAtMs: number): void {
+  spend(tasks: readonly (Keyed & ReadyPosition)[], startedAtMs: number): void {
     const spenders = groupBy(
       tasks.flatMap(({ limitKey }) => (limitKey === null ? [wholeQueue] : [wholeQueue, limitKey])),
       (key) => key,
@@ -125,8 +127,10 @@ export class Allowances {
     });
     storeBuckets(this.sql, this.queue.id, buckets);
     const breaker = this.breakerNow?.breaker;
-    if (breaker?.state === 'open' && tasks.length > 0)
-      storeBreaker(this.sql, this.queue.id, startProbe(breaker, startedAtMs, tasks[0]?.id));
+    const [probe] = tasks;
+    if (breaker?.state !== 'open' || probe === undefined) return;
+    const { priority } = splitRank(probe.rank);
+    storeBreaker(this.sql, this.queue.id, startProbe(breaker, startedAtMs, { id: probe.id, priority }));
   }
 
   /** The limits that hold a ready task back, those of its key first (L7). */

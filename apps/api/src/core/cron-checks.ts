@@ -25,27 +25,43 @@ const findSyntaxIssue = (text: string): string | null => {
   if (/^\s*(?:CRON_)?TZ=/i.test(text)) return 'An expression has no zone in it: send that as "timeZone".';
   if (/^\s*(?:@every\b|rate\()/i.test(text)) return 'This is an interval: send it as "everyMs".';
   if (/^\s*\d{4}-\d{2}/.test(text)) return `This is a date: a cron expression has ${form}.`;
+  if (/\b\d{4}\b/.test(text) && isSingleDate(text))
+    return 'This is a date. For a single time, enqueue a task with "scheduledAt".';
+  if (/(?:^|\s)H(?:[\s/(]|$)/.test(text))
+    return 'Spool has no "H": write a number, and spread the runs with "jitterMs".';
   if (isSingleDate(text))
-    return `A cron expression has no colon and no date: 9:30 on each day is "30 9 * * *". It has ${form}.`;
+    return `A cron expression has no colon: 9:30 on each day is "30 9 * * *". It has ${form}.`;
   try {
     if (parseExpression(text).firstFrom(0) === null)
       return 'This time never comes: no such day is in the calendar.';
   } catch (error) {
-    const reason = error instanceof Error ? error.message.replace(/^\w+: /, '') : String(error);
+    const reason =
+      error instanceof Error
+        ? error.message.replace(/^\w+: (?:mode '[\w-]+')?/, (lead) => (lead.endsWith("'") ? 'It' : ''))
+        : String(error);
     return `This is no cron expression: ${reason} It has ${form}.`;
   }
   if (!hasMisplacedQuestionMark(text)) return null;
   return `"?" stands only alone in a field of days: write "*" for every value. An expression has ${form}.`;
 };
 
-/** AWS and Quartz count the days of the week from 1, and write `5/15` for a step from a value. */
-const fromQuartzField = (field: string, index: number): string => {
-  if (field === '?') return '*';
-  if (index === 5)
-    return field.replaceAll(/(?<![#/\d])[1-7](?!\d)/g, (day) => weekdays[Number(day) - 1] ?? day);
-  return field.replaceAll(/(?<=^|,)(\d+)\//g, (_, first: string) =>
+/** Many schedulers write `5/15` for a step from a value. */
+const withRanges = (field: string, index: number): string =>
+  field.replaceAll(/(?<=^|,)(\d+)\//g, (_, first: string) =>
     Number(first) === 0 ? '*/' : `${first}-${lastValues[index] ?? first}/`,
   );
+
+/** AWS and Quartz count the days of the week from 1. */
+const fromQuartzField = (field: string, index: number): string => {
+  if (field === '?') return '*';
+  if (index !== 5) return withRanges(field, index);
+  const nameOf = (day: string): string => weekdays[Number(day) - 1] ?? day;
+  return field.replace(/^(\d)\//, '$1-7/').replaceAll(/(?<![#/\d])[1-7](?!\d)/g, nameOf);
+};
+
+const ifValid = (six: readonly string[]): string | null => {
+  const text = (six[0] === '0' ? six.slice(1) : six).join(' ');
+  return six.length === 6 && findSyntaxIssue(text) === null ? text : null;
 };
 
 /** The same times in Spool's form, of an expression that ends with a year as those of AWS and Quartz do. */
@@ -53,30 +69,38 @@ const translate = (text: string): string | null => {
   const fields = fieldsOf(text.replace(/^\s*cron\((.*)\)\s*$/i, '$1'));
   if (fields.at(-1) !== '*' && !/^\d{4}/.test(fields.at(-1) ?? '')) return null;
   const six = sixFieldsOf(fields.slice(0, -1).join(' '));
-  if (six.length !== 6 || (six[3] !== '?' && six[5] !== '?')) return null;
-  const translated = six.map(fromQuartzField);
-  const meant = (translated[0] === '0' ? translated.slice(1) : translated).join(' ');
-  return findSyntaxIssue(meant) === null ? meant : null;
+  if (six[3] === '?' || six[5] === '?') return ifValid(six.map(fromQuartzField));
+  return fields.length === 7 ? ifValid(six.map(withRanges)) : null;
 };
 
 /** Why an expression is refused; null when it is not. */
 export const findCronIssue = (text: string): string | null => {
   const issue = findSyntaxIssue(text);
-  const meant = issue === null ? null : translate(text);
-  if (meant === null) return issue;
+  if (issue === null) return null;
+  const meant = translate(text);
+  if (meant === null) {
+    const stepped = ifValid(sixFieldsOf(text).map(withRanges));
+    return stepped === null ? issue : `A step follows "*" or a range: write "${stepped}".`;
+  }
   const years = /\*\)?\s*$/.test(text) ? '' : ' "startAt" and "endAt" limit the years.';
   return `This ends with a year, as in AWS and Quartz. Spool has no such field: write "${meant}".${years}`;
 };
 
 const isAnyDay = (field: string): boolean => field === '*' || field === '?';
 
-const warnOfDays = ([, , , day = '*', , weekday = '*']: readonly string[]): string[] => {
+/** Who would demand both days: a week of days with a weekday is the usual way to name, say, a first Monday. */
+const readerOfBothDays = (day: string, weekday: string, hasSeconds: boolean): string | null => {
+  if (day.startsWith('*') || weekday.startsWith('*')) return 'crontab demands both where one begins with "*"';
+  if (hasSeconds) return 'Spring demands both';
+  const [, first, last] = /^(\d+)-(\d+)$/.exec(day) ?? [];
+  return Number(last) - Number(first) === 6 ? 'One weekday of that week needs both' : null;
+};
+
+const warnOfDays = ([, , , day = '*', , weekday = '*']: readonly string[], hasSeconds: boolean): string[] => {
   if (isAnyDay(day) || isAnyDay(weekday) || weekday.startsWith('+')) return [];
-  if (!day.startsWith('*') && !weekday.startsWith('*')) return [];
-  return [
-    `Either of the days "${day}" and "${weekday}" suffices. crontab demands both where one begins with "*": ` +
-      `for that, write "+${weekday}".`,
-  ];
+  const reader = readerOfBothDays(day, weekday, hasSeconds);
+  if (reader === null) return [];
+  return [`Either of the days "${day}" and "${weekday}" suffices. ${reader}: for that, write "+${weekday}".`];
 };
 
 const warnOfWeekdayNumbers = ([, , , day, , weekday = '*']: readonly string[]): string[] =>
@@ -88,6 +112,9 @@ const steppedFields = [
   { unit: 'seconds', within: 'minute', size: 60 },
   { unit: 'minutes', within: 'hour', size: 60 },
   { unit: 'hours', within: 'day', size: 24 },
+  // Months differ in length, so no step of days is even.
+  { unit: 'days', within: 'month', size: 1 },
+  { unit: 'months', within: 'year', size: 12 },
 ];
 
 const warnOfSteps = (fields: readonly string[]): string[] =>
@@ -102,5 +129,9 @@ const warnOfSteps = (fields: readonly string[]): string[] =>
 /** Where other schedulers, or a reader, would take a valid expression for other times. */
 export const findCronWarnings = (text: string): string[] => {
   const fields = sixFieldsOf(text);
-  return [...warnOfDays(fields), ...warnOfWeekdayNumbers(fields), ...warnOfSteps(fields)];
+  return [
+    ...warnOfDays(fields, fieldsOf(text).length === 6),
+    ...warnOfWeekdayNumbers(fields),
+    ...warnOfSteps(fields),
+  ];
 };

@@ -1,19 +1,13 @@
-import {
-  chooseProbe,
-  comparePositions,
-  type OpenBreaker,
-  probeCandidates,
-  type ReadyPosition,
-  wasProbed,
-} from '@spool/thread-engine';
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { lockBreaker } from '../store/breakers.js';
 import { findKeyed, findLanes, findParked, type ParkedEntry, parkTasks } from '../store/lanes.js';
 import { lockLimits, wholeQueue } from '../store/limit-usage.js';
 import { findQueueNow, hasLimits, type QueueRecord } from '../store/queues.js';
-import { findReady, firstPosition, lockReady, type ReadyTask } from '../store/ready-index.js';
+import { firstPosition, lockReady, type ReadyTask } from '../store/ready-index.js';
 import { groupBy, idsOf } from '../store/sql.js';
 import { Allowances } from './allowances.js';
+import { type AllowedTasks, lockProbe } from './probes.js';
 import { type ReadySelection, fittingResponse, type LockedReady, lockInMainLane } from './ready-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
@@ -22,8 +16,6 @@ const parkedPerStep = 1_000;
 const parkingSteps = 5;
 const depthGrowth = 4;
 const mostMerges = 5;
-/** Several times the interval at which waiting callers of other replicas look for tasks. */
-const probeYieldMs = 250;
 
 /**
  * Locks the first ready tasks that the limits of their queue allow, and takes their tokens (L1 to L4). The claims of a
@@ -53,30 +45,16 @@ export const lockWithinLimits = async (
   };
 };
 
-/** The tasks are null when the main lane needs more than one transaction. */
 const lockAllowed = async (
   transaction: TaskTransaction,
   selection: ReadySelection,
   allowances: Allowances,
-): Promise<{ readonly tasks: readonly ReadyTask[] | null; readonly retryInMs?: number }> => {
+): Promise<AllowedTasks> => {
+  const lockFirst = (wanted: number) =>
+    new LaneMerge(transaction, { ...selection, wanted }, allowances).lock();
   const probing = allowances.beginProbe();
-  const wanted = probing === null ? selection.wanted : probeCandidates(probing.breaker);
-  const tasks = await new LaneMerge(transaction, { ...selection, wanted }, allowances).lock();
-  if (probing === null || tasks === null) return { tasks };
-  const { breaker, dueForMs } = probing;
-  const probe = chooseProbe(breaker, tasks);
-  if (probe === undefined) return { tasks: [] };
-  // The workers of a failing type must not take every probe from the workers of other types.
-  const mayYield = selection.types !== undefined && dueForMs < probeYieldMs && wasProbed(breaker, probe.id);
-  if (mayYield && (await hasUnprobed(transaction.sql, selection.queue, breaker)))
-    return { tasks: [], retryInMs: probeYieldMs - dueForMs };
-  return { tasks: [probe] };
-};
-
-const hasUnprobed = async (sql: Sql, { id }: QueueRecord, breaker: OpenBreaker): Promise<boolean> => {
-  const step = { queueId: id, after: firstPosition, entries: probeCandidates(breaker) };
-  const [ready, lanes] = await Promise.all([findReady(sql, step), findLanes(sql, step)]);
-  return [...ready, ...lanes].some((task) => !wasProbed(breaker, task.id));
+  if (probing === null) return { tasks: await lockFirst(selection.wanted) };
+  return await lockProbe(transaction.sql, { selection, allowances, lockFirst, ...probing });
 };
 
 const hasLanes = async (sql: Sql, { id }: QueueRecord): Promise<boolean> =>

@@ -16,7 +16,7 @@ describe('Specifications', () => {
     [{ cron: '0 0 30 2 *' }, '/specs/0/cron This time never comes'],
     [{ cron: '0 0 31 4,6,9,11 *' }, '/specs/0/cron This time never comes'],
     [{ cron: '61 * * * *' }, '/specs/0/cron This is no cron expression: Invalid value for minute: 61'],
-    [{ cron: '* * * * * * *' }, '/specs/0/cron This is no cron expression'],
+    [{ cron: '* * * * * * 1' }, '/specs/0/cron This is no cron expression: It requires exactly 5 or 6'],
     [{ cron: 'tomorrow' }, '/specs/0/cron This is no cron expression'],
     [{ cron: '@reboot' }, '/specs/0/cron This is no cron expression'],
     [{ cron: '2027-01-01T00:00:00' }, '/specs/0/cron This is a date'],
@@ -31,7 +31,12 @@ describe('Specifications', () => {
     [{ cron: '? * * * *' }, '"?" stands only alone in a field of days'],
     [{ cron: '0 0 ?/2 * *' }, '"?" stands only alone in a field of days'],
     [{ cron: '0 9:30 * * *' }, '/specs/0/cron A cron expression has no colon'],
-    [{ cron: 'Jan 5 2035 10:00' }, '/specs/0/cron A cron expression has no colon'],
+    [{ cron: 'Jan 5 2035 10:00' }, '/specs/0/cron This is a date'],
+    [{ cron: '0 0/5 14 * * ?' }, 'write "*/5 14 * * ?".'],
+    [{ cron: '5/15 * * * *' }, 'write "5-59/15 * * * *".'],
+    [{ cron: '0 8 ? * 2/2 *' }, 'write "0 8 * * MON-SAT/2".'],
+    [{ cron: '0 0 12 * * MON *' }, 'write "0 12 * * MON".'],
+    [{ cron: 'H/15 * * * *' }, '"jitterMs"'],
     [{ cron: 'CRON_TZ=Asia/Tokyo 0 9 * * *' }, 'send that as "timeZone"'],
     [{ cron: '@every 5m' }, 'send it as "everyMs"'],
     [{ cron: 'rate(5 minutes)' }, 'send it as "everyMs"'],
@@ -63,6 +68,10 @@ describe('Warnings', () => {
   it.each([
     ['0 0 1-7 * */7', 'UTC', 'write "+*/7"'],
     ['0 0 */2 * 1', 'UTC', 'write "+1"'],
+    ['0 0 9 13 * FRI', 'UTC', 'Spring demands both'],
+    ['0 9 8-14 * TUE', 'UTC', 'write "+TUE"'],
+    ['0 0 */7 * *', 'UTC', 'not every 7 days'],
+    ['0 0 1 */5 *', 'UTC', 'not every 5 months'],
     ['0 0 12 ? * 2', 'UTC', 'in Quartz and AWS it is Sunday'],
     ['*/45 * * * *', 'UTC', 'not every 45 minutes'],
     ['0 */5 * * *', 'UTC', 'not every 5 hours'],
@@ -70,14 +79,16 @@ describe('Warnings', () => {
     ['@daily', 'Etc/GMT+5', 'is UTC-5'],
   ])('of %s in %s name the other reading', (cron, timeZone, text) => {
     expect(issuesOfSpecs([{ cron, timeZone }])).toEqual([]);
-    expect(warningsOfSpecs([{ cron, timeZone }])).toEqual({ warnings: [expect.stringContaining(text)] });
+    expect(warningsOfSpecs([{ cron, timeZone }])).toEqual({
+      warnings: expect.arrayContaining([expect.stringContaining(text)]),
+    });
   });
 
   it.each([
     '@daily',
     '*/15 */6 * * *',
     '0 0 1,15 * MON',
-    '0 0 */2 * *',
+    '0 0 1 */3 *',
     '0 0 1-7 * +MON',
     '0 0 12 ? * FRI#2',
   ])('of %s are absent', (cron) => expect(warningsOfSpecs([{ cron, timeZone: 'Europe/Kiev' }])).toEqual({}));

@@ -37,7 +37,7 @@ export const issuesOfSpecs = (
 export const refusalsOfStored = (specs: readonly ScheduleSpec[]): string[] =>
   specs.flatMap((spec) => {
     if (!('cron' in spec)) return [];
-    const lead = `"${spec.cron}" in "${spec.timeZone}" may run at other times than intended.`;
+    const lead = `"${spec.cron}" in "${spec.timeZone}" may run at other times than intended, or never.`;
     return cronIssues(spec).map(({ message }) => `${lead} ${message}`);
   });
 

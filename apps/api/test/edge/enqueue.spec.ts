@@ -277,7 +277,7 @@ describe('A batch', () => {
   });
 
   it.each(['/v1/tasks/delete', '/v1/dead-tasks/delete', '/v1/dead-tasks/restart'])(
-    'T31: POST %s rejects 110,000 ids, and changes nothing',
+    'T31: POST %s rejects 220,000 ids, and changes nothing',
     async (path) => {
       const queue = await tasks.makeQueue();
       const [live, dying] = await tasks.enqueueBatch(queue, [{ scheduledAt: '2100-01-01T00:00:00Z' }, {}]);
@@ -285,7 +285,7 @@ describe('A batch', () => {
       const ids = [
         live?.id,
         dying?.id,
-        ...Array.from({ length: 110_000 }, (_, index) => String(1_000_000 + index)),
+        ...Array.from({ length: 220_000 }, (_, index) => String(1_000_000 + index)),
       ];
       const { status, body } = await spool.call<Problem>('POST', path, { ids });
       expect([status, body.code]).toEqual([413, 'payload_too_large']);

@@ -74,7 +74,7 @@ describe('A request body', () => {
 
   it.each([
     [keysPath, limits.smallBodyBytes, '64 KiB'],
-    ['/v1/queues/q/tasks', limits.taskBodyBytes, '1 MiB'],
+    ['/v1/queues/q/tasks', limits.taskBodyBytes, '2 MiB'],
     ['/v1/tasks/1/fail', limits.itemBodyBytes, '4 MiB'],
     ['/v1/queues/q/tasks/batch', limits.requestBodyBytes, '16 MiB: send smaller batches'],
   ])('of %s is read up to its limit, and 413 above it', async (path, most, shown) => {

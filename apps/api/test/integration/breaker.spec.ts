@@ -99,9 +99,26 @@ describe('A breaker', () => {
       await (probes < 3 ? here.fail(probe, outage) : here.complete(probe));
     }
     const [first, second, good] = idsOf(tasks);
-    expect(probed).toEqual([second, first, good, second]);
+    expect(probed).toEqual([second, good, first, second]);
     expect(await statusOf(queue)).toMatchObject({ state: 'closed' });
   });
+
+  it.each([{}, { types: [null] }])(
+    'B2: probes the priorities in turn, for a dequeue with %j',
+    async (dequeue) => {
+      const queue = await here.makeQueue({ breaker: { probeEveryMs: hourMs } });
+      await here.enqueueBatch(queue, [...repeat(150, { priority: 0 }), { priority: 4 }, { priority: 9 }]);
+      await command(queue, 'open');
+      const priorities = [];
+      for (let probes = 0; probes < 4; probes += 1) {
+        await makeProbeDue(queue);
+        const probe = await here.takeOne(queue, dequeue);
+        priorities.push(probe.priority);
+        await here.fail([probe], outage);
+      }
+      expect(priorities).toEqual([0, 4, 9, 0]);
+    },
+  );
 
   it('B2: leaves a probe to the workers of another type before it repeats one', async () => {
     const queue = await here.makeQueue({ breaker: { minAttempts: 1, windowMs: hourMs, probeEveryMs: 1 } });

@@ -16,8 +16,10 @@ describe('R9: A restart', () => {
     const queue = await here.makeQueue({ maxAttempts: 1 });
     const { id } = await here.enqueue(queue);
     await here.fail([await here.takeOne(queue)]);
-    const payload = 'x'.repeat(limits.payloadBytes - 2);
-    await here.restart({ ids: [id], payload });
+    const payload = '<'.repeat(limits.payloadBytes - 2);
+    // Go writes each of these as an escape of six bytes.
+    const body = JSON.stringify({ ids: [id], payload }).replaceAll('<', String.raw`\u003c`);
+    expect((await here.call('POST', '/v1/dead-tasks/restart', body)).status).toBe(200);
     expect((await here.takeOne(queue)).payload).toBe(payload);
   });
 
