@@ -44,7 +44,12 @@ export default {
     {
       ...shared,
       displayName: 'unit',
-      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/tools/deployment/', ...sandboxed],
+      testPathIgnorePatterns: [
+        '/node_modules/',
+        '<rootDir>/tools/deployment/',
+        '<rootDir>/tools/package/',
+        ...sandboxed,
+      ],
       testMatch: [
         '<rootDir>/libs/**/*.spec.ts',
         '<rootDir>/examples/test/**/*.spec.ts',
@@ -66,6 +71,7 @@ export default {
     ...onEachServer('plans', ['<rootDir>/apps/api/test/plans/**/*.spec.ts']),
     ...onEachServer('edge', ['<rootDir>/apps/api/test/edge/**/*.spec.ts']),
     ...onEachServer('e2e', ['<rootDir>/apps/api/test/e2e/**/*.spec.ts']),
+    ...onEachServer('package', ['<rootDir>/tools/package/*.spec.ts']),
     ...onEachServer('size', ['<rootDir>/apps/api/test/size/**/*.spec.ts']),
   ],
 };

@@ -19,14 +19,5 @@ export function findPackageFile(wanted: { file: string; packages: readonly strin
 /** The paths of a possibly installed program, in order of preference; `searchPath` is the environment's PATH. */
 export function programCandidates(name: string, searchPath: string): string[];
 
-/** The packages that an installation would add, each `name=version`, from the output of `apt-get --simulate`. */
-export function packagesToInstall(simulation: string): string[];
-
-/** Unpacks the first of the sets that the distribution offers; false where it offers none. */
-export function unpackPackages(root: string, packageSets: readonly (readonly string[])[]): boolean;
-
-/** An environment in which the programs of unpacked packages find their libraries. */
-export function unpackedEnvironment(root: string): NodeJS.ProcessEnv;
-
 /** The browser for the tests. Throws an error that says how to get one. */
 export function findBrowser(root: string, report: (message: string) => void): Promise<string>;

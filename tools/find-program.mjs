@@ -8,10 +8,10 @@
  * @property {NodeJS.ProcessEnv} environment the environment to start it with
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { userInfo } from 'node:os';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { unpackedEnvironment, unpackPackages } from './debian-packages.mjs';
 import { withExclusiveLock } from './processes.mjs';
 
 const cache = fileURLToPath(new URL('../node_modules/.cache/spool-programs', import.meta.url));
@@ -82,115 +82,6 @@ export async function findProgram({ name, packages }) {
     return { path: unpacked, root, environment: unpackedEnvironment(root) };
   }
   throw new Error(`The program ${name} is not on this machine: ${installAdvice(packages)}.`);
-}
-
-/** Packages that every system has, or that only an installed service needs. */
-const omittedPackages = /^(perl|libperl|libc6|libc-bin|debconf|adduser|passwd)/;
-const aptTimeoutMs = 300_000;
-
-/**
- * @param {string} simulation the output of `apt-get install --simulate`
- * @returns {string[]} the packages that the installation would add, each `name=version`
- */
-export function packagesToInstall(simulation) {
-  return [...simulation.matchAll(/^Inst (\S+) (?:\[[^\]]*\] )?\((\S+)/gm)].map(
-    ([, name, version]) => `${name}=${version}`,
-  );
-}
-
-/**
- * @param {string} root the folder that packages were unpacked into
- * @returns {NodeJS.ProcessEnv} an environment in which their programs find their libraries
- */
-export function unpackedEnvironment(root) {
-  const libraries = ['lib', 'usr/lib'].map((folder) => path.join(root, folder));
-  const nested = libraries
-    .filter((folder) => existsSync(folder))
-    .flatMap((folder) => readdirSync(folder).map((name) => path.join(folder, name)))
-    .filter((folder) => folder.endsWith('-linux-gnu'));
-  const searched = [...nested, ...libraries, process.env['LD_LIBRARY_PATH'] ?? ''];
-  return { ...process.env, LD_LIBRARY_PATH: searched.filter((entry) => entry !== '').join(':') };
-}
-
-/**
- * @param {string} command
- * @param {string[]} options
- * @param {string} [cwd]
- * @returns {string | undefined} its output; undefined when it failed
- */
-function run(command, options, cwd) {
-  const result = spawnSync(command, options, {
-    encoding: 'utf8',
-    cwd,
-    timeout: aptTimeoutMs,
-    env: { ...process.env, LC_ALL: 'C', DEBIAN_FRONTEND: 'noninteractive' },
-    maxBuffer: 64 * 1024 * 1024,
-  });
-  return result.status === 0 ? result.stdout : undefined;
-}
-
-/**
- * Downloads packages into the workspace. It reads the system's package lists, and where they are missing or out of date
- * it fetches lists of its own.
- *
- * @param {string} workspace
- * @param {readonly (readonly string[])[]} packageSets
- * @returns {string[] | undefined} the package files; undefined when the distribution offers none of the sets
- */
-function downloadPackages(workspace, packageSets) {
-  for (const folder of ['lists/partial', 'cache/archives/partial'])
-    mkdirSync(path.join(workspace, folder), { recursive: true });
-  const apt = ['-qq', '-o', `Dir::Cache=${workspace}/cache`, '-o', 'Debug::NoLocking=1'];
-  apt.push('-o', `APT::Sandbox::User=${userInfo().username}`);
-  const files = downloadFirstSet(apt, workspace, packageSets);
-  if (files !== undefined) return files;
-  apt.push('-o', `Dir::State::Lists=${workspace}/lists`);
-  if (run('apt-get', [...apt, 'update']) === undefined) return undefined;
-  return downloadFirstSet(apt, workspace, packageSets);
-}
-
-/**
- * @param {string[]} apt the options of apt-get
- * @param {string} workspace
- * @param {readonly (readonly string[])[]} packageSets
- */
-function downloadFirstSet(apt, workspace, packageSets) {
-  for (const names of packageSets) {
-    const simulation = run('apt-get', [...apt, 'install', '--simulate', '--no-install-recommends', ...names]);
-    const wanted = packagesToInstall(simulation ?? '').filter((entry) => !omittedPackages.test(entry));
-    if (wanted.length === 0) continue;
-    const folder = mkdtempSync(path.join(workspace, 'packages-'));
-    if (run('apt-get', [...apt, 'download', ...wanted], folder) === undefined) continue;
-    return readdirSync(folder).map((file) => path.join(folder, file));
-  }
-  return undefined;
-}
-
-/**
- * Unpacks the first of the sets that the distribution offers, with its missing dependencies. `root` is complete or
- * does not exist.
- *
- * @param {string} root
- * @param {readonly (readonly string[])[]} packageSets
- * @returns {boolean} false where the system is not Debian or Ubuntu, or offers none of the sets
- */
-export function unpackPackages(root, packageSets) {
-  if (!existsSync('/etc/debian_version')) return false;
-  const workspace = `${root}.unfinished`;
-  rmSync(workspace, { recursive: true, force: true });
-  try {
-    const files = downloadPackages(workspace, packageSets);
-    if (files === undefined) return false;
-    const target = path.join(workspace, 'root');
-    for (const file of files) {
-      if (run('dpkg-deb', ['--extract', file, target]) === undefined) return false;
-    }
-    rmSync(root, { recursive: true, force: true });
-    renameSync(target, root);
-    return true;
-  } finally {
-    rmSync(workspace, { recursive: true, force: true });
-  }
 }
 
 /** The headless shell comes first: it has no window of its own to draw, and takes two thirds of the processor time. */

@@ -11,16 +11,9 @@ import { runQuietly, withExclusiveLock } from './processes.mjs';
  * @typedef {{ packages?: Record<string, LockedPackage> }} Lockfile
  */
 
-const sourceRoots = [
-  'apps',
-  'libs',
-  'tsconfig.base.json',
-  'package-lock.json',
-  'tools/compile.mjs',
-  'tools/build-package.mjs',
-];
-const outputs = ['apps/api/dist/main.js', 'apps/admin/dist/index.html'];
-const unbuiltFolders = new Set(['node_modules', 'dist', 'test']);
+const sourceRoots = ['apps', 'libs', 'tsconfig.base.json', 'package-lock.json', 'package.json', 'tools'];
+const outputs = ['apps/api/dist/main.js', 'apps/admin/dist/index.html', 'dist/spool/package.json'];
+const unbuiltFolders = new Set(['node_modules', 'dist', 'test', '.data']);
 
 /**
  * Runs `action` while no other process prepares the same clone.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { isNodeSupported } from './node-version.mjs';
+import { isNodeSupported } from './system-check.mjs';
 import { isInstalled } from './prepare.mjs';
 
 describe('isNodeSupported', () => {

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { findPortProblem } from './api-process.mjs';
+import { findPortProblem } from './launcher/api-process.mjs';
 import { identifyProcess, isAlive, withExclusiveLock } from './processes.mjs';
 
 let folder: string;
@@ -92,7 +92,7 @@ describe('findPortProblem', () => {
     const problem = await findPortProblem('127.0.0.1', String(port));
     await new Promise((resolve) => other.close(resolve));
     expect(problem).toContain(`Port ${port} on 127.0.0.1 is in use`);
-    expect(problem).toMatch(/PORT=\d+ npm start/);
+    expect(problem).toMatch(/such as PORT=\d+/);
     expect(await findPortProblem('127.0.0.1', String(port))).toBeUndefined();
   });
 

@@ -1,5 +1,5 @@
 /** `npm run prove`: tests Spool's guarantees under faults. Prepares packages and build, then runs the program in `prove/`. */
-import './node-version.mjs';
+import './system-check.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatDocument, prepareProject } from './prepare.mjs';

@@ -1,69 +1,21 @@
-/**
- * `npm start`: from a fresh clone to a running Spool. Installs packages, starts a private database (unless DATABASE_URL
- * names one), builds, and runs the API, which migrates the database and serves REST and the console on one port.
- */
-import './node-version.mjs';
-import path from 'node:path';
+/** `npm start`: installs packages and builds where that is needed, then does what `spool server` does. */
+import './system-check.mjs';
 import { fileURLToPath } from 'node:url';
-import { findPortProblem, runApi } from './api-process.mjs';
+import { parseArgs } from 'node:util';
+import { runServer } from './launcher/server.mjs';
+import { withSettingsFile } from './launcher/settings-file.mjs';
 import { prepareBuild } from './prepare.mjs';
-import { usePrivateDatabase } from './private-database/private-database.mjs';
-import { listenForStop } from './processes.mjs';
 
-/** @typedef {{ url: string, release: () => Promise<void> }} UsedDatabase */
+const directory = fileURLToPath(new URL('..', import.meta.url));
 
-const root = fileURLToPath(new URL('..', import.meta.url));
-const stop = listenForStop();
-
-/** @param {string} message */
-const report = (message) => console.log(message);
-
-/**
- * @param {string} dataDirectory
- * @returns {Promise<UsedDatabase>}
- */
-async function findDatabase(dataDirectory) {
-  const url = process.env['DATABASE_URL'] ?? '';
-  if (url !== '') return { url, release: async () => {} };
-  return usePrivateDatabase(dataDirectory, { report, signal: stop.signal });
+try {
+  const { values } = parseArgs({ options: { 'env-file': { type: 'string' } }, strict: false });
+  const file = values['env-file'] === undefined ? undefined : String(values['env-file']);
+  const environment = withSettingsFile(process.env, { directory, file });
+  process.exitCode = await runServer({ directory, environment }, (signal) =>
+    prepareBuild(directory, { signal }),
+  );
+} catch (error) {
+  console.error(error instanceof Error ? error.message : String(error));
+  process.exitCode = 1;
 }
-
-/**
- * @param {UsedDatabase} database
- * @param {string} dataDirectory
- * @returns {Promise<number>} the exit code
- */
-async function serve({ url }, dataDirectory) {
-  const environment = { NODE_ENV: 'production', ...process.env };
-  const settings = { ...environment, DATABASE_URL: url, SPOOL_DATA_DIR: dataDirectory };
-  const code = await runApi(settings, stop.signal);
-  if (stop.signal.aborted) return code;
-  console.error(`The API has ended by itself (exit code ${code}).`);
-  return code === 0 ? 1 : code;
-}
-
-/** @returns {Promise<number>} the exit code */
-async function start() {
-  stop.signal.addEventListener('abort', () => report('Stopping; the data is kept.'), { once: true });
-  const problem = await findPortProblem(process.env['HOST'] || '127.0.0.1', process.env['PORT'] || '3000');
-  if (problem !== undefined) {
-    console.error(problem);
-    return 1;
-  }
-  const dataDirectory = path.resolve(root, process.env['SPOOL_DATA_DIR'] || '.data');
-  const [built, found] = await Promise.allSettled([prepareBuild(root, stop), findDatabase(dataDirectory)]);
-  const database = found.status === 'fulfilled' ? found.value : undefined;
-  try {
-    if (stop.signal.aborted) return stop.exitCode();
-    for (const outcome of [built, found]) {
-      if (outcome.status === 'rejected')
-        console.error(outcome.reason instanceof Error ? outcome.reason.message : String(outcome.reason));
-    }
-    if (built.status === 'rejected' || database === undefined) return 1;
-    return await serve(database, dataDirectory);
-  } finally {
-    await database?.release();
-  }
-}
-
-process.exitCode = await start();

@@ -6,13 +6,12 @@
  *
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
  */
-import './node-version.mjs';
+import './system-check.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bundlePrograms } from './bundle-programs.mjs';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './find-program.mjs';
-import { preparePackages } from './prepare.mjs';
+import { prepareBuild, preparePackages } from './prepare.mjs';
 import {
   createDataTemplate,
   startDisposableDatabase,
@@ -39,11 +38,11 @@ import {
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const usualParts = ['checks', 'unit', 'deployment', 'integration', 'edge', 'e2e', 'prove'];
-/** `size` takes too long for every change. */
-const allParts = [...usualParts, 'size'];
-const partsOnServers = ['integration', 'edge', 'e2e', 'size'];
+/** `package` and `size` take too long for every change. */
+const allParts = [...usualParts, 'package', 'size'];
+const partsOnServers = ['integration', 'edge', 'e2e', 'package', 'size'];
 /** The kind of the server makes no difference to the HTTP edge, the worker and the console. */
-const partsOnOneServer = ['edge', 'e2e'];
+const partsOnOneServer = ['edge', 'e2e', 'package'];
 
 const serverNames = { mariadb: 'MariaDB', mysql: 'MySQL' };
 
@@ -61,7 +60,7 @@ const testServerOptionsOfKind = { mariadb: [], mysql: ['--performance-schema=OFF
  * @param {string} directory
  */
 const preparedFolders = (directory) => ({
-  SPOOL_TEST_PROGRAMS: path.join(directory, 'programs'),
+  SPOOL_TEST_PROGRAMS: path.join(root, 'dist/spool/apps/api/dist'),
   [templatesVariable]: path.join(directory, 'templates'),
 });
 
@@ -161,7 +160,7 @@ async function runTests({ parts, patterns, deployments }, context) {
       .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
-  if (projects.length > 0) await bundlePrograms(root, preparedFolders(context.directory).SPOOL_TEST_PROGRAMS);
+  if (projects.length > 0) await prepareBuild(root, context);
   projects.push(...deployments.map((name) => `deployment ${name}`));
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
@@ -202,7 +201,7 @@ async function test(options) {
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
   if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
     throw new Error(describeDeploymentCoverage(deployments));
-  const browser = parts.has('e2e') ? await findBrowser(root, report) : '';
+  const browser = parts.has('e2e') || parts.has('package') ? await findBrowser(root, report) : '';
   const startedAt = performance.now();
   const directory = makeTestDirectory();
   try {

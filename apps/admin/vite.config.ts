@@ -11,6 +11,7 @@ export default defineConfig({
   resolve: { conditions: ['@spool/source', ...defaultClientConditions] },
   server: { proxy: { '/v1': 'http://127.0.0.1:3000' } },
   build: {
+    license: { fileName: 'third-party-licences.md' },
     outDir: 'dist',
     emptyOutDir: true,
     assetsInlineLimit: 0,

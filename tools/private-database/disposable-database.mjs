@@ -1,8 +1,9 @@
 /** Private database servers for tests and benchmarks: root has no password, commits are durable. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { createData } from './create-data.mjs';
 import { findTestServers } from './find-server.mjs';
-import { createData, killServer, startServer, stopServer } from './server-process.mjs';
+import { killServer, startServer, stopServer } from './server-process.mjs';
 
 /** @typedef {import('./find-server.mjs').DatabaseServer} DatabaseServer */
 /** @typedef {import('./disposable-database.mjs').PrivateDatabase} PrivateDatabase */

@@ -12,27 +12,28 @@
  * @property {NodeJS.ProcessEnv} environment the environment to start its programs with
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { unpackedEnvironment, unpackPackages } from '../find-program.mjs';
+import { unpackedEnvironment, unpackPackages } from '../debian-packages.mjs';
 import { withExclusiveLock } from '../processes.mjs';
+import { createData } from './create-data.mjs';
 
 const serverNames = ['mariadbd', 'mysqld'];
 
 /** Folders that distributions use for servers without adding them to everybody's PATH. */
 const serverFolders = ['/usr/sbin', '/usr/local/sbin', '/usr/libexec'];
 
+/** Homebrew links no versioned formula, such as `mysql@8.4`, into PATH. */
+const homebrewFolders = ['/opt/homebrew/opt', '/usr/local/opt', '/home/linuxbrew/.linuxbrew/opt'];
+
 /** The oldest versions whose SQL Spool uses. @type {Record<ServerKind, readonly [number, number, number]>} */
 const oldestSupported = { mariadb: [10, 6, 0], mysql: [8, 0, 13] };
 
-/**
- * Package sets with a server but without its system service, in releases of Debian and Ubuntu. MariaDB's installation
- * script needs a program of the client package.
- */
+/** Package sets with a server but without its system service, in releases of Debian and Ubuntu. */
 const packageSets = [
-  ['mariadb-server-core', 'mariadb-client-core'],
-  ['mariadb-server-core-10.6', 'mariadb-client-core-10.6'],
+  ['mariadb-server-core'],
+  ['mariadb-server-core-10.6'],
   ['mysql-server-core'],
   ['mysql-server-core-8.0'],
 ];
@@ -40,10 +41,13 @@ const packageSets = [
 /** `npm start` and the tests share one unpacked server. */
 const unpackedServer = fileURLToPath(new URL('../../.data/database/server', import.meta.url));
 
-const installAdvice = `Spool keeps its tasks in MySQL or MariaDB, and this machine has no server. Do one of these:
-  1. install one: the package mariadb-server (or mysql-server); Spool starts a private server
+/** @param {NodeJS.Platform} platform */
+export const installAdvice = (
+  platform,
+) => `Spool keeps its tasks in MySQL or MariaDB, and this machine has no server that works. Do one of these:
+  1. install one: ${platform === 'darwin' ? 'brew install mariadb' : 'the package mariadb-server (or mysql-server)'}; Spool starts a private server
   2. set DATABASE_URL=mysql://user:password@host:3306/name to a running server
-  3. docker compose -f docker/compose.yaml up: MySQL and Spool in containers
+  3. in a clone of Spool, docker compose -f docker/compose.yaml up: MySQL and Spool in containers
 SPOOL_MYSQLD=/path/to/mariadbd names a server in an unusual place.`;
 
 /**
@@ -70,12 +74,20 @@ export function isSupported({ kind, version }) {
   return differing === -1 || (parts[differing] ?? 0) > (oldest[differing] ?? 0);
 }
 
+/** @param {string} folder */
+const formulaFoldersIn = (folder) =>
+  (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((name) => /^(mariadb|mysql|percona-server)(@|$)/.test(name))
+    .map((name) => path.join(folder, name, 'bin'));
+
 /**
  * @param {string} searchPath the environment's PATH
+ * @param {readonly string[]} [formulaFolders] where Homebrew keeps its formulae
  * @returns {string[]} the paths of possibly installed servers, in order of preference
  */
-export function serverCandidates(searchPath) {
-  const folders = [...searchPath.split(path.delimiter).filter((folder) => folder !== ''), ...serverFolders];
+export function serverCandidates(searchPath, formulaFolders = homebrewFolders) {
+  const onPath = searchPath.split(path.delimiter).filter((folder) => folder !== '');
+  const folders = [...onPath, ...serverFolders, ...formulaFolders.flatMap(formulaFoldersIn)];
   return serverNames.flatMap((name) => [...new Set(folders)].map((folder) => path.join(folder, name)));
 }
 
@@ -84,14 +96,17 @@ export function serverCandidates(searchPath) {
  *
  * @param {string} binary
  * @param {Pick<DatabaseServer, 'baseDirectory' | 'environment'>} [context]
+ * @param {(cause: string) => void} [onUnfit]
  * @returns {DatabaseServer | undefined} undefined when it does not run or is too old
  */
-export function inspectServer(binary, context = { environment: process.env }) {
+export function inspectServer(binary, context = { environment: process.env }, onUnfit = () => {}) {
   const options = { encoding: /** @type {const} */ ('utf8'), env: context.environment };
-  const { status, stdout } = spawnSync(binary, ['--no-defaults', '--version'], options);
+  const { status, stdout, stderr, error } = spawnSync(binary, ['--no-defaults', '--version'], options);
   const version = status === 0 ? parseServerVersion(stdout) : undefined;
-  if (version === undefined || !isSupported(version)) return undefined;
-  return { ...version, binary, ...context };
+  if (version !== undefined && isSupported(version)) return { ...version, binary, ...context };
+  if (version !== undefined) onUnfit(`${binary} has the version ${version.version}, which is too old.`);
+  else onUnfit(`${binary} does not run as a server. ${error?.message ?? stderr.trim().split('\n')[0]}`);
+  return undefined;
 }
 
 /**
@@ -100,22 +115,23 @@ export function inspectServer(binary, context = { environment: process.env }) {
  * @param {object} [options]
  * @param {(string | undefined)[]} [options.named] binaries that the user named; each must be a supported server
  * @param {string} [options.searchPath]
+ * @param {(cause: string) => void} [options.onUnfit] called for each installed server that is passed over
  * @returns {DatabaseServer[]}
  * @throws when a named binary is not a supported server
  */
-export function findServers({ named = [], searchPath = process.env['PATH'] ?? '' } = {}) {
+export function findServers({ named = [], searchPath = process.env['PATH'] ?? '', onUnfit } = {}) {
   /** @type {Map<string, DatabaseServer>} */
   const byKind = new Map();
   for (const binary of named) {
     if (binary === undefined || binary === '') continue;
-    const server = inspectServer(binary);
-    if (server === undefined)
-      throw new Error(`${binary} is not a server of MariaDB 10.6 or MySQL 8.0.13, or newer.`);
-    if (!byKind.has(server.kind)) byKind.set(server.kind, server);
+    const server = inspectServer(binary, undefined, (cause) => {
+      throw new Error(`${binary} is not a server of MariaDB 10.6 or MySQL 8.0.13, or newer.\n${cause}`);
+    });
+    if (server !== undefined && !byKind.has(server.kind)) byKind.set(server.kind, server);
   }
   const installed = serverCandidates(searchPath).filter((candidate) => existsSync(candidate));
   for (const binary of new Set(installed.map((candidate) => realpathSync(candidate)))) {
-    const server = inspectServer(binary);
+    const server = inspectServer(binary, undefined, onUnfit);
     if (server !== undefined && !byKind.has(server.kind)) byKind.set(server.kind, server);
   }
   return [...byKind.values()];
@@ -127,7 +143,7 @@ export function findServers({ named = [], searchPath = process.env['PATH'] ?? ''
  */
 function findUnpackedServer(root) {
   const environment = unpackedEnvironment(root);
-  const candidates = serverCandidates('').map((candidate) => path.join(root, candidate));
+  const candidates = serverCandidates('', []).map((candidate) => path.join(root, candidate));
   for (const candidate of candidates.filter((file) => existsSync(file))) {
     const server = inspectServer(candidate, { baseDirectory: path.join(root, 'usr'), environment });
     if (server !== undefined) return server;
@@ -162,39 +178,52 @@ export async function findTestServers() {
   return unpacked === undefined ? [] : [unpacked];
 }
 
-/** @param {string} directory */
-const hasData = (directory) =>
-  ['data-mariadb', 'data-mysql'].some((name) => existsSync(path.join(directory, name)));
+/** @type {readonly ServerKind[]} */
+const kinds = ['mariadb', 'mysql'];
 
 /**
- * The server of the kind that created the data in `directory`; without data, the first one.
- *
- * @param {DatabaseServer[]} servers
- * @param {string} directory
- */
-function chooseAmong(servers, directory) {
-  const owner = servers.find(({ kind }) => existsSync(path.join(directory, `data-${kind}`)));
-  return owner ?? (hasData(directory) ? undefined : servers[0]);
-}
-
-/**
- * Chooses the server for the private database, which is one of the kind that created its data. Unpacks one where none
- * is installed.
+ * Chooses the server for the private database, and creates its data when missing. Existing data keeps its kind of
+ * server. Where no installed server works, one is unpacked.
  *
  * @param {string} directory the folder of the private database
  * @param {(message: string) => void} report
  * @returns {Promise<DatabaseServer>}
- * @throws an error that says how to install one
+ * @throws an error that names the cause for each server, and says how to install one
  */
 export async function chooseServer(directory, report) {
-  const installed = chooseAmong(findServers({ named: [process.env['SPOOL_MYSQLD']] }), directory);
-  if (installed !== undefined) return installed;
-  report('No suitable database server is installed: unpacking one (once, about 60 MB)');
-  const unpacked = await unpackServer(path.join(directory, 'server'));
-  const server = chooseAmong(unpacked === undefined ? [] : [unpacked], directory);
-  if (server !== undefined) return server;
-  if (!hasData(directory)) throw new Error(installAdvice);
-  throw new Error(
-    `The server that created the data in ${directory} is not on this machine.\n${installAdvice}`,
-  );
+  const dataOf = (/** @type {ServerKind} */ kind) => path.join(directory, `data-${kind}`);
+  const owner = kinds.find((kind) => existsSync(dataOf(kind)));
+  const causes = owner === undefined ? [] : [`The data in ${directory} needs a server of the kind ${owner}.`];
+  const isWorking = async (/** @type {DatabaseServer | undefined} */ server) => {
+    if (server === undefined || (owner ?? server.kind) !== server.kind) return false;
+    const files = { dataDirectory: dataOf(server.kind), logFile: path.join(directory, 'server.log') };
+    return await createData(server, files).then(
+      () => true,
+      (error) => {
+        causes.push(error instanceof Error ? error.message : String(error));
+        return false;
+      },
+    );
+  };
+  const root = path.join(directory, 'server');
+  const named = process.env['SPOOL_MYSQLD'] || undefined;
+  // Data that an unpacked server wrote stays with it: a server that is installed later may be older, or confined.
+  const mark = path.join(directory, 'uses-unpacked-server');
+  const unpackedBefore = named === undefined && existsSync(mark) ? [findUnpackedServer(root)] : [];
+  const installed = findServers({ named: [named], onUnfit: (cause) => causes.push(cause) });
+  for (const server of [...unpackedBefore, ...installed]) {
+    if (server !== undefined && (await isWorking(server))) return server;
+    if (named !== undefined && server?.binary === named && owner === undefined)
+      throw new Error(causes.at(-1));
+  }
+  if (existsSync('/etc/debian_version') && unpackedBefore[0] === undefined) {
+    report('No suitable database server is installed: unpacking one (once, about 60 MB)');
+    const unpacked = await unpackServer(root);
+    if (unpacked === undefined) causes.push('apt-get could not download a server that runs here.');
+    else if (await isWorking(unpacked)) {
+      writeFileSync(mark, '');
+      return unpacked;
+    }
+  }
+  throw new Error([...causes, installAdvice(process.platform)].join('\n'));
 }

@@ -1,10 +1,11 @@
-import { chmod, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import {
   findServers,
   inspectServer,
+  installAdvice,
   isSupported,
   parseServerVersion,
   serverCandidates,
@@ -28,7 +29,7 @@ async function makeServer(name: string, version: string): Promise<string> {
 
 describe('findServers', () => {
   it('lists PATH before the folders of the system, MariaDB before MySQL', () => {
-    expect(serverCandidates('/opt/bin:/usr/sbin:')).toEqual([
+    expect(serverCandidates('/opt/bin:/usr/sbin:', [])).toEqual([
       '/opt/bin/mariadbd',
       '/usr/sbin/mariadbd',
       '/usr/local/sbin/mariadbd',
@@ -37,6 +38,27 @@ describe('findServers', () => {
       '/usr/sbin/mysqld',
       '/usr/local/sbin/mysqld',
       '/usr/libexec/mysqld',
+    ]);
+  });
+
+  it('lists the formulae of Homebrew, and advises brew on macOS', async () => {
+    for (const formula of ['mysql@8.4', 'mysql-client']) await mkdir(path.join(folder, formula));
+    expect(serverCandidates('', [folder]).filter((file) => file.startsWith(folder))).toEqual(
+      ['mariadbd', 'mysqld'].map((name) => path.join(folder, 'mysql@8.4', 'bin', name)),
+    );
+    expect(installAdvice('darwin')).toContain('brew install mariadb');
+    expect(installAdvice('linux')).not.toContain('brew');
+  });
+
+  it('names the cause for each installed server that it passes over', async () => {
+    const old = await makeServer('mysqld', '5.7.44');
+    const broken = path.join(folder, 'mariadbd');
+    await writeFile(broken, '#!/bin/sh\necho "libaio.so.1: cannot open" >&2; exit 127\n', { mode: 0o755 });
+    const causes: string[] = [];
+    findServers({ searchPath: folder, onUnfit: (cause) => causes.push(cause) });
+    expect(causes).toEqual([
+      `${broken} does not run as a server. libaio.so.1: cannot open`,
+      `${old} has the version 5.7.44, which is too old.`,
     ]);
   });
 

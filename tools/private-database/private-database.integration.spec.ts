@@ -12,7 +12,7 @@ jest.setTimeout(120_000);
 let directory: string;
 
 beforeEach(async () => {
-  directory = await mkdtemp(path.join(tmpdir(), 'spool-private-'));
+  directory = await mkdtemp(path.join(tmpdir(), 'spool private '));
 });
 
 afterEach(() => rm(directory, { recursive: true, force: true }));

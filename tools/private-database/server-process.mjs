@@ -2,14 +2,13 @@
 import { spawn } from 'node:child_process';
 import {
   closeSync,
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   openSync,
   readFileSync,
-  renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -17,6 +16,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { identifyProcess, isAlive } from '../processes.mjs';
+import { commonOptions, createData } from './create-data.mjs';
+import { causeInLog } from './server-log.mjs';
 
 /** @typedef {import('./find-server.mjs').DatabaseServer} DatabaseServer */
 
@@ -43,9 +44,6 @@ const startTimeoutMs = 600_000;
 const stopTimeoutMs = 120_000;
 const greetingTimeoutMs = 2_000;
 const maxPortAttempts = 5;
-
-/** A server refuses to run as root without this option; other users must not name a user. */
-const userOptions = process.getuid?.() === 0 ? ['--user=root'] : [];
 
 /** A commit is on disk before the server acknowledges it; the sizes suit a laptop. */
 const settings = [
@@ -76,7 +74,7 @@ const settingsOfKind = {
  * @param {(launched: RunningServer) => void} [options.onLaunch] called before the server is ready, so that the caller
  *   can record a process that would survive it
  * @returns {Promise<RunningServer>}
- * @throws an error with the end of the server's log when it does not start
+ * @throws an error with the cause when it does not start
  */
 export async function startServer(
   server,
@@ -96,11 +94,12 @@ export async function startServer(
   try {
     for (let attempt = 1; attempt <= maxPortAttempts; attempt += 1) {
       const address = { socket: chooseSocketPath(directory), port: port ?? (await findFreePort()) };
+      const loggedBytes = statSync(files.logFile, { throwIfNoEntry: false })?.size;
       const running = await launchAndWait(server, files, address, { onLaunch, options });
       if (running !== undefined) return running;
-      const lastLines = lastLinesOf(files.logFile, 12);
-      if (port === undefined && /address already in use/i.test(lastLines)) continue;
-      throw new Error(`${server.binary} did not start; ${files.logFile} ends with:\n${lastLines}`);
+      const cause = causeInLog(files.logFile, loggedBytes);
+      if (port === undefined && /address already in use/i.test(cause)) continue;
+      throw new Error(`${server.binary} did not start. ${cause}`);
     }
     throw new Error(`${server.binary} found no free port in ${maxPortAttempts} attempts.`);
   } finally {
@@ -145,12 +144,6 @@ async function waitForEnd({ identity }) {
   while (isAlive(identity) && Date.now() < deadline) await wait(pollMs);
 }
 
-/**
- * @param {string} file
- * @param {number} count
- */
-const lastLinesOf = (file, count) => readFileSync(file, 'utf8').trim().split('\n').slice(-count).join('\n');
-
 /** @param {string} file */
 function readPid(file) {
   if (!existsSync(file)) return undefined;
@@ -186,10 +179,6 @@ function chooseSocketPath(directory) {
   return path.join(mkdtempSync(path.join(short, socketFolderPrefix)), 'server.sock');
 }
 
-/** @param {DatabaseServer} server */
-const baseOptions = ({ baseDirectory }) =>
-  baseDirectory === undefined ? [] : [`--basedir=${baseDirectory}`];
-
 /**
  * @param {DatabaseServer} server
  * @param {ServerFiles} files
@@ -199,9 +188,7 @@ const baseOptions = ({ baseDirectory }) =>
  */
 function launch(server, files, { port, socket }, options) {
   const command = [
-    '--no-defaults',
-    ...userOptions,
-    ...baseOptions(server),
+    ...commonOptions(server),
     `--datadir=${files.dataDirectory}`,
     `--tmpdir=${files.temporaryDirectory}`,
     `--socket=${socket}`,
@@ -283,74 +270,4 @@ export function isGreeting(port) {
       if (received.length >= 5) finish(greetingBytes.includes(received[4] ?? -1));
     });
   });
-}
-
-/**
- * Creates the data directory when missing. It is created under another name and renamed at the end, so that an
- * interrupted start leaves no incomplete data.
- *
- * @param {DatabaseServer} server
- * @param {Pick<ServerFiles, 'dataDirectory' | 'logFile'>} files
- * @param {string} [template] an initialised data directory to copy
- * @throws an error with the end of the log when the server cannot initialise it
- */
-export async function createData(server, { dataDirectory, logFile }, template) {
-  if (existsSync(dataDirectory)) return;
-  const unfinished = `${dataDirectory}.unfinished`;
-  rmSync(unfinished, { recursive: true, force: true });
-  mkdirSync(unfinished, { recursive: true, mode: 0o700 });
-  if (template !== undefined && existsSync(template)) cpSync(template, unfinished, { recursive: true });
-  else await initialise(server, unfinished, logFile);
-  renameSync(unfinished, dataDirectory);
-}
-
-/**
- * @param {DatabaseServer} server
- * @param {string} dataDirectory
- * @param {string} logFile
- */
-async function initialise(server, dataDirectory, logFile) {
-  const command = server.kind === 'mariadb' ? findInstallScript(server) : server.binary;
-  const optionsOfKind = {
-    mariadb: ['--auth-root-authentication-method=normal', '--skip-test-db', '--skip-name-resolve'],
-    mysql: ['--initialize-insecure'],
-  };
-  const options = ['--no-defaults', `--datadir=${dataDirectory}`, ...baseOptions(server), ...userOptions];
-  options.push(...optionsOfKind[server.kind]);
-  const temporary = `${dataDirectory}.tmp`;
-  mkdirSync(temporary, { recursive: true, mode: 0o700 });
-  const env = { ...server.environment, TMPDIR: temporary };
-  const log = openSync(logFile, 'a', 0o600);
-  /** @type {Promise<string | number>} */
-  const exit = new Promise((resolve) => {
-    const child = spawn(command, options, { env, stdio: ['ignore', log, log] });
-    child.once('error', (error) => resolve(error.message));
-    child.once('close', (code, signal) => resolve(code ?? signal ?? 1));
-  });
-  const outcome = await exit.finally(() => {
-    closeSync(log);
-    rmSync(temporary, { recursive: true, force: true });
-  });
-  if (outcome !== 0)
-    throw new Error(`${command} could not create ${dataDirectory} (${outcome}):\n${lastLinesOf(logFile, 8)}`);
-}
-
-/**
- * @param {DatabaseServer} server
- * @returns {string} the script that creates MariaDB's system tables
- */
-function findInstallScript({ binary, baseDirectory }) {
-  const folders = [
-    ...(baseDirectory === undefined ? [] : [path.join(baseDirectory, 'bin')]),
-    path.join(path.dirname(binary), '..', 'bin'),
-    path.join(path.dirname(binary), '..', 'scripts'),
-    ...(process.env['PATH'] ?? '').split(path.delimiter),
-    '/usr/bin',
-    '/usr/local/bin',
-  ];
-  const script = ['mariadb-install-db', 'mysql_install_db']
-    .flatMap((name) => folders.map((folder) => path.join(folder, name)))
-    .find((candidate) => existsSync(candidate));
-  if (script === undefined) throw new Error(`mariadb-install-db, which belongs to ${binary}, is missing.`);
-  return script;
 }

@@ -10,6 +10,7 @@ import {
   SpoolTimeoutError,
   type CallMiddleware,
 } from '@spool/client';
+import { withSettingsFile } from '@spool/launcher/settings-file';
 import { Command } from 'commander';
 import {
   CommandError,
@@ -90,8 +91,18 @@ export interface GlobalOptions {
   readonly profile?: string;
   readonly url?: string;
   readonly apiKeyFile?: string;
+  readonly envFile?: string;
   readonly json?: true;
 }
+
+/** The environment with the settings of `--env-file` or `spool.env`. Throws a usage error for a wrong file. */
+export const environmentOf = ({ envFile }: GlobalOptions, { environment }: Terminal): NodeJS.ProcessEnv => {
+  try {
+    return withSettingsFile(environment, { directory: process.cwd(), file: envFile });
+  } catch (error) {
+    throw usageError(messageOf(error));
+  }
+};
 
 /** The root of all commands, for one run. */
 export class Program extends Command {
@@ -133,7 +144,7 @@ const isCredentials = (value: unknown): value is Credentials =>
   typeof value.apiKey === 'string';
 
 /** The credentials that the first start wrote into the data directory; null if there are none. */
-const readFirstCredentials = async ({ environment }: Terminal): Promise<Credentials | null> => {
+const readFirstCredentials = async (environment: NodeJS.ProcessEnv): Promise<Credentials | null> => {
   const file = path.join(environment['SPOOL_DATA_DIR'] ?? '.data', 'first-credentials.json');
   const { value: parsed } = await readJsonFile(file).catch(() => ({ value: null }));
   return isCredentials(parsed) ? parsed : null;
@@ -152,12 +163,12 @@ export const checkUrl = (url: string): string => {
  * credentials, in this order. A stored key is sent to its own address only.
  */
 export const readSettings = async (options: GlobalOptions, terminal: Terminal) => {
-  const { environment } = terminal;
+  const environment = environmentOf(options, terminal);
   const profiles = await readProfiles(terminal);
   const name = options.profile ?? (environment['SPOOL_PROFILE'] || undefined);
   const named = name === undefined ? undefined : profileNamed(profiles, name);
   const byDefault = profiles.find(({ isDefault }) => isDefault === true);
-  const first = (await readFirstCredentials(terminal)) ?? undefined;
+  const first = (await readFirstCredentials(environment)) ?? undefined;
   const url = checkUrl(
     options.url ?? named?.url ?? environment['SPOOL_URL'] ?? byDefault?.url ?? first?.url ?? defaultUrl,
   );
@@ -169,6 +180,7 @@ export const readSettings = async (options: GlobalOptions, terminal: Terminal) =
   const apiKey =
     (await readKey(options.apiKeyFile ?? ofThisUrl(named)?.apiKeyFile)) ??
     (variable === undefined ? undefined : checkKey(variable, 'SPOOL_API_KEY')) ??
+    (await readKey(environment['SPOOL_API_KEY_FILE'] || undefined)) ??
     (await readKey(ofThisUrl(byDefault)?.apiKeyFile)) ??
     ofThisUrl(first)?.apiKey;
   return { url, apiKey };

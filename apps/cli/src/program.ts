@@ -5,11 +5,12 @@ import { addCompletion } from './commands/completion.js';
 import { addDead } from './commands/dead.js';
 import { addEnqueue } from './commands/enqueue.js';
 import { addForecast } from './commands/forecast.js';
-import { addInstallation, addProblems, addWorkers } from './commands/installation.js';
+import { addHealth, addProblems, addWorkers } from './commands/installation.js';
 import { addBulk, addOperations } from './commands/operations.js';
 import { addProfiles } from './commands/profiles.js';
 import { addQueues } from './commands/queues.js';
 import { addSchedules } from './commands/schedules.js';
+import { addService } from './commands/service.js';
 import { addTail } from './commands/tail.js';
 import { addTasks } from './commands/tasks.js';
 import { addThreads } from './commands/threads.js';
@@ -33,14 +34,15 @@ Environment:
   SPOOL_API_KEY   the API key, instead of --api-key-file
   SPOOL_PROFILE   a profile, instead of --profile
   NO_COLOR        no colours
-  DATABASE_URL    the database, for check and migrate
-In the directory of npm start, .data/first-credentials.json has the address and the key.
+  DATABASE_URL    the database of the server; without it, a private one in .data
+In the folder of a server, .data/first-credentials.json has the address and the key.
 Times are in UTC.
 
 Exit codes:
   ${exitCodes.done} done, ${exitCodes.refused} refused, ${exitCodes.usage} invalid usage, ${exitCodes.unreachable} no response, ${exitCodes.notAllowed} not allowed, ${exitCodes.interrupted} interrupted
 
 Examples:
+  spool server
   spool queues
   spool enqueue orders '{"step":"charge"}' --thread customer-42
   spool tail orders
@@ -60,9 +62,13 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     .description('Spool’s command line, for operators and scripts.')
     // Commander would also find -V at the start of a value, such as that of --thread -Vx7.
     .version(version, given.includes('-V') ? '-V, --version' : '--version')
-    .option('--url <url>', 'the address of Spool (default: that of npm start here, or http://127.0.0.1:3000)')
+    .option(
+      '--url <url>',
+      'the address of Spool (default: that of the server of this folder, or http://127.0.0.1:3000)',
+    )
     .option('--api-key-file <file>', 'a file with the API key')
     .option('--profile <profile>', 'the address and the key of a profile')
+    .option('--env-file <file>', 'a file with settings (default: spool.env, if there is one)')
     .option('--json', 'JSON for scripts instead of tables')
     .configureHelp({ showGlobalOptions: true })
     .showHelpAfterError('(see spool --help, or --help after any command)')
@@ -90,7 +96,8 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     addKeys,
     addOperators,
     addAudit,
-    addInstallation,
+    addHealth,
+    addService,
     addProfiles,
     addCompletion,
   ])

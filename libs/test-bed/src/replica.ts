@@ -11,12 +11,12 @@ const maxStarts = 5;
 /** Options of Node for a process that ends before optimised code pays off. They halve the cost of its start. */
 export const shortLivedNodeOptions = ['--no-opt', '--liftoff-only', '--min-semi-space-size=16'];
 
-/** The file of a built program of the API. A test run has bundles of the programs, which start faster. */
+/** The file of a built program of the API. A test run starts the bundles that the package ships. */
 export const programOf = (name: string): string => {
   const bundles = process.env['SPOOL_TEST_PROGRAMS'];
   return bundles === undefined
     ? fileURLToPath(new URL(`../../../apps/api/dist/${name}.js`, import.meta.url))
-    : path.join(bundles, `${name}.mjs`);
+    : path.join(bundles, `${name}.js`);
 };
 
 /** How to start a replica. */

@@ -6,6 +6,7 @@ import { issueMessage, role, type Role } from '@spool/contracts';
 import { z } from 'zod';
 import { parseApiKey } from '../auth/credentials.js';
 import { isRedactionPath } from '../http/redaction.js';
+import { readSecretFiles, secretNames } from './secret-files.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
 
 declare module 'zod' {
@@ -409,18 +410,22 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
+const wrongSettings = (issues: readonly string[]): ConfigError =>
+  new ConfigError(
+    `These settings are wrong:\n${issues.map((issue) => `  ${issue}.\n`).join('')}Every setting is described in docs/operations.md.`,
+  );
+
 /** Reads the settings from the environment. Throws one {@link ConfigError} that names every issue. */
 export const readConfig = (variables: Variables): Config => {
-  const set = Object.entries(variables).filter(([, value]) => value !== '');
+  const { secrets, issues } = readSecretFiles(variables);
+  if (issues.length > 0) throw wrongSettings(issues);
+  const set = Object.entries({ ...variables, ...secrets }).filter(([, value]) => value !== '');
   const { data, error } = environmentSchema.safeParse(Object.fromEntries(set), { error: issueMessage });
   if (data !== undefined) return configOf(data, variables);
-  const sentences = error.issues.map(({ path, message }) => `  ${String(path[0])} ${message}.`);
-  throw new ConfigError(
-    `These settings are wrong:\n${sentences.join('\n')}\nEvery setting is described in docs/operations.md.`,
-  );
+  throw wrongSettings(error.issues.map(({ path, message }) => `${String(path[0])} ${message}`));
 };
 
-const connectionVariables = /^(DATABASE_URL|SPOOL_DATABASE_(PASSWORD|TLS(_.*)?))$/;
+const connectionVariables = /^(DATABASE_URL|SPOOL_DATABASE_(PASSWORD|TLS(_.*)?))(_FILE)?$/;
 
 /**
  * Reads only the settings of the connection to the database; the others have their defaults. A program that shares its
@@ -439,7 +444,7 @@ export const serviceUrl = (config: Config): string => {
 };
 
 /** Variables of the other programs in the repository, and those that Kubernetes sets for a service called spool. */
-const foreignVariables = /^SPOOL_(URL|MYSQLD|SCREENSHOTS|(TEST|BENCH|PROVE|SERVICE)_.*|PORT(_.*)?)$/;
+const foreignVariables = /^SPOOL_(URL|PROFILE|MYSQLD|SCREENSHOTS|(TEST|BENCH|PROVE|SERVICE)_.*|PORT(_.*)?)$/;
 
 /** The number of letters to insert, delete or replace between two texts (Levenshtein). */
 const distance = (from: string, to: string): number => {
@@ -457,7 +462,10 @@ const distance = (from: string, to: string): number => {
 
 /** A sentence for each `SPOOL_` variable that is no setting, with the nearest name of a setting. */
 export const unknownSettings = (variables: Variables): string[] => {
-  const known = Object.keys(environmentSchema.shape).filter((name) => name.startsWith('SPOOL_'));
+  const known = [
+    ...Object.keys(environmentSchema.shape),
+    ...secretNames.map((name) => `${name}_FILE`),
+  ].filter((name) => name.startsWith('SPOOL_'));
   const nearest = (name: string): string | undefined =>
     known
       .map((setting) => ({ setting, letters: distance(name, setting) }))

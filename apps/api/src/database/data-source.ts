@@ -1,6 +1,6 @@
 import { connect as openTcp, type Socket } from 'node:net';
 import { isNativeError } from 'node:util/types';
-import type { Connection as DriverConnection, SslOptions } from 'mysql2';
+import driver, { type Connection as DriverConnection, type SslOptions } from 'mysql2';
 import { type Connection, type ConnectionOptions, createConnection } from 'mysql2/promise';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { type Config, ConfigError } from '../config/config.js';
@@ -167,6 +167,8 @@ export const dataSourceOptions = (
   migrations: readonly Migration[] = [],
 ): DataSourceOptions => ({
   type: kind,
+  // TypeORM would look for the package by its name, which a bundle does not have.
+  driver,
   url,
   ...(tls === undefined ? {} : { ssl: tls }),
   poolSize,

@@ -1,5 +1,6 @@
-/** Runs the API as a child process and stops it in an orderly way. */
+/** Runs the programs of the API as child processes, and stops them in an orderly way. */
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { constants } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -7,8 +8,30 @@ import { fileURLToPath } from 'node:url';
 /** Added to the API's own limit for stopping. */
 const stopMarginMs = 15_000;
 const defaultShutdownTimeoutMs = 15_000;
+const interrupted = 130;
 const endWithParent = new URL('./end-with-parent.mjs', import.meta.url).href;
-const api = fileURLToPath(new URL('../apps/api/dist/main.js', import.meta.url));
+
+/** @param {string} name */
+const fileOf = (name) => fileURLToPath(new URL(`../../apps/api/dist/${name}.js`, import.meta.url));
+
+/**
+ * Runs a program for operators, such as `check`, on this terminal.
+ *
+ * @param {string} name
+ * @param {string[]} options
+ * @param {{ environment: NodeJS.ProcessEnv, signal: AbortSignal }} context
+ * @returns {Promise<number>} its exit code
+ */
+export async function runProgram(name, options, { environment, signal }) {
+  if (signal.aborted) return interrupted;
+  const child = spawn(process.execPath, ['--', fileOf(name), ...options], {
+    env: environment,
+    stdio: 'inherit',
+  });
+  signal.addEventListener('abort', () => child.kill('SIGTERM'), { once: true });
+  await once(child, 'exit');
+  return child.exitCode ?? interrupted;
+}
 
 /**
  * Runs the API until it ends or `signal` stops it.
@@ -19,14 +42,20 @@ const api = fileURLToPath(new URL('../apps/api/dist/main.js', import.meta.url));
  */
 export function runApi(environment, signal) {
   const stopTimeoutMs =
-    stopMarginMs + (Number(environment['SPOOL_SHUTDOWN_TIMEOUT_MS']) || defaultShutdownTimeoutMs);
+    stopMarginMs +
+    (Number(environment['SPOOL_DRAIN_DELAY_MS']) || 0) +
+    (Number(environment['SPOOL_SHUTDOWN_TIMEOUT_MS']) || defaultShutdownTimeoutMs);
   return new Promise((resolve, reject) => {
     // A session of its own: Ctrl-C reaches the API once, through this process.
-    const child = spawn(process.execPath, ['--enable-source-maps', '--import', endWithParent, api], {
-      detached: true,
-      env: environment,
-      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-    });
+    const child = spawn(
+      process.execPath,
+      ['--enable-source-maps', '--import', endWithParent, fileOf('main')],
+      {
+        detached: true,
+        env: environment,
+        stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+      },
+    );
     /** @type {NodeJS.Timeout | undefined} */
     let killTimer;
     const stop = () => {
@@ -75,10 +104,10 @@ function describe(error, host, port) {
     case 'EADDRINUSE':
       return (
         `Port ${port} on ${host} is in use, perhaps by another Spool. ` +
-        `Stop that program, or choose another port: PORT=${port === 65_535 ? port - 1 : port + 1} npm start`
+        `Stop that program, or choose another port, such as PORT=${port === 65_535 ? port - 1 : port + 1}`
       );
     case 'EACCES':
-      return `This user may not use port ${port} on ${host}. Choose another port: PORT=3000 npm start`;
+      return `This user may not use port ${port} on ${host}. Choose another port, such as PORT=3000`;
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
       return `HOST=${host} is not an address of this machine. 127.0.0.1 serves this machine only, 0.0.0.0 all others too.`;

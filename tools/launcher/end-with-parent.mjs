@@ -1,5 +1,5 @@
 /**
- * Loaded before the API in its process. When `npm start` is killed, the channel between them closes; the API then stops
+ * Loaded before the API in its process. When its parent is killed, the channel between them closes; the API then stops
  * by itself instead of keeping its port.
  */
 process.on('disconnect', () => process.kill(process.pid, 'SIGTERM'));

@@ -1,6 +1,6 @@
 /**
- * Imported first by the programs of this folder: ends the process with a message when Node is too old. It uses nothing
- * that an old Node lacks.
+ * Imported first by the programs of this folder: ends the process with a message when Node is too old, and on
+ * Windows. It uses nothing that an old Node lacks.
  */
 
 /** The first minor version that works, by major version; newer majors work. @type {Record<number, number>} */
@@ -20,5 +20,12 @@ export function isNodeSupported(version) {
 
 if (!isNodeSupported(process.versions.node)) {
   console.error(`Spool needs Node 20.19, 22.12, 24 or newer; this is Node ${process.versions.node}.`);
+  process.exit(1);
+}
+
+if (process.platform === 'win32') {
+  console.error(
+    'The Spool server runs on Linux and macOS. On Windows, use WSL, or Compose with docker/compose.yaml.',
+  );
   process.exit(1);
 }

@@ -1,0 +1,36 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from '@jest/globals';
+import { readConfig, readDatabaseConfig, unknownSettings } from './config.js';
+
+const folder = mkdtempSync(path.join(tmpdir(), 'spool-secrets-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const url = 'mysql://spool:secret@database:3306/spool';
+
+const fileWith = (text: string, encoding: BufferEncoding = 'utf8'): string => {
+  const file = path.join(mkdtempSync(path.join(folder, 'secret')), 'secret');
+  writeFileSync(file, text, encoding);
+  return file;
+};
+
+describe('A secret in a file', () => {
+  it.each(['utf8', 'utf16le'] as const)('is read from %s without its line break', (encoding) => {
+    const variables = {
+      DATABASE_URL_FILE: fileWith(`${url}\n`),
+      SPOOL_ADMIN_PASSWORD_FILE: fileWith('\uFEFF with spaces é \r\n', encoding),
+    };
+    expect(readConfig(variables)).toMatchObject({ databaseUrl: url, adminPassword: ' with spaces é ' });
+    expect(readDatabaseConfig(variables).databaseUrl).toBe(url);
+    expect(unknownSettings(variables)).toEqual([]);
+  });
+
+  it.each([
+    [{ SPOOL_API_KEY_FILE: path.join(folder, 'absent') }, 'SPOOL_API_KEY_FILE cannot be read: ENOENT'],
+    [{ SPOOL_API_KEY_FILE: fileWith('\n') }, 'SPOOL_API_KEY_FILE names the empty file'],
+    [{ DATABASE_URL_FILE: fileWith(url) }, 'DATABASE_URL and DATABASE_URL_FILE are both set'],
+  ])('is refused with the cause, case %#', (variables, cause) => {
+    expect(() => readConfig({ DATABASE_URL: url, ...variables })).toThrow(cause);
+  });
+});

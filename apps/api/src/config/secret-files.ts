@@ -1,0 +1,39 @@
+import { readFileSync } from 'node:fs';
+
+/** The settings that may be given as `NAME_FILE`, as Docker and Kubernetes mount secrets. */
+export const secretNames = [
+  'DATABASE_URL',
+  'SPOOL_DATABASE_PASSWORD',
+  'SPOOL_ADMIN_PASSWORD',
+  'SPOOL_API_KEY',
+  'SPOOL_OIDC_CLIENT_SECRET',
+] as const;
+
+const encodings: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
+
+/** Editors and `echo` end a file with a line break, which is no part of the secret. */
+const readSecret = (file: string): string => {
+  const bytes = readFileSync(file);
+  const decoder = new TextDecoder(encodings[bytes.toString('hex', 0, 2)] ?? 'utf-8', { fatal: true });
+  return decoder.decode(bytes).replace(/[\r\n]+$/, '');
+};
+
+/** The secrets that the variables name by a file, and a sentence for each that cannot be read. */
+export const readSecretFiles = (
+  variables: Readonly<Record<string, string | undefined>>,
+): { readonly secrets: Record<string, string>; readonly issues: string[] } => {
+  const secrets: Record<string, string> = {};
+  const issues: string[] = [];
+  for (const name of secretNames) {
+    const file = variables[`${name}_FILE`] ?? '';
+    if (file === '') continue;
+    if ((variables[name] ?? '') !== '') issues.push(`${name} and ${name}_FILE are both set: keep one`);
+    try {
+      secrets[name] = readSecret(file);
+      if (secrets[name] === '') issues.push(`${name}_FILE names the empty file ${file}`);
+    } catch (error) {
+      issues.push(`${name}_FILE cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    }
+  }
+  return { secrets, issues };
+};

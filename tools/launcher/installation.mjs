@@ -1,0 +1,42 @@
+/** Where an installation keeps its data, and which database it uses. */
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { usePrivateDatabase } from '../private-database/private-database.mjs';
+
+/**
+ * @typedef {object} Installation
+ * @property {string} directory the folder from which relative paths count
+ * @property {NodeJS.ProcessEnv} environment with the settings of its file
+ *
+ * @typedef {{ environment: NodeJS.ProcessEnv, release: () => Promise<void> }} OpenInstallation
+ */
+
+/** @param {Installation} installation */
+const dataDirectoryOf = ({ directory, environment }) =>
+  path.resolve(directory, environment['SPOOL_DATA_DIR'] || '.data');
+
+/** @param {Installation} installation */
+export const namesDatabase = ({ environment }) =>
+  Boolean(environment['DATABASE_URL'] || environment['DATABASE_URL_FILE']);
+
+/** @param {Installation} installation */
+export const hasPrivateDatabase = (installation) =>
+  existsSync(path.join(dataDirectoryOf(installation), 'database', 'credentials.json'));
+
+/**
+ * Starts or joins the private database, unless the settings name another.
+ *
+ * @param {Installation} installation
+ * @param {{ report: (message: string) => void, signal: AbortSignal }} options
+ * @returns {Promise<OpenInstallation>} with the environment for the programs of the service
+ */
+export async function openInstallation(installation, options) {
+  const dataDirectory = dataDirectoryOf(installation);
+  const environment = { ...installation.environment, SPOOL_DATA_DIR: dataDirectory };
+  if (namesDatabase(installation)) return { environment, release: async () => {} };
+  // The folder has passwords, and may lie in the repository of an application.
+  if (mkdirSync(dataDirectory, { recursive: true, mode: 0o700 }) !== undefined)
+    writeFileSync(path.join(dataDirectory, '.gitignore'), '*\n');
+  const { url, release } = await usePrivateDatabase(dataDirectory, options);
+  return { environment: { ...environment, DATABASE_URL: url }, release };
+}

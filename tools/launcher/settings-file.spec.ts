@@ -1,0 +1,40 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from '@jest/globals';
+import { parseSettings, withSettingsFile } from './settings-file.mjs';
+
+describe('A file of settings', () => {
+  it.each([
+    ['A=1\n\n# note\nB=two words\n', { A: '1', B: 'two words' }],
+    ['export A = 1  # note', { A: '1' }],
+    ['A=\nB= # unset\n', { A: '', B: '' }],
+    ['A="x#y" # note\nB=\'say "$x"\'', { A: 'x#y', B: 'say "$x"' }],
+    ['A="two\nlines"\nB=mysql://u:p@h/d?a=b', { A: 'two\nlines', B: 'mysql://u:p@h/d?a=b' }],
+  ])('%j is read', (text, expected) => expect(parseSettings(text)).toEqual(expected));
+
+  it.each(['B: 2', 'B=pass#word', 'B="open', 'B="x"y', 'B'])('is refused at the line %j', (line) => {
+    expect(() => parseSettings(`A=1\n${line}\nC=3\n`)).toThrow('Line 2 is not NAME=value');
+  });
+});
+
+describe('The settings of a folder', () => {
+  const directory = mkdtempSync(path.join(tmpdir(), 'spool-settings-'));
+  afterAll(() => rmSync(directory, { recursive: true }));
+
+  it('never come from .env, unless it is named', () => {
+    writeFileSync(path.join(directory, '.env'), 'DATABASE_URL=mysql://shop');
+    expect(withSettingsFile({}, { directory })).toEqual({});
+    expect(withSettingsFile({}, { directory, file: '.env' })).toEqual({ DATABASE_URL: 'mysql://shop' });
+    expect(() => withSettingsFile({}, { directory, file: 'absent.env' })).toThrow(
+      'absent.env cannot be read',
+    );
+  });
+
+  it.each(['utf8', 'utf16le'] as const)('come from spool.env in %s, and the environment wins', (encoding) => {
+    const text = '\uFEFFPORT=1\r\nHOST=é\r\nSPOOL_API_KEY=a\r\nDATABASE_URL_FILE=b\r\n';
+    writeFileSync(path.join(directory, 'spool.env'), text, encoding);
+    const environment = { PORT: '2', HOST: '', SPOOL_API_KEY_FILE: 'c', DATABASE_URL: 'd' };
+    expect(withSettingsFile(environment, { directory })).toEqual({ ...environment, HOST: 'é' });
+  });
+});

@@ -1,0 +1,44 @@
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+export const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** A user's shell has none of the variables with which npm, Nx and the test run pass on the settings of this repository. */
+export const userEnvironment = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) =>
+      !/^(npm_config_(ignore_scripts|local_prefix)|npm_(package|lifecycle)_.*|NX_.*|SPOOL_TEST_.*|NODE_OPTIONS)$/i.test(
+        name,
+      ),
+  ),
+);
+
+/** Runs a command and returns its output; rejects with the output when it fails. */
+export const run = async (cwd: string, program: string, ...options: string[]): Promise<string> => {
+  try {
+    return (await promisify(execFile)(program, options, { cwd, env: userEnvironment })).stdout;
+  } catch (error) {
+    const output: unknown = error instanceof Object && 'stdout' in error ? error.stdout : '';
+    throw new Error(`${String(error)}\n${String(output)}`, { cause: error });
+  }
+};
+
+/** An empty project, in a path with a space. */
+export const makeProject = (): string => {
+  const folder = path.join(mkdtempSync(path.join(tmpdir(), 'spool-user-')), 'my shop');
+  mkdirSync(folder);
+  writeFileSync(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
+  return folder;
+};
+
+/** Packs all packages. The result finds a tarball by its name without the version, such as `spool-client`. */
+export const packAll = async (): Promise<(name: string) => string> => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'spool-tarballs-'));
+  await run(root, process.execPath, 'tools/package/pack.mjs', folder);
+  const files = readdirSync(folder);
+  return (name) => path.join(folder, files.find((file) => new RegExp(`^${name}-\\d`).test(file)) ?? name);
+};
