@@ -66,10 +66,14 @@ export default {
     })),
     ...onEachServer('integration', [
       '<rootDir>/apps/api/test/integration/**/*.spec.ts',
+      '<rootDir>/apps/api/test/compatibility/*.integration.spec.ts',
       '<rootDir>/tools/**/*.integration.spec.ts',
     ]),
     ...onEachServer('plans', ['<rootDir>/apps/api/test/plans/**/*.spec.ts']),
-    ...onEachServer('edge', ['<rootDir>/apps/api/test/edge/**/*.spec.ts']),
+    ...onEachServer('edge', [
+      '<rootDir>/apps/api/test/edge/**/*.spec.ts',
+      '<rootDir>/apps/api/test/compatibility/!(*.integration).spec.ts',
+    ]),
     ...onEachServer('e2e', ['<rootDir>/apps/api/test/e2e/**/*.spec.ts']),
     ...onEachServer('package', ['<rootDir>/tools/package/*.spec.ts']),
     ...onEachServer('size', ['<rootDir>/apps/api/test/size/**/*.spec.ts']),
