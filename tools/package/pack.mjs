@@ -1,31 +1,74 @@
 /** `npm run package`: writes the tarballs of all packages to `dist/packages`, or to the folder that it is given. */
 import '../system-check.mjs';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { prepareBuild } from '../prepare.mjs';
 import { listenForStop, runQuietly } from '../processes.mjs';
+import { embedClient, withEmbeddedClient } from './embed-client.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const projects = ['.', 'libs/client', 'libs/nestjs', 'apps/cli'];
 /** These name projects and tools of the repository, which an installation does not have. */
 const unshipped = new Set(['scripts', 'devDependencies', 'workspaces', 'overrides', 'nx', '@spool/source']);
 
+/** @param {string} project */
+function readManifest(project) {
+  const text = readFileSync(path.join(root, project, 'package.json'), 'utf8');
+  return /** @type {{ files: string[], dependencies?: object }} */ (
+    JSON.parse(text, (name, /** @type {unknown} */ value) => (unshipped.has(name) ? undefined : value))
+  );
+}
+
+/**
+ * A link to a file that the package does not have becomes its text, with the file's place in the repository.
+ *
+ * @param {string} folder the contents of the tarball
+ * @param {string} project
+ */
+function replaceOutsideLinks(folder, project) {
+  const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => name.endsWith('.md') && !name.startsWith('dist/'),
+  );
+  for (const page of pages) {
+    const text = readFileSync(path.join(folder, page), 'utf8').replaceAll(
+      /\[([^\]\n]+)\]\(([^\s:#)]+)(?:#[^\s)]*)?\)/g,
+      (link, /** @type {string} */ label, /** @type {string} */ target) => {
+        const file = path.join(path.dirname(page), target);
+        if (!file.startsWith('..') && existsSync(path.join(folder, file))) return link;
+        return `${label} (\`${path.join(project, file)}\` in the repository)`;
+      },
+    );
+    writeFileSync(path.join(folder, page), text);
+  }
+}
+
 /**
  * @param {string} project
  * @param {{ destination: string, signal: AbortSignal }} options
  */
 async function pack(project, { destination, signal }) {
-  const text = readFileSync(path.join(root, project, 'package.json'), 'utf8');
-  const manifest = /** @type {{ files: string[] }} */ (
-    JSON.parse(text, (name, /** @type {unknown} */ value) => (unshipped.has(name) ? undefined : value))
-  );
+  let manifest = readManifest(project);
   const folder = mkdtempSync(path.join(tmpdir(), 'spool-package-'));
   try {
     for (const name of [...manifest.files, 'README.md'])
       cpSync(path.join(root, project, name), path.join(folder, name), { recursive: true });
     cpSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'));
+    replaceOutsideLinks(folder, project);
+    if (project === 'libs/nestjs') {
+      await embedClient(folder, path.join(root, 'libs/client'));
+      manifest = withEmbeddedClient(manifest, readManifest('libs/client'));
+    }
     writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
     await runQuietly('npm', ['pack', '--pack-destination', destination], { cwd: folder, signal });
   } finally {
