@@ -9,7 +9,7 @@ import { isRecord } from './json.js';
  */
 const identifyingNames: ReadonlySet<string> = new Set(
   `action address causes complete deduplicated dueAt fail group id items leaseToken lines local lost maxAttempts name nextCursor
-   points queue queues results runs session state status tasks threadId username`.split(/\s+/),
+   points queue queues releasedIds results runs session state status tasks threadId username`.split(/\s+/),
 );
 
 type Check = (value: unknown) => boolean;

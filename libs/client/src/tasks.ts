@@ -132,6 +132,15 @@ export class Tasks {
     );
   }
 
+  /**
+   * Cancels up to 100 dequeues or exchanges by the ids in their `Spool-Dequeue-Id` headers: their waits end and their
+   * tasks are released (R11). Run no task of a call that you have cancelled.
+   */
+  cancelDequeues(queue: string, dequeueIds: readonly string[], options?: CallOptions) {
+    const body = { dequeueIds: [...dequeueIds] };
+    return this.transport.call(routes.cancelDequeues, { params: { queue }, body }, options);
+  }
+
   /** Extends one lease (R12). */
   keepalive(id: string, lease: BodyOf<typeof routes.keepaliveTask>, options?: CallOptions) {
     return this.transport.call(routes.keepaliveTask, { params: { id }, body: lease }, options);

@@ -86,7 +86,9 @@ export const accept =
       complete: resultsOf(body['complete']),
       fail: resultsOf(body['fail']),
       results: resultsOf(body['items'] ?? body['ids']),
-      ...Object.fromEntries(['items', 'causes', 'lost', 'lines', 'runs', 'points'].map((name) => [name, []])),
+      ...Object.fromEntries(
+        ['items', 'causes', 'lost', 'lines', 'runs', 'points', 'releasedIds'].map((name) => [name, []]),
+      ),
       nextCursor: null,
       local: true,
       address: '/',

@@ -89,6 +89,55 @@ describe('A worker', () => {
     expect(memory.tasks()).toMatchObject([{ state: 'ENQUEUED', attempt: 0 }]);
   });
 
+  it.each(['/dequeue', '/exchange'])(
+    'runs a task whose response to %s is lost, after an outage',
+    async (path) => {
+      let failures: number | null = null;
+      const client = memory.client.child({
+        fetch: async (address, init) => {
+          if (failures !== null && (failures -= 1) >= 0) throw new Error('Away.');
+          const response = await memory.fetch(address, init);
+          if (failures !== null || typeof address !== 'string' || !address.endsWith(path)) return response;
+          failures = 3;
+          return new Response('<html>', { status: 502 });
+        },
+      });
+      await enqueue('first', 'second');
+      const worker = makeWorker(() => undefined, { client, concurrency: 1, prefetch: 0 });
+      await Promise.all([next(worker, 'error'), worker.start(), memory.drain()]);
+      const ran = { state: 'COMPLETED', attempt: 1 };
+      expect(memory.tasks()).toMatchObject([ran, ran]);
+    },
+  );
+
+  it('asks a service without cancels once, and releases the task of its last response itself', async () => {
+    let cancels = 0;
+    const client = memory.client.child({
+      fetch: async (address, init) => {
+        if (typeof address !== 'string' || !address.endsWith('/cancel-dequeues'))
+          return memory.fetch(address, init);
+        cancels += 1;
+        await enqueue('late');
+        return memory.fetch(`${address}-unknown`, init);
+      },
+    });
+    const worker = makeWorker(() => undefined, { client });
+    await worker.start();
+    await pause(10);
+    const [settled] = await Promise.all([next(worker, 'settled'), worker.stop()]);
+    expect([cancels, settled.outcome]).toEqual([1, 'released']);
+    expect(memory.tasks()).toMatchObject([{ state: 'ENQUEUED', attempt: 0 }]);
+  });
+
+  it('gets no traceparent that is invalid', async () => {
+    const valid = `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`;
+    const given = [valid, valid.replaceAll('a', '0'), valid.replaceAll('b', '0'), valid.replace('00', 'ff')];
+    const { tasks } = memory.client;
+    for (const traceparent of given) await tasks.enqueue('orders', { payload: null, traceparent });
+    const leased = (await tasks.dequeue('orders', { workerId: 'w', max: 4 })).tasks;
+    expect(leased.map(({ traceparent }) => traceparent)).toEqual([valid, undefined, undefined, undefined]);
+  });
+
   it.each([400, 401, 403, 404, 413])('keeps a result through a gateway’s %p', async (status) => {
     let refusals = 2;
     const client = memory.client.child({

@@ -57,6 +57,7 @@ const serve = (
     const { method, url } = request;
     if (method === 'GET') return queue(response, request);
     if (url.endsWith('/exchange')) return exchange(request.body as ExchangeBody)(response, request);
+    if (url.endsWith('/cancel-dequeues')) return json(200, { releasedIds: [] })(response, request);
     if (rest.length === 0) return undefined;
     const tasks = rest.map(leased);
     rest = [];
@@ -207,14 +208,18 @@ describe('The start of a worker', () => {
       problem(401, 'unauthenticated'),
       problem(401, 'unauthenticated'),
     ];
-    server.respondWith((response, request) => replies.shift()?.(response, request));
+    const isDequeue = ({ url }: RecordedRequest) => url.endsWith('/dequeue');
+    server.respondWith((response, request) =>
+      (isDequeue(request) ? replies.shift() : json(200, { releasedIds: [] }))?.(response, request),
+    );
     const running = start(undefined, { keepaliveTimeoutMs: 60_000 });
     await Promise.all([running.start(), untilEmitted(running, 'error', 3)]);
-    expect(server.requests.slice(0, 3).map(({ body }) => body)).toMatchObject([
-      { waitMs: 0 },
-      { waitMs: 0 },
-      { waitMs: 20_000 },
-    ]);
+    expect(
+      server.requests
+        .filter(isDequeue)
+        .slice(0, 3)
+        .map(({ body }) => body),
+    ).toMatchObject([{ waitMs: 0 }, { waitMs: 0 }, { waitMs: 20_000 }]);
   });
 });
 

@@ -64,6 +64,15 @@ export type LeasedTask = z.infer<typeof leasedTask>;
 /** The dequeued tasks; empty when the wait ended first. */
 export const dequeueResponse = z.object({ tasks: z.array(leasedTask) });
 
+/** The request header that names a dequeue or an exchange, so that it can be cancelled. */
+export const dequeueIdHeader = 'spool-dequeue-id';
+/** The value of that header: random, and new for each call. */
+export const dequeueId = z
+  .string()
+  .regex(/^[\w-]{16,64}$/, 'The id of a dequeue has 16 to 64 letters, digits, "_" and "-", such as a UUID.');
+/** The max number of ids in one cancel. */
+export const maxCancelledDequeues = 100;
+
 const leased = { id: taskId, leaseToken };
 const keepaliveFields = {
   leaseToken,
@@ -213,6 +222,15 @@ export const leaseRoutes = {
     body: exchangeRequest,
     bodyBytes: limits.requestBodyBytes,
     responses: { 200: exchangeResponse },
+  }),
+  cancelDequeues: route('POST', '/v1/queues/:queue/cancel-dequeues', {
+    permission: ['work'],
+    action: 'task.release',
+    summary: 'Cancel dequeues by their `Spool-Dequeue-Id`, and release their tasks (R11)',
+    params: queueParams,
+    query: noMembers,
+    body: z.strictObject({ dequeueIds: z.array(dequeueId).min(1).max(maxCancelledDequeues) }),
+    responses: { 200: z.object({ releasedIds: z.array(taskId) }) },
   }),
   keepaliveTasks: route('POST', '/v1/tasks/keepalive', {
     permission: ['work'],

@@ -20,6 +20,8 @@ export interface ClaimRequest {
   readonly keepaliveTimeoutMs: number | null;
   /** Set where the caller takes only tasks of some types. */
   readonly types?: TypeFilter;
+  /** Set where the caller gave its call an id. */
+  readonly dequeueDigest?: string;
   /** Set where the audit log records the claim: it records operators, but no workers with keys. */
   readonly audit?: AuditContext;
 }
@@ -204,7 +206,7 @@ const shareOut = (tasks: readonly ReadyTask[], requests: readonly ClaimRequest[]
 };
 
 const leasesOf = (
-  { keepaliveTimeoutMs, workerId }: ClaimRequest,
+  { keepaliveTimeoutMs, workerId, dequeueDigest }: ClaimRequest,
   tasks: readonly ReadyTask[],
   { queue: { id: queueId, configuration }, nowMs }: QueueNow,
 ): NewLease[] => {
@@ -224,6 +226,7 @@ const leasesOf = (
     expiresAtMs,
     timeoutMs,
     limitKey,
+    dequeueDigest,
   }));
 };
 

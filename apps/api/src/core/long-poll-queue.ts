@@ -11,7 +11,7 @@ import { readReadyTypes, readWaits } from '../store/ready-index.js';
 import type { ClaimedTask, ClaimRequest, ClaimResult } from './claim.js';
 import { findOpening } from './limited-claim.js';
 import { Notifier } from './notifier.js';
-import { includesFor, TypeFilter, TypeSearch } from './type-search.js';
+import { includesFor, type TypeFilter, TypeSearch } from './type-search.js';
 
 /** The response to a caller of dequeue: tasks, none when its wait ended, null when the queue does not exist. */
 export type Share = readonly ClaimedTask[] | null;
@@ -161,15 +161,6 @@ export class LongPollQueue {
     }
   }
 
-  /** Ends the waits of one worker. A claim that is under way for it still reaches it. */
-  endWaitsOf(workerId: string): void {
-    for (const waiter of this.waiters) {
-      if (waiter.request.workerId !== workerId) continue;
-      waiter.endWait();
-      this.respondWithNothing(waiter);
-    }
-  }
-
   /** Responds to a caller that has left, or whose wait has ended after it was served, unless it is being served. */
   private respondWithNothing(waiter: Waiter): void {
     const isDone = waiter.hasFoundNothing || waiter.hasLeft;
@@ -239,12 +230,6 @@ export class LongPollQueue {
   }
 }
 
-/**
- * A dequeue of this type alone claims nothing, and ends the waits of its worker on the queue. A worker that disconnected
- * instead would lose the tasks of a response that is on its way.
- */
-const endWaits = new TypeFilter(['spool:end-waits']);
-
 const pollEveryMs = 50;
 const afterFailureMs = 500;
 /** The search for types begins no further step after this time; the next search goes on with the next queue. */
@@ -303,11 +288,6 @@ export class LongPollQueues implements OnApplicationShutdown {
   /** Waits in a queue for the caller's response; `claim` serves it and those that wait with it. */
   async waitIn(queueName: string, waiter: Waiter, claim: ClaimForAll): Promise<Share> {
     const { types } = waiter.request;
-    if (types?.key === endWaits.key) {
-      for (const [key, queue] of this.byKey)
-        if (key === queueName || key.startsWith(`${queueName} `)) queue.endWaitsOf(waiter.request.workerId);
-      return [];
-    }
     const key = keyOf(queueName, types);
     let queue = this.byKey.get(key);
     if (queue === undefined) {

@@ -6,10 +6,8 @@ import type {
   FailResult,
   ItemRefusal,
 } from '@spool/contracts';
-import { decideRelease } from '@spool/thread-engine';
 import type { AuditContext } from '../auth/caller.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../core/call-batcher.js';
-import { changeTasks } from '../core/change-tasks.js';
 import {
   type ClaimedTask,
   type ClaimRequest,
@@ -18,12 +16,12 @@ import {
   QueuePausedMeanwhile,
 } from '../core/claim.js';
 import { exchangeTasks } from '../core/exchange.js';
-import { loadLockedTasks, type Outcome } from '../core/locked-tasks.js';
 import { LongPollQueues, Waiter } from '../core/long-poll-queue.js';
 import { RefusedLeases } from '../core/repair.js';
 import type { SettleItem, SettleResult } from '../core/settle.js';
 import { TaskTransactions } from '../core/task-transactions.js';
 import { TypeFilter } from '../core/type-search.js';
+import { undoClaim } from '../core/undo-claim.js';
 import { queueNotFound, SpoolError } from '../spool-error.js';
 import { WorkersSeen } from '../store/workers.js';
 import { completeItems, completeResultOf, failItems, failResultOf } from './settle.service.js';
@@ -31,7 +29,9 @@ import { completeItems, completeResultOf, failItems, failResultOf } from './sett
 /** A caller that claims tasks. */
 export interface Claimant {
   readonly audit: AuditContext;
-  /** Aborts when the caller disconnects. */
+  /** Set where the caller gave its call an id. */
+  readonly dequeueDigest?: string;
+  /** Aborts when the caller disconnects, or cancels the call. */
   readonly disconnected: AbortSignal;
   /** Whether the caller's credentials are still valid: they may have ended while it waited. Never throws. */
   readonly isStillKnown: () => Promise<boolean>;
@@ -58,10 +58,11 @@ export class DequeueService {
   async dequeue(
     queueName: string,
     request: DequeueRequest,
-    { audit, disconnected, isStillKnown }: Claimant,
+    claimant: Claimant,
   ): Promise<readonly ClaimedTask[]> {
+    const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
-    const waiter = new Waiter(claimRequestOf(request, audit), request.waitMs, disconnected);
+    const waiter = new Waiter(claimRequestOf(request, claimant), request.waitMs, disconnected);
     const tasks = await this.longPolls.waitIn(queueName, waiter, (requests) =>
       this.claim(queueName, requests),
     );
@@ -97,28 +98,15 @@ export class DequeueService {
 
 const claimRequestOf = (
   { max, workerId, keepaliveTimeoutMs, types }: DequeueRequest,
-  audit: AuditContext,
+  { audit, dequeueDigest }: Claimant,
 ): ClaimRequest => ({
   max,
   workerId,
   keepaliveTimeoutMs: keepaliveTimeoutMs ?? null,
   ...(types === undefined ? {} : { types: new TypeFilter(types) }),
+  ...(dequeueDigest === undefined ? {} : { dequeueDigest }),
   ...(audit.isAudited ? { audit } : {}),
 });
-
-/** Hands back the tasks of a caller without a response: their leases end, and their attempts do not count (R11). */
-const undoClaim = (transactions: TaskTransactions, claimed: readonly ClaimedTask[]): Promise<void> =>
-  transactions.run({ kind: 'undo_dequeue' }, async (transaction) => {
-    const tokens = new Map(claimed.map(({ id, leaseToken }) => [id, leaseToken]));
-    const locked = await loadLockedTasks(transaction, [...tokens.keys()], { areLeased: true });
-    const { nowMs } = locked;
-    const held = [...locked.tasks.values()].filter(({ id, lease }) => lease?.token === tokens.get(id));
-    const outcomes = held.map(({ id, attempt, scheduledAtMs }): Outcome => {
-      const released = decideRelease({ attempt, scheduledAtMs, delayMs: null, nowMs });
-      return { kind: 'returned', id, ...released };
-    });
-    await changeTasks(transaction, locked, outcomes);
-  });
 
 /** The results of an exchange: of the items that it settled, and the tasks that it claimed. */
 export interface Exchanged {
@@ -167,7 +155,7 @@ export class ExchangeService {
   async exchange(queueName: string, request: ExchangeRequest, claimant: Claimant): Promise<Exchanged> {
     const { audit, disconnected } = claimant;
     const items = [...completeItems(request.complete, audit), ...failItems(request.fail, audit)];
-    const wanted = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, audit);
+    const wanted = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, claimant);
     const claim = wanted !== null && this.dequeues.mayRetakeSlots(queueName, wanted) ? wanted : null;
     const { settled, tasks } =
       items.length === 0

@@ -1,10 +1,13 @@
-import { Controller } from '@nestjs/common';
-import { routes } from '@spool/contracts';
+import { Controller, type OnApplicationShutdown } from '@nestjs/common';
+import { dequeueId, dequeueIdHeader, routes } from '@spool/contracts';
 import { AccessControl } from '../auth/access-control.js';
+import { TaskTransactions } from '../core/task-transactions.js';
 import { type Call, type ResponseOf, Serves } from '../http/serves.js';
 import { onlyResult, toLeasedTaskResponse } from '../http/task-presenter.js';
+import { validationFailed } from '../spool-error.js';
 import { type Claimant, DequeueService, ExchangeService } from './dequeue.service.js';
 import { KeepaliveService, LeaseCheckService } from './keepalive.service.js';
+import { dequeueDigestOf, NamedDequeues } from './named-dequeues.js';
 import { SettleService, TakeBackService } from './settle.service.js';
 
 /** The calls about tasks that workers hold. */
@@ -76,36 +79,70 @@ export class LeasesController {
   }
 }
 
+type ClaimingCall = Pick<
+  Call<typeof routes.dequeue>,
+  'params' | 'headers' | 'audit' | 'disconnected' | 'request'
+>;
+
 /** The calls of workers that claim tasks. */
 @Controller()
-export class ClaimController {
+export class ClaimController implements OnApplicationShutdown {
+  private readonly named: NamedDequeues;
+
   constructor(
     private readonly dequeues: DequeueService,
     private readonly exchanges: ExchangeService,
     private readonly access: AccessControl,
-  ) {}
+    transactions: TaskTransactions,
+  ) {
+    this.named = new NamedDequeues(transactions);
+  }
 
   @Serves(routes.dequeue)
   async dequeue(call: Call<typeof routes.dequeue>): Promise<ResponseOf<typeof routes.dequeue>> {
     const { params, body, caller } = call;
-    const tasks = await this.dequeues.dequeue(params.queue, body, this.claimantOf(call));
+    const tasks = await this.claim(call, (claimant) => this.dequeues.dequeue(params.queue, body, claimant));
     return { tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)) };
   }
 
   @Serves(routes.exchange)
   async exchange(call: Call<typeof routes.exchange>): Promise<ResponseOf<typeof routes.exchange>> {
     const { params, body, caller } = call;
-    const exchanged = await this.exchanges.exchange(params.queue, body, this.claimantOf(call));
+    const exchanged = await this.claim(call, (claimant) =>
+      this.exchanges.exchange(params.queue, body, claimant),
+    );
     const { complete, fail, tasks } = exchanged;
     return { complete, fail, tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)) };
   }
 
+  @Serves(routes.cancelDequeues)
+  async cancelDequeues({ params, body, audit }: Call<typeof routes.cancelDequeues>) {
+    return { releasedIds: await this.named.cancel(params.queue, body.dequeueIds, audit) };
+  }
+
+  onApplicationShutdown(): void {
+    this.named.stop();
+  }
+
+  /** Runs a call, which can be cancelled if it has an id. Throws `validation_failed` for a malformed id. */
+  private claim<Result>(call: ClaimingCall, run: (claimant: Claimant) => Promise<Result>): Promise<Result> {
+    const claimant = this.claimantOf(call);
+    const header = call.headers[dequeueIdHeader];
+    if (header === undefined) return run(claimant);
+    const id = dequeueId.safeParse(header);
+    if (!id.success)
+      throw validationFailed(
+        id.error.issues.map(({ message }) => ({ path: `/headers/${dequeueIdHeader}`, message })),
+      );
+    const { audit, isStillKnown } = claimant;
+    const dequeueDigest = dequeueDigestOf(call.params.queue, id.data);
+    return this.named.run(dequeueDigest, claimant.disconnected, (disconnected) =>
+      run({ audit, dequeueDigest, disconnected, isStillKnown }),
+    );
+  }
+
   /** A failed query does not revoke the caller's authentication. */
-  private claimantOf({
-    audit,
-    disconnected,
-    request,
-  }: Pick<Call<typeof routes.dequeue>, 'audit' | 'disconnected' | 'request'>): Claimant {
+  private claimantOf({ audit, disconnected, request }: ClaimingCall): Claimant {
     const isStillKnown = async (): Promise<boolean> =>
       (await this.access.authenticateAgain(request).catch(() => audit.caller)) !== null;
     return { audit, disconnected, isStillKnown };

@@ -49,10 +49,12 @@ export interface NewLease {
   /** What a keepalive without `extendMs` renews it by. Null in a lease of an older release. */
   readonly timeoutMs: number | null;
   readonly limitKey: string | null;
+  /** In hex; undefined where the dequeue has no id. */
+  readonly dequeueDigest: string | undefined;
 }
 
 /** A worker's exclusive right to run a task, until it lapses. */
-export interface Lease extends Omit<NewLease, 'limitKey'> {
+export interface Lease extends Omit<NewLease, 'limitKey' | 'dequeueDigest'> {
   readonly token: string;
 }
 
@@ -85,7 +87,7 @@ const extendByKey = `
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
   SET l.expires_at = j.expires, l.heard_at = NOW(3), l.progress = COALESCE(j.progress, l.progress)`;
 const insertRows =
-  'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key) VALUES ?';
+  'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key, dequeue_digest) VALUES ?';
 const selectLapsed = `
   SELECT l.task_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
@@ -130,6 +132,7 @@ export const insertLeases = async (
     sqlTime(lease.expiresAtMs),
     lease.timeoutMs,
     lease.limitKey,
+    lease.dequeueDigest === undefined ? null : new HexBytes(lease.dequeueDigest),
   ]);
   const tokens = await insertGeneratingAtEnd(sql, insertRows, rows);
   return async () => {
@@ -152,6 +155,28 @@ export const readLeasedTasks = async (
     idValues(tokens),
   ]);
   return new Map(rows.map((row) => [row.token, row]));
+};
+
+const selectByDequeue = `
+  SELECT /* scan: the leases of one queue: cancels are rare, and every claim would pay for an index by dequeue */
+    l.task_id, l.token, l.dequeue_digest FROM leases l FORCE INDEX (leases_by_queue)
+  WHERE l.queue_id = ? AND l.dequeue_digest IN (?) AND l.heard_at IS NULL`;
+
+/** The leases that dequeues got, without a lock. A lease that had a keepalive has reached its worker, and is left out. */
+export const findLeasesOfDequeues = async (
+  sql: Sql,
+  queueId: number,
+  digests: readonly string[],
+): Promise<{ readonly id: string; readonly leaseToken: string; readonly digest: string }[]> => {
+  const rows = await sql.rows<LeaseRow & { dequeue_digest: Buffer }>(selectByDequeue, [
+    queueId,
+    keyValues(digests),
+  ]);
+  return rows.map((row) => ({
+    id: row.task_id,
+    leaseToken: row.token,
+    digest: row.dequeue_digest.toString('hex'),
+  }));
 };
 
 /** Extends leases. */

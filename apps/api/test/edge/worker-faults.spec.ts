@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import { RetryAfterError, SpoolClient, Worker, type Handler, type LeasedTask } from '@spool/client';
+import { RetryAfterError, SpoolClient, Worker, type Handler } from '@spool/client';
 import { until } from '../support/eventually.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 
@@ -20,21 +20,19 @@ const choicesOf = (seed: number) => {
 };
 type Choices = ReturnType<typeof choicesOf>;
 
-const foreignResponses = [
+const pages = [
   ...[200, 400, 401, 403, 404, 413, 502].map((status) => () => new Response('<html>', { status })),
   () => new Response(null, { status: 204 }),
-  () => Response.json({ results: [], complete: [], fail: [], tasks: [] }),
 ];
+/** The last reads as Spool's response to a dequeue without tasks, so it never replaces a real one. */
+const foreignResponses = [...pages, () => Response.json({ results: [], complete: [], fail: [], tasks: [] })];
 
 /** Stands between workers and Spool: delays, outages, responses of its own, and lost responses. */
 class Gateway {
   isCalm = false;
   #awayUntilMs = 0;
 
-  constructor(
-    private readonly choices: Choices,
-    private readonly direct: SpoolClient,
-  ) {}
+  constructor(private readonly choices: Choices) {}
 
   readonly fetch: typeof fetch = async (address, init) => {
     const { below, oneOf } = this.choices;
@@ -44,20 +42,11 @@ class Gateway {
     if (fate > 0 && fate <= 4) return oneOf(foreignResponses)();
     const response = await fetch(address, init);
     const text = await response.text();
-    if (fate === 5 || fate === 6) {
-      await this.#releaseTasksIn(text);
-      throw new Error('Lost.');
-    }
+    if (fate === 5 || fate === 6) throw new Error('Lost.');
+    if (fate === 7 || fate === 8) return oneOf(pages)();
     await pause(below(30), null, { signal: init?.signal ?? undefined });
     return new Response(text === '' ? null : text, { status: response.status, headers: response.headers });
   };
-
-  /** No worker can know of these leases, so they would lapse and count (R7). */
-  async #releaseTasksIn(text: string): Promise<void> {
-    const { tasks = [] } = JSON.parse(text === '' ? '{}' : text) as { tasks?: LeasedTask[] };
-    if (tasks.length > 0)
-      await this.direct.tasks.releaseBatch(tasks.map(({ id, leaseToken }) => ({ id, leaseToken })));
-  }
 }
 
 const oddResults = [() => new Response('Sent.'), () => 1n, () => 'x'.repeat(70_000), () => [Number.NaN]];
@@ -99,7 +88,7 @@ describe('Workers behind a faulty gateway, which stop at any moment,', () => {
         maxAttempts: 100,
         keepaliveTimeoutMs: 600_000,
       });
-      const gateway = new Gateway(choices, direct);
+      const gateway = new Gateway(choices);
       const { handle, runs, results, overlaps } = recordingHandler(choices);
       const startWorker = (): Worker => {
         const worker = new Worker({

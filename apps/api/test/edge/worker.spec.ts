@@ -259,21 +259,6 @@ describe('A stop', () => {
       expect(['COMPLETED 1', 'ENQUEUED 0']).toContain(`${state} ${attempt}`);
     }
   });
-
-  it('ends the waits of its own worker only', async () => {
-    const queue = await here.makeQueue();
-    const { tasks } = makeClient();
-    const other = tasks.dequeue(queue, { workerId: 'other', waitMs: 30_000 });
-    const ends: unknown[] = [];
-    const own = tasks.dequeue(queue, { workerId: 'own', waitMs: 30_000 }).then((end) => ends.push(end));
-    await until('the end of the wait', async () => {
-      await tasks.dequeue(queue, { workerId: 'own', types: ['spool:end-waits'] });
-      return ends.length > 0;
-    });
-    await own;
-    const { id } = await here.enqueue(queue);
-    expect([...ends, await other]).toMatchObject([{ tasks: [] }, { tasks: [{ id }] }]);
-  });
 });
 
 describe('A lease', () => {

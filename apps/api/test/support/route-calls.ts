@@ -1,3 +1,4 @@
+import { SpoolClient } from '@spool/client';
 import { type ChangingRoute, type OwnSession, type Route, routes } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { callerForQueues, makeOperator, operatorPassword, signInNew } from './callers.js';
@@ -123,6 +124,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
       dequeue: { max: 1, waitMs: 0, workerId: 'worker-1' },
     },
   },
+  cancelDequeues: { params: byQueue, body: { dequeueIds: ['0123456789abcdef'] } },
   keepaliveTasks: { body: { items: [{ ...lease, extendMs: 1_000, progress: { done: 1 } }] } },
   completeTasks: { body: { items: [{ ...lease, result: { ok: true } }] } },
   failTasks: { body: { items: [{ ...lease, error, retryAfterMs: 0, retryable: true }] } },
@@ -442,6 +444,13 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
   exchange: async (given) => {
     const held = await given.held();
     return { params: { queue: held.queue }, body: { complete: oneItem(held).items } };
+  },
+  cancelDequeues: async (given) => {
+    const { queue } = await given.task();
+    const dequeueId = '0123456789abcdef';
+    const { tasks } = new SpoolClient({ url: given.spool.url, apiKey: given.spool.apiKey });
+    await tasks.dequeue(queue, { workerId: 'w' }, { headers: { 'spool-dequeue-id': dequeueId } });
+    return { params: { queue }, body: { dequeueIds: [dequeueId] } };
   },
   keepaliveTasks: async (given) => ({ body: oneItem(await given.held()) }),
   completeTasks: async (given) => ({ body: oneItem(await given.held()) }),

@@ -25,7 +25,6 @@ import {
   takeTokens,
   type Limit,
 } from '@spool/thread-engine';
-import { endWaitsType } from '../worker/exchanges.js';
 import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
 import { Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
@@ -69,10 +68,12 @@ const expiryMsOf = (
   return leaseExpiryMs({ startedAtMs, nowMs, extendMs: extendMs ?? keepaliveTimeoutMs, maxRunMs });
 };
 
+type NamedRequest = DequeueRequest & Pick<LeaseRecord, 'dequeueId'>;
+
 const claim = (
   store: Store,
   task: TaskRecord,
-  { workerId, keepaliveTimeoutMs }: DequeueRequest,
+  { workerId, keepaliveTimeoutMs, dequeueId }: NamedRequest,
 ): LeasedTask => {
   const { nowMs } = store;
   const { buckets } = task.queue;
@@ -86,6 +87,7 @@ const claim = (
     heardAtMs: nowMs,
     expiresAtMs,
     durationMs: keepaliveTimeoutMs,
+    dequeueId,
   };
   task.state = 'IN_PROGRESS';
   task.attempt += 1;
@@ -96,18 +98,12 @@ const claim = (
 const dequeue = async (
   store: Store,
   queue: QueueRecord,
-  request: DequeueRequest,
+  request: NamedRequest,
   signal: AbortSignal | null,
 ) => {
-  const { endedWaits } = queue;
-  const endedBefore = endedWaits.get(request.workerId) ?? 0;
-  if (request.types?.length === 1 && request.types[0] === endWaitsType) {
-    endedWaits.set(request.workerId, endedBefore + 1);
-    return [];
-  }
   const claimed: LeasedTask[] = [];
   const claimReady = (): boolean => {
-    if ((endedWaits.get(request.workerId) ?? 0) > endedBefore) return true;
+    if (request.dequeueId !== null && queue.cancelledDequeues.has(request.dequeueId)) return true;
     for (const task of readyTasks(store, queue)) {
       if (request.types?.includes(task.fields.type ?? null) !== false)
         claimed.push(claim(store, task, request));
@@ -240,9 +236,21 @@ const release = (store: Store, item: ReleaseItem): ReleaseResult => {
   return { id, status: 'ok', scheduledAt: isoTime(scheduledAtMs), ...promoted };
 };
 
+const cancelDequeues = (store: Store, queue: QueueRecord, dequeueIds: readonly string[]): string[] => {
+  for (const id of dequeueIds) queue.cancelledDequeues.add(id);
+  return store
+    .list(queue)
+    .flatMap(({ id, lease }) =>
+      lease !== null && dequeueIds.includes(lease.dequeueId ?? '')
+        ? release(store, { id, leaseToken: lease.token }).id
+        : [],
+    );
+};
+
 const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
   const { task, lease } = heldBy(store, item);
   lease.heardAtMs = store.nowMs;
+  lease.dequeueId = null;
   lease.expiresAtMs = expiryMsOf(store, task, lease.startedAtMs, item.extendMs ?? lease.durationMs);
   lease.progress = item.progress ?? lease.progress;
   return { id: task.id, status: 'ok', leaseExpiresAt: isoTime(lease.expiresAtMs) };
@@ -261,16 +269,22 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
     act: (store: Store, item: Item) => Result,
   ) => items.map((item) => toItemResult(item.id, () => act(store, item)));
   return {
-    dequeue: async ({ params, body, signal }) => ({
-      tasks: await dequeue(store, store.queue(params.queue), body, signal),
+    dequeue: async ({ params, body, signal, dequeueId }) => ({
+      tasks: await dequeue(store, store.queue(params.queue), { dequeueId, ...body }, signal),
     }),
-    exchange: async ({ params, body, signal }) => {
+    exchange: async ({ params, body, signal, dequeueId }) => {
       const queue = store.queue(params.queue);
       const settled = { complete: each(body.complete, complete), fail: each(body.fail, fail) };
       if (body.dequeue === undefined) return { ...settled, tasks: [] };
       const waitMs = body.complete.length + body.fail.length > 0 ? 0 : body.dequeue.waitMs;
-      return { ...settled, tasks: await dequeue(store, queue, { ...body.dequeue, waitMs }, signal) };
+      return {
+        ...settled,
+        tasks: await dequeue(store, queue, { ...body.dequeue, waitMs, dequeueId }, signal),
+      };
     },
+    cancelDequeues: ({ params, body }) => ({
+      releasedIds: cancelDequeues(store, store.queue(params.queue), body.dequeueIds),
+    }),
     completeTask: ({ params, body }) => complete(store, { ...params, ...body }),
     completeTasks: ({ body }) => ({ results: each(body.items, complete) }),
     failTask: ({ params, body }) => fail(store, { ...params, ...body }),

@@ -60,7 +60,7 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
     pause: null,
     dedupKeys: new Map(),
     buckets: new Map(),
-    endedWaits: new Map(),
+    cancelledDequeues: new Set(),
   };
   if (
     configuration.threadScope !== queue.configuration.threadScope &&

@@ -1,4 +1,6 @@
 import {
+  dequeueId,
+  dequeueIdHeader,
   issueMessage,
   isTooLarge,
   problemStatus,
@@ -59,6 +61,7 @@ type Part = 'params' | 'query' | 'body';
 type RequestOf<Called> = { readonly [Name in Part & keyof Called]: z.output<Called[Name]> } & {
   readonly signal: AbortSignal | null;
   readonly idempotencyKey: string | null;
+  readonly dequeueId: string | null;
 };
 
 /** The implementations of routes by name. Each gets its validated request. */
@@ -115,6 +118,7 @@ const dispatch = async (
     body: parse('body', text === '' ? undefined : JSON.parse(text)),
     signal,
     idempotencyKey: request.headers.get('idempotency-key'),
+    dequeueId: validate(dequeueId.nullable(), request.headers.get(dequeueIdHeader)),
   });
   return isRecord(result) ? Response.json(result) : new Response(null, { status: 204 });
 };

@@ -28,8 +28,7 @@ export interface QueueRecord {
   readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
   /** By limit key; null for the whole queue. */
   readonly buckets: Map<string | null, Bucket>;
-  /** How often each worker has ended its waits. */
-  readonly endedWaits: Map<string, number>;
+  readonly cancelledDequeues: Set<string>;
   configuration: QueueConfiguration;
   version: number;
   updatedAtMs: number;
@@ -54,6 +53,8 @@ export interface LeaseRecord {
   readonly startedAtMs: number;
   /** The `keepaliveTimeoutMs` of its dequeue. */
   readonly durationMs: number | undefined;
+  /** The id by which a cancel releases it, until its first keepalive. */
+  dequeueId: string | null;
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;

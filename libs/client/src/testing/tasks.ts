@@ -39,6 +39,10 @@ const supportedFields: readonly (keyof NewTask)[] = [
   'tags',
 ];
 
+/** The version ff, and a trace or a span of zeros, count as no `traceparent`. */
+const validTraceparentOf = ({ traceparent }: NewTask): string | undefined =>
+  /^ff-|-0{32}-|-0{16}-/.test(traceparent ?? '') ? undefined : traceparent;
+
 const requestedAtMsOf = ({ scheduledAt, delayMs }: NewTask, nowMs: number): number | null =>
   scheduledAt ?? (delayMs === undefined ? null : nowMs + delayMs);
 
@@ -67,7 +71,7 @@ export const insert = (
     queue,
     thread,
     links,
-    fields: { ...fields, maxAttempts, priority },
+    fields: { ...fields, maxAttempts, priority, traceparent: validTraceparentOf(fields) },
     state: 'ENQUEUED',
     attempt: 0,
     enqueuedAtMs: nowMs,

@@ -1,7 +1,8 @@
-import { limits, type LeasedTask, type routes } from '@spool/contracts';
+import { dequeueIdHeader, limits, type LeasedTask, type routes } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
 import { jitteredDelayMs } from '../retry.js';
 import type { BodyOf } from '../transport.js';
+import { mayHaveLeased, type Cancels } from './cancels.js';
 import { HeldTask, leaseEndAfterWaitMs, type HeldTasks, type Leases } from './leases.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
 import type { Startup } from './startup.js';
@@ -114,9 +115,6 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   return max > 0 && !isPolling ? { kind: 'poll', max } : { kind: 'none' };
 };
 
-/** A dequeue of this type alone claims nothing, and ends the waits of its worker. Older services only return no task. */
-export const endWaitsType = 'spool:end-waits';
-
 type ExchangeBody = BodyOf<typeof routes.exchange>;
 
 interface Sent<Item> {
@@ -167,6 +165,7 @@ export interface ExchangeParts {
   readonly leases: Leases;
   readonly events: WorkerEmitter;
   readonly backoff: Backoff;
+  readonly cancels: Cancels;
   readonly startup: Startup;
   readonly isStopping: () => boolean;
   readonly onTaken: (taken: readonly HeldTask[]) => void;
@@ -180,9 +179,10 @@ export class Exchanges {
   requested = 0;
   /** The number of settling requests in flight. */
   settling = 0;
-  isPolling = false;
   /** Whether the last dequeue returned no task. */
   isQueueEmpty = false;
+  /** The poll in flight, and the time within which its leases end. */
+  #poll: { readonly dequeueId: string; readonly withinMs: number } | null = null;
   readonly #ending = new AbortController();
   readonly #polling = new AbortController();
 
@@ -193,7 +193,17 @@ export class Exchanges {
     this.#types = types === null ? {} : { types: [...types] };
   }
 
-  /** Aborts a poll. Tasks in its response are dequeued again after their leases. */
+  get isPolling(): boolean {
+    return this.#poll !== null;
+  }
+
+  /** Cancels the poll of a worker that stops. Once Spool has confirmed that, no task is lost by aborting it. */
+  cancelPoll(): void {
+    if (this.#poll !== null)
+      this.parts.cancels.add(this.#poll.dequeueId, this.#poll.withinMs, () => this.abortPoll());
+  }
+
+  /** Aborts a poll. Unless it is cancelled too, tasks in its response are dequeued again after their leases. */
   abortPoll(): void {
     this.#polling.abort(new Error('The worker stops.'));
   }
@@ -204,31 +214,24 @@ export class Exchanges {
     this.#ending.abort(new Error('The worker has ended.'));
   }
 
-  /** Makes the replica that gets this call respond to the polls of this worker at once. Never rejects. */
-  async endWaits(keepaliveTimeoutMs: number): Promise<void> {
-    const { client, queue, workerId } = this.parts.settings;
-    const request = { workerId, keepaliveTimeoutMs, types: [endWaitsType] };
-    const sentAtMs = performance.now();
-    try {
-      const { tasks } = await client.tasks.dequeue(queue, request, { signal: this.#polling.signal });
-      if (tasks.length > 0) this.#take(tasks, sentAtMs + keepaliveTimeoutMs);
-    } catch {
-      // The polls are aborted in the end.
-    }
-    this.parts.onEnd();
-  }
-
   /** Waits for up to `max` tasks. */
   async poll(max: number, keepaliveTimeoutMs: number): Promise<void> {
     const { settings, events, backoff, startup } = this.parts;
     const { client, queue, workerId } = settings;
     const waitMs = startup.isPending ? 0 : settings.waitMs;
-    this.isPolling = true;
+    const dequeueId = globalThis.crypto.randomUUID();
+    const withinMs = waitMs + keepaliveTimeoutMs;
+    this.#poll = { dequeueId, withinMs };
     this.requested += max;
     const sentAtMs = performance.now();
     try {
       const request = { max, waitMs, workerId, keepaliveTimeoutMs, ...this.#types };
-      const { tasks } = await client.tasks.dequeue(queue, request, { signal: this.#polling.signal });
+      const options = { signal: this.#polling.signal, headers: { [dequeueIdHeader]: dequeueId } };
+      const { tasks } = await client.tasks.dequeue(queue, request, options).catch((error: unknown) => {
+        // A stop has cancelled the poll already.
+        if (!this.parts.isStopping() && mayHaveLeased(error)) this.parts.cancels.add(dequeueId, withinMs);
+        throw error;
+      });
       startup.end();
       const respondedAtMs = performance.now();
       const durationMs = respondedAtMs - sentAtMs;
@@ -243,7 +246,7 @@ export class Exchanges {
     } catch (error) {
       if (!this.#polling.signal.aborted && !startup.failsWith(error)) this.#recordFailure(error, 'taking');
     } finally {
-      this.isPolling = false;
+      this.#poll = null;
       this.requested -= max;
       this.parts.onEnd();
     }
@@ -270,7 +273,7 @@ export class Exchanges {
   async #exchange({ complete, fail }: SortedBatch, max: number, keepaliveTimeoutMs: number): Promise<void> {
     const sent = [...complete, ...fail].map(({ held }) => held);
     if (sent.length === 0 && max === 0) return;
-    const { client, queue, workerId } = this.parts.settings;
+    const { workerId } = this.parts.settings;
     const request: ExchangeBody = {
       complete: complete.map(({ item }) => item),
       fail: fail.map(({ item }) => item),
@@ -278,7 +281,7 @@ export class Exchanges {
     };
     const sentAtMs = performance.now();
     try {
-      const response = await client.tasks.exchange(queue, request, this.#callOptions(keepaliveTimeoutMs));
+      const response = await this.#sendExchange(request, keepaliveTimeoutMs);
       this.parts.backoff.recordSuccess();
       for (const [index, { held }] of complete.entries()) this.#apply(held, response.complete[index]);
       for (const [index, { held }] of fail.entries()) this.#apply(held, response.fail[index]);
@@ -290,6 +293,18 @@ export class Exchanges {
     } catch (error) {
       this.#sendAgain(sent, error);
     }
+  }
+
+  #sendExchange(request: ExchangeBody, keepaliveTimeoutMs: number) {
+    const { client, queue } = this.parts.settings;
+    const options = this.#callOptions(keepaliveTimeoutMs);
+    if (request.dequeue === undefined) return client.tasks.exchange(queue, request, options);
+    const dequeueId = globalThis.crypto.randomUUID();
+    const headers = { [dequeueIdHeader]: dequeueId };
+    return client.tasks.exchange(queue, request, { headers, ...options }).catch((error: unknown) => {
+      if (mayHaveLeased(error)) this.parts.cancels.add(dequeueId, keepaliveTimeoutMs);
+      throw error;
+    });
   }
 
   async #release(released: readonly HeldTask[], keepaliveTimeoutMs: number): Promise<void> {
@@ -313,7 +328,10 @@ export class Exchanges {
     this.isQueueEmpty = tasks.length === 0;
     if (tasks.length === 0) return;
     const taken = tasks.map((task) => new HeldTask(task, leaseEndsAtMs));
-    for (const held of taken) this.parts.held.add(held);
+    for (const held of taken) {
+      held.isTakenAtStop = this.parts.isStopping();
+      this.parts.held.add(held);
+    }
     this.parts.leases.watchUntil(leaseEndsAtMs);
     this.parts.events.emit('taken', { tasks });
     this.parts.onTaken(taken);
@@ -321,12 +339,12 @@ export class Exchanges {
 
   /** Applies the result of one task. A refusal with an outcome means that an earlier request settled the task. */
   #apply(held: HeldTask, result: SettleResult | undefined): void {
-    if (result?.status !== 'ok' && result?.outcome === undefined) {
+    if (result?.status !== 'ok' && result?.outcome === undefined && !held.isTakenAtStop) {
       this.parts.leases.lose(held, 'refused');
       return;
     }
     const isRelease = held.settlement?.kind === 'release';
-    const outcome = result.outcome ?? (isRelease ? 'released' : 'completed');
+    const outcome = result?.outcome ?? (isRelease ? 'released' : 'completed');
     this.parts.held.move(held, 'done');
     this.parts.events.emit('settled', { task: held.task, outcome });
   }
@@ -388,6 +406,10 @@ export class LimitedTypes {
       const free = exchanges.isPolling ? 0 : concurrency - this.#heldOf(type);
       if (free > 0) void exchanges.poll(Math.min(free, limits.dequeueTasks), keepaliveTimeoutMs);
     }
+  }
+
+  cancelPolls(): void {
+    for (const { exchanges } of this.#polls) exchanges.cancelPoll();
   }
 
   abortPolls(): void {

@@ -31,6 +31,8 @@ export class HeldTask {
   settlement: Settlement | null = null;
   /** Whether its settlement is sent alone, after a request with others was refused. */
   isSentAlone = false;
+  /** Whether it arrived during the stop, whose cancel may release it before the worker does. */
+  isTakenAtStop = false;
   /** The progress that Spool does not have yet. */
   progress: { readonly value: unknown } | null = null;
   /** Why its run was cancelled; null while it was not. */

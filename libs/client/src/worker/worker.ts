@@ -1,6 +1,6 @@
 import { duration, startTimer } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
-import { wait } from '../retry.js';
+import { Cancels } from './cancels.js';
 import { WorkerStoppedError } from './errors.js';
 import { Backoff, Exchanges, LimitedTypes, nextRequest, type ExchangeParts } from './exchanges.js';
 import { HeldTasks, Leases, type HeldTask } from './leases.js';
@@ -36,8 +36,7 @@ export interface WorkerCounts {
 const defaultGraceMs = 25_000;
 /** The time for the last settlements, after the grace period. */
 const lastSettlementsMs = 5_000;
-/** An aborted poll may lose tasks, so a stop asks Spool to end it: repeatedly, since a call reaches one replica. */
-const endWaitsEveryMs = 50;
+/** The time for the response of a poll whose cancel Spool has not confirmed. Aborting it may lose tasks. */
 const pollEndMs = 2_000;
 const defaultKeepaliveTimeoutMs = 30_000;
 
@@ -58,6 +57,7 @@ export class Worker {
     },
   );
   readonly #leases: Leases;
+  readonly #cancels: Cancels;
   readonly #exchanges: Exchanges;
   readonly #limitedTypes: LimitedTypes;
   readonly #runs: Runs;
@@ -82,6 +82,7 @@ export class Worker {
     this.#settings = settings;
     this.#events = events;
     this.#leases = leases;
+    this.#cancels = new Cancels(settings);
     this.#startup = new Startup(settings.waitForQueue, () => void this.stop());
     const parts: ExchangeParts = {
       settings,
@@ -89,6 +90,7 @@ export class Worker {
       leases,
       events,
       backoff: this.#backoff,
+      cancels: this.#cancels,
       startup: this.#startup,
       isStopping: () => this.#stopping !== null,
       onTaken: (taken) => this.#accept(taken),
@@ -146,6 +148,7 @@ export class Worker {
 
   async #stop(graceMs: number): Promise<void> {
     const empty = new Promise<void>((resolve) => (this.#onEmpty = resolve));
+    const stoppedAtMs = performance.now();
     this.#startup.end();
     this.#waitLimit.stop();
     // The last settlements must not wait for the end of a long delay.
@@ -157,9 +160,14 @@ export class Worker {
       startTimer(graceMs, () => this.#cancelRuns()),
       startTimer(graceMs + abortGraceMs + lastSettlementsMs, () => this.#abandonAll()),
     ];
-    void this.#endPolls();
+    this.#exchanges.cancelPoll();
+    this.#limitedTypes.cancelPolls();
     this.#schedule();
     await empty;
+    // Most cancels release nothing, so an outage does not keep an idle worker for its whole grace period.
+    const leftMs = Math.max(stoppedAtMs, this.#cancels.addedAtMs) + lastSettlementsMs - performance.now();
+    timers.push(startTimer(Math.max(0, leftMs), () => this.#cancels.end()));
+    await this.#cancels.sent();
     for (const cancel of timers) cancel();
     this.#exchanges.end();
     this.#leases.stop();
@@ -168,13 +176,6 @@ export class Worker {
 
   get #isPolling(): boolean {
     return this.#exchanges.isPolling || this.#limitedTypes.isPolling;
-  }
-
-  async #endPolls(): Promise<void> {
-    while (this.#isPolling && this.#keepaliveTimeoutMs !== null) {
-      await this.#exchanges.endWaits(this.#keepaliveTimeoutMs);
-      if (this.#isPolling) await wait(endWaitsEveryMs, undefined);
-    }
   }
 
   #abortPolls(): void {
@@ -187,6 +188,7 @@ export class Worker {
   }
 
   #abandonAll(): void {
+    this.#cancels.end();
     this.#exchanges.end();
     for (const held of this.#held.leased()) this.#leases.lose(held, 'stopped');
     this.#onEmpty?.();

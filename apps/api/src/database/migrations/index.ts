@@ -33,6 +33,7 @@ import { CreateTaskLogs1764753001000 } from './1764753001000-create-task-logs.js
 import { CreateIdempotencyKeys1764753002000 } from './1764753002000-create-idempotency-keys.js';
 import { KeepTimeoutsOfLeases1764760000000 } from './1764760000000-keep-timeouts-of-leases.js';
 import { KeepIdTokens1764760001000 } from './1764760001000-keep-id-tokens.js';
+import { KeepDequeuesOfLeases1764760002000 } from './1764760002000-keep-dequeues-of-leases.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -73,4 +74,5 @@ export const migrations: readonly Migration[] = [
   CreateIdempotencyKeys1764753002000,
   KeepTimeoutsOfLeases1764760000000,
   KeepIdTokens1764760001000,
+  KeepDequeuesOfLeases1764760002000,
 ];

@@ -1,0 +1,39 @@
+import { decideRelease } from '@spool/thread-engine';
+import type { AuditContext } from '../auth/caller.js';
+import { recordAuditOfTasks } from '../store/audit-log.js';
+import { idsOf } from '../store/sql.js';
+import { changeTasks } from './change-tasks.js';
+import type { ClaimedTask } from './claim.js';
+import { loadLockedTasks, type Outcome } from './locked-tasks.js';
+import type { TaskTransactions } from './task-transactions.js';
+
+/**
+ * Hands back the tasks of a caller without a response: their leases end, and their attempts do not count (R11). Returns
+ * the ids of those whose tokens were still current.
+ */
+export const undoClaim = (
+  transactions: TaskTransactions,
+  claimed: readonly Pick<ClaimedTask, 'id' | 'leaseToken'>[],
+  audit?: AuditContext,
+): Promise<string[]> =>
+  transactions.run({ kind: 'undo_dequeue' }, async (transaction) => {
+    const tokens = new Map(claimed.map(({ id, leaseToken }) => [id, leaseToken]));
+    const locked = await loadLockedTasks(transaction, [...tokens.keys()], { areLeased: true });
+    const { nowMs } = locked;
+    const held = [...locked.tasks.values()].filter(({ id, lease }) => lease?.token === tokens.get(id));
+    const outcomes = held.map(({ id, attempt, scheduledAtMs }): Outcome => {
+      const released = decideRelease({ attempt, scheduledAtMs, delayMs: null, nowMs });
+      return { kind: 'returned', id, ...released };
+    });
+    await changeTasks(transaction, locked, outcomes);
+    const ids = idsOf(held);
+    if (audit?.isAudited === true) {
+      const queues = held.map(({ queueId }) => locked.queues.get(queueId)?.name ?? '');
+      recordAuditOfTasks(transaction.sql, audit, {
+        ids,
+        queues,
+        after: { outcomes: { returned: ids.length } },
+      });
+    }
+    return ids;
+  });

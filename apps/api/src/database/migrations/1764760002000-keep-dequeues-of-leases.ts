@@ -1,0 +1,16 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** Keeps a digest of the id of the dequeue that gave a lease. It has no index, which every claim would pay for. */
+export class KeepDequeuesOfLeases1764760002000 implements MigrationInterface {
+  readonly name = 'KeepDequeuesOfLeases1764760002000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    if (!(await runner.hasColumn('leases', 'dequeue_digest')))
+      await runner.query('ALTER TABLE leases ADD COLUMN dequeue_digest BINARY(8) NULL');
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    if (await runner.hasColumn('leases', 'dequeue_digest'))
+      await runner.query('ALTER TABLE leases DROP COLUMN dequeue_digest');
+  }
+}

@@ -1,0 +1,82 @@
+import { maxCancelledDequeues } from '@spool/contracts';
+import { SpoolProblem } from '../errors.js';
+import { hadNoEffect, isTransient, jitteredDelayMs, wait } from '../retry.js';
+import type { WorkerSettings } from './options.js';
+
+/** Whether Spool itself refused a call, and would refuse it again. */
+const isRefusal = (error: unknown): boolean =>
+  error instanceof SpoolProblem &&
+  error.code !== 'unexpected_answer' &&
+  error.status < 500 &&
+  !isTransient(error);
+
+/** Whether a dequeue that failed may have leased tasks. */
+export const mayHaveLeased = (error: unknown): boolean => !isRefusal(error) && !hadNoEffect(error);
+
+const growth = { initialMs: 100, maxMs: 1_000 };
+const callTimeoutMs = 5_000;
+
+interface Cancel {
+  readonly dequeueId: string;
+  /** When the last lease that the dequeue can have got has lapsed. */
+  readonly untilMs: number;
+  readonly onConfirmed: (() => void) | undefined;
+}
+
+/** Cancels dequeues whose tasks the worker will never run, so that they lose no attempt (R11). */
+export class Cancels {
+  /** When the last cancel was added, by `performance.now()`. */
+  addedAtMs = 0;
+  #pending: Cancel[] = [];
+  #sending: Promise<void> | null = null;
+  readonly #ending = new AbortController();
+
+  constructor(private readonly settings: WorkerSettings) {}
+
+  /** Cancels a dequeue, and tries again for up to `withinMs`. */
+  add(dequeueId: string, withinMs: number, onConfirmed?: () => void): void {
+    if (this.#ending.signal.aborted) return;
+    this.addedAtMs = performance.now();
+    this.#pending.push({ dequeueId, untilMs: this.addedAtMs + withinMs, onConfirmed });
+    this.#sending ??= this.#sendAll();
+  }
+
+  /** Resolves when no cancel is left, or at {@link end}. */
+  async sent(): Promise<void> {
+    await this.#sending;
+  }
+
+  /** Gives up every cancel. */
+  end(): void {
+    this.#ending.abort(new Error('The worker has ended.'));
+  }
+
+  async #sendAll(): Promise<void> {
+    const { signal } = this.#ending;
+    let failures = 0;
+    do {
+      const batch = this.#pending.splice(0, maxCancelledDequeues);
+      failures = (await this.#send(batch)) ? 0 : failures + 1;
+      if (failures === 0) continue;
+      await wait(jitteredDelayMs(failures, growth, { random: Math.random() }), signal);
+      this.#pending = [...batch, ...this.#pending].filter(({ untilMs }) => untilMs > performance.now());
+    } while (this.#pending.length > 0 && !signal.aborted);
+    this.#sending = null;
+  }
+
+  /** Returns false if the cancels must be sent again. A service without this call refuses it with `not_found`. */
+  async #send(batch: readonly Cancel[]): Promise<boolean> {
+    const { client, queue } = this.settings;
+    const ids = batch.map(({ dequeueId }) => dequeueId);
+    try {
+      await client.tasks.cancelDequeues(queue, ids, {
+        signal: this.#ending.signal,
+        timeoutMs: callTimeoutMs,
+      });
+    } catch (error) {
+      return isRefusal(error);
+    }
+    for (const { onConfirmed } of batch) onConfirmed?.();
+    return true;
+  }
+}
