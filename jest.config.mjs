@@ -1,17 +1,22 @@
 import { swcOptions } from './tools/jest/source-hooks.mjs';
 import { readTestServers } from './tools/test-run.mjs';
+import { findPresentServers } from './tools/test-servers.mjs';
 
 /**
- * One configuration for every project: ES modules, compiled by SWC, libraries read from their sources. `tools/test.mjs`
- * names the database servers in SPOOL_TEST_SERVERS; the projects that need one exist once for each of them.
+ * One configuration for every project: ES modules, compiled by SWC, libraries read from their sources. A project that
+ * needs a database exists once for each server. Jest runs its global setup only when one of its files is selected.
  */
 const common = {
   testEnvironment: '<rootDir>/tools/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@spool/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
-  moduleNameMapper: { '^(\\.{1,2}/.*)\\.js$': '$1' },
+  moduleNameMapper: {
+    '^(\\.{1,2}/.*)\\.js$': '$1',
+    // `--watch` follows these imports to their sources.
+    '^@spool/(client|contracts|thread-engine)$': '<rootDir>/libs/$1/src/index.ts',
+  },
   transform: { '^.+\\.ts$': ['@swc/jest', swcOptions] },
-  modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/.data/'],
+  modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/dist/', '<rootDir>/.nx/', '<rootDir>/.data/'],
 };
 
 const shared = { ...common, runtime: '<rootDir>/tools/jest/shared-runtime.mjs' };
@@ -24,23 +29,40 @@ const sandboxed = [
   '<rootDir>/libs/client/src/worker/runs.spec.ts',
 ];
 
-const servers = readTestServers();
+/** `npm test` starts the servers itself, and shares them between its runs of Jest. */
+const started = readTestServers();
+const found = (started.length > 0 ? started : findPresentServers()).map(({ kind }) => kind).sort();
+/** Without an installed server, the global setup unpacks one. */
+const eachServer = found.length > 0 ? found : ['mariadb'];
+const oneServer = eachServer.slice(0, 1);
 
 /**
  * @param {string} name
+ * @param {{ kinds: string[], setup: string }} needs
  * @param {string[]} testMatch
  */
-const onEachServer = (name, testMatch) =>
-  servers.map(({ kind, environment }) => ({
+const onServers = (name, { kinds, setup }, testMatch) =>
+  kinds.map((serverKind) => ({
     ...shared,
-    displayName: `${name} ${kind}`,
+    displayName: `${name} ${serverKind}`,
     testMatch,
-    globals: { testServer: environment },
+    globals: { serverKind },
+    ...(started.length === 0 && {
+      globalSetup: `<rootDir>/tools/jest/set-up-${setup}.mjs`,
+      globalTeardown: '<rootDir>/tools/jest/tear-down.mjs',
+    }),
   }));
 
 export default {
   projects: [
-    { ...common, displayName: 'unit', testMatch: sandboxed },
+    {
+      ...common,
+      displayName: 'unit',
+      testMatch: sandboxed,
+      // Without a flag of Node the sandbox runs CommonJS, and these packages have only ES modules.
+      transform: { '^.+\\.[jt]s$': ['@swc/jest', swcOptions] },
+      transformIgnorePatterns: ['/node_modules/(?!(@nestjs|openid-client|oauth4webapi|jose)/)'],
+    },
     {
       ...shared,
       displayName: 'unit',
@@ -59,23 +81,27 @@ export default {
         '<rootDir>/prove/test/**/*.spec.ts',
       ],
     },
-    ...['helm', 'compose'].map((name) => ({
+    ...['helm', 'compose', 'workflow'].map((name) => ({
       ...shared,
       displayName: `deployment ${name}`,
       testMatch: [`<rootDir>/tools/deployment/${name}.spec.ts`],
     })),
-    ...onEachServer('integration', [
+    ...onServers('integration', { kinds: eachServer, setup: 'servers' }, [
       '<rootDir>/apps/api/test/integration/**/*.spec.ts',
       '<rootDir>/apps/api/test/compatibility/*.integration.spec.ts',
       '<rootDir>/tools/**/*.integration.spec.ts',
     ]),
-    ...onEachServer('plans', ['<rootDir>/apps/api/test/plans/**/*.spec.ts']),
-    ...onEachServer('edge', [
+    ...onServers('plans', { kinds: eachServer, setup: 'plans' }, [
+      '<rootDir>/apps/api/test/plans/**/*.spec.ts',
+    ]),
+    ...onServers('edge', { kinds: oneServer, setup: 'edge' }, [
       '<rootDir>/apps/api/test/edge/**/*.spec.ts',
       '<rootDir>/apps/api/test/compatibility/!(*.integration).spec.ts',
     ]),
-    ...onEachServer('e2e', ['<rootDir>/apps/api/test/e2e/**/*.spec.ts']),
-    ...onEachServer('package', ['<rootDir>/tools/package/*.spec.ts']),
-    ...onEachServer('size', ['<rootDir>/apps/api/test/size/**/*.spec.ts']),
+    ...onServers('e2e', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/apps/api/test/e2e/**/*.spec.ts']),
+    ...onServers('package', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/tools/package/*.spec.ts']),
+    ...onServers('size', { kinds: eachServer, setup: 'servers' }, [
+      '<rootDir>/apps/api/test/size/**/*.spec.ts',
+    ]),
   ],
 };

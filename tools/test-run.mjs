@@ -55,7 +55,7 @@ const installationSettings = [
   'SPOOL_API_KEY',
 ];
 
-const environmentWithoutSettings = () =>
+export const environmentWithoutSettings = () =>
   Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !installationSettings.includes(name) && !name.startsWith('OTEL_'),
@@ -117,7 +117,6 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   const report = path.join(directory, 'report.json');
   rmSync(report, { force: true });
   const command = [
-    '--experimental-vm-modules',
     '--min-semi-space-size=32',
     '--disable-warning=ExperimentalWarning',
     path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
@@ -147,7 +146,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   return { parts: countFiles(files, { projects, exitCode: code, isWhole: patterns.length === 0 }), files };
 }
 
-/** @returns {TestServer[]} the servers of this Jest run; none when Jest runs alone */
+/** @returns {TestServer[]} the servers that `npm test` or a global setup has started */
 export const readTestServers = () =>
   /** @type {TestServer[]} */ (JSON.parse(process.env['SPOOL_TEST_SERVERS'] ?? '[]'));
 

@@ -1,6 +1,6 @@
 /**
- * `npm test`: lint, types, format and build; the unit tests; the chart and the Compose files where Helm and Docker
- * Compose are found; the integration tests on every database server that is found, with the query plans of the statements
+ * `npm test`: lint, types, format and build; the unit tests; the chart, the Compose files and the workflow where
+ * their programs are found; the integration tests on every database server that is found, with the query plans of the statements
  * they send; the tests of the HTTP edge and of the console in a browser; and the short form of `npm run prove`. It starts
  * what it needs and stops what it started.
  *
@@ -12,11 +12,6 @@ import { fileURLToPath } from 'node:url';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './find-program.mjs';
 import { prepareBuild, preparePackages } from './prepare.mjs';
-import {
-  createDataTemplate,
-  startDisposableDatabase,
-  templatesVariable,
-} from './private-database/disposable-database.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './processes.mjs';
 import { makeTestDirectory, removeTestDirectory } from './test-directory.mjs';
@@ -29,12 +24,11 @@ import {
   runProver,
   sumParts,
 } from './test-run.mjs';
+import { describeCoverage, preparedFolders, serverAdvice, startDatabases } from './test-servers.mjs';
 
-/** @typedef {import('./private-database/find-server.mjs').DatabaseServer} DatabaseServer */
 /** @typedef {import('./test-run.mjs').Context} Context */
 /** @typedef {import('./test-run.mjs').FileResult} FileResult */
 /** @typedef {import('./test-run.mjs').PartResult} PartResult */
-/** @typedef {import('./test-run.mjs').TestServer} TestServer */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const usualParts = ['checks', 'unit', 'deployment', 'integration', 'edge', 'e2e', 'prove'];
@@ -43,26 +37,6 @@ const allParts = [...usualParts, 'package', 'size'];
 const partsOnServers = ['integration', 'edge', 'e2e', 'package', 'size'];
 /** The kind of the server makes no difference to the HTTP edge, the worker and the console. */
 const partsOnOneServer = ['edge', 'e2e', 'package'];
-
-const serverNames = { mariadb: 'MariaDB', mysql: 'MySQL' };
-
-const serverAdvice = `The tests start a private MariaDB or MySQL server, and this machine has none. Do one of these:
-  1. install one: the package mariadb-server, or mysql-server
-  2. set SPOOL_TEST_MYSQLD=/path/to/mariadbd or /path/to/mysqld`;
-
-/** A crash loses commits of these servers. Tests of durability start a server of their own. */
-const testServerOptions = ['--innodb-flush-log-at-trx-commit=0', '--innodb-doublewrite=0'];
-const testServerOptionsOfKind = { mariadb: [], mysql: ['--performance-schema=OFF'] };
-
-/**
- * The folders that make starts cheap, as variables: the bundled programs, and initialised data directories.
- *
- * @param {string} directory
- */
-const preparedFolders = (directory) => ({
-  SPOOL_TEST_PROGRAMS: path.join(root, 'dist/spool/apps/api/dist'),
-  [templatesVariable]: path.join(directory, 'templates'),
-});
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -78,70 +52,14 @@ function parseOptions([part, ...patterns]) {
 }
 
 /**
- * @param {DatabaseServer} server
- * @param {{ directory: string, browser: string }} context
- */
-async function startDatabase(server, { directory, browser }) {
-  const templates = preparedFolders(directory)[templatesVariable];
-  await createDataTemplate(server, templates);
-  const database = await startDisposableDatabase(server, {
-    directory: path.join(directory, server.kind),
-    options: [...testServerOptions, ...testServerOptionsOfKind[server.kind]],
-    templates,
-  });
-  const environment = {
-    SPOOL_TEST_SERVER: server.kind,
-    SPOOL_TEST_DATABASE_URL: database.rootUrl,
-    // Each server explains the statements that were sent to either.
-    SPOOL_TEST_STATEMENTS: path.join(directory, 'statements'),
-    // Servers that the tests start are of the same kind.
-    SPOOL_MYSQLD: server.baseDirectory === undefined ? server.binary : '',
-    CHROME_PATH: browser,
-    ...preparedFolders(directory),
-  };
-  const name = `${serverNames[server.kind]} ${server.version}`;
-  return { server: { kind: server.kind, name, environment }, kill: () => database.kill() };
-}
-
-/**
- * Starts all servers, or none.
- *
- * @param {DatabaseServer[]} servers
- * @param {{ directory: string, browser: string }} context
- * @returns {Promise<{ servers: TestServer[], kill: () => Promise<unknown> }>}
- */
-async function startDatabases(servers, { directory, browser }) {
-  const starts = await Promise.allSettled(
-    servers.map((server) => startDatabase(server, { directory, browser })),
-  );
-  const databases = starts.filter((start) => start.status === 'fulfilled').map((start) => start.value);
-  const kill = () => Promise.all(databases.map((database) => database.kill()));
-  const failed = starts.find((start) => start.status === 'rejected');
-  if (failed === undefined) return { servers: databases.map(({ server }) => server), kill };
-  await kill();
-  throw failed.reason;
-}
-
-/**
- * @param {TestServer[]} servers
- * @returns {string} the servers that the run covered, and how to cover the other kind
- */
-function describeCoverage(servers) {
-  const covered = servers.map(({ name }) => name).join(' and ');
-  const missing = Object.values(serverNames).filter((name) => !covered.includes(name));
-  const advice = missing.map((name) => ` ${name} was not found; SPOOL_TEST_MYSQLD names a server.`);
-  return `Covered: ${covered}.${advice.join('')}`;
-}
-
-/**
  * @param {Context} context
  * @returns {Promise<PartResult[]>}
  */
 async function runChecks(context) {
   return await Promise.all([
-    runCheck('build', ['nx', 'run-many', '-t', 'build'], context),
+    runCheck('build and types', ['nx', 'run-many', '-t', 'build', 'typecheck'], context),
     // One run for all projects reads the types of shared packages once.
-    runCheck('lint and types', ['oxlint'], context),
+    runCheck('lint', ['oxlint'], context),
     runCheck('format', ['oxfmt', '--check'], context),
   ]);
 }
@@ -198,6 +116,9 @@ async function test(options) {
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);
+  const required = (process.env['SPOOL_TEST_REQUIRED_SERVERS'] ?? '').split(',').filter(Boolean);
+  const absent = required.filter((kind) => needsServers && !found.some((server) => server.kind === kind));
+  if (absent.length > 0) throw new Error(`A required server is missing: ${absent.join(', ')}.`);
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
   if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
     throw new Error(describeDeploymentCoverage(deployments));

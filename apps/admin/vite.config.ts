@@ -9,7 +9,6 @@ export default defineConfig({
     compression({ algorithms: ['brotliCompress', 'gzip'], include: /\.(html|js|css|svg)$/ }),
   ],
   resolve: { conditions: ['@spool/source', ...defaultClientConditions] },
-  server: { proxy: { '/v1': 'http://127.0.0.1:3000' } },
   build: {
     license: { fileName: 'third-party-licences.md' },
     outDir: 'dist',

@@ -1,4 +1,4 @@
-export type DeploymentProgram = 'helm' | 'compose';
+export type DeploymentProgram = 'helm' | 'compose' | 'workflow';
 
 /** The program and its first options; undefined when it is not installed. Throws when its variable names a wrong one. */
 export function findCommand(name: DeploymentProgram): string[] | undefined;

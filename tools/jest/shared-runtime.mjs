@@ -7,6 +7,7 @@
 import { createRequire, register } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { expect } from 'expect';
+import { readTestServers } from '../test-run.mjs';
 
 /** @typedef {typeof import('@jest/globals')} Globals */
 
@@ -39,7 +40,23 @@ export default class SharedRuntime extends Runtime {
   /** @param {ConstructorParameters<typeof Runtime>} parameters */
   constructor(...parameters) {
     super(...parameters);
-    Object.assign(process.env, parameters[0].globals['testServer']);
+    // A worker does not have Jest's options on its command line.
+    if (process.argv.some((option) => /^--watch(All)?$/.test(option)))
+      throw new Error(
+        'One process keeps its modules and would miss your changes. Watch with --maxWorkers=1.',
+      );
+    const server = readTestServers().find(({ kind }) => kind === parameters[0].globals['serverKind']);
+    Object.assign(process.env, server?.environment);
+  }
+
+  /**
+   * Node's own loader needs no `--experimental-vm-modules`.
+   *
+   * @override
+   * @param {string} file
+   */
+  unstable_shouldLoadAsEsm(file) {
+    return file.endsWith('.spec.ts');
   }
 
   /**
