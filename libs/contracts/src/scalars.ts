@@ -466,7 +466,7 @@ export const isTooLarge = (issue: z.core.$ZodIssue): boolean =>
 
 /**
  * Any JSON value, as its compact text. Refuses an absent value, a text over `maxBytes` bytes of UTF-8, more than 100
- * levels, and a number that JSON consumers would change (see "payload" in the semantics).
+ * levels, and a number that JSON consumers would change (docs/reference/rest.md).
  */
 export const jsonText = (maxBytes: number, name: string) =>
   z

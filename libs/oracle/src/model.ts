@@ -114,7 +114,7 @@ export type ItemResult = Accepted | Refused;
 
 /**
  * Performs a command on the model, in place, at an instant of the database's clock, and returns the results that
- * Spool must return. The model is written from `semantics.md` alone and shares no code with the engine that it tests.
+ * Spool must return. The model is written from `guarantees.md` alone and shares no code with the engine that it tests.
  */
 export function perform(installation: Installation, command: Command, nowMs: number): ItemResult[] {
   switch (command.kind) {
