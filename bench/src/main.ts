@@ -77,15 +77,17 @@ const sidesOf = (planned: readonly PlannedWorkload[]): SideName[] => [
   ...new Set(planned.flatMap((one) => one.sides)),
 ];
 
-const readDocument = (file: string): string => {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '# Performance\n';
-  }
+const page = fileURLToPath(new URL('../../docs/performance.md', import.meta.url));
+const detailsFile = fileURLToPath(new URL('../.data/performance.md', import.meta.url));
+
+const commandText = ({ form }: Options): string => {
+  const given = process.argv.slice(2).filter((argument) => argument !== '--full');
+  const script = form === 'full' ? 'npm run bench:full' : 'npm run bench';
+  return given.length === 0 ? script : `${script} -- ${given.join(' ')}`;
 };
 
-const writeReport = (options: Options, servers: BenchServers, results: readonly RunResult[]): string => {
+/** Returns the files that it wrote. */
+const writeReport = (options: Options, servers: BenchServers, results: readonly RunResult[]): string[] => {
   const chosen = sidesOf(choose(options)).map((side) => ({
     side,
     reason: unavailableReason(side, servers.versions),
@@ -94,23 +96,26 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
   const absent = chosen.flatMap(({ side, reason }) =>
     reason === null ? [] : [`${sides[side].title} was not measured: ${reason}.`],
   );
-  const { text, charts } = reportResults(
-    plan.map(({ workload }) => ({ workload, ...workloads[workload] })),
+  const { summary, details } = reportResults(
+    plan.map(({ workload, size }) => ({
+      workload,
+      ...workloads[workload],
+      size: size[options.form] * options.size,
+    })),
     results,
     {
       date: new Date().toISOString().slice(0, 10),
-      form: options.size === 1 ? options.form : `scaled ${options.form}`,
+      command: commandText(options),
       machine: machineText(),
       versions: versionsText(servers.versions, measured),
       absent,
     },
   );
-  const folder = fileURLToPath(new URL(isComplete(options) ? '../../docs/' : '../.data/', import.meta.url));
-  mkdirSync(path.join(folder, 'images'), { recursive: true });
-  const file = path.join(folder, 'performance.md');
-  writeFileSync(file, placeResults(readDocument(file), text));
-  for (const [name, chart] of charts) writeFileSync(path.join(folder, 'images', name), chart);
-  return file;
+  mkdirSync(path.dirname(detailsFile), { recursive: true });
+  writeFileSync(detailsFile, details);
+  if (!isComplete(options)) return [detailsFile];
+  writeFileSync(page, placeResults(readFileSync(page, 'utf8'), summary));
+  return [page, detailsFile];
 };
 
 const measure = async (options: Options, signal: AbortSignal): Promise<number> => {
@@ -132,7 +137,8 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
     );
     const results = await measureRuns(runs, servers, signal);
     if (signal.aborted) return 1;
-    console.log(`Written: ${path.relative(process.cwd(), writeReport(options, servers, results))}`);
+    for (const file of writeReport(options, servers, results))
+      console.log(`Written: ${path.relative(process.cwd(), file)}`);
     return results.some(({ errors }) => errors.length > 0) ? 1 : 0;
   } finally {
     await servers.close();

@@ -1,20 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Reading, RunResult } from './figures.js';
-import { barChart, placeResults, reportResults } from './report.js';
+import { placeResults, reportResults } from './report.js';
 
 const workloads = [
-  { workload: 'W1', title: 'W1: threads', purpose: 'Keyed work.' },
-  { workload: 'W2', title: 'W2: free', purpose: 'Free work.' },
+  { workload: 'W1', title: 'W1: threads', purpose: 'Keyed work.', size: 0.4 },
+  { workload: 'W2', title: 'W2: free', purpose: 'Free work.', size: 1 },
 ] as const;
 const header = {
   date: '2031-02-03',
-  form: 'short',
+  command: 'npm run bench',
   machine: '2 cores',
   versions: 'Spool 1',
   absent: ['pg-boss was not measured: its server is not on this machine.'],
 };
 
-const rate = (value: number, metric = 'drained'): Reading => ({ metric, unit: 'tasks/s', value });
+const rate = (value: number): Reading => ({ metric: 'drained', unit: 'tasks/s', value });
 const delay = (value: number): Reading => ({ metric: 'p50', unit: 'ms', value });
 const run = (
   readings: readonly Reading[],
@@ -24,56 +24,68 @@ const run = (
 const report = (...results: RunResult[]) => reportResults(workloads, results, header);
 
 describe('reportResults', () => {
-  it('has a section and a chart for each measured workload only', () => {
-    const { text, charts } = report(run([rate(9_000)]));
-    expect(text).toContain('### W1: threads');
-    expect(text).not.toContain('W2');
-    expect([...charts.keys()]).toEqual(['performance-w1.svg']);
-    expect(text).toContain('images/performance-w1.svg');
-    expect(text).toContain('Correct in every round.');
+  it('has the measured workloads only', () => {
+    for (const text of Object.values(report(run([rate(9_000)])))) {
+      expect(text).toContain('| W1: threads | drained, tasks/s | 9,000 |');
+      expect(text).not.toContain('W2');
+      expect(text).toContain('Every round was correct.');
+    }
   });
 
-  it('names the date, the machine, the versions and the absent sides', () => {
-    const { text } = report(run([rate(9_000)]));
-    for (const part of ['2031-02-03', '2 cores', 'Spool 1', 'pg-boss was not measured'])
-      expect(text).toContain(part);
+  it('names the command, the date, the machine, the versions and the absent sides after the figures', () => {
+    const { summary } = report(run([rate(9_000)]));
+    const ending = summary.slice(summary.indexOf('9,000'));
+    for (const part of ['`npm run bench`', '2031-02-03', '2 cores', 'Spool 1', 'pg-boss was not measured'])
+      expect(ending).toContain(part);
+  });
+
+  it('names the workloads that did not run at their full size', () => {
+    const full: RunResult = { ...run([rate(1)]), workload: 'W2' };
+    expect(report(run([rate(1)]), full).summary).toContain('full size: W1 at 40%.');
+    expect(report(full).summary).not.toContain('full size');
   });
 
   it('lists the errors of a run that was not correct', () => {
-    const { text } = report(run([rate(9_000)], 'spool-mariadb', ['2 tasks ran again']));
-    expect(text).toContain('- spool-mariadb: 2 tasks ran again');
-    expect(text).not.toContain('Correct in every round.');
+    for (const text of Object.values(report(run([], 'spool-mariadb', ['2 tasks ran again'])))) {
+      expect(text).toContain('- W1, spool-mariadb: 2 tasks ran again');
+      expect(text).not.toContain('Every round was correct.');
+    }
   });
 
-  it('has a row for each side, with medians and extremes', () => {
+  it('has a column for each side, with medians and extremes', () => {
     const rounds = [
       run([rate(11_000), delay(12.3)]),
       run([rate(12_345), delay(1.234)]),
       run([rate(13_000), delay(1)]),
     ];
-    expect(report(...rounds, run([rate(7)], 'groupmq')).text).toContain(
+    expect(report(...rounds, run([rate(7)], 'groupmq')).summary).toContain(
       [
-        '| side | durable | drained, tasks/s | p50, ms |',
+        '| workload | figure | Spool on MariaDB | groupmq as shipped (not durable) |',
         '| --- | --- | --: | --: |',
-        '| Spool on MariaDB | yes | 12,300 (11,000 – 13,000) | 1.23 (1.00 – 12) |',
-        '| groupmq as shipped | no | 7 | – |',
+        '| W1: threads | drained, tasks/s | 12,300 (11,000–13,000) | 7 |',
+        '|  | p50, ms | 1.23 (1.00–12) |  |',
       ].join('\n'),
     );
   });
 
-  it('has a row for each figure where there are more than four', () => {
-    const many = ['a', 'b', 'c', 'd'].map((metric) => rate(5, metric));
-    expect(report(run([...many, delay(2)]), run(many, 'groupmq')).text).toContain(
+  it('puts workloads without peers into a table of their own', () => {
+    const { summary } = report(run([rate(7)], 'groupmq'), { ...run([rate(5)]), workload: 'W2' });
+    expect(summary).toContain(
       [
-        '| figure | Spool on MariaDB | groupmq as shipped |',
-        '| --- | --: | --: |',
-        '| a, tasks/s | 5 | 5 |',
-        '| b, tasks/s | 5 | 5 |',
-        '| c, tasks/s | 5 | 5 |',
-        '| d, tasks/s | 5 | 5 |',
-        '| p50, ms | 2.00 | – |',
+        '| workload | figure | Spool on MariaDB |',
+        '| --- | --- | --: |',
+        '| W2: free | drained, tasks/s | 5 |',
       ].join('\n'),
     );
+  });
+
+  it('has the costs per task and the purposes in the details only', () => {
+    const cost: Reading = { metric: 'CPU of the service', unit: 'µs/task', value: 233 };
+    const { summary, details } = report(run([rate(1), cost]));
+    for (const part of ['CPU of the service, µs/task | 233', 'Keyed work.']) {
+      expect(details).toContain(part);
+      expect(summary).not.toContain(part);
+    }
   });
 });
 
@@ -81,41 +93,12 @@ describe('placeResults', () => {
   it('replaces the earlier results and keeps the rest of the document', () => {
     const first = placeResults(
       '# Performance\n\nWritten by hand.\n',
-      report(run([], 'groupmq', ['old'])).text,
+      report(run([], 'groupmq', ['old'])).summary,
     );
-    const second = placeResults(`${first}\nAn ending.\n`, report(run([rate(1)])).text);
+    const second = placeResults(`${first}\nAn ending.\n`, report(run([rate(1)])).summary);
     expect(second).toContain('Written by hand.');
     expect(second).toContain('An ending.');
     expect(second).not.toContain('old');
-    expect(second.match(/### W1/g)).toHaveLength(1);
-  });
-});
-
-describe('barChart', () => {
-  const chart = barChart('W1 <keyed>', {
-    metric: 'drained',
-    unit: 'tasks/s',
-    sides: [
-      { side: 'spool-mysql', median: 4_000, lowest: 3_000, highest: 8_000 },
-      { side: 'groupmq', median: 2_000, lowest: 2_000, highest: 2_000 },
-    ],
-  });
-
-  it('draws bars in proportion to the medians', () => {
-    const widths = [...chart.matchAll(/<rect x="\d+" y="\d+" width="([\d.]+)"/g)].map(([, width]) =>
-      Number(width),
-    );
-    expect(widths).toHaveLength(2);
-    expect((widths[0] ?? 0) / (widths[1] ?? 1)).toBeCloseTo(2);
-  });
-
-  it('names the sides and shows their medians', () => {
-    for (const text of ['Spool on MySQL', 'groupmq as shipped', '>4,000<', '>2,000<'])
-      expect(chart).toContain(text);
-  });
-
-  it('escapes markup', () => {
-    expect(chart).toContain('W1 &lt;keyed&gt;');
-    expect(chart).not.toContain('<keyed>');
+    expect(second.match(/W1: threads/g)).toHaveLength(1);
   });
 });

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { cpus, totalmem, type } from 'node:os';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type RecoveryCounts, sumRecoveryCounts } from './installation.js';
 import type { StageRun } from './run.js';
@@ -44,6 +45,14 @@ const addCounts = (sum: Counts, more: Partial<Counts>): Counts => ({
   undecided: sum.undecided + (more.undecided ?? 0),
 });
 
+/** A long run tries a bug several times. It counts once, and as detected only if it was detected each time. */
+const distinctControls = (controls: readonly ControlRun[]): ControlRun[] => {
+  const byName = new Map<string, ControlRun>();
+  for (const control of controls)
+    if (!byName.has(control.name) || !control.isDetected) byName.set(control.name, control);
+  return [...byName.values()];
+};
+
 /** Adds up the results of all stages. */
 const sumRuns = (runs: readonly StageRun[]): RunTotals => ({
   counts: runs.reduce((sum, { result }) => addCounts(sum, result.counts), noCounts),
@@ -51,7 +60,7 @@ const sumRuns = (runs: readonly StageRun[]): RunTotals => ({
   findings: runs.flatMap(({ result }) => result.findings),
   latenciesMs: runs.flatMap(({ result }) => result.latenciesMs ?? []).sort((left, right) => left - right),
   outages: runs.flatMap(({ result }) => result.outages ?? []),
-  controls: runs.flatMap(({ result }) => result.controls ?? []),
+  controls: distinctControls(runs.flatMap(({ result }) => result.controls ?? [])),
 });
 
 /** The percentile of sorted values; 0 without values. */
@@ -61,13 +70,14 @@ export const percentile = (sorted: readonly number[], percent: number): number =
 /** The machine and the versions of a run. */
 interface RunEnvironment {
   readonly date: string;
+  readonly command: string;
   readonly machine: string;
   readonly revision: string;
   readonly minutes: number;
 }
 
-/** Separates the text above, which is written by hand, from the generated results. */
-export const marker = '<!-- results: written by npm run prove -->';
+const resultsStart = '<!-- results: written by npm run prove -->';
+const resultsEnd = '<!-- end of results -->';
 
 const number = (value: number): string => Math.round(value).toLocaleString('en-GB');
 
@@ -153,58 +163,92 @@ const outageRow = (fault: string, outages: readonly Outage[]): string[] => {
   ];
 };
 
-const outagesTable = ({ outages }: RunTotals): string => {
-  const faults = [...new Set(outages.map(({ fault }) => fault))];
-  const header = [
-    'fault',
-    'times',
-    'without a response, ms: median (longest)',
-    'without progress of a thread, ms: median (longest)',
-  ];
-  const rows = faults.map((fault) =>
-    outageRow(
-      fault,
-      outages.filter((outage) => outage.fault === fault),
-    ),
-  );
-  return table(header, rows);
-};
-
-const controlsText = ({ controls }: RunTotals): string => {
-  const detected = controls.filter(({ isDetected }) => isDetected).length;
-  const rows = controls.map(({ name, isDetected, detectedBy, layers }) => [
-    name,
-    isDetected ? (detectedBy ?? '') : '**not detected**',
-    layers.join('; '),
+const byFault = ({ outages }: RunTotals): [string, Outage[]][] =>
+  [...new Set(outages.map(({ fault }) => fault))].map((fault) => [
+    fault,
+    outages.filter((outage) => outage.fault === fault),
   ]);
-  return `${detected} of ${controls.length} deliberate bugs were detected, each for its own reason.\n\n${table(['bug', 'detected by', 'with one layer removed'], rows)}`;
-};
+
+const outagesTable = (totals: RunTotals): string =>
+  table(
+    [
+      'fault',
+      'times',
+      'without a response, ms: median (longest)',
+      'without progress of a thread, ms: median (longest)',
+    ],
+    byFault(totals).map(([fault, outages]) => outageRow(fault, outages)),
+  );
+
+const longestOutagesTable = (totals: RunTotals): string =>
+  table(
+    ['fault', 'longest time without a response, ms', 'without progress of a thread, ms'],
+    byFault(totals).map(([fault, outages]) => [
+      fault,
+      number(Math.max(...outages.map(({ unavailableMs }) => unavailableMs))),
+      number(Math.max(...outages.map(({ untilPromotedMs }) => untilPromotedMs))),
+    ]),
+  );
+
+const detectedText = ({ controls }: RunTotals): string =>
+  `${controls.filter(({ isDetected }) => isDetected).length} of ${controls.length} deliberate bugs were detected, each for its own reason.`;
+
+const controlsTable = ({ controls }: RunTotals): string =>
+  table(
+    ['bug', 'detected by', 'with one layer removed'],
+    controls.map(({ name, isDetected, detectedBy, layers }) => [
+      name,
+      isDetected ? (detectedBy ?? '') : '**not detected**',
+      layers.join('; '),
+    ]),
+  );
 
 const descriptions = (runs: readonly StageRun[]): string =>
   [...new Map(runs.map(({ stage }) => [stage.name, stage.description]))]
     .map(([name, description]) => `- \`${name}\`: ${description}`)
     .join('\n');
 
-/** Renders the generated part of the document. */
-export const renderResults = (runs: readonly StageRun[], environment: RunEnvironment): string => {
+const runText = ({ command, date, minutes, machine, revision }: RunEnvironment): string =>
+  `Measured with \`${command}\` on ${date}, in ${number(minutes)} minutes: ${machine}. ${revision}`;
+
+/** The generated part of docs/reliability.md. It names a stage only if that did not hold. */
+export const renderSummary = (runs: readonly StageRun[], environment: RunEnvironment): string => {
+  const totals = sumRuns(runs);
+  const others = runs.filter(({ stage, result }) => verdictOf(stage, result) !== 'held');
+  return [
+    resultsStart,
+    violationsTable(totals),
+    `${runs.length - others.length} of ${runs.length} stages held. ${detectedText(totals)}`,
+    ...(others.length === 0 ? [] : [stagesTable(others)]),
+    ...(totals.outages.length === 0 ? [] : [longestOutagesTable(totals)]),
+    runText(environment),
+    resultsEnd,
+  ].join('\n\n');
+};
+
+/** A document with every stage, seed and deliberate bug. */
+export const renderDetails = (runs: readonly StageRun[], environment: RunEnvironment): string => {
   const totals = sumRuns(runs);
   const notes = runs.flatMap(({ result }) => result.notes ?? []);
   const sections = [
-    marker,
-    `Run on ${environment.date} for ${number(environment.minutes)} minutes: ${environment.machine}.\n\n${environment.revision}`,
-    `### Violations\n\n${violationsTable(totals)}`,
-    `### Stages\n\n${stagesTable(runs)}\n\n${descriptions(runs)}\n\n${notes.join('\n')}`,
-    `### Retries and latencies\n\n${retriesText(totals)}\n\n${latencyText(totals)}`,
-    ...(totals.outages.length === 0 ? [] : [`### Faults\n\n${outagesTable(totals)}`]),
-    ...(totals.controls.length === 0 ? [] : [`### Negative controls\n\n${controlsText(totals)}`]),
+    '# Reliability',
+    runText(environment),
+    `## Violations\n\n${violationsTable(totals)}`,
+    `## Stages\n\n${stagesTable(runs)}\n\n${descriptions(runs)}\n\n${notes.join('\n')}`,
+    `## Retries and latencies\n\n${retriesText(totals)}\n\n${latencyText(totals)}`,
+    ...(totals.outages.length === 0 ? [] : [`## Faults\n\n${outagesTable(totals)}`]),
+    ...(totals.controls.length === 0
+      ? []
+      : [`## Negative controls\n\n${detectedText(totals)}\n\n${controlsTable(totals)}`]),
   ];
   return `${sections.join('\n\n')}\n`;
 };
 
-/** Replaces the generated part of the document. */
+/** Replaces the generated part of the document; appends where there is none. */
 export const replaceResults = (document: string, results: string): string => {
-  const [written = ''] = document.split(marker);
-  return `${written.trimEnd()}\n\n${results}`;
+  const [before = ''] = document.split(resultsStart);
+  const [, after = '\n'] = document.split(resultsEnd);
+  return `${before.trimEnd()}\n\n${results}${after}`;
 };
 
 const repository = fileURLToPath(new URL('../../', import.meta.url));
@@ -228,8 +272,10 @@ const commitText = (): string => {
 const readEnvironment = (minutes: number, servers: Iterable<string>): RunEnvironment => {
   const manifest: unknown = JSON.parse(readFileSync(`${repository}package.json`, 'utf8'));
   const version = String(Reflect.get(Object(manifest), 'version'));
+  const given = process.argv.slice(2);
   return {
     date: new Date().toISOString().slice(0, 10),
+    command: given.length === 0 ? 'npm run prove' : `npm run prove -- ${given.join(' ')}`,
     machine: machineText(),
     revision: `Spool ${version}${commitText()}, Node ${process.versions.node}, ${[...new Set(servers)].join(', ')}.`,
     minutes,
@@ -237,8 +283,9 @@ const readEnvironment = (minutes: number, servers: Iterable<string>): RunEnviron
 };
 
 const document = fileURLToPath(new URL('../../docs/reliability.md', import.meta.url));
+const detailsFile = fileURLToPath(new URL('../.data/reliability.md', import.meta.url));
 
-/** Writes the results of a run into docs/reliability.md, below the text that is written by hand. */
+/** Writes the summary of a run into docs/reliability.md, and its details to prove/.data. */
 export const writeDocument = async (runs: readonly StageRun[], minutes: number): Promise<void> => {
   const environment = readEnvironment(
     minutes,
@@ -246,6 +293,8 @@ export const writeDocument = async (runs: readonly StageRun[], minutes: number):
   );
   await writeFile(
     document,
-    replaceResults(await readFile(document, 'utf8'), renderResults(runs, environment)),
+    replaceResults(await readFile(document, 'utf8'), renderSummary(runs, environment)),
   );
+  await mkdir(path.dirname(detailsFile), { recursive: true });
+  await writeFile(detailsFile, renderDetails(runs, environment));
 };

@@ -2,12 +2,18 @@ import { describe, expect, it } from '@jest/globals';
 import { outagesOf } from '../src/fault-stages.js';
 import type { CallResponse, Entry } from '../src/history.js';
 import { noRecoveries } from '../src/installation.js';
-import { marker, percentile, renderResults, replaceResults } from '../src/report.js';
+import { percentile, renderDetails, renderSummary, replaceResults } from '../src/report.js';
 import type { StageRun } from '../src/run.js';
 import type { StageResult } from '../src/stage.js';
 import { makeEntry } from './simulated-service.js';
 
-const environment = { date: '2026-11-30', machine: '2 cores', revision: 'Spool 0.1.0.', minutes: 10 };
+const environment = {
+  date: '2026-11-30',
+  command: 'npm run prove',
+  machine: '2 cores',
+  revision: 'Spool 0.1.0.',
+  minutes: 10,
+};
 
 const stageRun = (result: Partial<StageResult>): StageRun => ({
   stage: {
@@ -27,7 +33,7 @@ const stageRun = (result: Partial<StageResult>): StageRun => ({
 describe('The report', () => {
   it('adds up the counts of all stages', () => {
     const counts = { tasks: 700, operations: 1_200, threads: 40, undecided: 1 };
-    const text = renderResults([stageRun({ counts }), stageRun({ counts })], environment);
+    const text = renderDetails([stageRun({ counts }), stageRun({ counts })], environment);
     expect(text).toContain(
       'The run had 1,400 tasks in 80 threads and free tasks; 2 of these could not be decided.',
     );
@@ -40,7 +46,7 @@ describe('The report', () => {
       { rule: 'R1', text: 'two at once' },
       { rule: 'audit', text: 'Accepted, and nowhere to be found: task 5.' },
     ];
-    const text = renderResults([stageRun({ findings })], environment);
+    const text = renderDetails([stageRun({ findings })], environment);
     expect(text).toContain('| two members of a thread in progress (R1) | 1 |');
     expect(text).toContain('| tasks lost after an acknowledgement, or duplicated (R13) | 1 |');
     expect(text).toContain('| stale tokens accepted, or tokens that decrease (R12) | 0 |');
@@ -59,7 +65,7 @@ describe('The report', () => {
     ['**broken**, 1 findings', { counts: {}, findings: [{ rule: 'R1', text: 'two at once' }] }],
     ['skipped', { counts: {}, isSkipped: true }],
   ] satisfies [string, Partial<StageResult>][])('gives the verdict "%s"', (verdict, result) => {
-    const cells = renderResults([stageRun(result)], environment)
+    const cells = renderDetails([stageRun(result)], environment)
       .split('\n')
       .find((line) => line.startsWith('| traffic |'))
       ?.split(' | ');
@@ -71,15 +77,55 @@ describe('The report', () => {
       { name: 'no key', isDetected: true, detectedBy: 'R1: two | at once', layers: [] },
       { name: 'no lock', isDetected: false, detectedBy: null, layers: ['without the lock alone: nothing'] },
     ];
-    const text = renderResults([stageRun({ controls })], environment);
+    const text = renderDetails([stageRun({ controls })], environment);
     expect(text).toContain('1 of 2 deliberate bugs were detected');
     expect(text).toContain('| no key | R1: two \\| at once |  |');
     expect(text).toContain('| no lock | **not detected** | without the lock alone: nothing |');
   });
 
-  it('replaces the results of the last run and keeps the text above', () => {
-    const first = replaceResults(`# Reliability\n\nBy hand.\n\n${marker}\nold\n`, `${marker}\n\nnew\n`);
-    expect(first).toBe(`# Reliability\n\nBy hand.\n\n${marker}\n\nnew\n`);
+  it.each([
+    ['1 of 1', [true, true]],
+    ['0 of 1', [true, false]],
+    ['0 of 1', [false, true]],
+  ])('counts a bug that was tried twice as %s when detected is %j', (count, detections) => {
+    const runs = detections.map((isDetected) =>
+      stageRun({ controls: [{ name: 'no key', isDetected, detectedBy: 'R1', layers: [] }] }),
+    );
+    const details = renderDetails(runs, environment);
+    expect(details.match(/no key/g)).toHaveLength(1);
+    for (const text of [details, renderSummary(runs, environment)])
+      expect(text).toContain(`${count} deliberate bugs were detected`);
+  });
+});
+
+describe('The summary', () => {
+  it('names only the stages that did not hold', () => {
+    const broken = { ...stageRun({ findings: [{ rule: 'R1', text: 'two at once' }] }), seed: 8 };
+    const text = renderSummary([stageRun({}), broken], environment);
+    expect(text).toContain('| two members of a thread in progress (R1) | 1 |');
+    expect(text).toContain('1 of 2 stages held.');
+    expect(text.match(/^\| traffic .*/gm)).toEqual([
+      '| traffic | mariadb 10.11.19 | 8 | 60 | 100 | 0 | 0 | 0 | **broken**, 1 findings |',
+    ]);
+  });
+
+  it('has the longest outages of each fault, and then the command and the machine', () => {
+    const outages = [
+      { fault: 'a kill', unavailableMs: 1_500, untilPromotedMs: 1_600 },
+      { fault: 'a kill', unavailableMs: 80, untilPromotedMs: 2_000 },
+    ];
+    expect(renderSummary([stageRun({ outages })], environment)).toContain(
+      '| a kill | 1,500 | 2,000 |\n\nMeasured with `npm run prove` on 2026-11-30, in 10 minutes: 2 cores. Spool 0.1.0.',
+    );
+  });
+
+  it('replaces the results of the last run and keeps the text around them', () => {
+    const older = renderSummary([stageRun({})], { ...environment, minutes: 99 });
+    const newer = renderSummary([stageRun({})], environment);
+    expect(replaceResults('# Reliability\n', older)).toBe(`# Reliability\n\n${older}\n`);
+    expect(replaceResults(`# Reliability\n\n${older}\n\nAn ending.\n`, newer)).toBe(
+      `# Reliability\n\n${newer}\n\nAn ending.\n`,
+    );
   });
 });
 
