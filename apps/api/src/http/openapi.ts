@@ -1,7 +1,7 @@
 import { STATUS_CODES } from 'node:http';
 import { Controller, Inject } from '@nestjs/common';
 import * as contracts from '@spool/contracts';
-import { type NewTaskInput, problem, problemStatus, type Route, routes } from '@spool/contracts';
+import { bodyBytesOf, type NewTaskInput, problem, problemStatus, type Route, routes } from '@spool/contracts';
 import { z } from 'zod';
 import { AccessControl } from '../auth/access-control.js';
 import { sessionCookieName } from '../auth/credentials.js';
@@ -35,6 +35,12 @@ const isSchema = (value: unknown): value is JsonSchema =>
 const propertiesOf = ({ properties = {} }: JsonSchema): [string, JsonSchema][] =>
   Object.entries(properties).map(([name, property]) => [name, isSchema(property) ? property : {}]);
 
+const withoutNull = ({ anyOf, ...schema }: JsonSchema): JsonSchema => {
+  if (anyOf === undefined) return schema;
+  const choices = anyOf.filter(({ type }) => type !== 'null');
+  return choices.length === 1 ? { ...choices[0], ...schema } : { anyOf: choices, ...schema };
+};
+
 /**
  * The schema without references; `title` marks its exported parts. The output of a transformation is described by its
  * input: JSON Schema cannot describe functions.
@@ -46,8 +52,10 @@ const describeSchema = (schema: z.core.$ZodType, direction: Direction): JsonSche
     unrepresentable: 'any',
     override: ({ zodSchema, jsonSchema }) => {
       const { def } = zodSchema._zod;
-      if (direction === 'output' && def.type === 'pipe' && def.out._zod.def.type === 'transform')
-        Object.assign(jsonSchema, describeSchema(def.in, direction));
+      if (direction === 'output' && def.type === 'pipe' && def.out._zod.def.type === 'transform') {
+        const input = describeSchema(def.in, direction);
+        Object.assign(jsonSchema, z.safeParse(zodSchema, null).data === null ? input : withoutNull(input));
+      }
       const title = exportedNames.get(zodSchema);
       if (title !== undefined) jsonSchema.title = title;
     },
@@ -338,6 +346,8 @@ const requestBodyOf = (name: string, route: Route, schemas: SchemaComponents): S
   const place = { direction: 'input', parent: capitalized(name), member: 'input' } as const;
   const schema = schemas.add(describeBody(route, route.body), place);
   return {
+    description: `At most ${bodyBytesOf(route)} bytes.`,
+    'x-max-bytes': bodyBytesOf(route),
     required: !route.body.safeParse(undefined).success,
     content: { 'application/json': { schema, example: exampleBodies.get(route) } },
   };

@@ -1,0 +1,95 @@
+/** A difference from a release that is accepted, and why. */
+interface Exception {
+  readonly releases: readonly string[];
+  readonly guard: Guard;
+  readonly matches: RegExp;
+  readonly reason: string;
+}
+
+type Guard = 'rows' | 'reads' | 'openApi' | 'limits' | 'declarations' | 'commands' | 'settings' | 'metrics';
+
+const exceptions: readonly Exception[] = [
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: / body: 16777216 bytes became (65536|2097152|4194304)$/,
+    reason:
+      'The release had one limit for all routes. A route takes its largest valid body, with room for escapes.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches:
+      /[ .](type|threadId|prefix|dedupKey|workerId|username|name): (maxLength|pattern) undefined became /,
+    reason:
+      'The release checked the length and the characters of names too, but its document did not say so.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: / query (limit|state) refuses string$/,
+    reason:
+      'The release described these parameters as plain text. The same text is sent for a number or a list.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: /^PATCH \/v1\/queues\/\{queue\} body\.\w+ refuses any type$/,
+    reason: 'The release checked these members after the merge, but its document gave them no type.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: /^POST \/v1\/queues\/\{queue\}\/tasks 201\.deduplicated is optional$/,
+    reason: 'The release also listed the response for a forgotten task under 201. It is sent with 200.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: /^GET \/v1\/operations\/\{id\}\/tasks 200\.items\[\]\.(id|queue) may be null$/,
+    reason: 'They are null only in operations on threads, which a program of the release cannot create.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: /^GET \/v1\/audit query target: pattern .* became \^\[a-z-\]\{1,20\}:\.\{1,255\}\$$/,
+    reason: 'The pattern accepts longer targets.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'limits',
+    matches: /^resultBytes: 65536 became 65535$/,
+    reason: 'The column holds 65,535 bytes, so the release could not store a result of its limit.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'declarations',
+    matches: /^@spool\/client\.SpoolProblem\(0\) requires taskId$/,
+    reason: 'A program that constructs a SpoolProblem itself runs, but must add taskId to compile.',
+  },
+  {
+    releases: ['465b791'],
+    guard: 'commands',
+    matches: /^spool -V is removed$/,
+    reason: 'The help omits -V. It still prints the version, which the test of commands checks.',
+  },
+  {
+    releases: ['465b791'],
+    guard: 'declarations',
+    matches:
+      /^@spool\/client(\.defineJobs\(\)\.task\(\)|\/outbox\.Outbox\(\)\.refused\(\)\[\]\.task)\.[\w.]+ has another type$/,
+    reason:
+      'Both return a NewTask as the program gave it. Its optional members accept null, so their type has null here too.',
+  },
+];
+
+/** The breaks that no exception covers, and the exceptions that cover no break. */
+export const unexpected = (release: string, guard: Guard, breaks: readonly string[]): string[] => {
+  const own = exceptions.filter((one) => one.guard === guard && one.releases.includes(release));
+  return [
+    ...breaks.filter((text) => !own.some(({ matches }) => matches.test(text))),
+    ...own
+      .filter(({ matches }) => !breaks.some((text) => matches.test(text)))
+      .map(({ reason }) => `This exception covers nothing: ${reason}`),
+  ];
+};

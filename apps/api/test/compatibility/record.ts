@@ -1,0 +1,163 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import type * as Contracts from '@spool/contracts';
+import { DatabaseServer } from '@spool/test-bed/database-server.js';
+import { findFreePort, type Replica, startReplica } from '@spool/test-bed/replica.js';
+import { readCommands } from './commands.js';
+import { readDeclarations } from './declarations.js';
+import { documentedLabels, parseMetrics } from './metrics.js';
+import { type OpenApi, operationsOf } from './openapi.js';
+import { pathsToRead, readerOf } from './reads.js';
+import { writeRelease } from './releases.js';
+import { bodyOf, firstCredentials, Scenario } from './scenario.js';
+import { parseSettings } from './settings.js';
+import { StoredDatabase } from './stored-database.js';
+
+/** Longer than the interval of every job of a replica. */
+const jobsMs = 6_000;
+
+const addressOf = (server: Server): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+
+/** An identity provider that only describes itself, which is enough to begin a sign-in. */
+const startProvider = async (): Promise<Server> => {
+  const server = createServer((_request, response) => {
+    const issuer = addressOf(server);
+    const endpoints = ['authorization_endpoint', 'token_endpoint', 'jwks_uri'].map((name) => [
+      name,
+      `${issuer}/${name}`,
+    ]);
+    response.setHeader('content-type', 'application/json');
+    response.end(JSON.stringify({ issuer, ...Object.fromEntries(endpoints) }));
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  return server;
+};
+
+/** Runs work on a replica of the release, and kills it. */
+type WithReplica = <Result>(
+  environment: Record<string, string>,
+  work: (replica: Replica, openApi: OpenApi) => Promise<Result>,
+) => Promise<Result>;
+
+const replicasOf =
+  (checkout: string, databaseUrl: string, dataDirectory: string): WithReplica =>
+  async (environment, work) => {
+    const port = await findFreePort();
+    const replica = await startReplica({
+      program: path.join(checkout, 'apps/api/dist/main.js'),
+      apiKey: firstCredentials.SPOOL_API_KEY,
+      environment: { ...firstCredentials, SPOOL_PUBLIC_URL: `http://127.0.0.1:${port}`, ...environment },
+      databaseUrl,
+      dataDirectory,
+      port,
+    });
+    try {
+      return await work(replica, await bodyOf(replica.call, 'GET', '/openapi.json'));
+    } finally {
+      await replica.kill();
+    }
+  };
+
+const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
+  const environment = {
+    SPOOL_OIDC_ISSUER: addressOf(await startProvider()),
+    SPOOL_OIDC_CLIENT_ID: 'spool',
+    SPOOL_OIDC_CLIENT_SECRET: 'a secret',
+    SPOOL_OIDC_ROLES: 'operators=admin',
+  };
+  const secrets = await withReplica(environment, async ({ url }, openApi) => {
+    const scenario = new Scenario(
+      url,
+      new Set([...operationsOf(openApi).values()].map(({ operationId }) => operationId)),
+    );
+    const written = await scenario.run();
+    await pause(jobsMs);
+    // A job empties error_group_changes within a second, unless this row is locked.
+    await database.query('BEGIN; SELECT * FROM error_group_folds FOR UPDATE');
+    await scenario.die('last', { threadId: 'last' });
+    return written;
+  });
+  await database.query('ROLLBACK');
+  return secrets;
+};
+
+/** The documents of the first releases lack the limits of bodies. */
+const addBodyLimits = (openApi: OpenApi, contracts: typeof Contracts): void => {
+  const limits: Record<string, number> = contracts.limits;
+  const routes: Record<string, Contracts.Route> = contracts.routes;
+  for (const { operationId, requestBody } of operationsOf(openApi).values()) {
+    if (requestBody === undefined) continue;
+    const route = routes[operationId];
+    requestBody['x-max-bytes'] ??= Object.hasOwn(contracts, 'bodyBytesOf')
+      ? contracts.bodyBytesOf(route)
+      : (limits[route?.permission === 'public' ? 'strangersBodyBytes' : 'requestBodyBytes'] ?? 0);
+  }
+};
+
+const record = async (checkout: string, name: string, database: StoredDatabase, withReplica: WithReplica) => {
+  const inCheckout = (file: string): string => path.join(checkout, file);
+  const contracts: typeof Contracts = await import(
+    pathToFileURL(inCheckout('libs/contracts/dist/index.js')).href
+  );
+  const secrets = await fill(database, withReplica);
+  const [tables, dump] = [await database.readTables(), await database.dump()];
+  const empty = Object.keys(tables).filter((table) => tables[table]?.length === 0);
+  if (empty.length > 0) throw new Error(`scenario.ts must also fill these tables: ${empty.join(', ')}.`);
+  const nowMs = Math.ceil(Date.now() / 1_000) * 1_000;
+  await database.stopClockAt(nowMs);
+  return await withReplica({}, async ({ url, call }, openApi) => {
+    const read = readerOf(url, secrets);
+    for (const address of ['/v1/queues', '/v1/session']) await read(address);
+    await pause(jobsMs);
+    const reads: Record<string, unknown> = {};
+    for (const address of pathsToRead(openApi, tables, contracts.taskState.options))
+      reads[address] = await read(address);
+    const missing = contracts.taskState.options.filter(
+      (state) => !JSON.stringify(reads).includes(`"state":"${state}"`),
+    );
+    if (missing.length > 0) throw new Error(`scenario.ts must also leave tasks in ${missing.join(', ')}.`);
+    addBodyLimits(openApi, contracts);
+    const help = async (words: readonly string[]): Promise<string> =>
+      (await promisify(execFile)(process.execPath, [inCheckout('apps/cli/bin/spool.js'), ...words, '--help']))
+        .stdout;
+    const labels = documentedLabels(await readFile(inCheckout('docs/metrics.md'), 'utf8'));
+    const migrations = (tables['migrations'] ?? []).map((row) => String(row['name']));
+    return writeRelease({
+      name,
+      dump,
+      stored: { ...secrets, migrations, nowMs, reads },
+      interfaces: {
+        limits: contracts.limits,
+        commands: await readCommands(help),
+        settings: parseSettings(await readFile(inCheckout('docs/operations.md'), 'utf8')),
+        metrics: parseMetrics(await bodyOf(call, 'GET', '/metrics'), labels),
+      },
+      openApi,
+      declarations: readDeclarations(checkout),
+    });
+  });
+};
+
+/** Lets a built checkout fill a database, and records that and its interfaces. Returns the folder of the recording. */
+export const recordRelease = async (checkout: string, name: string): Promise<string> => {
+  const dataDirectory = await mkdtemp(path.join(tmpdir(), 'spool-record-'));
+  // The definitions of MariaDB's tables load on both servers.
+  const server = await DatabaseServer.start('mariadb');
+  try {
+    const database = await StoredDatabase.create(server, 'recorded');
+    return await record(checkout, name, database, replicasOf(checkout, database.url, dataDirectory)).finally(
+      () => database.close(),
+    );
+  } finally {
+    await server.close();
+    await rm(dataDirectory, { recursive: true, force: true });
+  }
+};

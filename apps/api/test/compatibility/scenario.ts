@@ -1,0 +1,239 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { LeasedTask, Page } from '@spool/contracts';
+import { type Call, callerOf, type ExtraHeaders } from '@spool/test-bed/caller.js';
+
+/** The credentials and tokens that the clients of a recorded installation hold. */
+export interface Secrets {
+  readonly apiKey: string;
+  /** A key that only works the queue `orders`, before and after its rotation. */
+  readonly workerKeys: readonly string[];
+  readonly passwords: Readonly<Record<string, string>>;
+  readonly cookie: string;
+  readonly leases: readonly { readonly id: string; readonly leaseToken: string }[];
+  /** Requests whose repetition must create nothing, and the id in their first response. */
+  readonly repeatable: readonly { path: string; body: object; headers: ExtraHeaders; id: string }[];
+}
+
+/** The settings that give a recorded installation its first credentials. */
+export const firstCredentials = {
+  SPOOL_API_KEY: 'spool_recorded_0123456789abcdefghijklmnopqrstuvwxyz',
+  SPOOL_ADMIN_PASSWORD: 'the password of a recording',
+};
+
+const hourMs = 3_600_000;
+const operatorPassword = 'pässword of an operator 🧵';
+const text = 'Grüße 🧵 \'single\' "double" \\ \n <b>';
+
+/** The body of a successful response; throws for any other. */
+export const bodyOf = async <Body>(call: Call, ...request: Parameters<Call>): Promise<Body> => {
+  const { status, body } = await call<Body>(...request);
+  if (status >= 300) throw new Error(`${request[0]} ${request[1]}: ${status} ${JSON.stringify(body)}`);
+  return body;
+};
+
+/** Fills an installation through its API. A release that adds a table or a state adds its calls here. */
+export class Scenario {
+  private readonly call: Call;
+  private readonly leases: Secrets['leases'][number][] = [];
+  private readonly repeatable: Secrets['repeatable'][number][] = [];
+
+  /** `operations` are the ids of the routes that the release has. */
+  constructor(
+    private readonly url: string,
+    private readonly operations: ReadonlySet<string>,
+  ) {
+    this.call = callerOf(url, firstCredentials.SPOOL_API_KEY);
+  }
+
+  async run(): Promise<Secrets> {
+    const access = await this.writeAccess();
+    await this.writeEndedTasks();
+    await this.writeLiveTasks();
+    if (this.operations.has('putSchedule')) {
+      await this.writeLimitsAndHolds();
+      await this.writeSchedules();
+      const headers = { authorization: null, cookie: access.cookie, origin: this.url };
+      await this.post('/v1/views', { name: 'Orders', filter: 'queue:orders', shared: true }, headers);
+      await this.post('/v1/deploys', { note: 'version 7', queue: 'orders' });
+    }
+    return { ...access, leases: this.leases, repeatable: this.repeatable };
+  }
+
+  /** Enqueues a task and lets it die; returns its id. */
+  async die(queue: string, task: object = {}): Promise<string> {
+    const { id, leaseToken } = await this.lease(queue, task);
+    const error = { type: 'HTTP_503', message: `The bank answered 503: ${text}`, stack: 'at charge' };
+    await this.post(`/v1/tasks/${id}/fail`, { leaseToken, error, retryable: false });
+    return id;
+  }
+
+  private post<Body = { id: string }>(path: string, body: object, headers: ExtraHeaders = {}): Promise<Body> {
+    return bodyOf(this.call, 'POST', path, body, headers);
+  }
+
+  private put(path: string, body: object): Promise<unknown> {
+    return bodyOf(this.call, 'PUT', path, body);
+  }
+
+  private putQueue(name: string, configuration: object = {}): Promise<unknown> {
+    return this.put(`/v1/queues/${name}`, { keepaliveTimeoutMs: hourMs, ...configuration });
+  }
+
+  private async enqueue(queue: string, task: object = {}): Promise<string> {
+    return (await this.post(`/v1/queues/${queue}/tasks`, { payload: { text, price: 1.5 }, ...task })).id;
+  }
+
+  private async enqueueRepeatably(task: object, headers: ExtraHeaders = {}): Promise<void> {
+    const [path, body] = ['/v1/queues/orders/tasks', { payload: 'once', ...task }];
+    this.repeatable.push({ path, body, headers, id: (await this.post(path, body, headers)).id });
+  }
+
+  private async lease(queue: string, task: object = {}): Promise<Secrets['leases'][number]> {
+    const id = await this.enqueue(queue, task);
+    const { tasks } = await this.post<{ tasks: LeasedTask[] }>(`/v1/queues/${queue}/dequeue`, {
+      workerId: 'wörker-1',
+    });
+    if (tasks[0]?.id !== id) throw new Error(`The task ${id} is not the next of ${queue}.`);
+    return { id, leaseToken: tasks[0].leaseToken };
+  }
+
+  private async writeAccess(): Promise<Omit<Secrets, 'leases' | 'repeatable'>> {
+    const { id, key } = await this.post<{ id: string; key: string }>('/v1/api-keys', {
+      name: 'Workers',
+      scopes: ['work'],
+      queues: ['orders'],
+      expiresAt: new Date(Date.now() + 1_000 * hourMs).toISOString(),
+    });
+    const rotated = await this.post<{ key: string }>(`/v1/api-keys/${id}/rotate`, {});
+    const viewer = { username: 'viewer', password: operatorPassword };
+    await this.post('/v1/operators', { ...viewer, role: 'viewer', queues: ['ord*'] });
+    const anonymous = callerOf(this.url, null);
+    const password = firstCredentials.SPOOL_ADMIN_PASSWORD;
+    const { headers } = await anonymous('POST', '/v1/session', { username: 'admin', password });
+    await anonymous('POST', '/v1/session', { ...viewer, password: 'a wrong password' });
+    await bodyOf(anonymous, 'POST', '/v1/session/provider', { from: '/queues' });
+    return {
+      apiKey: firstCredentials.SPOOL_API_KEY,
+      workerKeys: [key, rotated.key],
+      passwords: { admin: password, viewer: operatorPassword },
+      cookie: headers.get('set-cookie')?.split(';')[0] ?? '',
+    };
+  }
+
+  private async writeEndedTasks(): Promise<void> {
+    await this.putQueue('orders', { description: text, backoff: { type: 'fixed', initialMs: hourMs } });
+    await this.putQueue('parked', { ordering: 'fair', threadScope: 'queue' });
+    await this.putQueue('forwarding', { deadLetter: { mode: 'forward', queue: 'parked' } });
+    await this.putQueue('repairs');
+    await this.putQueue('last');
+    const { id, leaseToken } = await this.lease('orders', { threadId: 'account-1', type: 'charge' });
+    await this.post(`/v1/tasks/${id}/complete`, { leaseToken, result: { text } });
+    await this.die('orders', { threadId: 'account-1', type: 'charge' });
+    await this.die('forwarding', { threadId: 'forwarded' });
+    await this.post('/v1/queues/parked/pause', { reason: text });
+    for (const type of ['first', 'second']) await this.die('repairs', { threadId: 'repaired', type });
+    const operation = await this.post('/v1/operations', {
+      action: 'restart',
+      filter: { queue: 'repairs' },
+      reason: text,
+    });
+    await this.untilRead<{ state: string }>(
+      `/v1/operations/${operation.id}`,
+      ({ state }) => state === 'completed',
+    );
+    const { tasks } = await this.post<{ tasks: LeasedTask[] }>('/v1/queues/repairs/dequeue', {
+      workerId: 'repairer',
+    });
+    for (const task of tasks)
+      await this.post(`/v1/tasks/${task.id}/complete`, { leaseToken: task.leaseToken });
+    const { items } = await this.untilRead<Page<{ group: string }>>(
+      '/v1/dead-tasks/groups?queue=orders',
+      (page) => page.items.length > 0,
+    );
+    await bodyOf(this.call, 'PATCH', `/v1/dead-tasks/groups/${items[0]?.group}`, {
+      status: 'resolved',
+      note: text,
+    });
+  }
+
+  private async untilRead<Body>(path: string, holds: (body: Body) => boolean): Promise<Body> {
+    for (let reads = 0; reads < 300; reads += 1) {
+      const body = await bodyOf<Body>(this.call, 'GET', path);
+      if (holds(body)) return body;
+      await pause(100);
+    }
+    throw new Error(`${path} did not reach the expected state.`);
+  }
+
+  private async writeLiveTasks(): Promise<void> {
+    const failing = await this.lease('orders', { threadId: 'retried', maxAttempts: 3 });
+    await this.post(`/v1/tasks/${failing.id}/fail`, {
+      leaseToken: failing.leaseToken,
+      error: { message: text },
+    });
+    const traceparent = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01';
+    const running = await this.lease('orders', { threadId: 'account-1', type: 'ship', traceparent });
+    const { id, leaseToken } = running;
+    await this.post(`/v1/tasks/${id}/keepalive`, { leaseToken, progress: { done: 0.5 } });
+    if (this.operations.has('appendTaskLog'))
+      await this.post(`/v1/tasks/${id}/logs`, { leaseToken, lines: [{ message: text }] });
+    this.leases.push(running, await this.lease('orders'));
+    for (const threadId of ['account-1', 'account-1', 'Konto/ü 🧵', 'Konto/ü 🧵'])
+      await this.enqueue('orders', { threadId, backoff: { initialMs: 5 } });
+    await this.enqueue('repairs', { threadId: 'account-1' });
+    await this.enqueue('orders', { threadId: 'retried', delayMs: 2 * hourMs });
+    await this.enqueueRepeatably({ dedupKey: 'invoice-7' });
+  }
+
+  private async writeLimitsAndHolds(): Promise<void> {
+    await this.enqueueRepeatably({ tags: ['eu', 'größe'], priority: 2 }, { 'idempotency-key': 'invoice-8' });
+    await this.enqueue('orders', { type: 'obsolete', threadId: 'cancelled', tags: ['eu'] });
+    const cancel = await this.post('/v1/operations', {
+      action: 'cancel',
+      filter: { queue: 'orders', type: 'obsolete' },
+    });
+    await this.untilRead<{ state: string }>(
+      `/v1/operations/${cancel.id}`,
+      ({ state }) => state === 'completed',
+    );
+    const rate = { tasks: 100, perMs: 24 * hourMs, burst: 100 };
+    await this.putQueue('limited', {
+      limits: { rate, perKey: { maxInProgress: 1 } },
+      retention: { completedMs: 0 },
+    });
+    const { id, leaseToken } = await this.lease('limited', { awaited: true });
+    await this.post(`/v1/tasks/${id}/complete`, { leaseToken, result: 7 });
+    this.leases.push(await this.lease('limited', { limitKey: 'tenant-1' }));
+    await this.enqueue('limited', { limitKey: 'tenant-1', awaited: true });
+    await this.putQueue('strict', { onDeath: 'hold', retryOrder: 'block', breaker: {} });
+    await this.die('strict', { threadId: 'failed', tags: ['eu'] });
+    await this.enqueue('strict', { threadId: 'failed' });
+    await this.enqueue('strict', { threadId: 'held' });
+    await this.post('/v1/threads/held/hold?queue=strict', { reason: text });
+    await this.post('/v1/queues/strict/breaker/open', { reason: 'maintenance' });
+  }
+
+  private async writeSchedules(): Promise<void> {
+    await this.putQueue('reports');
+    const specs = {
+      interval: { everyMs: 6 * hourMs },
+      nightly: { cron: '30 2 * * *', timeZone: 'Europe/Berlin' },
+      'question-mark': { cron: '0 12 * * ? *' },
+      abbreviation: { cron: '0 9 * * *', timeZone: 'BST' },
+    };
+    for (const [name, spec] of Object.entries(specs)) {
+      const task = { payload: { text }, type: name, threadId: name };
+      const schedule = {
+        queue: 'reports',
+        task,
+        specs: [spec],
+        overlap: 'queue',
+        catchUpWindowMs: 48 * hourMs,
+      };
+      const { status, body } = await this.call('PUT', `/v1/schedules/${name}`, schedule);
+      // Only some releases accept the last two.
+      if (status >= 300 && ['interval', 'nightly'].includes(name)) throw new Error(JSON.stringify(body));
+    }
+    await this.post('/v1/schedules/nightly/trigger', {});
+  }
+}

@@ -1,0 +1,128 @@
+/**
+ * Compares two types in the compiler, member by member. Plain assignability does not suffice: it allows a narrowed
+ * parameter of a method and a removed optional member, and it refuses a new value of an enumeration in a response.
+ */
+
+/** Whether the program receives a value from the package, or passes it in. */
+type Direction = 'out' | 'in';
+type Opposite<Flow> = Flow extends 'out' ? 'in' : 'out';
+
+type Primitive = string | number | bigint | boolean | symbol | null | undefined;
+type Widened<Value> = Value extends string
+  ? string
+  : Value extends number
+    ? number
+    : Value extends boolean
+      ? boolean
+      : Value;
+type IsSame<Left, Right> =
+  (<Probe>() => Probe extends Left ? 1 : 2) extends <Probe>() => Probe extends Right ? 1 : 2 ? true : false;
+type RequiredKeys<Value> = {
+  [Key in keyof Value]-?: object extends Pick<Value, Key> ? never : Key;
+}[keyof Value];
+type Prefixed<Prefix extends string, Texts> = Texts extends string ? `${Prefix}${Texts}` : never;
+
+type Client = { readonly tasks: { enqueue: unknown } };
+type Jobs = { queue: (...given: never) => unknown; task: unknown };
+
+/** A program only passes on clients and jobs that the package made, so they are compared where they are made. */
+type IsPassedOn<Value, Flow, Depth extends unknown[]> = [Value] extends [never]
+  ? false
+  : [Value] extends [Client | Jobs]
+    ? [Flow, Depth['length']] extends ['out', 2]
+      ? false
+      : true
+    : false;
+
+/** The paths at which `Current` removes or narrows a part of `Released`; never if there is none. */
+export type Breaks<
+  Released,
+  Current,
+  Flow extends Direction = 'out',
+  Depth extends unknown[] = [],
+> = Depth['length'] extends 9
+  ? never
+  : IsPassedOn<NonNullable<Released>, Flow, Depth> extends true
+    ? never
+    : IsSame<Released, Current> extends true
+      ? never
+      : unknown extends (Flow extends 'out' ? Released : Current)
+        ? never
+        : unknown extends Released | Current
+          ? ' has another type'
+          : [Flow, Released] extends ['out', void]
+            ? never
+            : | PrimitiveBreaks<Extract<Released, Primitive>, Extract<Current, Primitive>, Flow>
+              | AlternativeBreaks<
+                  Exclude<Released, Primitive>,
+                  Exclude<Current, Primitive>,
+                  Flow,
+                  [...Depth, 0]
+                >;
+
+type PrimitiveBreaks<Released, Current, Flow> = Flow extends 'in'
+  ? [Released] extends [Current]
+    ? never
+    : ' accepts less'
+  : [Widened<Current>] extends [Widened<Released>]
+    ? never
+    : ' has another type';
+
+/** Each released alternative of a union needs one current alternative without a break. */
+type AlternativeBreaks<
+  Released,
+  Current,
+  Flow extends Direction,
+  Depth extends unknown[],
+> = Released extends unknown
+  ? [Current] extends [never]
+    ? ' has another type'
+    : Best<Current extends unknown ? [ObjectBreaks<Released, Current, Flow, Depth>] : never>
+  : never;
+type Best<Results extends [unknown]> = [Extract<Results, [never]>] extends [never] ? Results[0] : never;
+
+type ObjectBreaks<Released, Current, Flow extends Direction, Depth extends unknown[]> = [
+  Released,
+  Current,
+] extends [readonly (infer Before)[], readonly (infer After)[]]
+  ? Prefixed<'[]', Breaks<Before, After, Flow, Depth>>
+  : [Released, Current] extends [Promise<infer Before>, Promise<infer After>]
+    ? | Breaks<Before, After, Flow, Depth>
+      | MemberBreaks<Omit<Released, keyof Promise<unknown>>, Current, 'out', Depth>
+    : [Released, Current] extends [AsyncIterable<infer Before>, AsyncIterable<infer After>]
+      ? Prefixed<'[]', Breaks<Before, After, Flow, Depth>>
+      : CallBreaks<Released, Current, Flow, Depth> | MemberBreaks<Released, Current, Flow, Depth>;
+
+type Signature<Value> = Value extends (...given: infer Given) => infer Result
+  ? [Given, Result]
+  : Value extends abstract new (...given: infer Given) => infer Result
+    ? [Given, Result]
+    : null;
+
+type CallBreaks<Released, Current, Flow extends Direction, Depth extends unknown[]> =
+  Signature<Released> extends [infer Before extends unknown[], infer Result]
+    ? Signature<Current> extends [infer After extends unknown[], infer CurrentResult]
+      ? | Prefixed<'()', Breaks<Result, CurrentResult, Flow, Depth>>
+        | {
+            [Index in keyof Before & `${number}`]: Index extends keyof After
+              ? Prefixed<`(${Index})`, Breaks<Before[Index], After[Index], Opposite<Flow>, Depth>>
+              : number extends After['length']
+                ? never
+                : `(${Index}) is removed`;
+          }[keyof Before & `${number}`]
+        | (Flow extends 'out'
+            ? Prefixed<' requires the argument ', Exclude<RequiredIndexes<After>, keyof Before>>
+            : never)
+      : ' cannot be called'
+    : never;
+type RequiredIndexes<List> = {
+  [Index in keyof List & `${number}`]: undefined extends List[Index] ? never : Index;
+}[keyof List & `${number}`];
+
+type MemberBreaks<Released, Current, Flow extends Direction, Depth extends unknown[]> =
+  | {
+      [Key in Exclude<keyof Released & string, 'prototype'>]: Key extends keyof Current
+        ? Prefixed<`.${string extends Key ? '*' : Key}`, Breaks<Released[Key], Current[Key], Flow, Depth>>
+        : `.${string extends Key ? '*' : Key} is removed`;
+    }[Exclude<keyof Released & string, 'prototype'>]
+  | (Flow extends 'in' ? Prefixed<' requires ', Exclude<RequiredKeys<Current>, keyof Released>> : never);

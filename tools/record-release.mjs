@@ -1,0 +1,16 @@
+/** Records the stored data and the interfaces of a built checkout, for the tests in apps/api/test/compatibility. */
+import { register } from 'node:module';
+import path from 'node:path';
+
+const [checkout, name] = process.argv.slice(2);
+if (checkout === undefined || name === undefined) {
+  console.error('Usage: node tools/record-release.mjs <folder of a built checkout> <name of the release>');
+  process.exit(2);
+}
+
+register('./jest/source-hooks.mjs', import.meta.url);
+/** @type {unknown} */
+const loaded = await import(new URL('../apps/api/test/compatibility/record.ts', import.meta.url).href);
+const { recordRelease } =
+  /** @type {{ recordRelease: (checkout: string, name: string) => Promise<string> }} */ (loaded);
+console.log(`The release is recorded in ${await recordRelease(path.resolve(checkout), name)}.`);
