@@ -1,5 +1,5 @@
 /**
- * `npm run docs:settings`: writes the table of settings in docs/operations.md from the schema in the built API
+ * `npm run docs:settings`: writes the table of settings in docs/reference/settings.md from the schema in the built API
  * (`apps/api/src/config/config.ts`).
  */
 import { execFileSync } from 'node:child_process';
@@ -7,7 +7,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 
 const root = new URL('../', import.meta.url);
-const page = fileURLToPath(new URL('docs/operations.md', root));
+const page = fileURLToPath(new URL('docs/reference/settings.md', root));
 const program =
   'import("./apps/api/dist/config/config.js").then((config) => process.stdout.write(config.settingsTable()))';
 const table = execFileSync(process.execPath, ['-e', program], { cwd: root, encoding: 'utf8' });

@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Reads a file of the repository. */
 export const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 
-export const documentedSettings = [...read('docs/operations.md').matchAll(/^\| `([A-Z_]+)` /gm)].map(
+export const documentedSettings = [...read('docs/reference/settings.md').matchAll(/^\| `([A-Z_]+)` /gm)].map(
   ([, name]) => name,
 );
 

@@ -1,7 +1,7 @@
 import { types } from 'node:util';
 import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '@spool/client';
 
-/** The exit codes of the program; documented in docs/cli.md. */
+/** The exit codes of the program; documented in docs/reference/command-line.md. */
 export const exitCodes = {
   done: 0,
   /** Spool refused a call or a part of it, or a check found something. */

@@ -193,8 +193,8 @@ describe('The settings', () => {
     );
   });
 
-  it('are in the table of docs/operations.md as "npm run docs:settings" writes it', async () => {
-    const page = await readFile(new URL('../../../../docs/operations.md', import.meta.url), 'utf8');
+  it('are in the table of docs/reference/settings.md as "npm run docs:settings" writes it', async () => {
+    const page = await readFile(new URL('../../../../docs/reference/settings.md', import.meta.url), 'utf8');
     const [, table = ''] = /<!-- settings -->\n([^]*?)<!-- \/settings -->/.exec(page) ?? [];
     const cellsOf = (markdown: string): string[] =>
       markdown

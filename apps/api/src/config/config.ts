@@ -152,7 +152,7 @@ const groupRoles = z
   })
   .meta({ range: 'group=role, separated by semicolons' });
 
-/** Every setting of the service: one environment variable each. `npm run docs:settings` writes them to docs/operations.md. */
+/** Every setting of the service: one environment variable each. `npm run docs:settings` writes them to docs/reference/settings.md. */
 const environmentSchema = z
   .object({
     PORT: wholeNumber(1, 65_535).default(3_000).describe('Port of the REST API and the console'),
@@ -263,7 +263,7 @@ const environmentSchema = z
       list(
         'a comma-separated list of paths such as /card/number, /items/*/iban and /**/password',
         isRedactionPath,
-      ).meta({ range: 'a comma-separated list of paths, see "Redaction"' }),
+      ).meta({ range: 'a comma-separated list of paths, such as /card/number' }),
     ).describe('Parts of payloads, results and progress that only workers see'),
     SPOOL_REQUESTS_PER_CALLER: wholeNumber(0, 1_000_000)
       .default(0)
@@ -412,7 +412,7 @@ export class ConfigError extends Error {
 
 const wrongSettings = (issues: readonly string[]): ConfigError =>
   new ConfigError(
-    `These settings are wrong:\n${issues.map((issue) => `  ${issue}.\n`).join('')}Every setting is described in docs/operations.md.`,
+    `These settings are wrong:\n${issues.map((issue) => `  ${issue}.\n`).join('')}Every setting is described in docs/reference/settings.md.`,
   );
 
 /** Reads the settings from the environment. Throws one {@link ConfigError} that names every issue. */
@@ -475,7 +475,7 @@ export const unknownSettings = (variables: Variables): string[] => {
     .map((name) => `${name} is no setting and has no effect; the nearest is ${nearest(name)}.`);
 };
 
-/** The table of settings in docs/operations.md, in Markdown. */
+/** The table of settings in docs/reference/settings.md, in Markdown. */
 export const settingsTable = (): string => {
   const rows = Object.entries(environmentSchema.shape).map(([variable, schema]) => {
     const fallback = schema.safeParse(undefined).data;

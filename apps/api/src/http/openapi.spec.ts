@@ -6,7 +6,7 @@ import { problemStatus, type Route, routes } from '@spool/contracts';
 let rows: ReadonlySet<string>;
 
 beforeAll(async () => {
-  const guide = await readFile(new URL('../../../../docs/rest.md', import.meta.url), 'utf8');
+  const guide = await readFile(new URL('../../../../docs/reference/rest.md', import.meta.url), 'utf8');
   const lines = guide.split('\n').filter((line) => line.startsWith('|'));
   rows = new Set(lines.map((line) => line.replaceAll(/ +/g, ' ')));
 });
@@ -19,11 +19,10 @@ const needs = ({ permission }: Route): string => {
 
 const rowOf = (route: Route): string => {
   const path = route.path.replaceAll(/:(\w+)/g, '{$1}');
-  const statuses = Object.keys(route.responses).join(', ');
-  return `| \`${route.method} ${path}\` | ${route.summary} | ${needs(route)} | ${statuses} |`;
+  return `| \`${route.method} ${path}\` | ${route.summary} | ${needs(route)} |`;
 };
 
-describe('docs/rest.md', () => {
+describe('docs/reference/rest.md', () => {
   it.each(Object.values(routes).map(rowOf))('has the call %s', (row) => {
     expect(rows).toContain(row);
   });

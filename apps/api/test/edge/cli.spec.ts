@@ -181,11 +181,9 @@ const runShell = (script: string): Promise<string> =>
     });
   });
 
-/** The examples of the guide that call this service and end. Those of schedules need a file and a terminal. */
 const readExamples = async (): Promise<string[]> => {
-  const guide = await readFile(path.join(root, 'docs', 'cli.md'), 'utf8');
-  const blocks = [...guide.matchAll(/```sh\n([^`]*)```/g)].map(([, block = '']) => block);
-  return blocks.filter((block) => !/^(npm run|spool tail|spool schedules)/.test(block));
+  const guide = await readFile(path.join(root, 'docs', 'reference', 'command-line.md'), 'utf8');
+  return [...guide.matchAll(/```sh\n([^`]*)```/g)].map(([, block = '']) => block);
 };
 
 /** Completes tasks until a shell run has ended. */
@@ -203,7 +201,7 @@ const workUntil = async (running: Promise<unknown>): Promise<void> => {
 const runExample = (script: string): Promise<string> =>
   runShell(`spool() { node ${shortLivedNodeOptions.join(' ')} '${programs}/spool' "$@"; }\n${script}`);
 
-describe('docs/cli.md', () => {
+describe('docs/reference/command-line.md', () => {
   it('has examples that work in their order', async () => {
     const examples = await readExamples();
     expect(examples).toHaveLength(6);

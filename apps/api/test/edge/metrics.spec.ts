@@ -7,7 +7,7 @@ import { type FaultyReplica, startFaultyReplica } from '../support/replicas.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 
-const guide = new URL('../../../../docs/metrics.md', import.meta.url);
+const guide = new URL('../../../../docs/reference/metrics-and-traces.md', import.meta.url);
 const hourMs = 3_600_000;
 
 const spool = setUpSpool();
