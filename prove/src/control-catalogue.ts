@@ -322,7 +322,11 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a restarted task loses its payload',
-    layers: wrongApi('core/insert.js', "payload ?? payloads.get(sourceId) ?? 'null'", "payload ?? 'null'"),
+    layers: wrongApi(
+      'core/task-copies.js',
+      "payload ?? payloads.get(sourceId) ?? 'null'",
+      "payload ?? 'null'",
+    ),
     reason: /^R13: .*with the payload null/,
     trouble: 'none',
   },
@@ -522,11 +526,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a priority is ignored',
-    layers: wrongApi(
-      'store/tasks.js',
-      'task.priority,\n        task.priority,',
-      'task.priority,\n        5,',
-    ),
+    layers: wrongApi('store/task-inserts.js', 'task.attributes.priority,', '5,'),
     reason: /^model: [^]*was handed out, the model says/,
     trouble: 'none',
     workload: 'commands',

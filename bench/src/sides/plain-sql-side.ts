@@ -2,18 +2,16 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { systemAuditContext } from '@spool/api/auth/caller.js';
 import type { ClaimedTask } from '@spool/api/core/claim.js';
 import { exchangeTasks } from '@spool/api/core/exchange.js';
-import { type Placement, insertTasks, type ThreadInsert } from '@spool/api/core/insert.js';
+import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/insert.js';
 import { Notifier } from '@spool/api/core/notifier.js';
-import { TaskTransactions, QueueStatsRecorder } from '@spool/api/core/task-transactions.js';
+import { QueueStatsRecorder, TaskTransactions } from '@spool/api/core/task-transactions.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
 import { prepareDatabase } from '@spool/api/database/prepare-database.js';
 import { createQueue, findQueue, type QueueRecord } from '@spool/api/store/queues.js';
-import { insertTaskRowsAtEnd } from '@spool/api/store/tasks.js';
-import { threadKeyOf } from '@spool/api/store/threads.js';
 import { queueConfiguration } from '@spool/contracts';
-import { readTask, type BenchTask } from '../task.js';
-import { sendBatches, type Consumer, type Load, type Side } from './side.js';
+import { type BenchTask, readTask } from '../task.js';
+import { type Consumer, type Load, sendBatches, type Side } from './side.js';
 
 const queueName = 'bench';
 const poolSize = 10;
@@ -52,16 +50,11 @@ export class PlainSqlSide implements Side {
   }
 
   private insert(batch: readonly BenchTask[]): Promise<void> {
-    const inserts = batch.map((task) => threadInsertOf(task, this.queue));
+    const arrivals = batch.map((task) =>
+      arrivalOf(this.queue, { threadId: task.threadId, payload: JSON.stringify(task) }),
+    );
     return this.transactions.run({ kind: 'enqueue' }, async (transaction) => {
-      await insertTasks(transaction, inserts, (placements) => {
-        const rows = batch.flatMap((task, index) => {
-          const [insert, placement] = [inserts[index], placements[index]];
-          if (insert === undefined || placement === undefined) return [];
-          return [rowOf(task, this.queue, insert, placement)];
-        });
-        return insertTaskRowsAtEnd(transaction.sql, rows);
-      });
+      await insertPlaced(transaction, await placeTasks(transaction, arrivals), { needsIds: false });
     });
   }
 
@@ -90,37 +83,3 @@ export class PlainSqlSide implements Side {
     return (await claim.shares()).flat();
   }
 }
-
-const threadInsertOf = ({ threadId }: BenchTask, queue: QueueRecord): ThreadInsert => ({
-  queue,
-  type: null,
-  priority: 5,
-  limitKey: null,
-  thread: threadId === null ? null : { key: threadKeyOf(0, threadId), threadId, scopeQueueId: 0 },
-  kind: 'arrival',
-  requestedAtMs: null,
-  delayMs: null,
-});
-
-const rowOf = (task: BenchTask, queue: QueueRecord, { thread }: ThreadInsert, placement: Placement) => {
-  const payload = JSON.stringify(task);
-  return {
-    ...placement,
-    queueId: queue.id,
-    threadKey: thread?.key ?? null,
-    threadId: task.threadId,
-    type: null,
-    attempt: 0,
-    maxAttempts: queue.configuration.maxAttempts,
-    backoff: null,
-    payload,
-    payloadBytes: Buffer.byteLength(payload),
-    traceparent: null,
-    restartedFrom: null,
-    deadLetter: null,
-    schedule: null,
-    priority: 5,
-    limitKey: null,
-    tags: null,
-  };
-};

@@ -38,9 +38,9 @@ import { deleteTags } from '../store/task-tags.js';
 import { deleteTasks, parseBackoff, readPayloads, type TaskUpdate, updateTasks } from '../store/tasks.js';
 import { type HoldRecord, storeHolds } from '../store/thread-holds.js';
 import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../store/threads.js';
-import { insertCopies, type TaskCopy } from './insert.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import { inheritPriorities } from './priorities.js';
+import { insertCopies, type TaskCopy } from './task-copies.js';
 import type { TaskTransaction } from './task-transactions.js';
 import {
   demotedMembers,
@@ -287,10 +287,10 @@ const forwardDead = async (
   deaths: readonly ChangeTo<'dead'>[],
 ): Promise<void> => {
   const copies = deaths.map((death) => forwardedCopyOf(locked, death));
-  for (const { queueId, type, priority } of copies) {
+  for (const { queueId, type, attributes } of copies) {
     transaction.counters.add(queueId, 'live', 1);
     transaction.stats.add(queueId, 'enqueued');
-    transaction.ready.add(queueId, type, rankOf(priority, locked.nowMs));
+    transaction.ready.add(queueId, type, rankOf(attributes.priority, locked.nowMs));
   }
   const newIds = await insertCopies(transaction.sql, copies, readPayloads);
   await insertFinished(
@@ -325,16 +325,15 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
     threadKey: null,
     threadId: null,
     type: task.type,
-    backoff: null,
     enqueuedAtMs: nowMs,
     payloadBytes: task.payloadBytes,
-    traceparent: task.traceparent,
-    restartedFrom: null,
-    deadLetter: JSON.stringify(origin),
-    schedule: null,
-    priority: task.priority,
-    limitKey: task.limitKey,
-    tags: task.tags,
+    attributes: {
+      ...task,
+      backoff: null,
+      restartedFrom: null,
+      deadLetter: JSON.stringify(origin),
+      schedule: null,
+    },
     isParked: false,
   };
 };

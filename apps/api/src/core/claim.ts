@@ -7,8 +7,9 @@ import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../store/le
 import { findQueue, type QueueNow, type QueueRecord } from '../store/queues.js';
 import { markClaimed, type ReadyTask } from '../store/ready-index.js';
 import { idsOf } from '../store/sql.js';
+import type { TaskAttributes } from '../store/task-attributes.js';
 import { lockWithinLimits } from './limited-claim.js';
-import { type ReadySelection, type LockedReady, lockInMainLane } from './ready-tasks.js';
+import { type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 import type { TypeFilter } from './type-search.js';
 
@@ -33,16 +34,12 @@ type ShownToWorker =
   | 'payload'
   | 'attempt'
   | 'maxAttempts'
-  | 'priority'
   | 'scheduledAtMs'
-  | 'enqueuedAtMs'
-  | 'traceparent'
-  | 'schedule'
-  | 'limitKey'
-  | 'tags';
+  | 'enqueuedAtMs';
 
 /** A task with the lease that its worker got. */
 export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
+  readonly attributes: TaskAttributes;
   readonly leaseToken: string;
   readonly leaseExpiresAtMs: number;
 }
@@ -168,13 +165,9 @@ const claimedOf = (task: ReadyTask, lease: Lease | undefined): ClaimedTask => {
     payload: task.payload,
     attempt: task.attempt + 1,
     maxAttempts: task.maxAttempts,
-    priority: task.priority,
     scheduledAtMs: task.scheduledAtMs,
     enqueuedAtMs: task.enqueuedAtMs,
-    traceparent: task.traceparent,
-    schedule: task.schedule,
-    limitKey: task.limitKey,
-    tags: task.tags,
+    attributes: task,
     leaseToken: lease.token,
     leaseExpiresAtMs: lease.expiresAtMs,
   };

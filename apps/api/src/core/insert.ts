@@ -1,3 +1,4 @@
+import type { NewTask } from '@spool/contracts';
 import {
   eligibleAtMsAfter,
   isLimiting,
@@ -9,15 +10,24 @@ import {
   type ThreadChange,
   type ThreadPlan,
 } from '@spool/thread-engine';
-import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
-import type { QueueRecord } from '../store/queues.js';
+import { type QueueRecord, threadScopeOf } from '../store/queues.js';
 import { indexBy, readClock } from '../store/sql.js';
-import { type InsertedIds, insertTaskRows, type TaskInsert, updateTasks } from '../store/tasks.js';
+import { attributesOfRequest } from '../store/task-attributes.js';
+import {
+  type InsertedIds,
+  insertTaskRows,
+  insertTaskRowsAtEnd,
+  knownIds,
+  type TaskInsert,
+} from '../store/task-inserts.js';
+import { updateTasks } from '../store/tasks.js';
 import { deleteHolds } from '../store/thread-holds.js';
 import {
   lockOrCreateThreads,
   readThreadsWithCurrent,
+  type ThreadIdentity,
+  threadKeyOf,
   type ThreadRecord,
   type ThreadsWithCurrent,
   type ThreadUpdate,
@@ -33,57 +43,97 @@ import {
   writePins,
 } from './thread-plans.js';
 
-/** A task to be inserted into its queue and thread, and the time that it asks for. */
-export interface ThreadInsert {
+/** A task that is about to enter its queue and its thread. */
+export interface Arrival extends Pick<TaskInsert, 'type' | 'maxAttempts' | 'payloadBytes' | 'attributes'> {
   readonly queue: QueueRecord;
-  readonly type: string | null;
-  readonly priority: number;
-  readonly limitKey: string | null;
-  readonly thread: { readonly key: string; readonly threadId: string; readonly scopeQueueId: number } | null;
-  /** `arrival`: scheduled at its arrival, unless it names a time (R4); `restart`: never before now (R9). */
-  readonly kind: 'arrival' | 'restart';
-  /** The dead task that is restarted. If its death holds the thread, it returns to the front and the hold ends (R23). */
+  readonly thread: ThreadIdentity | null;
+  /** The dead task that it restarts, never before now (R9). If that death holds the thread, the hold ends (R23). */
   readonly dead?: Member;
+  /** Without a time and a delay it is scheduled at its arrival (R4). */
   readonly requestedAtMs: number | null;
   readonly delayMs: number | null;
 }
 
-/** The times that an inserted task gets. */
-export interface Placement {
-  readonly scheduledAtMs: number;
-  /** From when it may be dequeued; null while it waits in its thread. */
-  readonly eligibleAtMs: number | null;
-  readonly enqueuedAtMs: number;
-  /** A ready task with a limited key begins in the lane of its key, so that no claim has to pass it (L3). */
-  readonly isParked: boolean;
+/** An arrival with its row, whose times its thread has decided. */
+export interface PlacedTask<Given extends Arrival> {
+  readonly arrival: Given;
+  readonly row: Omit<TaskInsert, 'payload'>;
 }
 
-/** The new ids and times, by position. */
-export interface InsertResult {
-  readonly ids: InsertedIds;
-  readonly placements: readonly Placement[];
+/** Arrivals whose threads are locked and have elected. Nothing is written yet. */
+export interface Placement<Given extends Arrival> {
+  readonly tasks: readonly PlacedTask<Given>[];
+  readonly threads: ReadonlyMap<string, ThreadRecord>;
+  readonly batches: readonly ThreadBatch[];
+  readonly threadPlans: ThreadPlans;
+  readonly schedule: Schedule;
 }
+
+/** The thread that a thread id names in a queue. */
+export const threadIn = (queue: QueueRecord, threadId: string | null = null): ThreadIdentity | null => {
+  const scopeQueueId = threadScopeOf(queue);
+  return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
+};
+
+/** The task of a request or a schedule, as it arrives in a queue. */
+export const arrivalOf = (
+  queue: QueueRecord,
+  task: Omit<NewTask, 'payload'> & { readonly payload: string },
+): Arrival & { readonly payload: string } => ({
+  queue,
+  thread: threadIn(queue, task.threadId),
+  type: task.type ?? null,
+  maxAttempts: task.maxAttempts ?? queue.configuration.maxAttempts,
+  payload: task.payload,
+  payloadBytes: Buffer.byteLength(task.payload),
+  attributes: attributesOfRequest(task),
+  requestedAtMs: task.scheduledAt ?? null,
+  delayMs: task.delayMs ?? null,
+});
 
 /**
- * Inserts tasks into their threads and queues, in order: locks the threads or creates them, schedules each task
- * (R4, R9), elects (R2, R3), and calls `insertRows` to write the rows. The caller holds the queues against deletion.
+ * The first step of an insert: locks or creates the threads, schedules each task in order (R4, R9), and elects (R2, R3).
+ * The caller holds the queues against deletion.
  */
-export const insertTasks = async (
-  transaction: TaskTransaction,
-  inserts: readonly ThreadInsert[],
-  insertRows: (placements: readonly Placement[]) => Promise<InsertedIds>,
-): Promise<InsertResult> => {
-  const { sql } = transaction;
+export const placeTasks = async <Given extends Arrival>(
+  { sql }: TaskTransaction,
+  arrivals: readonly Given[],
+): Promise<Placement<Given>> => {
   const [{ threads, currentMembers }, nowMs] = await Promise.all([
-    lockThreadsOf(sql, inserts),
+    lockThreadsOf(sql, arrivals),
     readClock(sql),
   ]);
-  const schedule = scheduleAll(inserts, threads, nowMs);
-  const batches = batchesOf(inserts, threads, schedule);
+  const schedule = scheduleAll(arrivals, threads, nowMs);
+  const batches = batchesOf(arrivals, threads, schedule);
   const threadPlans = await planThreads(sql, batches, { ...nothingLocked, currentMembers });
-  const placements = inserts.map((insert, index) => placementOf(insert, index, schedule, threadPlans));
-  const ids = await insertRows(placements);
-  countInserts(transaction, inserts, placements);
+  const tasks = arrivals.map((arrival, index) => ({
+    arrival,
+    row: rowOf(arrival, index, schedule, threadPlans),
+  }));
+  return { tasks, threads, batches, threadPlans, schedule };
+};
+
+/** The second step. Unless the transaction itself needs the ids, they come with its commit, which saves a packet. */
+export const insertPlaced = async (
+  transaction: TaskTransaction,
+  placement: Placement<Arrival & { readonly payload: string }>,
+  { needsIds }: { readonly needsIds: boolean },
+): Promise<InsertedIds> => {
+  const { sql } = transaction;
+  const rows = placement.tasks.map(({ arrival, row }) => ({ payload: arrival.payload, ...row }));
+  const ids = needsIds ? knownIds(await insertTaskRows(sql, rows)) : await insertTaskRowsAtEnd(sql, rows);
+  await joinThreads(transaction, placement, ids);
+  return ids;
+};
+
+/** Counts placed tasks whose rows were just inserted, and writes their threads. */
+export const joinThreads = async (
+  transaction: TaskTransaction,
+  { tasks, threads, batches, threadPlans, schedule }: Placement<Arrival>,
+  ids: InsertedIds,
+): Promise<void> => {
+  const { sql } = transaction;
+  countInserts(transaction, tasks);
   writeThreads(transaction, threadPlans, schedule, ids);
   writePins(sql, threadPlans, threads);
   deleteHolds(
@@ -92,30 +142,27 @@ export const insertTasks = async (
   );
   await inheritPriorities(
     transaction,
-    inserts.map(({ thread, queue }) => ({ threadKey: thread?.key ?? null, queue })),
+    tasks.map(({ arrival: { queue }, row: { threadKey } }) => ({ threadKey, queue })),
   );
-  return { ids, placements };
 };
 
 const countInserts = (
   { counters, stats, ready, lanes }: TaskTransaction,
-  inserts: readonly ThreadInsert[],
-  placements: readonly Placement[],
+  tasks: readonly PlacedTask<Arrival>[],
 ): void => {
-  for (const [index, { queue, type, priority, limitKey }] of inserts.entries()) {
-    const queueId = queue.id;
+  for (const { row } of tasks) {
+    const { queueId, type, eligibleAtMs, isParked, attributes } = row;
     counters.add(queueId, 'live', 1);
     stats.add(queueId, 'enqueued');
-    const eligibleAtMs = placements[index]?.eligibleAtMs ?? null;
     if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
-    else ready.add(queueId, type, rankOf(priority, eligibleAtMs));
-    if (limitKey !== null && placements[index]?.isParked === true) lanes.add(queueId, limitKey);
+    else ready.add(queueId, type, rankOf(attributes.priority, eligibleAtMs));
+    if (attributes.limitKey !== null && isParked) lanes.add(queueId, attributes.limitKey);
   }
 };
 
 const nothingLocked = { tasks: new Map(), leases: new Map(), earliestOthers: new Map() };
 
-const lockThreadsOf = async (sql: Sql, inserts: readonly ThreadInsert[]): Promise<ThreadsWithCurrent> => {
+const lockThreadsOf = async (sql: Sql, inserts: readonly Arrival[]): Promise<ThreadsWithCurrent> => {
   const threads = inserts.map(({ thread }) => thread).filter((thread) => thread !== null);
   const identities = indexBy(threads, ({ key }) => key);
   if (identities.size === 0) return { threads: new Map(), currentMembers: new Map() };
@@ -133,22 +180,22 @@ interface Schedule {
 }
 
 const endsHold = (
-  insert: ThreadInsert,
+  insert: Arrival,
   threads: ReadonlyMap<string, ThreadRecord>,
-): insert is ThreadInsert & { readonly dead: Member } =>
+): insert is Arrival & { readonly dead: Member } =>
   insert.dead !== undefined && insert.dead.id === threads.get(insert.thread?.key ?? '')?.deadTaskId;
 
 const scheduleAll = (
-  inserts: readonly ThreadInsert[],
+  inserts: readonly Arrival[],
   threads: ReadonlyMap<string, ThreadRecord>,
   nowMs: number,
 ): Schedule => {
   const lastArrivalMs = new Map([...threads].map(([key, thread]) => [key, thread.lastArrivalMs]));
   const scheduledAtMs = inserts.map((insert) => {
-    const { kind, thread, delayMs } = insert;
+    const { thread, delayMs } = insert;
     const requestedAtMs = delayMs === null ? insert.requestedAtMs : nowMs + delayMs;
     if (endsHold(insert, threads)) return scheduleRetryInFront(requestedAtMs, insert.dead, nowMs);
-    if (kind === 'restart') return scheduleRestart(requestedAtMs, nowMs);
+    if (insert.dead !== undefined) return scheduleRestart(requestedAtMs, nowMs);
     const last = thread === null ? null : (lastArrivalMs.get(thread.key) ?? null);
     const scheduled = scheduleArrival({ requestedAtMs, nowMs, lastArrivalMs: last });
     if (thread !== null) lastArrivalMs.set(thread.key, scheduled.lastArrivalMs);
@@ -158,7 +205,7 @@ const scheduleAll = (
 };
 
 const batchesOf = (
-  inserts: readonly ThreadInsert[],
+  inserts: readonly Arrival[],
   threads: ReadonlyMap<string, ThreadRecord>,
   { scheduledAtMs, nowMs }: Schedule,
 ): ThreadBatch[] => {
@@ -180,21 +227,38 @@ const batchesOf = (
   return [...batches.values()];
 };
 
-const placementOf = (
-  { thread, queue, limitKey }: ThreadInsert,
+const rowOf = (
+  { thread, queue, type, maxAttempts, payloadBytes, attributes }: Arrival,
   arrival: number,
   schedule: Schedule,
   { plans }: ThreadPlans,
-): Placement => {
+): PlacedTask<Arrival>['row'] => {
   const { nowMs } = schedule;
   const { ordering, limits } = queue.configuration;
   const scheduledAtMs = schedule.scheduledAtMs[arrival] ?? nowMs;
   const plan = thread === null ? null : plans.get(thread.key);
   const member = { kind: 'arrival', arrival, scheduledAtMs, eligibleAtMs: null } as const;
   const eligibleAtMs = plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs });
+  // A ready task with a limited key begins in the lane of its key, so that no claim has to pass it (L3).
   const isParked =
-    limitKey !== null && isLimiting(limits.perKey) && eligibleAtMs !== null && eligibleAtMs <= nowMs;
-  return { scheduledAtMs, eligibleAtMs, enqueuedAtMs: nowMs, isParked };
+    attributes.limitKey !== null &&
+    isLimiting(limits.perKey) &&
+    eligibleAtMs !== null &&
+    eligibleAtMs <= nowMs;
+  return {
+    queueId: queue.id,
+    threadKey: thread?.key ?? null,
+    threadId: thread?.threadId ?? null,
+    type,
+    attempt: 0,
+    maxAttempts,
+    scheduledAtMs,
+    eligibleAtMs,
+    enqueuedAtMs: nowMs,
+    payloadBytes,
+    attributes,
+    isParked,
+  };
 };
 
 const writeThreads = (
@@ -224,38 +288,4 @@ const currentOf = (
   if (current.kind === 'member') return { id: current.id };
   const id = known?.[current.arrival];
   return id === undefined ? { insertedAt: current.arrival } : { id };
-};
-
-/** A task to be inserted whose payload is that of another task. */
-export interface TaskCopy extends Omit<TaskInsert, 'payload'> {
-  /** The task whose payload is copied. */
-  readonly sourceId: string;
-  /** Replaces that payload. */
-  readonly payload?: string;
-}
-
-const payloadBytesAtOnce = 8 * 1024 * 1024;
-
-/**
- * Inserts copies in order; returns their ids. `readPayloads` reads the payloads of sources as JSON texts by id, a few
- * megabytes at a time.
- */
-export const insertCopies = async (
-  sql: Sql,
-  copies: readonly TaskCopy[],
-  readPayloads: (sql: Sql, ids: readonly string[]) => Promise<Map<string, string>>,
-): Promise<string[]> => {
-  const ids: string[] = [];
-  for (const batch of batchesWithin(copies, payloadBytesAtOnce, ({ payloadBytes }) => payloadBytes)) {
-    const payloads = await readPayloads(
-      sql,
-      batch.map(({ sourceId }) => sourceId),
-    );
-    const rows = batch.map(({ sourceId, payload, ...copy }) => ({
-      ...copy,
-      payload: payload ?? payloads.get(sourceId) ?? 'null',
-    }));
-    ids.push(...(await insertTaskRows(sql, rows)));
-  }
-  return ids;
 };

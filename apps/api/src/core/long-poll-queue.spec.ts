@@ -1,5 +1,6 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
+import { noAttributes } from '../store/task-attributes.js';
 import type { ClaimedTask, ClaimRequest, ClaimResult } from './claim.js';
 import { LongPollQueue, type Share, Waiter } from './long-poll-queue.js';
 
@@ -17,6 +18,7 @@ const record = {
 };
 
 const aTask = (id: string): ClaimedTask => ({
+  attributes: noAttributes,
   id,
   threadId: null,
   type: null,
@@ -25,11 +27,6 @@ const aTask = (id: string): ClaimedTask => ({
   scheduledAtMs: 0,
   enqueuedAtMs: 0,
   payload: 'null',
-  schedule: null,
-  priority: 5,
-  limitKey: null,
-  tags: null,
-  traceparent: null,
   leaseToken: id,
   leaseExpiresAtMs: 0,
 });

@@ -82,19 +82,19 @@ const restart: Action = {
     );
     const gone = await goneOutcomes(transaction.sql, pending, dead);
     if (restarting.length === 0) return { outcomes: gone };
-    const { ids, placements } = await restartDead(transaction, restarting, queues, {
+    const restarts = await restartDead(transaction, restarting, queues, {
       requestedAtMs: operation.lastRestartAtMs,
       payload: null,
     });
     const restarted = restarting.map(({ covered }, index) => ({
       ...outcomeOf(covered, 'restarted'),
-      newId: ids[index] ?? null,
+      newId: restarts[index]?.newId ?? null,
     }));
     return {
       outcomes: [...gone, ...restarted],
       lastRestartAtMs: Math.max(
         operation.lastRestartAtMs ?? 0,
-        ...placements.map(({ scheduledAtMs }) => scheduledAtMs),
+        ...restarts.map(({ scheduledAtMs }) => scheduledAtMs),
       ),
     };
   },

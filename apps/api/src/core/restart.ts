@@ -1,3 +1,4 @@
+import type { Member } from '@spool/thread-engine';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 import {
@@ -9,21 +10,21 @@ import {
 } from '../store/dead-tasks.js';
 import {
   deleteFinished,
-  insertRestarted,
   type FinishedRecord,
+  insertRestarted,
   lockFinished,
   readFinished,
   returnToDead,
 } from '../store/finished-tasks.js';
 import { type CoveredTask, storeUndone } from '../store/operation-tasks.js';
-import { lockQueueShared, type QueueRecord, readQueues, threadScopeOf } from '../store/queues.js';
+import { lockQueueShared, type QueueRecord, readQueues } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
-import { knownIds } from '../store/tasks.js';
+import { knownIds } from '../store/task-inserts.js';
 import type { HoldRecord } from '../store/thread-holds.js';
-import { threadKeyOf } from '../store/threads.js';
 import { changeTasks, holdOfDeath } from './change-tasks.js';
-import { insertCopies, insertTasks, type Placement, type TaskCopy, type ThreadInsert } from './insert.js';
-import { type LockedTask, loadLockedTasks, type LockedTasks } from './locked-tasks.js';
+import { type Arrival, joinThreads, placeTasks, threadIn } from './insert.js';
+import { loadLockedTasks, type LockedTask, type LockedTasks } from './locked-tasks.js';
+import { insertCopies } from './task-copies.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /** Dead tasks that are about to be restarted, locked with their queues. */
@@ -68,10 +69,10 @@ export interface RestartOptions {
   readonly payload: string | null;
 }
 
-/** The new ids and times, by position. */
-export interface RestartResult {
-  readonly ids: readonly string[];
-  readonly placements: readonly Placement[];
+export interface RestartedTask {
+  readonly id: string;
+  readonly newId: string;
+  readonly scheduledAtMs: number;
 }
 
 /**
@@ -83,65 +84,50 @@ export const restartDead = async (
   dead: readonly DeadTaskRecord[],
   queues: ReadonlyMap<number, QueueRecord>,
   options: RestartOptions,
-): Promise<RestartResult> => {
+): Promise<RestartedTask[]> => {
   const { sql, counters } = transaction;
-  const inserts = dead.map((task) => threadInsertOf(task, queues, options));
-  const inserted = await insertTasks(transaction, inserts, async (placements) => {
-    const copies = dead.map((task, index): TaskCopy => {
-      const placement = placements[index];
-      if (placement === undefined) throw new Error(`Dead task ${task.id} has no placement.`);
-      return { ...copyOf(task, options), ...placement, threadKey: inserts[index]?.thread?.key ?? null };
-    });
-    return knownIds(await insertCopies(sql, copies, readDeadPayloads));
-  });
-  const ids = await inserted.ids.all();
-  const nowMs = inserted.placements[0]?.enqueuedAtMs ?? 0;
-  const restarted = dead.map(({ id }, index) => ({ id, newId: ids[index] ?? '' }));
-  await insertRestarted(sql, restarted, nowMs);
+  const placement = await placeTasks(
+    transaction,
+    dead.map((task) => arrivalOfDead(task, queues, options)),
+  );
+  const edited = options.payload === null ? {} : { payload: options.payload };
+  const copies = placement.tasks.map(({ arrival, row }) => ({
+    sourceId: arrival.dead.id,
+    ...row,
+    ...edited,
+  }));
+  const ids = await insertCopies(sql, copies, readDeadPayloads);
+  await joinThreads(transaction, placement, knownIds(ids));
+  const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({
+    id,
+    newId: ids[index] ?? '',
+    scheduledAtMs,
+  }));
+  await insertRestarted(sql, restarted, placement.schedule.nowMs);
   await deleteDead(sql, idsOf(dead));
   for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
-  return { ids, placements: inserted.placements };
+  return restarted;
 };
 
-const threadInsertOf = (
-  { id, scheduledAtMs, queueId, threadId, type, priority, limitKey }: DeadTaskRecord,
+const arrivalOfDead = (
+  dead: DeadTaskRecord,
   queues: ReadonlyMap<number, QueueRecord>,
-  { requestedAtMs }: RestartOptions,
-): ThreadInsert => {
-  const queue = queues.get(queueId);
-  if (queue === undefined) throw new Error(`Dead task ${id} has no queue.`);
-  const scopeQueueId = threadScopeOf(queue);
+  { requestedAtMs, payload }: RestartOptions,
+): Arrival & { readonly dead: Member } => {
+  const queue = queues.get(dead.queueId);
+  if (queue === undefined) throw new Error(`Dead task ${dead.id} has no queue.`);
   return {
     queue,
-    type,
-    priority,
-    limitKey,
-    thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
-    kind: 'restart',
-    dead: { id, scheduledAtMs },
+    thread: threadIn(queue, dead.threadId),
+    type: dead.type,
+    maxAttempts: dead.maxAttempts,
+    payloadBytes: payload === null ? dead.payloadBytes : Buffer.byteLength(payload),
+    attributes: { ...dead, restartedFrom: dead.id },
+    dead: { id: dead.id, scheduledAtMs: dead.scheduledAtMs },
     requestedAtMs,
     delayMs: null,
   };
 };
-
-const copyOf = (dead: DeadTaskRecord, { payload }: RestartOptions) => ({
-  sourceId: dead.id,
-  ...(payload === null ? {} : { payload }),
-  queueId: dead.queueId,
-  threadId: dead.threadId,
-  type: dead.type,
-  attempt: 0,
-  maxAttempts: dead.maxAttempts,
-  backoff: dead.backoff,
-  payloadBytes: payload === null ? dead.payloadBytes : Buffer.byteLength(payload),
-  traceparent: dead.traceparent,
-  restartedFrom: dead.id,
-  deadLetter: dead.deadLetter,
-  schedule: dead.schedule,
-  priority: dead.priority,
-  limitKey: dead.limitKey,
-  tags: dead.tags,
-});
 
 const hasNotStarted = (task: LockedTask | undefined): boolean =>
   task !== undefined && task.attempt === 0 && task.lease === null;

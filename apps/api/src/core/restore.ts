@@ -7,10 +7,11 @@ import {
   lockFinished,
   readCancelled,
 } from '../store/finished-tasks.js';
-import { lockQueuesShared, threadScopeOf } from '../store/queues.js';
+import { lockQueuesShared } from '../store/queues.js';
 import { groupBy, idsOf } from '../store/sql.js';
-import { lockOrCreateThreads, threadKeyOf } from '../store/threads.js';
+import { lockOrCreateThreads } from '../store/threads.js';
 import { changeTasks } from './change-tasks.js';
+import { threadIn } from './insert.js';
 import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from './task-transactions.js';
 
@@ -67,9 +68,7 @@ const insertAsWaiting = async (
   const tasks = cancelled.flatMap(({ id, queueId, threadId }) => {
     const queue = queues.get(queueId);
     if (queue === undefined) return [];
-    const scopeQueueId = threadScopeOf(queue);
-    const thread =
-      threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
+    const thread = threadIn(queue, threadId);
     return { id, thread, threadKey: thread?.key ?? null };
   });
   const threads = tasks.flatMap(({ thread }) => thread ?? []);

@@ -1,4 +1,4 @@
-import { defaultPriority, limits, type RunOutcome } from '@spool/contracts';
+import { limits, type RunOutcome } from '@spool/contracts';
 import {
   collectDue,
   type DecidedRun,
@@ -9,7 +9,7 @@ import {
   scheduledThreadId,
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { lockQueuesShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
+import { lockQueuesShared, type QueueRecord } from '../store/queues.js';
 import {
   deleteRunsAt,
   deleteRunsNumbered,
@@ -26,10 +26,8 @@ import {
   storeTurns,
 } from '../store/schedules.js';
 import { idsOf, readClock } from '../store/sql.js';
-import { storedTags } from '../store/task-tags.js';
-import { insertTaskRows, knownIds, locateTasks, type TaskInsert } from '../store/tasks.js';
-import { threadKeyOf } from '../store/threads.js';
-import { insertTasks, type Placement, type ThreadInsert } from './insert.js';
+import { locateTasks } from '../store/tasks.js';
+import { arrivalOf, insertPlaced, placeTasks } from './insert.js';
 import { nextTimeOf } from './schedule-times.js';
 import type { TaskTransaction } from './task-transactions.js';
 
@@ -174,15 +172,8 @@ const insertTasksOf = async (
   tasks: readonly RunTask[],
 ): Promise<Map<string, string>> => {
   if (tasks.length === 0) return new Map();
-  const inserts = tasks.map(toThreadInsert);
-  const { ids } = await insertTasks(transaction, inserts, async (placements) => {
-    const rows = tasks.flatMap((task, index) => {
-      const [insert, placement] = [inserts[index], placements[index]];
-      if (insert === undefined || placement === undefined) return [];
-      return [toTaskInsert(task, { ...insert, ...placement })];
-    });
-    return knownIds(await insertTaskRows(transaction.sql, rows));
-  });
+  const placement = await placeTasks(transaction, tasks.map(arrivalOfRun));
+  const ids = await insertPlaced(transaction, placement, { needsIds: true });
   const all = await ids.all();
   return new Map(
     tasks.map(({ schedule, run }, index) => [
@@ -192,57 +183,12 @@ const insertTasksOf = async (
   );
 };
 
-const toThreadInsert = ({ schedule, queue }: RunTask): ThreadInsert => {
-  const { type, priority = defaultPriority, limitKey = null } = schedule.configuration.task;
-  const threadId = scheduledThreadId(recurrenceOf(schedule), schedule.configuration.task.threadId);
-  const scopeQueueId = threadScopeOf(queue);
-  return {
-    queue,
-    type,
-    priority,
-    limitKey,
-    thread: threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId },
-    kind: 'arrival',
-    requestedAtMs: null,
-    delayMs: null,
-  };
-};
-
-const toTaskInsert = (
-  { schedule, run, queue, payload }: RunTask,
-  {
-    thread,
-    priority,
-    limitKey,
-    scheduledAtMs,
-    eligibleAtMs,
-    enqueuedAtMs,
-    isParked,
-  }: ThreadInsert & Placement,
-): TaskInsert => {
-  const { type, maxAttempts, backoff, tags } = schedule.configuration.task;
-  return {
-    scheduledAtMs,
-    eligibleAtMs,
-    enqueuedAtMs,
-    isParked,
-    priority,
-    limitKey,
-    tags: storedTags(tags),
-    queueId: queue.id,
-    threadKey: thread?.key ?? null,
-    threadId: thread?.threadId ?? null,
-    type,
-    attempt: 0,
-    maxAttempts: maxAttempts ?? queue.configuration.maxAttempts,
-    backoff: backoff === undefined ? null : JSON.stringify(backoff),
-    payload,
-    payloadBytes: schedule.payloadBytes,
-    traceparent: null,
-    restartedFrom: null,
-    deadLetter: null,
-    schedule: JSON.stringify({ name: schedule.name, dueAt: new Date(run.dueAtMs).toISOString() }),
-  };
+const arrivalOfRun = ({ schedule, run, queue, payload }: RunTask) => {
+  const { task } = schedule.configuration;
+  const threadId = scheduledThreadId(recurrenceOf(schedule), task.threadId);
+  const arrival = arrivalOf(queue, { ...task, threadId, payload });
+  const origin = JSON.stringify({ name: schedule.name, dueAt: new Date(run.dueAtMs).toISOString() });
+  return { ...arrival, attributes: { ...arrival.attributes, schedule: origin } };
 };
 
 const recordsOf = (

@@ -89,7 +89,7 @@ export class DeadTasksService {
             requestedAtMs: request.scheduledAt ?? null,
             payload: await this.payloadOf(sql, request),
           });
-    const newIds = new Map(visible.map(({ id }, index) => [id, inserted?.ids[index] ?? '']));
+    const newIds = new Map(inserted?.map(({ id, newId }) => [id, newId]));
     recordAuditOfTasks(sql, audit, {
       ids: [...newIds.keys()],
       queues: visible.map(queueNameOf),

@@ -14,6 +14,7 @@ import type { ClaimedTask } from '../core/claim.js';
 import { readTraceparent } from '../monitoring/tracing.js';
 import { SpoolError } from '../spool-error.js';
 import type { FailedAttempt } from '../store/failed-attempts.js';
+import type { TaskAttributes } from '../store/task-attributes.js';
 import { parseTags } from '../store/task-tags.js';
 import type { TaskRecord, TaskTexts } from '../store/task-views.js';
 import type { HoldRecord } from '../store/thread-holds.js';
@@ -39,9 +40,14 @@ const toLeaseResponse = (lease: NonNullable<TaskRecord['lease']>): NonNullable<T
   ...optional('progress', lease.progress === null ? null : new RedactedJson(lease.progress)),
 });
 
-/** The run that enqueued a task. This service wrote it from the contract's own type. */
-const scheduledByOf = ({ schedule }: { readonly schedule: string | null }): ScheduledBy | null =>
-  schedule === null ? null : (JSON.parse(schedule) as ScheduledBy);
+/** The attributes that every response with a task shows. The JSON writer leaves out those that are undefined. */
+export const toAttributesResponse = ({ priority, limitKey, tags, schedule }: TaskAttributes) => ({
+  priority,
+  limitKey: limitKey ?? undefined,
+  tags: parseTags(tags) ?? undefined,
+  // This service wrote it from the contract's own type.
+  schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
+});
 
 /** A task in a list. */
 export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
@@ -53,9 +59,9 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   phase: task.phase,
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
-  priority: task.priority,
   scheduledAt: isoTime(task.scheduledAtMs),
   enqueuedAt: isoTime(task.enqueuedAtMs),
+  ...toAttributesResponse(task),
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
   ...optional('error', task.error),
   ...optional('refundedAttempts', task.refundedAttempts || null),
@@ -68,9 +74,6 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
     'deadLetter',
     task.deadLetter === null ? null : (JSON.parse(task.deadLetter) as DeadLetterRecord),
   ),
-  ...optional('schedule', scheduledByOf(task)),
-  ...optional('limitKey', task.limitKey),
-  ...optional('tags', parseTags(task.tags)),
 });
 
 /** A task with its payload and result. */
@@ -164,6 +167,10 @@ export const toHoldResponse = (hold: HoldRecord, queueIds: readonly number[] | n
   };
 };
 
+/** A stored one may have ids of zeros. */
+const validTraceparentOf = ({ traceparent }: TaskAttributes): string | undefined =>
+  traceparent !== null && readTraceparent(traceparent) !== null ? traceparent : undefined;
+
 /** A claimed task for its worker. Only an operator who claims by hand gets the payload redacted. */
 export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }: Caller): LeasedTask => ({
   id: task.id,
@@ -173,17 +180,12 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   payload: actor.type === 'operator' ? new RedactedJson(task.payload) : new RawJson(task.payload),
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
-  priority: task.priority,
   scheduledAt: isoTime(task.scheduledAtMs),
   enqueuedAt: isoTime(task.enqueuedAtMs),
   leaseToken: task.leaseToken,
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
-  // A stored one may have ids of zeros.
-  traceparent:
-    task.traceparent !== null && readTraceparent(task.traceparent) !== null ? task.traceparent : undefined,
-  schedule: scheduledByOf(task) ?? undefined,
-  limitKey: task.limitKey ?? undefined,
-  tags: parseTags(task.tags) ?? undefined,
+  traceparent: validTraceparentOf(task.attributes),
+  ...toAttributesResponse(task.attributes),
 });
 
 /** The refusal of an item as the error of a call on one task. */

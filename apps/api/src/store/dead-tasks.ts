@@ -2,6 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime } from '../time.js';
 import { noteDeaths, noteRemovals } from './error-groups.js';
 import { idList, idsOf, idTable, rowLists, rowTable, textOrNull } from './sql.js';
+import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';
 
@@ -18,23 +19,15 @@ export interface TaskDeath {
 }
 
 /** A dead task as a restart needs it, without its payload. */
-export interface DeadTaskRecord {
+export interface DeadTaskRecord extends TaskAttributes {
   readonly id: string;
   readonly queueId: number;
   readonly threadId: string | null;
   readonly type: string | null;
   /** As it was enqueued, without refunds (B5). */
   readonly maxAttempts: number;
-  readonly backoff: string | null;
   readonly scheduledAtMs: number;
   readonly payloadBytes: number;
-  readonly traceparent: string | null;
-  readonly deadLetter: string | null;
-  readonly schedule: string | null;
-  readonly priority: number;
-  readonly limitKey: string | null;
-  /** A JSON array, or null for none. */
-  readonly tags: string | null;
   readonly settledToken: string | null;
 }
 
@@ -46,15 +39,8 @@ interface DeadTaskRow {
   type: Buffer | null;
   max_attempts: number;
   refunded_attempts: number;
-  backoff: string | null;
   scheduled_at: Date;
   payload_bytes: number;
-  traceparent: string | null;
-  dead_letter: string | null;
-  schedule: string | null;
-  priority: number;
-  limit_key: Buffer | null;
-  tags: string | null;
   settled_token: string | null;
 }
 
@@ -72,8 +58,8 @@ const copyLiveToDead = `
   FROM ${rowTable(deathColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const columns =
-  'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.backoff, d.scheduled_at, d.payload_bytes, ' +
-  'd.traceparent, d.dead_letter, d.schedule, d.priority, d.limit_key, d.tags, d.refunded_attempts, d.settled_token';
+  'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.scheduled_at, d.payload_bytes, ' +
+  `d.refunded_attempts, d.settled_token, ${attributesFrom('d')}`;
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
@@ -88,16 +74,10 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   threadId: textOrNull(row.thread_id),
   type: textOrNull(row.type),
   maxAttempts: row.max_attempts - row.refunded_attempts,
-  backoff: row.backoff,
   scheduledAtMs: row.scheduled_at.getTime(),
   payloadBytes: row.payload_bytes,
-  traceparent: row.traceparent,
-  deadLetter: row.dead_letter,
-  schedule: row.schedule,
-  priority: row.priority,
-  limitKey: textOrNull(row.limit_key),
-  tags: row.tags,
   settledToken: row.settled_token,
+  ...attributesOfRow(row),
 });
 
 const byId = (rows: readonly DeadTaskRow[]): Map<string, DeadTaskRecord> =>

@@ -5,9 +5,10 @@ import { readLatestErrors } from './failed-attempts.js';
 import { finishedStateOf } from './finished-tasks.js';
 import { leaseKeyOfTask } from './leases.js';
 import { hexOrNull, idValues, msOrNull, textOrNull } from './sql.js';
+import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 
 /** A task as it is read, whichever table holds it. */
-export interface TaskRecord {
+export interface TaskRecord extends TaskAttributes {
   readonly id: string;
   readonly queueId: number;
   readonly queue: string;
@@ -35,17 +36,9 @@ export interface TaskRecord {
   } | null;
   /** The attempt that completed the task. */
   readonly completion: { readonly workerId: string; readonly startedAtMs: number } | null;
-  readonly restartedFrom: string | null;
   readonly successorId: string | null;
-  readonly deadLetter: string | null;
-  /** The run of a schedule that enqueued it, as JSON. */
-  readonly schedule: string | null;
-  readonly priority: number;
   /** The priority with which it competes while it is eligible (R21). */
   readonly readyPriority: number;
-  readonly limitKey: string | null;
-  /** A JSON array, or null for none. */
-  readonly tags: string | null;
 }
 
 /** The payload and the result of a task, as JSON texts. */
@@ -72,12 +65,6 @@ export interface TaskViewRow {
   refunded_attempts: number;
   scheduled_at: Date;
   enqueued_at: Date;
-  restarted_from: string | null;
-  dead_letter: string | null;
-  schedule: string | null;
-  priority: number;
-  limit_key: Buffer | null;
-  tags: string | null;
   now: Date;
   ready_priority?: number;
   ready_at?: Date | null;
@@ -117,8 +104,8 @@ export const fromView = (table: TaskTable, index = 'PRIMARY'): string => `
 /** Selects a {@link TaskViewRow} for each task of {@link fromView}. */
 export const selectView = (table: TaskTable, index = 'PRIMARY'): string => `
   SELECT '${table}' AS source, t.id, t.queue_id, q.name AS queue_name, q.paused AS queue_paused, t.thread_key,
-    t.thread_id, t.type, t.attempt, t.max_attempts, t.scheduled_at, t.enqueued_at, t.restarted_from, t.dead_letter, t.schedule,
-    t.priority, t.limit_key, t.tags, t.refunded_attempts, NOW(3) AS now, ${ownColumns[table]}
+    t.thread_id, t.type, t.attempt, t.max_attempts, t.scheduled_at, t.enqueued_at,
+    ${attributesFrom('t')}, t.refunded_attempts, NOW(3) AS now, ${ownColumns[table]}
   ${fromView(table, index)}`;
 
 const leaseOf = (row: TaskViewRow): TaskRecord['lease'] =>
@@ -159,6 +146,7 @@ const completionOf = (row: TaskViewRow): TaskRecord['completion'] =>
 const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecord => {
   const state = stateOf(row);
   const message = row.error_message ?? null;
+  const attributes = attributesOfRow(row);
   return {
     id: row.id,
     queueId: row.queue_id,
@@ -179,14 +167,9 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecor
     errorGroup: hexOrNull(row.error_group ?? null),
     lease: leaseOf(row),
     completion: state === 'COMPLETED' ? completionOf(row) : null,
-    restartedFrom: row.restarted_from,
     successorId: row.successor_id ?? null,
-    deadLetter: row.dead_letter,
-    schedule: row.schedule,
-    priority: row.priority,
-    readyPriority: row.ready_priority ?? row.priority,
-    limitKey: textOrNull(row.limit_key),
-    tags: row.tags,
+    readyPriority: row.ready_priority ?? attributes.priority,
+    ...attributes,
   };
 };
 

@@ -1,8 +1,6 @@
-import { type Backoff, defaultPriority } from '@spool/contracts';
+import type { Backoff } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
-import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { HexBytes } from '../database/statement-text.js';
 import { sqlTime, sqlTimeOrNull } from '../time.js';
 import {
   deferRows,
@@ -12,13 +10,11 @@ import {
   idTable,
   idValues,
   indexBy,
-  insertGenerating,
-  insertGeneratingAtEnd,
   msOrNull,
   rowTable,
   textOrNull,
 } from './sql.js';
-import { insertTags } from './task-tags.js';
+import { attributeColumns, attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 
 /** The columns that a task carries unchanged from table to table. */
 export const carriedColumns = [
@@ -29,19 +25,12 @@ export const carriedColumns = [
   'attempt',
   'max_attempts',
   'refunded_attempts',
-  'backoff',
   'scheduled_at',
   'enqueued_at',
   'payload',
   'payload_bytes',
-  'traceparent',
-  'restarted_from',
-  'dead_letter',
-  'schedule',
-  'priority',
-  'limit_key',
-  'tags',
-] as const;
+  ...attributeColumns,
+];
 
 /** These columns for a SELECT from the table of that alias. */
 export const carriedFrom = (alias: string): string =>
@@ -58,30 +47,19 @@ export interface TaskLocation {
 }
 
 /** A live task as a decision needs it. */
-export interface LiveTask extends TaskLocation {
+export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly threadId: string | null;
   readonly type: string | null;
   readonly attempt: number;
   readonly maxAttempts: number;
-  /** The task's own backoff as JSON, or null for its queue's. */
-  readonly backoff: string | null;
   readonly scheduledAtMs: number;
   /** From when it may be dequeued; null while it waits or is IN_PROGRESS. */
   readonly eligibleAtMs: number | null;
   readonly payloadBytes: number;
   /** Whether a read waits for its outcome. */
   readonly isAwaited: boolean;
-  /** The dead task that it is the restart of (R9). */
-  readonly restartedFrom: string | null;
-  readonly traceparent: string | null;
-  /** The run of a schedule that enqueued it, as JSON; null for any other task. */
-  readonly schedule: string | null;
-  readonly priority: number;
   /** The priority with which it competes: its own, or one that it has inherited (R21). */
   readonly readyPriority: number;
-  readonly limitKey: string | null;
-  /** A JSON array, or null for none. */
-  readonly tags: string | null;
 }
 
 /** A live task's row after a change. */
@@ -101,26 +79,18 @@ export interface LiveTaskRow {
   type: Buffer | null;
   attempt: number;
   max_attempts: number;
-  backoff: string | null;
   scheduled_at: Date;
   ready_at: Date | null;
   payload_bytes: number;
   awaited: number;
-  restarted_from: string | null;
-  traceparent: string | null;
-  schedule: string | null;
-  priority: number;
   ready_priority: number;
-  limit_key: Buffer | null;
-  tags: string | null;
 }
 
 const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
-  't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.backoff, t.scheduled_at, ' +
-  't.ready_at, t.payload_bytes, t.restarted_from, t.traceparent, t.schedule, t.priority, t.ready_priority, ' +
-  't.limit_key, t.tags';
+  't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
+  `t.ready_at, t.payload_bytes, t.ready_priority, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT ${liveColumns} ${byId} FOR UPDATE`;
@@ -154,18 +124,12 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   type: textOrNull(row.type),
   attempt: row.attempt,
   maxAttempts: row.max_attempts,
-  backoff: row.backoff,
   scheduledAtMs: row.scheduled_at.getTime(),
   eligibleAtMs: msOrNull(row.ready_at),
   payloadBytes: row.payload_bytes,
   isAwaited: row.awaited === 1,
-  restartedFrom: row.restarted_from,
-  traceparent: row.traceparent,
-  schedule: row.schedule,
-  priority: row.priority,
   readyPriority: row.ready_priority,
-  limitKey: textOrNull(row.limit_key),
-  tags: row.tags,
+  ...attributesOfRow(row),
 });
 
 /** Reads where live tasks belong, without a lock. */
@@ -228,129 +192,6 @@ export const parseBackoff = (text: string | null): Backoff | null =>
 export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | null> => {
   const [row] = await sql.rows<{ backoff: string | null }>(selectOwnBackoff, [id]);
   return parseBackoff(row?.backoff ?? null);
-};
-
-/** The row of a task to be inserted. */
-export interface TaskInsert {
-  readonly queueId: number;
-  readonly threadKey: string | null;
-  readonly threadId: string | null;
-  readonly type: string | null;
-  readonly attempt: number;
-  readonly maxAttempts: number;
-  readonly backoff: string | null;
-  readonly scheduledAtMs: number;
-  readonly eligibleAtMs: number | null;
-  readonly enqueuedAtMs: number;
-  readonly payload: string;
-  readonly payloadBytes: number;
-  readonly traceparent: string | null;
-  readonly restartedFrom: string | null;
-  readonly deadLetter: string | null;
-  readonly schedule: string | null;
-  readonly priority: number;
-  readonly limitKey: string | null;
-  /** A JSON array, or null for none. */
-  readonly tags: string | null;
-  /** Whether it begins in the lane of its key. */
-  readonly isParked: boolean;
-}
-
-const usualColumns =
-  'queue_id, ready_at, thread_key, thread_id, type, attempt, max_attempts, scheduled_at, enqueued_at, payload, payload_bytes';
-const optionalColumns =
-  'backoff, traceparent, restarted_from, dead_letter, schedule, priority, ready_priority, limit_key, tags, lane';
-const insertPlainRows = `INSERT INTO tasks (${usualColumns}) VALUES ?`;
-const insertWholeRows = `INSERT INTO tasks (${usualColumns}, ${optionalColumns}) VALUES ?`;
-
-/** A byte may become two in a statement, and the smallest usual packet limit is 16 MiB. */
-const statementBytes = 1024 * 1024;
-const statementRows = 1_000;
-
-const usualValuesOf = (task: TaskInsert): unknown[] => [
-  task.queueId,
-  sqlTimeOrNull(task.eligibleAtMs),
-  task.threadKey === null ? null : new HexBytes(task.threadKey),
-  task.threadId,
-  task.type,
-  task.attempt,
-  task.maxAttempts,
-  sqlTime(task.scheduledAtMs),
-  sqlTime(task.enqueuedAtMs),
-  task.payload,
-  task.payloadBytes,
-];
-
-const wholeValuesOf = (task: TaskInsert): unknown[] => [
-  ...usualValuesOf(task),
-  task.backoff,
-  task.traceparent,
-  task.restartedFrom,
-  task.deadLetter,
-  task.schedule,
-  task.priority,
-  task.priority,
-  task.limitKey,
-  task.tags,
-  task.isParked ? task.limitKey : '',
-];
-
-/** Whether all optional columns of a task have their defaults. Without them an insert costs the server a fifth less. */
-const isPlain = (task: TaskInsert): boolean =>
-  task.priority === defaultPriority &&
-  (task.backoff ?? task.traceparent ?? task.restartedFrom ?? task.deadLetter ?? task.schedule) === null &&
-  (task.limitKey ?? task.tags) === null;
-
-const insertionOf = (tasks: readonly TaskInsert[]) =>
-  tasks.every(isPlain)
-    ? { statement: insertPlainRows, valuesOf: usualValuesOf }
-    : { statement: insertWholeRows, valuesOf: wholeValuesOf };
-
-const bytesOf = ({ payloadBytes, deadLetter, tags }: TaskInsert): number =>
-  payloadBytes + Buffer.byteLength(deadLetter ?? '') + Buffer.byteLength(tags ?? '');
-
-const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
-  batchesWithin(tasks, statementBytes, bytesOf, statementRows);
-
-/** The ids of inserted tasks, in order. */
-export interface InsertedIds {
-  /** Null where they come with the commit. */
-  readonly known: readonly string[] | null;
-  /** Resolves to the ids, at the latest once the transaction has ended. */
-  readonly all: () => Promise<readonly string[]>;
-}
-
-/** Ids that have been read already. */
-export const knownIds = (ids: readonly string[]): InsertedIds => ({
-  known: ids,
-  all: () => Promise.resolve(ids),
-});
-
-/**
- * Inserts tasks with a statement that travels with the next one where one statement takes them all. Until another row
- * is inserted, {@link insertedAt} names their ids in SQL.
- */
-export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
-  const fitsOneStatement = [...batchesOf(tasks)].length === 1;
-  const needsIds = tasks.some(({ tags }) => tags !== null);
-  if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
-  const { statement, valuesOf } = insertionOf(tasks);
-  return { known: null, all: await insertGeneratingAtEnd(sql, statement, tasks.map(valuesOf)) };
-};
-
-/** Inserts tasks and indexes their tags; returns their ids, in order. */
-export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
-  const { statement, valuesOf } = insertionOf(tasks);
-  const ids = await insertGenerating(
-    sql,
-    statement,
-    Array.from(batchesOf(tasks), (batch) => batch.map(valuesOf)),
-  );
-  insertTags(
-    sql,
-    ids.map((id, index) => ({ id, tags: tasks[index]?.tags ?? null })),
-  );
-  return ids;
 };
 
 const selectPayloads = `

@@ -2,24 +2,25 @@ import { createHash } from 'node:crypto';
 import { limits, type NewTask } from '@spool/contracts';
 import {
   decideReplacement,
-  type DedupRequest,
   deduplicate,
   type DeduplicatedTask,
+  type DedupRequest,
   type KnownTask,
 } from '@spool/thread-engine';
 import { changeTasks } from '../core/change-tasks.js';
-import type { Placement, ThreadInsert } from '../core/insert.js';
+import { threadIn } from '../core/insert.js';
 import { loadLockedTasks, type LockedTasks, type Outcome } from '../core/locked-tasks.js';
 import type { TaskTransaction } from '../core/task-transactions.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { SpoolError } from '../spool-error.js';
 import { lockDedupKeys, openDedupWindows } from '../store/dedup-keys.js';
-import { type QueueRecord, threadScopeOf } from '../store/queues.js';
+import type { QueueRecord } from '../store/queues.js';
+import type { TaskInsert } from '../store/task-inserts.js';
 import { updatePayloads } from '../store/tasks.js';
-import { lockOrCreateThreads, threadKeyOf } from '../store/threads.js';
+import { lockOrCreateThreads } from '../store/threads.js';
 
 /** A task of a request with the row that it has become or replaced. */
-export interface StoredTask extends Pick<Placement, 'enqueuedAtMs' | 'scheduledAtMs'> {
+export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
   readonly id: string;
   readonly task: NewTask;
 }
@@ -36,11 +37,14 @@ export interface Deduplicated {
 /** Whether a task replaces the waiting task of its key. */
 export const isReplacing = ({ dedupMode = 'keep' }: NewTask): boolean => dedupMode !== 'keep';
 
-/** The thread that a task joins in a queue; null for none. */
-export const threadOf = ({ threadId = null }: NewTask, queue: QueueRecord): ThreadInsert['thread'] => {
-  const scopeQueueId = threadScopeOf(queue);
-  return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
-};
+export const hasDedupKey = ({ dedupKey }: NewTask): boolean => dedupKey !== undefined;
+
+/** Tasks without keys are all new. */
+export const allNew = (fresh: readonly NewTask[]): Deduplicated => ({
+  sources: fresh.map((_, index) => ({ kind: 'new', index })),
+  fresh,
+  replaced: [],
+});
 
 /** Locks the keys of tasks, replaces waiting tasks where that is asked for, and finds the new ones. Throws `dedup_conflict`. */
 export const applyDedupKeys = async (
@@ -61,7 +65,7 @@ export const applyDedupKeys = async (
   const unreplaced = sortByKeys(tasks, known);
   if (candidates.size === 0) return { ...unreplaced, replaced: [] };
   // The threads of new and of replaced tasks are locked in one order, before any task.
-  const threads = unreplaced.fresh.flatMap((task) => threadOf(task, queue) ?? []);
+  const threads = unreplaced.fresh.flatMap((task) => threadIn(queue, task.threadId) ?? []);
   if (threads.length > 0) lockOrCreateThreads(transaction.sql, threads);
   const replaced = await replaceWaiting(transaction, queue, candidates);
   for (const { id, task } of replaced) known.set(keyOf(task), { taskId: id, digest: null });

@@ -1,31 +1,32 @@
 import { Injectable } from '@nestjs/common';
-import { defaultPriority, type EnqueuedTask, type NewTask } from '@spool/contracts';
+import type { EnqueuedTask, NewTask } from '@spool/contracts';
 import { phaseOf } from '@spool/thread-engine';
 import { type AuditContext, requireSharedThreads } from '../auth/caller.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../core/call-batcher.js';
-import { insertTasks, type Placement, type ThreadInsert } from '../core/insert.js';
+import { type Arrival, arrivalOf, insertPlaced, type PlacedTask, placeTasks } from '../core/insert.js';
 import { type TaskTransaction, TaskTransactions } from '../core/task-transactions.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { runOnce } from '../http/idempotency.js';
 import { RawJson } from '../http/json.js';
-import { toTaskResponse } from '../http/task-presenter.js';
+import { toAttributesResponse, toTaskResponse } from '../http/task-presenter.js';
 import { queueNotFound } from '../spool-error.js';
 import { recordAuditOfTasks } from '../store/audit-log.js';
 import { markAwaited, mayLoseOutcomes } from '../store/awaited-outcomes.js';
 import { markChanged } from '../store/changes.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../store/queues.js';
 import { idsOf } from '../store/sql.js';
-import { storedTags } from '../store/task-tags.js';
+import type { InsertedIds } from '../store/task-inserts.js';
 import { readWholeTask } from '../store/task-views.js';
-import { insertTaskRows, insertTaskRowsAtEnd, knownIds, type TaskInsert } from '../store/tasks.js';
 import { isoTime } from '../time.js';
 import {
   type AcceptedTask,
+  allNew,
   applyDedupKeys,
+  type Deduplicated,
+  hasDedupKey,
   isReplacing,
   openWindows,
-  threadOf,
   withLastReplacements,
 } from './deduplication.js';
 
@@ -47,10 +48,18 @@ export class EnqueueService {
     this.batchers = new KeyedCallBatchers(
       async (queueName, calls) => {
         const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true } as const;
-        const responses = await transactions.run(purpose, (transaction) =>
+        const [first] = calls;
+        if (first?.audit.idempotency !== undefined)
+          return [
+            await transactions.run(purpose, (transaction) => enqueueOnce(transaction, queueName, first)),
+          ];
+        const enqueued = await transactions.run(purpose, (transaction) =>
           enqueueIn(transaction, queueName, calls),
         );
-        return await responses();
+        return divideByCall(
+          calls.map(({ tasks }) => tasks),
+          await responsesOf(enqueued),
+        );
       },
       { ...taskBatches, sizeOf: (call) => (runsAlone(call) ? taskBatches.batchSize : call.tasks.length) },
     );
@@ -65,21 +74,96 @@ export class EnqueueService {
   }
 }
 
-/** Enqueues in a transaction. The responses are there once it has ended, since the ids come with the commit. */
+/** The tasks of an enqueue after their insert. */
+interface Enqueued extends Deduplicated {
+  readonly queue: QueueRecord;
+  /** The fresh tasks, by position. */
+  readonly placed: readonly PlacedTask<Arrival>[];
+  readonly ids: InsertedIds;
+  /** The first tasks of repeated keys, by id. */
+  readonly repeated: ReadonlyMap<string, EnqueuedTask>;
+}
+
+/** Whether rows besides those of the tasks name their ids. */
+const needsIds = ({ tasks, audit }: EnqueueCall): boolean =>
+  audit.isAudited ||
+  audit.idempotency !== undefined ||
+  tasks.some((task) => hasDedupKey(task) || task.awaited === true);
+
+/**
+ * A plain enqueue takes two packets: one locks, one writes and commits. Its tasks are placed for the queue as it was
+ * seen last, and the transaction starts over when the lock shows that the queue has changed.
+ */
 const enqueueIn = async (
   transaction: TaskTransaction,
   queueName: string,
   calls: readonly EnqueueCall[],
-): Promise<() => Promise<EnqueuedTask[][]>> => {
-  const [first] = calls;
-  if (first?.audit.idempotency !== undefined) return await enqueueOnce(transaction, queueName, first);
+): Promise<Enqueued> => {
   const tasks = calls.flatMap((call) => call.tasks);
-  const needsIds =
-    tasks.some(({ dedupKey, awaited }) => dedupKey !== undefined || awaited === true) ||
-    calls.some(isAudited);
-  return needsIds
-    ? await enqueueStepwise(transaction, queueName, calls)
-    : await enqueueAtOnce(transaction, queueName, calls);
+  const isPlain = !calls.some(needsIds);
+  const locking = lockQueue(transaction, queueName, calls);
+  const seen = (isPlain ? transaction.cache.queueNamed(queueName) : undefined) ?? (await locking);
+  const deduplicated = isPlain ? allNew(tasks) : await applyDedupKeys(transaction, seen, tasks);
+  const arrivals = deduplicated.fresh.map((task) => arrivalOf(seen, task));
+  const [queue, placement] = await Promise.all([locking, placeTasks(transaction, arrivals)]);
+  if (queue.id !== seen.id || queue.version !== seen.version)
+    throw new TransactionConflict(`Queue ${queueName} has changed.`);
+  const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain });
+  const inserted = { queue, placed: placement.tasks, ids, ...deduplicated };
+  return { repeated: isPlain ? new Map() : await recordIds(transaction.sql, calls, inserted), ...inserted };
+};
+
+const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
+  source.kind === 'known' ? source.taskId : at(ids, source.index);
+
+/** Writes the rows that name the ids: dedup windows, awaited marks, audit entries. Returns the repeated tasks. */
+const recordIds = async (
+  sql: Sql,
+  calls: readonly EnqueueCall[],
+  { queue, sources, fresh, replaced, placed, ids: inserted }: Omit<Enqueued, 'repeated'>,
+): Promise<Enqueued['repeated']> => {
+  const ids = await inserted.all();
+  const stored = [
+    ...replaced,
+    ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placed, index).row })),
+  ];
+  openWindows(sql, queue, stored);
+  if (mayLoseOutcomes(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
+  if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
+  const repeatedIds = sources.filter(({ kind }) => kind !== 'new').map((source) => idOf(source, ids));
+  const repeated = await readRepeated(sql, queue.name, repeatedIds);
+  const sourcesOfCalls = divideByCall(
+    calls.map(({ tasks }) => tasks),
+    sources,
+  );
+  for (const [number, { tasks, audit }] of calls.entries()) {
+    if (!audit.isAudited) continue;
+    const changed = at(sourcesOfCalls, number).filter(
+      ({ kind }, index) => kind === 'new' || isReplacing(at(tasks, index)),
+    );
+    recordAuditOfTasks(sql, audit, {
+      ids: [...new Set(changed.map((source) => idOf(source, ids)))],
+      queues: [queue.name],
+    });
+  }
+  return repeated;
+};
+
+/** The ids of a plain enqueue come with its commit, so this must not be awaited within its transaction. */
+const responsesOf = async ({
+  queue,
+  sources,
+  fresh,
+  placed,
+  ids,
+  repeated,
+}: Enqueued): Promise<EnqueuedTask[]> => {
+  const all = await ids.all();
+  return sources.map((source) => {
+    const id = idOf(source, all);
+    if (source.kind !== 'new') return repeated.get(id) ?? { id, deduplicated: true };
+    return toEnqueuedResponse(id, at(fresh, source.index).payload, at(placed, source.index).row, queue);
+  });
 };
 
 /** Enqueues a call with an `Idempotency-Key`. Payloads are not stored with the key: a repetition has the same ones. */
@@ -87,10 +171,10 @@ const enqueueOnce = async (
   transaction: TaskTransaction,
   queueName: string,
   call: EnqueueCall,
-): Promise<() => Promise<EnqueuedTask[][]>> => {
+): Promise<EnqueuedTask[]> => {
   const stored = await runOnce(transaction.sql, call.audit, async () => {
-    const responses = await enqueueStepwise(transaction, queueName, [call]);
-    return (await responses()).flat().map(withoutTexts);
+    const responses = await responsesOf(await enqueueIn(transaction, queueName, [call]));
+    return responses.map(withoutTexts);
   });
   const repeated = await readRepeated(
     transaction.sql,
@@ -98,54 +182,15 @@ const enqueueOnce = async (
     idsOf(stored.filter((task) => task.deduplicated === true)),
   );
   const tasks = withLastReplacements(call.tasks);
-  const responses = stored.map((task, index) =>
+  return stored.map((task, index) =>
     task.deduplicated === true
       ? (repeated.get(task.id) ?? task)
       : { ...task, payload: new RawJson(at(tasks, index).payload) },
   );
-  return () => Promise.resolve([responses]);
 };
 
 const withoutTexts = (task: EnqueuedTask): EnqueuedTask =>
   task.deduplicated === true ? { id: task.id, deduplicated: true } : { ...task, payload: null };
-
-const isAudited = ({ audit }: EnqueueCall): boolean => audit.isAudited;
-
-/**
- * Enqueues with two packets: one locks, one writes and commits. The tasks are made for the queue as it was seen last;
- * the transaction starts over when the lock shows that it has changed.
- */
-const enqueueAtOnce = async (
-  transaction: TaskTransaction,
-  queueName: string,
-  calls: readonly EnqueueCall[],
-): Promise<() => Promise<EnqueuedTask[][]>> => {
-  const { sql, cache } = transaction;
-  const locking = lockQueue(transaction, queueName, calls);
-  const seen = cache.queueNamed(queueName) ?? (await locking);
-  const tasks = calls.flatMap((call) => call.tasks);
-  const inserts = tasks.map((task) => toThreadInsert(task, seen));
-  const inserting = insertTasks(transaction, inserts, async (placed) => {
-    const queue = await locking;
-    if (queue.id !== seen.id || queue.version !== seen.version)
-      throw new TransactionConflict(`Queue ${queueName} has changed.`);
-    return await insertTaskRowsAtEnd(
-      sql,
-      tasks.map((task, index) => toTaskInsert(task, queue, at(inserts, index), at(placed, index))),
-    );
-  });
-  const [queue, { ids, placements }] = await Promise.all([locking, inserting]);
-  return async () => {
-    const all = await ids.all();
-    const responses = tasks.map((task, index) =>
-      toEnqueuedResponse(at(all, index), task, at(placements, index), queue),
-    );
-    return divideByCall(
-      calls.map((call) => call.tasks),
-      responses,
-    );
-  };
-};
 
 /** Locks a queue against deletion, and checks that callers may use its threads. Throws `queue_not_found`, `forbidden`. */
 const lockQueue = async (
@@ -163,54 +208,6 @@ const lockQueue = async (
   return queue;
 };
 
-/** Enqueues tasks whose ids the transaction itself needs: for deduplication, or for the audit log. */
-const enqueueStepwise = async (
-  transaction: TaskTransaction,
-  queueName: string,
-  calls: readonly EnqueueCall[],
-): Promise<() => Promise<EnqueuedTask[][]>> => {
-  const { sql } = transaction;
-  const tasks = calls.flatMap((call) => call.tasks);
-  const queue = await lockQueue(transaction, queueName, calls);
-  const { sources, fresh, replaced } = await applyDedupKeys(transaction, queue, tasks);
-  const inserts = fresh.map((task) => toThreadInsert(task, queue));
-  const { ids: inserted, placements } = await insertTasks(transaction, inserts, async (placed) =>
-    knownIds(
-      await insertTaskRows(
-        sql,
-        fresh.map((task, index) => toTaskInsert(task, queue, at(inserts, index), at(placed, index))),
-      ),
-    ),
-  );
-  const ids = await inserted.all();
-  const stored = [
-    ...replaced,
-    ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placements, index) })),
-  ];
-  openWindows(sql, queue, stored);
-  if (mayLoseOutcomes(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
-  if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
-
-  const idOf = (source: AcceptedTask): string =>
-    source.kind === 'known' ? source.taskId : at(ids, source.index);
-  const repeated = await readRepeated(
-    sql,
-    queue.name,
-    sources.filter(({ kind }) => kind !== 'new').map(idOf),
-  );
-  const responses = sources.map((source): EnqueuedTask => {
-    const id = idOf(source);
-    if (source.kind !== 'new') return repeated.get(id) ?? { id, deduplicated: true };
-    return toEnqueuedResponse(id, at(fresh, source.index), at(placements, source.index), queue);
-  });
-  const result = divideByCall(
-    calls.map((call) => call.tasks),
-    responses,
-  );
-  for (const [index, call] of calls.entries()) recordEnqueued(sql, call, at(result, index), queue);
-  return () => Promise.resolve(result);
-};
-
 /** Checks that the caller may use the threads of its tasks. Throws `forbidden`. */
 const requireThreads = ({ tasks, audit }: EnqueueCall, queue: QueueRecord): void => {
   if (threadScopeOf(queue) !== 0) return;
@@ -224,66 +221,33 @@ const at = <Item>(items: readonly Item[], index: number): Item => {
   return item;
 };
 
-const toThreadInsert = (task: NewTask, queue: QueueRecord): ThreadInsert => ({
-  queue,
-  type: task.type ?? null,
-  priority: task.priority ?? defaultPriority,
-  limitKey: task.limitKey ?? null,
-  thread: threadOf(task, queue),
-  kind: 'arrival',
-  requestedAtMs: task.scheduledAt ?? null,
-  delayMs: task.delayMs ?? null,
-});
-
-const toTaskInsert = (
-  task: NewTask,
-  queue: QueueRecord,
-  { thread, priority, limitKey }: ThreadInsert,
-  { scheduledAtMs, eligibleAtMs, enqueuedAtMs, isParked }: Placement,
-): TaskInsert => ({
-  scheduledAtMs,
-  eligibleAtMs,
-  enqueuedAtMs,
-  queueId: queue.id,
-  threadKey: thread?.key ?? null,
-  threadId: task.threadId ?? null,
-  type: task.type ?? null,
-  attempt: 0,
-  maxAttempts: task.maxAttempts ?? queue.configuration.maxAttempts,
-  backoff: task.backoff === undefined ? null : JSON.stringify(task.backoff),
-  payload: task.payload,
-  payloadBytes: Buffer.byteLength(task.payload),
-  traceparent: task.traceparent ?? null,
-  restartedFrom: null,
-  deadLetter: null,
-  schedule: null,
-  priority,
-  limitKey,
-  tags: storedTags(task.tags),
-  isParked,
-});
-
 /** A new task from the inserted values, without a read. */
 const toEnqueuedResponse = (
   id: string,
-  task: NewTask,
-  { scheduledAtMs, eligibleAtMs, enqueuedAtMs }: Placement,
+  payload: string,
+  {
+    threadId,
+    type,
+    maxAttempts,
+    scheduledAtMs,
+    eligibleAtMs,
+    enqueuedAtMs,
+    attributes,
+  }: PlacedTask<Arrival>['row'],
   queue: QueueRecord,
 ): EnqueuedTask => ({
   id,
   queue: queue.name,
-  threadId: task.threadId ?? null,
-  type: task.type ?? null,
+  threadId,
+  type,
   state: 'ENQUEUED',
   phase: phaseOf({ isQueuePaused: queue.isPaused, eligibleAtMs, attempt: 0, nowMs: enqueuedAtMs }),
   attempt: 0,
-  maxAttempts: task.maxAttempts ?? queue.configuration.maxAttempts,
-  priority: task.priority ?? defaultPriority,
-  limitKey: task.limitKey ?? undefined,
-  tags: task.tags?.length === 0 ? undefined : task.tags,
+  maxAttempts,
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
-  payload: new RawJson(task.payload),
+  payload: new RawJson(payload),
+  ...toAttributesResponse(attributes),
 });
 
 /** The first tasks of repeated keys in their present state; those that were deleted or moved away are missing. */
@@ -299,17 +263,4 @@ const readRepeated = async (
     responses.set(id, { ...toTaskResponse(whole.task, whole.texts), deduplicated: true });
   }
   return responses;
-};
-
-const recordEnqueued = (
-  sql: Sql,
-  { tasks, audit }: EnqueueCall,
-  responses: readonly EnqueuedTask[],
-  { name }: QueueRecord,
-): void => {
-  if (!audit.isAudited) return;
-  const changed = responses.filter(
-    ({ deduplicated }, index) => deduplicated !== true || isReplacing(at(tasks, index)),
-  );
-  recordAuditOfTasks(sql, audit, { ids: [...new Set(idsOf(changed))], queues: [name] });
 };

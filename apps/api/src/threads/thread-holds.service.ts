@@ -206,11 +206,11 @@ const resolveDeath = async (
       'conflict',
       `Task ${id} is not in the DLQ, so it cannot be retried. Send "skip" to move on.`,
     );
-  const { ids } = await restartDead(transaction, [...dead.values()], queues, {
+  const [restarted] = await restartDead(transaction, [...dead.values()], queues, {
     requestedAtMs: null,
     payload: null,
   });
-  return { newId: ids[0] };
+  return { newId: restarted?.newId };
 };
 
 const expire = async (transaction: TaskTransaction, seen: readonly HoldRecord[]): Promise<void> => {

@@ -4,16 +4,14 @@ import type { DataSource } from 'typeorm';
 import { systemCaller } from '../../src/auth/caller.js';
 import { changeTasks, promotedFor } from '../../src/core/change-tasks.js';
 import { type ClaimedTask, claimTasks, QueuePausedMeanwhile } from '../../src/core/claim.js';
-import { insertTasks, type ThreadInsert } from '../../src/core/insert.js';
+import { arrivalOf, insertPlaced, placeTasks } from '../../src/core/insert.js';
 import { loadLockedTasks, type Outcome } from '../../src/core/locked-tasks.js';
 import { Notifier } from '../../src/core/notifier.js';
 import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { prepareDatabase } from '../../src/database/prepare-database.js';
-import { createQueue, lockQueueShared, type QueueRecord, threadScopeOf } from '../../src/store/queues.js';
-import { insertTaskRowsAtEnd } from '../../src/store/tasks.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { createQueue, lockQueueShared } from '../../src/store/queues.js';
 import { createTestDatabase, type TestDatabase } from './spool.js';
 
 /** A task that a test enqueues. */
@@ -84,17 +82,10 @@ export class BareStore {
       const { sql } = transaction;
       const queue = await lockQueueShared(sql, queueName);
       if (queue === null) throw new Error(`There is no queue ${queueName}.`);
-      const inserts = tasks.map((task) => threadInsertOf(queue, task));
-      const { ids } = await insertTasks(transaction, inserts, (placements) =>
-        insertTaskRowsAtEnd(
-          sql,
-          placements.map((placement, index) => ({
-            ...plainRow(queue, tasks[index] ?? {}, inserts[index]?.thread?.key ?? null),
-            ...placement,
-          })),
-        ),
+      const arrivals = tasks.map(({ thread: threadId, scheduledAtMs: scheduledAt, maxAttempts = 5 }) =>
+        arrivalOf(queue, { payload: '{"plain":true}', threadId, scheduledAt, maxAttempts }),
       );
-      return ids;
+      return await insertPlaced(transaction, await placeTasks(transaction, arrivals), { needsIds: false });
     });
     return [...(await inserted.all())];
   }
@@ -172,39 +163,3 @@ const emptiedTables = [
 
 const configuration = (settings: Parameters<typeof queueConfiguration.parse>[0] = {}) =>
   queueConfiguration.parse(settings);
-
-const threadInsertOf = (queue: QueueRecord, { thread, scheduledAtMs }: PlainTask): ThreadInsert => {
-  const scopeQueueId = threadScopeOf(queue);
-  return {
-    queue,
-    type: null,
-    priority: 5,
-    limitKey: null,
-    thread:
-      thread === undefined
-        ? null
-        : { key: threadKeyOf(scopeQueueId, thread), threadId: thread, scopeQueueId },
-    kind: 'arrival',
-    requestedAtMs: scheduledAtMs ?? null,
-    delayMs: null,
-  };
-};
-
-const plainRow = (queue: QueueRecord, task: PlainTask, threadKey: string | null) => ({
-  queueId: queue.id,
-  threadKey,
-  threadId: task.thread ?? null,
-  type: null,
-  attempt: 0,
-  maxAttempts: task.maxAttempts ?? 5,
-  backoff: null,
-  payload: '{"plain":true}',
-  payloadBytes: 14,
-  traceparent: null,
-  restartedFrom: null,
-  deadLetter: null,
-  schedule: null,
-  priority: 5,
-  limitKey: null,
-  tags: null,
-});
