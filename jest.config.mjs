@@ -23,8 +23,8 @@ const shared = { ...common, runtime: '<rootDir>/tools/jest/shared-runtime.mjs' }
 
 /** These tests replace timers or modules, which needs Jest's sandbox (ADR 44). */
 const sandboxed = [
-  '<rootDir>/apps/api/src/core/long-poll-queue.spec.ts',
-  '<rootDir>/apps/api/src/events/events.service.spec.ts',
+  '<rootDir>/apps/api/src/core/claim/long-poll-queue.spec.ts',
+  '<rootDir>/apps/api/src/features/events/events.service.spec.ts',
   '<rootDir>/apps/api/src/http/request-body.spec.ts',
   '<rootDir>/libs/client/src/worker/runs.spec.ts',
 ];

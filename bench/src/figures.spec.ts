@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { figuresOf, median, quantile, type RunResult } from './figures.js';
+import { figuresOf, type RunResult } from './figures.js';
+import { median, quantile } from './readings.js';
 
 describe('statistics', () => {
   it.each([

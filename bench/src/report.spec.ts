@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Reading, RunResult } from './figures.js';
+import type { RunResult } from './figures.js';
+import type { Reading } from './readings.js';
 import { placeResults, reportResults } from './report.js';
 
 const workloads = [

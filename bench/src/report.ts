@@ -2,8 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem, type } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { figuresOf, formatValue, type Figure, type RunResult, type Spread, type Unit } from './figures.js';
-import { sides, type ServerName, type SideName } from './sides/catalogue.js';
+import { type Figure, figuresOf, formatValue, type RunResult, type Spread } from './figures.js';
+import type { Unit } from './readings.js';
+import { type ServerName, type SideName, sides } from './sides/catalogue.js';
 import type { WorkloadName } from './workloads/catalogue.js';
 import type { Workload } from './workloads/workload.js';
 

@@ -1,6 +1,7 @@
 /** Runs one workload on one side in a process of its own: each run starts with cold code and a fresh heap. */
-import type { Endpoint, SideName } from './sides/catalogue.js';
-import { workloads, type WorkloadName } from './workloads/catalogue.js';
+import type { SideName } from './sides/catalogue.js';
+import type { Endpoint } from './sides/side.js';
+import { type WorkloadName, workloads } from './workloads/catalogue.js';
 import type { WorkloadRun } from './workloads/workload.js';
 
 /** One run; the parent process sends it as the first message. */

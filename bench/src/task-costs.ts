@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
-import type { Reading } from './figures.js';
+import type { Reading } from './readings.js';
 
 /** The processes that a run costs processor time in: of the database, and of the service where there is one. */
 interface MeasuredProcesses {

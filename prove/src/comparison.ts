@@ -1,28 +1,29 @@
 import type { TaskDetail, TaskSummary } from '@spool/contracts';
 import {
   hasSlot,
+  type Installation as Model,
   newInstallation,
   phaseOf,
-  readyTasks,
-  retentionEndMs,
-  type Installation as Model,
   type Queue,
   type QueueSettings,
+  readyTasks,
+  retentionEndMs,
   type Task,
 } from '@spool/oracle/installation.js';
 import {
-  perform,
-  retryDelayMs,
   type ItemResult as ModelResult,
   type LeaseProof,
+  perform,
+  retryDelayMs,
 } from '@spool/oracle/model.js';
-import { batchesOf, clockSlackMs, commandOf, formatResult } from './checker/replay.js';
-import { usualErrorType, type ApiReader } from './clients.js';
+import { clockSlackMs } from './checker/evidence.js';
+import { batchesOf, commandOf, formatResult } from './checker/replay.js';
+import { type ApiReader, usualErrorType } from './clients.js';
 import {
-  nowMs,
   type CallResponse,
   type Entry,
   type Item,
+  nowMs,
   type SentTask,
   type ServiceResult,
 } from './history.js';

@@ -72,7 +72,7 @@ const secondPath: Layer = {
   name: 'one path of promotion',
   edits: [
     api(
-      'core/insert.js',
+      'core/change/insert.js',
       'const plan = thread === null ? null : plans.get(thread.key);',
       'const plan = null;',
     ),
@@ -164,7 +164,7 @@ export const controls: readonly Control[] = [
   {
     name: "a dead task's thread does not advance",
     layers: wrongApi(
-      'core/change-tasks.js',
+      'core/change/change-tasks.js',
       'groupBy(changes, ({ task })=>task.threadKey)',
       "groupBy(changes.filter(({ kind })=>kind !== 'dead'), ({ task })=>task.threadKey)",
     ),
@@ -174,7 +174,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a lapse does not count as an attempt',
     layers: wrongApi(
-      'jobs/expire-leases.js',
+      'features/leases/expire-leases.job.js',
       'const outcomes = lapsed.map((task)=>failedOutcome(',
       "const outcomes = lapsed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>failedOutcome(",
     ),
@@ -184,7 +184,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a keepalive revives a lapsed lease',
     layers: wrongApi(
-      'leases/keepalive.service.js',
+      'features/leases/keepalive.service.js',
       "if (check.kind !== 'current') return refusalOf(item.id, check);",
       "if (check.kind === 'lease_lost') return { id: item.id, status: 'ok', leaseExpiresAt: isoTime(locked.nowMs + 5000) };\n            if (check.kind !== 'current') return refusalOf(item.id, check);",
     ),
@@ -198,7 +198,7 @@ export const controls: readonly Control[] = [
         name: 'the look before the rows are locked',
         edits: [
           api(
-            'core/claim.js',
+            'core/claim/claim.js',
             'if (seen === null || seen.isPaused || requests.length === 0)',
             'if (seen === null || requests.length === 0)',
           ),
@@ -206,7 +206,7 @@ export const controls: readonly Control[] = [
       },
       {
         name: 'the look after the rows are locked',
-        edits: [api('core/claim.js', 'if (queueNow.queue.isPaused)', 'if (false)')],
+        edits: [api('core/claim/claim.js', 'if (queueNow.queue.isPaused)', 'if (false)')],
       },
     ],
     reason: /^R14: /,
@@ -259,7 +259,7 @@ export const controls: readonly Control[] = [
         name: 'the error that reaches the caller',
         edits: ['completeItems', 'failItems'].map((items) =>
           api(
-            'leases/settle.service.js',
+            'features/leases/settle.service.js',
             `this.batcher.submit(${items}(items, audit))`,
             `this.batcher.submit(${items}(items, audit)).catch((error)=>{ if (!/1213|eadlock/.test(String(error?.errno ?? error?.driverError?.errno) + String(error))) throw error; return items.map(({ id })=>({ refusal: { id, status: 'ok' } })); })`,
           ),
@@ -278,7 +278,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a deleted task keeps its lease',
     layers: wrongApi(
-      'core/change-tasks.js',
+      'core/change/change-tasks.js',
       'changes.flatMap(({ task })=>task.lease?.key ?? [])',
       "changes.flatMap(({ task, kind })=>kind === 'deleted' ? [] : task.lease?.key ?? [])",
     ),
@@ -298,7 +298,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a lease lapses before its time',
     layers: wrongApi(
-      'jobs/expire-leases.js',
+      'features/leases/expire-leases.job.js',
       'lease.expiresAtMs <= locked.nowMs',
       'lease.expiresAtMs - 100000 <= locked.nowMs',
     ).concat({
@@ -323,7 +323,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a restarted task loses its payload',
     layers: wrongApi(
-      'core/task-copies.js',
+      'core/change/task-copies.js',
       "payload ?? payloads.get(sourceId) ?? 'null'",
       "payload ?? 'null'",
     ),
@@ -333,7 +333,7 @@ export const controls: readonly Control[] = [
   {
     name: "a task's own backoff is ignored",
     layers: wrongApi(
-      'core/change-tasks.js',
+      'core/change/change-tasks.js',
       'own ?? queue.configuration.backoff',
       'queue.configuration.backoff',
     ),
@@ -354,7 +354,11 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'an undo takes back restarts that have failed once',
-    layers: wrongApi('core/restart.js', 'task.attempt === 0 && task.lease === null', 'task.lease === null'),
+    layers: wrongApi(
+      'core/change/restart.js',
+      'task.attempt === 0 && task.lease === null',
+      'task.lease === null',
+    ),
     reason: /^model: [^]*R9: operation/,
     trouble: 'none',
     workload: 'commands',
@@ -362,14 +366,18 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a dequeue that is undone counts as an attempt',
-    layers: wrongApi('leases/dequeue.service.js', '...released\n', '...released,\n                attempt\n'),
+    layers: wrongApi(
+      'features/leases/dequeue.service.js',
+      '...released\n',
+      '...released,\n                attempt\n',
+    ),
     reason: /^(order: .*as attempt|audit)/,
     trouble: 'hang-ups',
   },
   {
     name: 'an exchange that meets a pause answers without settling',
     layers: wrongApi(
-      'leases/dequeue.service.js',
+      'features/leases/dequeue.service.js',
       'return await this.runOnce(queueName, calls.map((call)=>({\n                    ...call,\n                    claim: null\n                })));',
       "return calls.map(({ items })=>({ settled: items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), tasks: [] }));",
     ),
@@ -386,7 +394,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a result is lost',
     layers: wrongApi(
-      'core/change-tasks.js',
+      'core/change/change-tasks.js',
       'const isPlain = ({ result, task })=>result === null && task.lease !== null;',
       'const isPlain = ({ task })=>task.lease !== null;',
     ),
@@ -396,7 +404,7 @@ export const controls: readonly Control[] = [
   {
     name: 'the failure that a task died of is not in its history',
     layers: wrongApi(
-      'core/change-tasks.js',
+      'core/change/change-tasks.js',
       "change.kind === 'retrying' || change.kind === 'dead').filter((change)=>!isForgotten",
       "change.kind === 'retrying').filter((change)=>!isForgotten",
     ),
@@ -465,7 +473,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'the claims of a limited queue do not take turns',
-    layers: wrongApi('core/limited-claim.js', 'lockLimits(sql, queue.id);', ''),
+    layers: wrongApi('core/claim/limited-claim.js', 'lockLimits(sql, queue.id);', ''),
     reason: /^L[12]: /,
     trouble: 'none',
     workload: 'limits',
@@ -492,7 +500,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a purge takes what arrived later',
     layers: wrongApi(
-      'core/operation-steps.js',
+      'features/operations/operation-steps.js',
       'const pending = await readPending(transaction.sql, operation.id, limit);',
       `const covered = await readPending(transaction.sql, operation.id, limit);
       const newest = await transaction.sql.rows('SELECT id FROM tasks ORDER BY id DESC LIMIT ?', [limit]);

@@ -9,27 +9,20 @@ import {
   clusterFaults,
   cutEitherSide,
   databaseFaults,
+  type Fault,
+  type FaultTarget,
   fewHangUps,
   killedDatabase,
   killedReplica,
   networkFaults,
   replicaFaults,
-  type Fault,
-  type FaultTarget,
 } from './faults.js';
-import { countEntries, nowMs, type Entry } from './history.js';
+import { countEntries, type Entry, type Finding, nowMs } from './history.js';
 import type { Installation, InstallationOptions } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
 import { Random } from './random.js';
-import {
-  goesOn,
-  type Finding,
-  type Outage,
-  type Stage,
-  type StageContext,
-  type StageResult,
-} from './stage.js';
+import { goesOn, type Outage, type Stage, type StageContext, type StageResult } from './stage.js';
 import { checkTraffic, denseTraffic, Traffic } from './traffic.js';
 
 /** The time from the start of a fault to the start of the next. */

@@ -1,5 +1,4 @@
 import type { Backoff } from '@spool/oracle/installation.js';
-import type { Counts } from './stage.js';
 
 /** Characters that a careless conversion changes: quotes, a backslash, characters of two, three and four bytes. */
 const delicateText = '"\\ é\u2028😀';
@@ -236,3 +235,22 @@ export const latenciesOf = (entries: readonly Entry[]): number[] =>
   entries
     .filter(({ status, request }) => status === 'answered' && (request.claim?.waitMs ?? 0) === 0)
     .map(({ startedAtMs, endedAtMs }) => endedAtMs - startedAtMs);
+
+/** A violation of a guarantee, or another failure. */
+export interface Finding {
+  /** The rule (`R1`), or the kind of failure. */
+  readonly rule: string;
+  readonly text: string;
+}
+
+/** Counts that are added up over all stages. */
+export interface Counts {
+  readonly operations: number;
+  readonly acknowledged: number;
+  readonly refused: number;
+  readonly unknown: number;
+  readonly tasks: number;
+  readonly threads: number;
+  /** Threads whose history the checker could not decide. */
+  readonly undecided: number;
+}

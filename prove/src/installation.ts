@@ -1,15 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
 import { checkConsistency } from '@spool/api/store/consistency-check.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
-import { startReplica, type Replica } from '@spool/test-bed/replica.js';
+import { type Replica, startReplica } from '@spool/test-bed/replica.js';
 import { createConnection } from 'mysql2/promise';
-import { Recorder, setClock } from './history.js';
-import type { Finding } from './stage.js';
+import { type Finding, Recorder, setClock } from './history.js';
+import path from 'node:path';
 
 /** The numbers of repairs, refused leases and retries of replicas. */
 export interface RecoveryCounts {

@@ -1,11 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { probesIn, violationOfProbes, violationOfRate, type OpenSpan } from '@spool/oracle/timing.js';
+import { type OpenSpan, probesIn, violationOfProbes, violationOfRate } from '@spool/oracle/timing.js';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { ApiReader, RecordingClient } from './clients.js';
-import { emptyRequest, type Item } from './history.js';
+import { emptyRequest, type Finding, type Item } from './history.js';
 import type { Installation } from './installation.js';
 import type { Random } from './random.js';
-import type { Finding } from './stage.js';
 
 const keepaliveTimeoutMs = 1_000;
 const slots = { maxInProgress: 5, perKey: { maxInProgress: 2 } };

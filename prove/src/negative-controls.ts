@@ -1,19 +1,20 @@
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { createConnection } from 'mysql2/promise';
 import { RecordingClient } from './clients.js';
-import { controls, type Control, type Edit, type Layer, type Trouble } from './control-catalogue.js';
+import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
 import { dequeueAndHangUp } from './faults.js';
+import type { Finding } from './history.js';
 import { checkRows, type Installation } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
 import { compareWithOracle } from './random-histories.js';
 import { Random } from './random.js';
-import type { ControlRun, Finding, Stage, StageContext } from './stage.js';
+import type { ControlRun, Stage, StageContext } from './stage.js';
 import { checkTraffic, controlTraffic, Traffic, trafficQueues } from './traffic.js';
+import path from 'node:path';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const ownPackages = ['apps/api', 'libs/thread-engine', 'libs/contracts'];

@@ -1,7 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { ApiReader } from './clients.js';
+import type { Finding } from './history.js';
 import type { Installation } from './installation.js';
-import type { Finding, StageResult } from './stage.js';
+import type { StageResult } from './stage.js';
 
 const queue = 'purged';
 /** A purge of so many takes several steps, between which the later tasks arrive. */

@@ -4,29 +4,29 @@ import { phaseOf, queueNamed, retentionEndMs, type Task } from '@spool/oracle/in
 import { perform, setHeld, threadName } from '@spool/oracle/model.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
-import * as fc from 'fast-check';
 import { findRestartDisorder, restartsIn } from './checker/replay.js';
 import { ApiReader, RecordingClient, usualErrorType } from './clients.js';
 import {
   compareLists,
   compareResponse,
   compareTimes,
+  type CompletedOperation,
   findDetailDifferences,
   ModelWorld,
   performOnModel,
-  type CompletedOperation,
 } from './comparison.js';
-import { countEntries, latenciesOf, nowMs, setClock, type Entry } from './history.js';
+import { countEntries, type Entry, type Finding, latenciesOf, nowMs, setClock } from './history.js';
 import type { Installation } from './installation.js';
 import {
-  randomHistory,
-  steppedHistory,
   type Action,
   type OperationFilter,
   type RandomCommand,
+  randomHistory,
+  steppedHistory,
 } from './random-commands.js';
 import { Random } from './random.js';
-import type { Finding, Stage, StageContext, StageResult } from './stage.js';
+import type { Stage, StageContext, StageResult } from './stage.js';
+import * as fc from 'fast-check';
 
 /** No command is sent while a task is about to come due or a lease to lapse, so that its result is determined. */
 const guardMs = 250;

@@ -4,16 +4,10 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { cpus, totalmem, type } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Counts, Finding } from './history.js';
 import { type RecoveryCounts, sumRecoveryCounts } from './installation.js';
 import type { StageRun } from './run.js';
-import {
-  type ControlRun,
-  type Counts,
-  type Finding,
-  type Outage,
-  reasonUndecided,
-  verdictOf,
-} from './stage.js';
+import { type ControlRun, type Outage, reasonUndecided, verdictOf } from './stage.js';
 
 /** The totals of a run. */
 interface RunTotals {

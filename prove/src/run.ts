@@ -1,4 +1,5 @@
 import { DatabaseServer, type ServerKind } from '@spool/test-bed/database-server.js';
+import type { Finding } from './history.js';
 import {
   checkRows,
   Installation,
@@ -7,7 +8,7 @@ import {
   type RecoveryCounts,
   sumRecoveryCounts,
 } from './installation.js';
-import type { Finding, Stage, StageContext, StageResult } from './stage.js';
+import type { Stage, StageContext, StageResult } from './stage.js';
 
 /** A completed run of a stage. */
 export interface StageRun {

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type IntervalSchedule, violationsOfSchedule } from '@spool/oracle/timing.js';
 import { ApiReader } from './clients.js';
+import type { Finding } from './history.js';
 import type { Installation } from './installation.js';
-import type { Finding } from './stage.js';
 
 /** The queue of the scheduled tasks. No client works on it, so that each stays where the check finds it. */
 const queue = 'scheduled';

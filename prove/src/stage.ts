@@ -1,12 +1,6 @@
 import type { ServerKind } from '@spool/test-bed/database-server.js';
+import type { Counts, Finding } from './history.js';
 import type { Installation, InstallationOptions } from './installation.js';
-
-/** A violation of a guarantee, or another failure. */
-export interface Finding {
-  /** The rule (`R1`), or the kind of failure. */
-  readonly rule: string;
-  readonly text: string;
-}
 
 /** A fault that a stage injected, and how long it affected the clients. */
 export interface Outage {
@@ -15,18 +9,6 @@ export interface Outage {
   readonly unavailableMs: number;
   /** The longest time without progress of a thread, from the fault on. */
   readonly untilPromotedMs: number;
-}
-
-/** Counts that are added up over all stages. */
-export interface Counts {
-  readonly operations: number;
-  readonly acknowledged: number;
-  readonly refused: number;
-  readonly unknown: number;
-  readonly tasks: number;
-  readonly threads: number;
-  /** Threads whose history the checker could not decide. */
-  readonly undecided: number;
 }
 
 /** The result of a deliberate bug. */

@@ -10,20 +10,21 @@ import {
 } from './checker/evidence.js';
 import { ApiReader, RecordingClient } from './clients.js';
 import {
-  countEntries,
+  type ClaimedTask,
   type ClaimRequest,
+  countEntries,
   type Entry,
+  type Finding,
   type Item,
   latenciesOf,
   markerOf,
   nowMs,
   type SentTask,
-  type ClaimedTask,
 } from './history.js';
 import type { Installation } from './installation.js';
 import { Random } from './random.js';
 import { checkSchedules, prepareSchedules } from './scheduled-traffic.js';
-import { type Finding, goesOn, type Stage, type StageResult } from './stage.js';
+import { goesOn, type Stage, type StageResult } from './stage.js';
 
 /** The queues of the traffic, for service and model. A thread has members in all but `own`, which has its own threads. */
 export const trafficQueues: readonly QueueSettings[] = [

@@ -1,8 +1,8 @@
 import { ConfigError, readDatabaseConfig } from './config/config.js';
-import { checkConsistency } from './store/consistency-check.js';
 import { databaseServerOf } from './database/data-source.js';
 import { type Database, withDatabase } from './database/database.js';
-import { readSchema } from './store/schema.js';
+import { readSchema } from './database/server/schema.js';
+import { checkConsistency } from './store/consistency-check.js';
 
 /**
  * `node dist/check.js [--json]`: checks every row of the database of DATABASE_URL and lists inconsistencies. The exit code

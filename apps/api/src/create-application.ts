@@ -6,13 +6,13 @@ import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import 'reflect-metadata';
 import { type ApplicationParts, AppModule } from './app.module.js';
-import { AccessControl, LastKnownCallers } from './auth/access-control.js';
+import { AccessControl, LastKnownCallers } from './http/access-control.js';
 import {
   type FirstCredentials,
   FirstCredentialsFile,
   makeFirstCredentials,
-} from './auth/first-credentials.js';
-import { useLoopbackCookies } from './auth/loopback-cookies.js';
+} from './features/access/first-credentials.js';
+import { useLoopbackCookies } from './http/loopback-cookies.js';
 import { type Config, ConfigError } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import type { Database } from './database/database.js';
@@ -30,10 +30,10 @@ import {
   useSecurityHeaders,
 } from './http/server.js';
 import { UnknownRoutes } from './http/unknown-routes.js';
-import { createLogger, NestLogger } from './monitoring/logger.js';
-import { Metrics } from './monitoring/metrics.js';
-import { startTracing, traceRequests } from './monitoring/tracing.js';
-import { Shutdown } from './shutdown.js';
+import { createLogger, NestLogger } from './telemetry/logger.js';
+import { Metrics } from './telemetry/metrics.js';
+import { startTracing, traceRequests } from './telemetry/tracing.js';
+import { Shutdown } from './shared/shutdown.js';
 
 /** Connections that may wait to be accepted. The system has a limit too (net.core.somaxconn). */
 const backlog = 4_096;

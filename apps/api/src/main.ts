@@ -1,6 +1,6 @@
-import { weaknessOf } from './auth/credentials.js';
 import { ConfigError, readConfig, serviceUrl, unknownSettings } from './config/config.js';
 import { createApplication, type SpoolApplication } from './create-application.js';
+import { weaknessOf } from './shared/credentials.js';
 
 const print = (text: string): void => {
   process.stdout.write(`${text}\n`);

@@ -2,7 +2,7 @@ import { ConfigError, readDatabaseConfig } from './config/config.js';
 import { type DatabaseServer, databaseServerOf } from './database/data-source.js';
 import { Database, withDatabase } from './database/database.js';
 import { migrateDown, migrateUp, underMigrationLock } from './database/prepare-database.js';
-import { readSchema, type Schema } from './store/schema.js';
+import { readSchema, type Schema } from './database/server/schema.js';
 
 /**
  * `node dist/migrate.js status | up | down [--dry-run]`: lists the migrations of the database of DATABASE_URL, runs those

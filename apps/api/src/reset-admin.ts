@@ -1,7 +1,7 @@
-import { resetAdmin } from './auth/first-credentials.js';
 import { readDatabaseConfig } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import { withDatabase } from './database/database.js';
+import { resetAdmin } from './features/access/first-credentials.js';
 
 /**
  * `node dist/reset-admin.js [username]`: makes an operator, by default `admin`, an administrator with a new password in the

@@ -88,7 +88,7 @@ const sqlTextsOf = (file: string, code: string): string[] =>
   );
 
 const isStore = (file: string): boolean =>
-  file.startsWith('store/') || file.startsWith('database/migrations/');
+  ['store/', 'database/migrations/', 'database/server/'].some((folder) => file.startsWith(folder));
 
 const service = 'apps/api/src/';
 const outsideStore = sources
@@ -110,12 +110,12 @@ describe('SQL', () => {
     "await runner.query('COMMIT');",
     "const time = { createdAtMs: () => 'NOW(3)' };",
   ])('is found in %s', (code) => {
-    expect(sqlTextsOf('queues/queues.service.ts', code)).toHaveLength(1);
+    expect(sqlTextsOf('features/queues/queues.service.ts', code)).toHaveLength(1);
   });
 
   it('is not found in methods of HTTP and in sentences', () => {
     const code = "const method = 'DELETE'; const text = 'Select a queue first.'; // SELECT 1";
-    expect(sqlTextsOf('queues/queues.service.ts', code)).toEqual([]);
+    expect(sqlTextsOf('features/queues/queues.service.ts', code)).toEqual([]);
   });
 
   it('controls transactions in the database module alone', () => {

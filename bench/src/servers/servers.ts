@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { createConnection } from 'mysql2/promise';
-import type { Endpoint, ServerName } from '../sides/catalogue.js';
-import { findPostgresql, startPostgresql, type PostgresqlServer } from './postgresql.js';
+import type { ServerName } from '../sides/catalogue.js';
+import type { Endpoint } from '../sides/side.js';
+import { findPostgresql, type PostgresqlServer, startPostgresql } from './postgresql.js';
 import { findFreePort, startServer } from './server-process.js';
+import path from 'node:path';
 
 /** A MariaDB or MySQL server that runs for the benchmark only. */
 export interface SqlServer {

@@ -1,17 +1,9 @@
 import { readFileSync } from 'node:fs';
-import type { Side } from './side.js';
+import type { Endpoint, Side } from './side.js';
 import type { SpoolSide } from './spool-side.js';
 
 /** A server that a side runs on. */
 export type ServerName = 'mariadb' | 'mysql' | 'redis' | 'redis-fsync' | 'postgresql';
-
-/** The empty database or Redis of one run, and a folder for its files. */
-export interface Endpoint {
-  readonly url: string;
-  readonly directory: string;
-  /** The process of the server; its descendants belong to it. */
-  readonly serverId: number;
-}
 
 /** A side as results present it. */
 interface SideDescription {

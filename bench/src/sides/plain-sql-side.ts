@@ -1,10 +1,11 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { systemAuditContext } from '@spool/api/auth/caller.js';
-import type { ClaimedTask } from '@spool/api/core/claim.js';
-import { exchangeTasks } from '@spool/api/core/exchange.js';
-import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/insert.js';
-import { Notifier } from '@spool/api/core/notifier.js';
-import { QueueStatsRecorder, TaskTransactions } from '@spool/api/core/task-transactions.js';
+import { systemAuditContext } from '@spool/api/shared/caller.js';
+import type { ClaimedTask } from '@spool/api/core/claim/claim.js';
+import { exchangeTasks } from '@spool/api/core/claim/exchange.js';
+import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/change/insert.js';
+import { Notifier } from '@spool/api/core/transaction/notifier.js';
+import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
+import { TaskTransactions } from '@spool/api/core/transaction/task-transactions.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
 import { prepareDatabase } from '@spool/api/database/prepare-database.js';

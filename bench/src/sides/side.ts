@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { readTask, type BenchTask, type Outcome } from '../task.js';
+import { type BenchTask, type Outcome, readTask } from '../task.js';
 
 /** The size of a call in tasks, and how many calls run concurrently. */
 export interface Load {
@@ -86,3 +86,11 @@ export const sendBatches = async (
     }),
   );
 };
+
+/** The empty database or Redis of one run, and a folder for its files. */
+export interface Endpoint {
+  readonly url: string;
+  readonly directory: string;
+  /** The process of the server; its descendants belong to it. */
+  readonly serverId: number;
+}

@@ -1,14 +1,13 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { NonRetryableError, SpoolClient, Worker, type WorkerTask } from '@spool/client';
 import { findFreePort } from '../servers/server-process.js';
-import { readTask, type BenchTask, type Outcome } from '../task.js';
-import type { Endpoint } from './catalogue.js';
-import { sendBatches, untilAborted, type Consumer, type Load, type Side } from './side.js';
+import { type BenchTask, type Outcome, readTask } from '../task.js';
+import { type Consumer, type Endpoint, type Load, sendBatches, type Side, untilAborted } from './side.js';
+import path from 'node:path';
 
 /** The queue of every workload. */
 export const queue = 'bench';

@@ -1,8 +1,8 @@
-import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
+import type { Reading } from '../readings.js';
 import type { Side } from '../sides/side.js';
 import { TaskGenerator } from '../task.js';
-import { Drain, rateOf, scaled, warmUp, type Loads, type Workload } from './workload.js';
+import { Drain, type Loads, rateOf, scaled, warmUp, type Workload } from './workload.js';
 
 const backlogSizes = [10_000, 100_000, 1_000_000];
 const measuredTasks = 10_000;

@@ -1,5 +1,5 @@
-import { openSide, openSpool, type Endpoint, type SideName } from '../sides/catalogue.js';
-import type { Side } from '../sides/side.js';
+import { openSide, openSpool, type SideName } from '../sides/catalogue.js';
+import type { Endpoint, Side } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { hour, idle, mixed } from './latency.js';

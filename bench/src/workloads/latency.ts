@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SpoolClient } from '@spool/client';
 import { createConnection } from 'mysql2/promise';
-import { median, quantile, type Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
+import { median, quantile, type Reading } from '../readings.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { startProcessorTime } from '../task-costs.js';
-import { TaskGenerator, type BenchTask } from '../task.js';
+import { type BenchTask, TaskGenerator } from '../task.js';
 import { Drain, rateOf, scaled, sideBySide, warmUp, type Workload, type WorkloadRun } from './workload.js';
 
 const durationMs = 60_000;

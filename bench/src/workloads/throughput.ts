@@ -1,19 +1,18 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
-import type { Endpoint } from '../sides/catalogue.js';
-import type { Side } from '../sides/side.js';
+import type { Reading } from '../readings.js';
+import type { Endpoint, Side } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
-import { TaskGenerator, type BenchTask, type Outcome } from '../task.js';
+import { type BenchTask, type Outcome, TaskGenerator } from '../task.js';
 import {
   Drain,
   fillAndDrain,
+  type Loads,
   rateOf,
   scaled,
   sideBySide,
   warmUp,
-  type Loads,
   type Workload,
 } from './workload.js';
 

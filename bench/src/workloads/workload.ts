@@ -1,7 +1,6 @@
-import type { Reading } from '../figures.js';
 import { Ledger } from '../ledger.js';
-import type { Endpoint } from '../sides/catalogue.js';
-import type { Consumer, Load, Side } from '../sides/side.js';
+import type { Reading } from '../readings.js';
+import type { Consumer, Endpoint, Load, Side } from '../sides/side.js';
 import type { BenchTask, Outcome, TaskGenerator } from '../task.js';
 
 /** The result of one run of a workload on one side. */

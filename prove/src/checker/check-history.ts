@@ -4,8 +4,7 @@ import {
   newInstallation,
   type QueueSettings,
 } from '@spool/oracle/installation.js';
-import type { Entry } from '../history.js';
-import type { Finding } from '../stage.js';
+import type { Entry, Finding } from '../history.js';
 import {
   collectTaskFacts,
   type Evidence,

@@ -1,16 +1,15 @@
 import type { Operation, OperationTask, TaskState, TaskSummary } from '@spool/contracts';
 import type { ApiReader } from '../clients.js';
 import {
+  type ClaimedTask,
   emptyRequest,
   emptyResponse,
-  type ClaimedTask,
   type EnqueuedTask,
   type Entry,
   type Item,
   type SentTask,
   type ServiceResult,
 } from '../history.js';
-import { clockSlackMs } from './replay.js';
 
 /** Which task became which: restarted tasks and forwarded ones, with the times of their arrival as far as known. */
 export interface Lineage {
@@ -582,3 +581,6 @@ export const splitByThread = (
     threads.set(nameOf(id), [arrival, ...(threads.get(nameOf(id)) ?? [])]);
   return [...threads].map(([name, events]) => ({ name, events }));
 };
+
+/** How far the database's clock, in whole milliseconds, may differ from the clients' clock. */
+export const clockSlackMs = 250;

@@ -1,9 +1,14 @@
-import { newInstallation, type Backoff, type QueueSettings } from '@spool/oracle/installation.js';
+import { type Backoff, newInstallation, type QueueSettings } from '@spool/oracle/installation.js';
 import { backoffMs } from '@spool/oracle/model.js';
-import type { Entry, SentTask } from '../history.js';
-import type { Finding } from '../stage.js';
-import type { Evidence, FinalState, Hold, ItemRecord, NameThread } from './evidence.js';
-import { clockSlackMs } from './replay.js';
+import type { Entry, Finding, SentTask } from '../history.js';
+import {
+  clockSlackMs,
+  type Evidence,
+  type FinalState,
+  type Hold,
+  type ItemRecord,
+  type NameThread,
+} from './evidence.js';
 
 /** A history, and what is known of its tasks after its end. */
 export interface CheckedHistory {

@@ -1,7 +1,7 @@
 import { type Installation, isLive, membersOf, type Task, visibleTask } from '@spool/oracle/installation.js';
 import { type Command, type ItemResult as ModelResult, perform, retryDelayMs } from '@spool/oracle/model.js';
 import type { Item, ServiceResult } from '../history.js';
-import type { Step, TaskFacts, ThreadEvent } from './evidence.js';
+import { clockSlackMs, type Step, type TaskFacts, type ThreadEvent } from './evidence.js';
 
 const ofVerb = <Verb extends Item['verb']>(items: readonly Item[], verb: Verb) =>
   items.filter((item): item is Extract<Item, { verb: Verb }> => item.verb === verb);
@@ -54,8 +54,6 @@ export const batchesOf = (
   return batches;
 };
 
-/** How far the database's clock, in whole milliseconds, may differ from the clients' clock. */
-export const clockSlackMs = 250;
 /** A time that no response reports. It is the latest of all, so that the member precedes no other. */
 const unknownTimeMs = Number.MAX_SAFE_INTEGER;
 

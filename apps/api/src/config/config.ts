@@ -4,8 +4,8 @@ import { BlockList, isIP } from 'node:net';
 import { isNativeError } from 'node:util/types';
 import { issueMessage, role, type Role } from '@spool/contracts';
 import { z } from 'zod';
-import { parseApiKey } from '../auth/credentials.js';
-import { isRedactionPath } from '../http/redaction.js';
+import { parseApiKey } from '../shared/credentials.js';
+import { isRedactionPath } from './redaction-path.js';
 import { readSecretFiles, secretNames } from './secret-files.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
 

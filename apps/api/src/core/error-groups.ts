@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { groupBy } from '../shared/collections.js';
 import { markChanged } from '../store/changes.js';
 import {
   addedDeadOf,
@@ -19,7 +20,6 @@ import {
   takeGroupChanges,
   writeGroupThreads,
 } from '../store/error-groups.js';
-import { groupBy } from '../store/sql.js';
 
 /** Deaths are counted by whole hours of UTC. */
 export const hourMs = 3_600_000;

@@ -1,11 +1,11 @@
 import type { PoolConnection } from 'mysql2';
 import { type DataSource, QueryFailedError, type QueryRunner } from 'typeorm';
-import type { Metrics, Sample } from '../monitoring/metrics.js';
-import { prepareSession } from '../store/server.js';
+import type { Metrics, Sample } from '../telemetry/metrics.js';
 import { isClustered, resetConnection, socketOf } from './data-source.js';
 import { DatabaseUnavailable, hasTimedOut, isConnectionLost, isServerError } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import { type Connection, PipelinedSession } from './pipelined-session.js';
+import { prepareSession } from './server/settings.js';
 
 /** How long a caller waits for a connection while all are in use. */
 const borrowTimeoutMs = 10_000;

@@ -1,21 +1,12 @@
 import { connect as openTcp, type Socket } from 'node:net';
 import { isNativeError } from 'node:util/types';
-import driver, { type Connection as DriverConnection, type SslOptions } from 'mysql2';
 import { type Connection, type ConnectionOptions, createConnection } from 'mysql2/promise';
-import { DataSource, type DataSourceOptions } from 'typeorm';
+import { DataSource, type DataSourceOptions, getMetadataArgsStorage } from 'typeorm';
 import { type Config, ConfigError } from '../config/config.js';
-import { ApiKeyRecord } from '../store/api-keys.js';
-import { AuditRow } from '../store/audit-log.js';
-import { ErrorGroup, GroupChange } from '../store/error-groups.js';
-import { CoveredTask } from '../store/operation-tasks.js';
-import { OperationRecord } from '../store/operations.js';
-import { OperatorRecord } from '../store/operators.js';
-import { QueueRecord } from '../store/queues.js';
-import { prepareSession, readServerType, type ServerType } from '../store/server.js';
-import { OwnSessionRecord } from '../store/sessions.js';
-import { PendingSignIn } from '../store/sign-ins.js';
+import { prepareSession, readServerType, type ServerType } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
 import { statementText } from './statement-text.js';
+import driver, { type Connection as DriverConnection, type SslOptions } from 'mysql2';
 
 /** Where the database is, and how connections to it are protected. */
 export interface DatabaseServer {
@@ -147,18 +138,8 @@ export const resetConnection = (connection: DriverConnection): void => {
   connection.destroy();
 };
 
-const entities = [
-  ApiKeyRecord,
-  AuditRow,
-  CoveredTask,
-  ErrorGroup,
-  GroupChange,
-  OperationRecord,
-  OperatorRecord,
-  OwnSessionRecord,
-  PendingSignIn,
-  QueueRecord,
-];
+/** Each file of `store/` declares its entities when it is loaded, which is before any of them is used. */
+const declaredEntities = () => getMetadataArgsStorage().tables.map(({ target }) => target);
 
 /** The options of a data source for a server of a type. */
 export const dataSourceOptions = (
@@ -181,7 +162,7 @@ export const dataSourceOptions = (
   connectTimeout: connectTimeoutMs,
   synchronize: false,
   logging: false,
-  entities,
+  entities: declaredEntities(),
   migrations: [...migrations],
   extra: {
     maxIdle: Math.max(1, poolSize - 1),

@@ -1,16 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
 import { QueryFailedError } from 'typeorm';
-import { SpoolError, unavailable } from '../spool-error.js';
+import { SpoolError, unavailable } from '../shared/spool-error.js';
+import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
 import {
   adviceOn,
-  hasNoEffect,
   ConnectionSilent,
-  type DatabaseErrorKind,
   DatabaseUnavailable,
+  errorKindOf,
+  hasNoEffect,
   isDatabaseDown,
   TransactionConflict,
   UnsuitableServer,
-  errorKindOf,
 } from './database-error.js';
 
 const aServerError = (errno: number): Error => Object.assign(new Error('from the server'), { errno });

@@ -1,5 +1,6 @@
 import { QueryFailedError } from 'typeorm';
-import { SpoolError } from '../spool-error.js';
+import { SpoolError } from '../shared/spool-error.js';
+import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
 
 /** The server has not responded on a connection and runs no statement of it: no response will come. */
 export class ConnectionSilent extends Error {
@@ -24,30 +25,6 @@ export class TransactionConflict extends Error {
 export class UnsuitableServer extends Error {
   override readonly name = 'UnsuitableServer';
 }
-
-/** The kinds of database errors that are handled differently. */
-export type DatabaseErrorKind =
-  | 'deadlock'
-  | 'lock-timeout'
-  | 'interrupted'
-  | 'duplicate-key'
-  | 'connection-lost'
-  | 'unreachable'
-  | 'read-only'
-  | 'cannot-write'
-  | 'refused'
-  | 'other';
-
-/** The transient kinds: the caller may repeat the call that failed. */
-export const transientErrorKinds = [
-  'deadlock',
-  'lock-timeout',
-  'interrupted',
-  'connection-lost',
-  'unreachable',
-  'read-only',
-  'cannot-write',
-] as const satisfies readonly DatabaseErrorKind[];
 
 /** 3101: group replication chose another transaction. 1206: the buffer pool has no room for another lock. */
 const deadlocks = [1213, 1020, 3101, 1206];

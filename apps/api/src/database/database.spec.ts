@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { DatabaseErrorKind } from './database-error.js';
-import { RetryPolicy, type RetryDecision } from './database.js';
+import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
+import { type RetryDecision, RetryPolicy } from './database.js';
 
 const decisionsOf = (kinds: readonly DatabaseErrorKind[], jitter = 1): RetryDecision[] => {
   const policy = new RetryPolicy();

@@ -1,50 +1,19 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
-import { noTracing, type Tracing } from '../monitoring/tracing.js';
-import { SpoolError, unavailable } from '../spool-error.js';
-import { CommitMarker, CommitMarkerCheck } from '../store/commit-markers.js';
-import { beginSnapshot } from '../store/sql.js';
+import { SpoolError, unavailable } from '../shared/spool-error.js';
+import { noTracing, type Tracing } from '../telemetry/tracing.js';
+import type {
+  DatabaseErrorKind,
+  DatabaseObserver,
+  TransactionPurpose,
+} from '../telemetry/transaction-kinds.js';
 import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, serverOf } from './data-source.js';
-import {
-  adviceOn,
-  type DatabaseErrorKind,
-  errorKindOf,
-  hasNoEffect,
-  isDatabaseDown,
-} from './database-error.js';
+import { adviceOn, errorKindOf, hasNoEffect, isDatabaseDown } from './database-error.js';
 import { LivenessProbe } from './liveness.js';
 import { PipelinedSession, type Sql } from './pipelined-session.js';
-
-/** The kinds of transactions, as metrics and traces name them. */
-export const transactionKinds = [
-  'enqueue',
-  'dequeue',
-  'undo_dequeue',
-  'settle',
-  'exchange',
-  'keepalive',
-  'reschedule',
-  'delete',
-  'restart',
-  'delete_dead',
-  'hold',
-  'expire',
-  'repair',
-  'operation',
-  'schedule',
-  'prune',
-  'other',
-] as const;
-
-/** The purpose of a transaction. */
-export interface TransactionPurpose {
-  readonly kind: (typeof transactionKinds)[number];
-  /** How many callers it serves. */
-  readonly callers?: number;
-  /** Whether its callers are tried one by one when it fails: then it waits out one lock timeout only. */
-  readonly isTriedApart?: boolean;
-}
+import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
+import { beginSnapshot } from './server/settings.js';
 
 /** The next step after a failed transaction. */
 export type RetryDecision =
@@ -139,14 +108,6 @@ const refusedByDatabase = (error: unknown): SpoolError =>
 /** Whether writes of any kind fail after an error of this kind, as long as nobody changes the database. */
 const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
   kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
-
-/** Counts how transactions ended. */
-export interface DatabaseObserver {
-  transactionEnded(purpose: TransactionPurpose, seconds: number): void;
-  transactionRetried(kind: DatabaseErrorKind): void;
-  /** A transaction is not retried any more, and its caller gets an error. */
-  transactionGivenUp(kind: DatabaseErrorKind): void;
-}
 
 const noObserver: DatabaseObserver = {
   transactionEnded: () => undefined,

@@ -1,7 +1,7 @@
 import type { Connection } from 'mysql2/promise';
-import { isRunningStatement } from '../store/server.js';
 import { type DatabaseServer, openConnection } from './data-source.js';
 import { ConnectionSilent, DatabaseUnavailable, hasTimedOut, isServerError } from './database-error.js';
+import { isRunningStatement } from './server/settings.js';
 
 /** While the circuit is open, one call in this time is let through as a trial. */
 const trialIntervalMs = 500;

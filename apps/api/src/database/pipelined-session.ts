@@ -1,14 +1,18 @@
 import { type DataSource, type EntityManager, QueryResult } from 'typeorm';
 import type { MysqlDriver } from 'typeorm/driver/mysql/MysqlDriver.js';
 import { MysqlQueryRunner } from 'typeorm/driver/mysql/MysqlQueryRunner.js';
-import { countWithin } from '../batches.js';
-import type { CommitMarker } from '../store/commit-markers.js';
+import { countWithin } from '../shared/collections.js';
 
 /** The result of a statement that changes rows. */
 interface Change {
   readonly affectedRows: number;
   /** The first generated AUTO_INCREMENT value, as decimal digits. */
   readonly insertId: string;
+}
+
+/** The part of a commit marker that an INSERT uses. It keeps the generated ids in case their response is lost. */
+interface IdMarker {
+  writeWithIds(sql: Sql, count: number): () => Promise<string[]>;
 }
 
 /**
@@ -28,7 +32,7 @@ export interface Sql {
    */
   rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
   /** The marker of the transaction; null outside of one, and where each statement travels alone. */
-  readonly marker: CommitMarker | null;
+  readonly marker: IdMarker | null;
   /** Repositories of this session: their statements take their turn among the others, in the same transaction. */
   readonly manager: EntityManager;
 }
@@ -88,10 +92,10 @@ export class PipelinedSession implements Sql {
 
   constructor(
     private readonly connection: Connection,
-    private readonly transactionMarker: CommitMarker | null = null,
+    private readonly transactionMarker: IdMarker | null = null,
   ) {}
 
-  get marker(): CommitMarker | null {
+  get marker(): IdMarker | null {
     return this.connection.isPipelined ? this.transactionMarker : null;
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { ConfigError } from '../config/config.js';
-import { unavailable } from '../spool-error.js';
+import { unavailable } from '../shared/spool-error.js';
 import { DatabaseUnavailable, UnsuitableServer } from './database-error.js';
 import { whenDatabaseWorks } from './prepare-database.js';
 

@@ -2,9 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isNativeError } from 'node:util/types';
 import { type DataSource, MigrationExecutor } from 'typeorm';
 import { ConfigError } from '../config/config.js';
-import { SpoolError } from '../spool-error.js';
-import { isMigrationRowLocked, MigrationLock, readSchema, type Schema } from '../store/schema.js';
-import { prepareSession } from '../store/server.js';
+import { SpoolError } from '../shared/spool-error.js';
+import { transientErrorKinds } from '../telemetry/transaction-kinds.js';
 import { connectDataSource, type DatabaseServer, isClustered } from './data-source.js';
 import {
   adviceOn,
@@ -12,11 +11,12 @@ import {
   errorKindOf,
   isConnectionRefused,
   isDriverError,
-  transientErrorKinds,
   UnsuitableServer,
 } from './database-error.js';
 import { Database } from './database.js';
 import { migrations } from './migrations/index.js';
+import { isMigrationRowLocked, MigrationLock, readSchema, type Schema } from './server/schema.js';
+import { prepareSession } from './server/settings.js';
 
 const poolSize = 2;
 

@@ -1,4 +1,4 @@
-import { sqlTime } from '../time.js';
+import { sqlTime } from '../shared/time.js';
 
 /** From this length on, hexadecimal digits cost less than escaping. */
 const longTextCharacters = 1_024;

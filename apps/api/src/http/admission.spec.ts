@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
 import { testCaller } from '../../test/support/callers.js';
-import { SpoolError } from '../spool-error.js';
+import { SpoolError } from '../shared/spool-error.js';
 import { type LoadClass, loadClassOf, LoadShedder, logResponse, RateLimit } from './admission.js';
 
 const refusal = 'more requests than it can hold';

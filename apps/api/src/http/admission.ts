@@ -1,12 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type Route, routes } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
-import type { AccessControl, LastKnownCallers } from '../auth/access-control.js';
-import { authorize, type Caller } from '../auth/caller.js';
 import { type Config, CONFIG } from '../config/config.js';
-import type { Metrics } from '../monitoring/metrics.js';
-import type { Shutdown } from '../shutdown.js';
-import { SpoolError, unavailable } from '../spool-error.js';
+import { authorize, type Caller } from '../shared/caller.js';
+import type { Shutdown } from '../shared/shutdown.js';
+import { SpoolError, unavailable } from '../shared/spool-error.js';
+import type { Metrics } from '../telemetry/metrics.js';
+import type { AccessControl, LastKnownCallers } from './access-control.js';
 import { addressGroupOf, clientAddressOf } from './client-address.js';
 import { writeJson } from './json.js';
 import type { Redaction } from './redaction.js';

@@ -1,12 +1,12 @@
 import { createHash, createHmac } from 'node:crypto';
 import { limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
-import type { AuditContext } from '../auth/caller.js';
-import { readSessionToken } from '../auth/credentials.js';
 import type { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { decrypt, encrypt } from '../encryption.js';
-import { SpoolError, validationFailed } from '../spool-error.js';
+import type { AuditContext } from '../shared/caller.js';
+import { readSessionToken } from '../shared/credentials.js';
+import { decrypt, encrypt } from '../shared/encryption.js';
+import { SpoolError, validationFailed } from '../shared/spool-error.js';
 import { lockIdempotencyKey, storeIdempotentResult } from '../store/idempotency-keys.js';
 
 /** The form of an `Idempotency-Key`. */

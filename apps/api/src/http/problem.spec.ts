@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { NotFoundException, PayloadTooLargeException, UnsupportedMediaTypeException } from '@nestjs/common';
 import { problem, problemStatus } from '@spool/contracts';
 import { QueryFailedError } from 'typeorm';
-import { SpoolError, unavailable, validationFailed } from '../spool-error.js';
+import { SpoolError, unavailable, validationFailed } from '../shared/spool-error.js';
 import { asSpoolError, problemHeaders, problemOf } from './problem.js';
 
 const queryFailed = (errno: number): QueryFailedError =>

@@ -1,8 +1,8 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException } from '@nestjs/common';
 import { type Problem, type ProblemCode, problemStatus } from '@spool/contracts';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { isFailedStatement, errorKindOf } from '../database/database-error.js';
-import { SpoolError, unavailable } from '../spool-error.js';
+import { errorKindOf, isFailedStatement } from '../database/database-error.js';
+import { SpoolError, unavailable } from '../shared/spool-error.js';
 import { lingerOnClose } from './lingering-close.js';
 
 const titles: Readonly<Record<ProblemCode, string>> = {

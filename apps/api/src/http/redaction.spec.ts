@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { isRedactionPath, Redaction, redactionMark as mark } from './redaction.js';
+import { isRedactionPath } from '../config/redaction-path.js';
+import { Redaction, redactionMark as mark } from './redaction.js';
 
 const redacted = (paths: string[], value: unknown): unknown =>
   JSON.parse(new Redaction(paths).redact(JSON.stringify(value)));

@@ -1,8 +1,10 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { SpoolError } from '../spool-error.js';
-import { JsonScan, parseBody, readBody } from './request-body.js';
+import { SpoolError } from '../shared/spool-error.js';
+import { parseBody } from './json-parse.js';
+import { JsonScan } from './json-scan.js';
+import { readBody } from './request-body.js';
 
 type Purpose = ConstructorParameters<typeof JsonScan>[0];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { SpoolError } from '../spool-error.js';
+import { SpoolError } from '../shared/spool-error.js';
 import { checkPrecondition, entityTagOf, readPrecondition } from './responses.js';
 
 const outcomeOf = (headers: Record<string, string>, version: number | null): string => {

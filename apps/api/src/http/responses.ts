@@ -5,7 +5,7 @@ import { gzip } from 'node:zlib';
 import { type Route, routes } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Negotiator from 'negotiator';
-import { SpoolError, validationFailed } from '../spool-error.js';
+import { SpoolError, validationFailed } from '../shared/spool-error.js';
 
 /** The state that a resource must have before a write: absent, present, or at one of some versions. */
 export type Precondition =

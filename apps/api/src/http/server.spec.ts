@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { SpoolError } from '../spool-error.js';
+import { SpoolError } from '../shared/spool-error.js';
 import { OpenConnections, type OpenResponse } from './server.js';
 
 interface Arrived {

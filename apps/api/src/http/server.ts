@@ -13,7 +13,7 @@ import {
 import helmet from 'helmet';
 import type { Logger } from 'pino';
 import type { Config } from '../config/config.js';
-import { SpoolError, unavailable, validationFailed } from '../spool-error.js';
+import { SpoolError, unavailable, validationFailed } from '../shared/spool-error.js';
 import { problemOf, sendProblem } from './problem.js';
 
 /** Longer than any URL that Node accepts, so that the schema rejects a long id and names the reason. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
 import { z } from 'zod';
-import { type RequestIssue, SpoolError } from '../spool-error.js';
+import { type RequestIssue, SpoolError } from '../shared/spool-error.js';
 import { validate } from './serves.js';
 
 const issuesOf = (schema: z.ZodType, input: unknown): readonly RequestIssue[] => {

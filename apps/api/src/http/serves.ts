@@ -5,10 +5,10 @@ import { RouteConfig } from '@nestjs/platform-fastify';
 import { changesSomething, type ChangingRoute, issueMessage, isTooLarge, type Route } from '@spool/contracts';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { type AuditContext, auditContextOf, type Caller } from '../auth/caller.js';
+import { type AuditContext, auditContextOf, type Caller } from '../shared/caller.js';
+import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../shared/spool-error.js';
 import { openResponseOf } from './admission.js';
 import { withIdempotency } from './idempotency.js';
-import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../spool-error.js';
 
 const mostIssues = 100;
 

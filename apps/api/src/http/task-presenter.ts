@@ -9,17 +9,17 @@ import type {
   TaskSummary,
   ThreadHold,
 } from '@spool/contracts';
-import { type Caller, coversQueue } from '../auth/caller.js';
-import type { ClaimedTask } from '../core/claim.js';
-import { readTraceparent } from '../monitoring/tracing.js';
-import { SpoolError } from '../spool-error.js';
+import type { ClaimedTask } from '../core/claim/claim.js';
+import { type Caller, coversQueue } from '../shared/caller.js';
+import { SpoolError } from '../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../shared/time.js';
 import type { FailedAttempt } from '../store/failed-attempts.js';
 import type { TaskAttributes } from '../store/task-attributes.js';
 import { parseTags } from '../store/task-tags.js';
 import type { TaskRecord, TaskTexts } from '../store/task-views.js';
 import type { HoldRecord } from '../store/thread-holds.js';
 import type { ThreadView } from '../store/thread-views.js';
-import { isoTime, isoTimeOrNull } from '../time.js';
+import { readTraceparent } from '../telemetry/tracing.js';
 import { RawJson, RedactedJson } from './json.js';
 
 /** A property that is left out of the response when its value is null. */

@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { Inject, Injectable } from '@nestjs/common';
 import { type HttpMethod, type Route, routes } from '@spool/contracts';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { AccessControl } from '../auth/access-control.js';
+import { AccessControl } from './access-control.js';
 import { type Config, CONFIG } from '../config/config.js';
-import { SpoolError } from '../spool-error.js';
+import { SpoolError } from '../shared/spool-error.js';
 
 const ownFolder = fileURLToPath(new URL('./docs-page', import.meta.url));
 const swaggerFolder = path.dirname(createRequire(import.meta.url).resolve('swagger-ui-dist/package.json'));

@@ -1,8 +1,8 @@
 import { type AuditAction, type AuditActor, type AuditTarget, limits } from '@spool/contracts';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { AuditContext } from '../auth/caller.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime } from '../time.js';
+import type { AuditContext } from '../shared/caller.js';
+import { sqlTime } from '../shared/time.js';
 import { BytesTextColumn, EntityRows, JsonColumn, TimeColumn } from './columns.js';
 import { bytesOrNull, type Condition, valuesOf, whereOf } from './sql.js';
 

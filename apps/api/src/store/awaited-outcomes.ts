@@ -1,7 +1,8 @@
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import { idsOf } from '../shared/collections.js';
 import type { QueueRecord } from './queues.js';
-import { deferRows, deletionById, idsOf, idValues, rowTable } from './sql.js';
+import { deferRows, deletionById, idValues, rowTable } from './sql.js';
 import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.js';
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';

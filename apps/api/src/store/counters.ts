@@ -1,6 +1,6 @@
 import type { QueueCounts } from '@spool/contracts';
-import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { countWithin } from '../shared/collections.js';
 import { readLanesWithFuture } from './lanes.js';
 import { leaseKeyOfTask } from './leases.js';
 import { readOldestReady } from './ready-index.js';

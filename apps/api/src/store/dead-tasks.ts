@@ -1,7 +1,8 @@
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime } from '../time.js';
+import { idsOf } from '../shared/collections.js';
+import { sqlTime } from '../shared/time.js';
 import { noteDeaths, noteRemovals } from './error-groups.js';
-import { idList, idsOf, idTable, rowLists, rowTable, textOrNull } from './sql.js';
+import { idList, idTable, rowLists, rowTable, textOrNull } from './sql.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';

@@ -1,7 +1,8 @@
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import { idsOf } from '../shared/collections.js';
 import { latestMs } from './schedules.js';
-import { type Condition, deletionById, idsOf, valuesOf, whereOf } from './sql.js';
+import { type Condition, deletionById, valuesOf, whereOf } from './sql.js';
 
 /** A deploy; its queue is null when it concerns every queue. */
 export interface DeployRecord {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime } from '../time.js';
+import { sqlTime } from '../shared/time.js';
 import { databaseTime, EntityRows, hexadecimal, HexColumn, SafeBigintColumn, TimeColumn } from './columns.js';
 import { type Condition, idList, idTable, rowLists, rowTable, valuesOf, whereOf } from './sql.js';
 

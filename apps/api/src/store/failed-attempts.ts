@@ -1,7 +1,7 @@
-import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { sqlTime } from '../time.js';
+import { batchesWithin } from '../shared/collections.js';
+import { sqlTime } from '../shared/time.js';
 import { idList, idTable } from './sql.js';
 
 /** A failed attempt, as the history shows it. */

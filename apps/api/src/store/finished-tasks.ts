@@ -1,8 +1,9 @@
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime, sqlTimeOrNull } from '../time.js';
+import { idsOf } from '../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
 import { noteReturns } from './error-groups.js';
 import { leaseKeyOfTask } from './leases.js';
-import { deferRows, idList, idsOf, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
+import { deferRows, idList, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedColumns, carriedFrom, carriedInto } from './tasks.js';
 

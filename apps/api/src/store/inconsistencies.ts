@@ -1,6 +1,6 @@
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
-import { countWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { countWithin } from '../shared/collections.js';
 import { isOutsideItsLane } from './lanes.js';
 import { leaseKeyOf, leaseKeyOfTask } from './leases.js';
 import { fromReadyAfter, positionOf, type PositionRow, type ReadyStep, stepValues } from './ready-index.js';

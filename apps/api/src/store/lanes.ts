@@ -1,6 +1,7 @@
 import type { ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { hasClockSteppedBack } from './commit-markers.js';
+import { hasClockSteppedBack } from '../database/server/commit-markers.js';
+import { idsOf } from '../shared/collections.js';
 import {
   fromReadyAfter,
   inMainLane,
@@ -14,7 +15,7 @@ import {
   stepValues,
   typeCondition,
 } from './ready-index.js';
-import { deletionInQueue, idsOf, idValues, selectEach, sortedBytes } from './sql.js';
+import { deletionInQueue, idValues, selectEach, sortedBytes } from './sql.js';
 
 /*
  * A ready task with a limit key can be parked: it moves from the main lane of the ready index to the lane of its key, where

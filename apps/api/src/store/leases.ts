@@ -1,15 +1,8 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { sqlTime } from '../time.js';
-import {
-  deferRows,
-  deletionByKey,
-  idValues,
-  indexBy,
-  insertGeneratingAtEnd,
-  keyValues,
-  rowTable,
-} from './sql.js';
+import { indexBy } from '../shared/collections.js';
+import { sqlTime } from '../shared/time.js';
+import { deferRows, deletionByKey, idValues, insertGeneratingAtEnd, keyValues, rowTable } from './sql.js';
 
 const keyBytes = 16;
 

@@ -1,4 +1,5 @@
 import type { Sql } from '../database/pipelined-session.js';
+import { groupBy } from '../shared/collections.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './error-groups.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import {
@@ -11,7 +12,7 @@ import {
 import { listQueues, pausedSinceMs } from './queues.js';
 import { inMainLane } from './ready-index.js';
 import { type LateSchedule, readLateSchedules } from './schedules.js';
-import { groupBy, readClock, selectEach, textOrNull } from './sql.js';
+import { readClock, selectEach, textOrNull } from './sql.js';
 
 /** A stored schedule whose specs a new schedule could not have. */
 export interface InvalidSchedule {

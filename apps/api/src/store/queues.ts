@@ -1,9 +1,9 @@
 import type { QueueConfiguration } from '@spool/contracts';
 import { isLimiting } from '@spool/thread-engine';
 import { Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
-import { type Caller, coversEveryQueue, coversQueue } from '../auth/caller.js';
 import type { Sql } from '../database/pipelined-session.js';
-import { queueNotFound } from '../spool-error.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../shared/caller.js';
+import { queueNotFound } from '../shared/spool-error.js';
 import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from './columns.js';
 import { readClock } from './sql.js';
 import { threadKeyOf, type ThreadScope } from './threads.js';

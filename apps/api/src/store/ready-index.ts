@@ -1,8 +1,9 @@
 import { limits } from '@spool/contracts';
 import { comparePositions, rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { groupBy, idsOf } from '../shared/collections.js';
 import { leaseKeyOfTask } from './leases.js';
-import { type Condition, groupBy, idsOf, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
+import { type Condition, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /*

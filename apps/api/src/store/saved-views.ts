@@ -1,6 +1,7 @@
 import { limits, type NewView } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { deletionById, idsOf } from './sql.js';
+import { idsOf } from '../shared/collections.js';
+import { deletionById } from './sql.js';
 
 /** A saved view with its owner. */
 export interface ViewRecord extends NewView {

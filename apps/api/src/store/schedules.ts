@@ -1,7 +1,8 @@
 import type { RunOutcome, ScheduleConfiguration } from '@spool/contracts';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime, sqlTimeOrNull } from '../time.js';
+import { groupBy } from '../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
 import {
   EntityRows,
   FlagColumn,
@@ -10,7 +11,7 @@ import {
   SafeBigintColumn,
   TimeColumn,
 } from './columns.js';
-import { groupBy, rowTable } from './sql.js';
+import { rowTable } from './sql.js';
 
 /** A configuration as stored: the queue, the payload and the pause have columns of their own. */
 export interface StoredScheduleConfiguration extends Omit<

@@ -1,6 +1,6 @@
 import { Entity, Not, PrimaryColumn, VirtualColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime } from '../time.js';
+import { sqlTime } from '../shared/time.js';
 import { BytesTextColumn, databaseTime, EntityRows, milliseconds, TimeColumn } from './columns.js';
 import { OperatorRecord } from './operators.js';
 import { bytesOrNull, keyValues } from './sql.js';

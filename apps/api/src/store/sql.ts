@@ -1,8 +1,8 @@
 import { compareTaskIds } from '@spool/thread-engine';
-import { batchesWithin } from '../batches.js';
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
+import { batchesWithin, groupBy } from '../shared/collections.js';
 
 /** Milliseconds since 1970 of a DATETIME(3) that may be absent. */
 export const msOrNull = (time: Date | null): number | null => (time === null ? null : time.getTime());
@@ -84,10 +84,6 @@ export const deferRows = async (sql: Sql, statement: string, rows: readonly obje
 
 /** Sorted by number, each once, as the parameter of {@link idTable}. Ids are written as digits: no float holds one. */
 export const idList = (ids: Iterable<string>): string => `[${sortedIds(ids).join(',')}]`;
-
-/** The ids of records, in order. */
-export const idsOf = (records: Iterable<{ readonly id: string }>): string[] =>
-  [...records].map(({ id }) => id);
 
 /** Ids sorted as numbers, each once. */
 export const sortedIds = (ids: Iterable<string>): string[] => [...new Set(ids)].sort(compareTaskIds);
@@ -250,34 +246,9 @@ export const insertGeneratingAtEnd = async (
 export const insertedAt = (place: string): string =>
   `LAST_INSERT_ID() + ${place} * @@SESSION.auto_increment_increment`;
 
-/** Groups items by a key, in the order of first appearance (`Map.groupBy` of later Nodes). */
-export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> => {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-};
-
-/** Items by a key that each has alone. */
-export const indexBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item> => {
-  const index = new Map<Key, Item>();
-  for (const item of items) index.set(keyOf(item), item);
-  return index;
-};
-
 /** The names that rows store as numbers, by number. */
 export const namesByNumber = <Name extends string>(
   numbers: Readonly<Record<Name, number>>,
 ): ReadonlyMap<number, Name> =>
   // Object.keys has the type string[].
   new Map((Object.keys(numbers) as Name[]).map((name) => [numbers[name], name]));
-
-/** Begins a read-only transaction that sees the database as of this instant. */
-export const beginSnapshot = async (sql: Sql): Promise<void> => {
-  sql.defer('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ');
-  await sql.change('START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY');
-};

@@ -1,7 +1,7 @@
-import { batchesWithin } from '../batches.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { sqlTime, sqlTimeOrNull } from '../time.js';
+import { batchesWithin } from '../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
 import { insertGenerating, insertGeneratingAtEnd } from './sql.js';
 import {
   attributeBytes,

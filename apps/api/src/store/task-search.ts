@@ -1,12 +1,13 @@
 import { type SearchedText, taskId, type TaskQuery, type TaskState } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { idsOf } from '../shared/collections.js';
 import { searchBudgetMs } from './dead-task-search.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
 import { readLanesWithFuture } from './lanes.js';
 import { listQueues } from './queues.js';
 import { inMainLane, isDue } from './ready-index.js';
-import { type Condition, idsOf, sortedIds, valuesOf, whereOf } from './sql.js';
+import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
 

@@ -1,5 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
-import { type Condition, idsOf, rowLists, rowTable, valuesOf, whereOf } from './sql.js';
+import { idsOf } from '../shared/collections.js';
+import { type Condition, rowLists, rowTable, valuesOf, whereOf } from './sql.js';
 
 /** A task with its column `tags`: a JSON array, or null for none. */
 export interface TaggedTask {

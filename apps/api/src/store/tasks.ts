@@ -1,7 +1,8 @@
 import type { Backoff } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { sqlTime, sqlTimeOrNull } from '../time.js';
+import { indexBy } from '../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
 import {
   deferRows,
   deletionById,
@@ -9,7 +10,6 @@ import {
   idList,
   idTable,
   idValues,
-  indexBy,
   msOrNull,
   rowTable,
   textOrNull,

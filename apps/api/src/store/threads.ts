@@ -2,12 +2,12 @@ import { hash } from 'node:crypto';
 import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { sqlTimeOrNull } from '../time.js';
+import { indexBy } from '../shared/collections.js';
+import { sqlTimeOrNull } from '../shared/time.js';
 import {
   deletionByKey,
   hexOrNull,
   idValues,
-  indexBy,
   insertedAt,
   keyValues,
   msOrNull,

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import { bodyBytesOf, type Route } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
-import { Cursors } from '../../src/http/cursor.js';
+import { Cursors } from '../../src/shared/cursor.js';
 import { makeOperator, signInAdmin } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { eventually } from '../support/eventually.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Replica } from '@spool/test-bed/replica.js';
-import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
+import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { until } from '../support/eventually.js';
 import { setUpProcesses } from '../support/replicas.js';
 import { catalogue, sampleAddress } from '../support/route-calls.js';

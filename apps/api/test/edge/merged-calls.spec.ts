@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type CompleteItem, newTask, type NewTaskInput } from '@spool/contracts';
-import { settle, type SettleItem } from '../../src/core/settle.js';
-import { completeItems, completeResultOf } from '../../src/leases/settle.service.js';
-import { EnqueueService } from '../../src/tasks/enqueue.service.js';
-import { expectConsistent } from '../support/consistency.js';
+import { settle, type SettleItem } from '../../src/core/change/settle.js';
+import { completeItems, completeResultOf } from '../../src/features/leases/settle.service.js';
+import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 import { setUpStore } from '../support/bare-store.js';
-import { testCaller, testAuditContext } from '../support/callers.js';
+import { testAuditContext, testCaller } from '../support/callers.js';
+import { expectConsistent } from '../support/consistency.js';
 import { freshName } from '../support/spool.js';
 
 const store = setUpStore();

@@ -4,7 +4,7 @@ import { ModulesContainer, NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { permission, type Permission, type Problem, type Role, type Route, routes } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
-import { AccessControl, LastKnownCallers } from '../../src/auth/access-control.js';
+import { AccessControl, LastKnownCallers } from '../../src/http/access-control.js';
 import { LoadShedder, RateLimits, useHooks } from '../../src/http/admission.js';
 import { Redaction } from '../../src/http/redaction.js';
 import { OpenConnections } from '../../src/http/server.js';

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { QueueStatsRecorder } from '../../src/core/task-transactions.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import type { SpoolApplication } from '../../src/create-application.js';
-import { ExpireLeases } from '../../src/jobs/expire-leases.js';
+import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
 import { expectConsistent } from '../support/consistency.js';
 import { holdOpen } from '../support/database-faults.js';
 import { lapseAtOnce, until } from '../support/eventually.js';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { findFreePort, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
-import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
+import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { ResettingProxy } from '../support/database-faults.js';
 import { setUpFolder, until } from '../support/eventually.js';
 import { adminPassword, createTestDatabase, forAllTests, freshName } from '../support/spool.js';

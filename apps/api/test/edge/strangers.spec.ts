@@ -1,7 +1,7 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
-import { generateApiKey, hashPassword, writeApiKey } from '../../src/auth/credentials.js';
 import { Database, UrgentDatabase } from '../../src/database/database.js';
+import { generateApiKey, hashPassword, writeApiKey } from '../../src/shared/credentials.js';
 import { findOperator, noteSignedIn, storePassword } from '../../src/store/operators.js';
 import { makeOperator, operatorPassword } from '../support/callers.js';
 import { adminPassword, setUpSpool, type TestSpool } from '../support/spool.js';

@@ -2,8 +2,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';
 import type { SpoolApplication } from '../../src/create-application.js';
-import { ExpireLeases } from '../../src/jobs/expire-leases.js';
-import { RunSchedules } from '../../src/jobs/run-schedules.js';
+import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
+import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
 import { expectConsistent } from '../support/consistency.js';
 import { holdOpen } from '../support/database-faults.js';
 import {

@@ -4,7 +4,7 @@ import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { prepareDatabase, requireRowLocks } from '../../src/database/prepare-database.js';
-import { MigrationLock } from '../../src/store/schema.js';
+import { MigrationLock } from '../../src/database/server/schema.js';
 import { ResettingProxy } from '../support/database-faults.js';
 import { setUpFolder } from '../support/eventually.js';
 import { createTestDatabase, forAllTests } from '../support/spool.js';

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { newTask } from '@spool/contracts';
-import { claimTasks } from '../../src/core/claim.js';
+import { claimTasks } from '../../src/core/claim/claim.js';
 import { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
-import { EnqueueService } from '../../src/tasks/enqueue.service.js';
+import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 import { testAuditContext } from '../support/callers.js';
 import { expectConsistent, readCounter } from '../support/consistency.js';
 import {

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { deadTaskGroup, type DeadTaskGroup, pageOf } from '@spool/contracts';
-import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
+import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { callerForQueues } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { holdOpen } from '../support/database-faults.js';

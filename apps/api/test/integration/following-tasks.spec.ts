@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient, SpoolTimeoutError } from '@spool/client';
 import { limits, taskDetail } from '@spool/contracts';
-import { EndWaiters } from '../../src/tasks/task-wait.service.js';
+import { EndWaiters } from '../../src/features/tasks/task-wait.service.js';
 import { callerForQueues } from '../support/callers.js';
 import { byHand, readRows } from '../support/database-faults.js';
 import { sweepOnce, until } from '../support/eventually.js';

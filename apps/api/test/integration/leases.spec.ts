@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { type AuditEntry, type LeasedTask, type Page, pageOf, type Problem, worker } from '@spool/contracts';
-import { ExpireLeases } from '../../src/jobs/expire-leases.js';
+import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
 import { callerForQueues, signInNew } from '../support/callers.js';
 import { byHand, holdOpen } from '../support/database-faults.js';
 import { eventually, expireLeases, lapseAtOnce, until } from '../support/eventually.js';

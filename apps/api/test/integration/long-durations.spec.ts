@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { PruneFinished, PruneHousekeeping } from '../../src/jobs/prune.js';
+import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { signInAdmin } from '../support/callers.js';
 import { byHand, countRows, readRows } from '../support/database-faults.js';
 import { freshName } from '../support/spool.js';

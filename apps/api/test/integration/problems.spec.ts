@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { type HealthProblem, healthProblems, type HealthProblems, type Problem } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
-import { QueueStatsRecorder } from '../../src/core/task-transactions.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { Database } from '../../src/database/database.js';
-import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
-import { ProblemFactsCache, ProblemsService } from '../../src/problems/problems.service.js';
+import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
+import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
 import { addStatistics, bucketOf, emptyHistogram, type StatisticsRow } from '../../src/store/queue-stats.js';
 import { callerForQueues, testCaller } from '../support/callers.js';
 import { byHand } from '../support/database-faults.js';

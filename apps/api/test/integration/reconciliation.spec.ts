@@ -1,11 +1,11 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { pino } from 'pino';
 import { z } from 'zod';
-import { repair, repairReady } from '../../src/core/repair.js';
+import { repair, repairReady } from '../../src/core/change/repair.js';
 import { errorKindOf } from '../../src/database/database-error.js';
-import { ReconcileThreads } from '../../src/jobs/reconcile-threads.js';
-import { Metrics } from '../../src/monitoring/metrics.js';
+import { ReconcileThreads } from '../../src/features/threads/reconcile-threads.job.js';
 import { threadKeyOf } from '../../src/store/threads.js';
+import { Metrics } from '../../src/telemetry/metrics.js';
 import { setUpStore } from '../support/bare-store.js';
 import { expectConsistent } from '../support/consistency.js';
 import { readRows } from '../support/database-faults.js';

@@ -7,12 +7,14 @@ import {
   scheduleConfiguration,
 } from '@spool/contracts';
 import { pino } from 'pino';
-import { Notifier } from '../../src/core/notifier.js';
-import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
-import { Database, type TransactionPurpose } from '../../src/database/database.js';
+import { Notifier } from '../../src/core/transaction/notifier.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
+import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { Database } from '../../src/database/database.js';
 import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
-import { RunSchedules } from '../../src/jobs/run-schedules.js';
+import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
 import { findQueue } from '../../src/store/queues.js';
+import type { TransactionPurpose } from '../../src/telemetry/transaction-kinds.js';
 import { setUpStore } from '../support/bare-store.js';
 import { callerForQueues } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';

@@ -6,7 +6,7 @@ import { limits, type Problem } from '@spool/contracts';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { type Connection, createConnection } from 'mysql2/promise';
-import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
+import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import { Database } from '../../src/database/database.js';

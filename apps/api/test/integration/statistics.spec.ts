@@ -8,7 +8,7 @@ import {
   type StatisticsPoint,
 } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
-import { QueueStatsRecorder } from '../../src/core/task-transactions.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
 import { addStatistics, emptyHistogram } from '../../src/store/queue-stats.js';

@@ -7,8 +7,8 @@ import {
   type Page,
   type ThreadRun,
 } from '@spool/contracts';
-import { repair } from '../../src/core/repair.js';
-import { TaskTransactions } from '../../src/core/task-transactions.js';
+import { repair } from '../../src/core/change/repair.js';
+import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads.js';
 import { callerForQueues } from '../support/callers.js';
 import { byHand } from '../support/database-faults.js';

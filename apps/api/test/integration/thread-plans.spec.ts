@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { Outcome } from '../../src/core/locked-tasks.js';
+import type { Outcome } from '../../src/core/transaction/locked-tasks.js';
 import { setUpStore } from '../support/bare-store.js';
 import { expectConsistent } from '../support/consistency.js';
 import { readRows } from '../support/database-faults.js';

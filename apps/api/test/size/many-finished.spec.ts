@@ -1,6 +1,6 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
-import { GroupDeadTasks } from '../../src/jobs/group-dead-tasks.js';
+import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/queue-stats.js';
 import { listQueues } from '../../src/store/queues.js';
 import { callerForQueues } from '../support/callers.js';

@@ -1,16 +1,17 @@
 import { afterAll, beforeAll } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
 import type { DataSource } from 'typeorm';
-import { systemCaller } from '../../src/auth/caller.js';
-import { changeTasks, promotedFor } from '../../src/core/change-tasks.js';
-import { type ClaimedTask, claimTasks, QueuePausedMeanwhile } from '../../src/core/claim.js';
-import { arrivalOf, insertPlaced, placeTasks } from '../../src/core/insert.js';
-import { loadLockedTasks, type Outcome } from '../../src/core/locked-tasks.js';
-import { Notifier } from '../../src/core/notifier.js';
-import { QueueStatsRecorder, TaskTransactions } from '../../src/core/task-transactions.js';
+import { changeTasks, promotedFor } from '../../src/core/change/change-tasks.js';
+import { arrivalOf, insertPlaced, placeTasks } from '../../src/core/change/insert.js';
+import { type ClaimedTask, claimTasks, QueuePausedMeanwhile } from '../../src/core/claim/claim.js';
+import { loadLockedTasks, type Outcome } from '../../src/core/transaction/locked-tasks.js';
+import { Notifier } from '../../src/core/transaction/notifier.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
+import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { prepareDatabase } from '../../src/database/prepare-database.js';
+import { systemCaller } from '../../src/shared/caller.js';
 import { createQueue, lockQueueShared } from '../../src/store/queues.js';
 import { createTestDatabase, type TestDatabase } from './spool.js';
 

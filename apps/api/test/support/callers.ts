@@ -1,6 +1,6 @@
 import { createdApiKey, type CreatedOperator, type NewOperator, type Permission } from '@spool/contracts';
 import { type Call, callerOf, type ExtraHeaders } from '@spool/test-bed/caller.js';
-import type { AuditContext, Caller } from '../../src/auth/caller.js';
+import type { AuditContext, Caller } from '../../src/shared/caller.js';
 import { adminPassword, freshName, type TestSpool } from './spool.js';
 import { parseResponse } from './task-calls.js';
 

@@ -1,13 +1,11 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createConnection } from 'mysql2/promise';
-import { Notifier } from '../../src/core/notifier.js';
-import {
-  QueueStatsRecorder,
-  type TaskTransaction,
-  TaskTransactions,
-} from '../../src/core/task-transactions.js';
-import type { Database, TransactionPurpose } from '../../src/database/database.js';
+import { Notifier } from '../../src/core/transaction/notifier.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
+import { type TaskTransaction, TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import type { Database } from '../../src/database/database.js';
+import type { TransactionPurpose } from '../../src/telemetry/transaction-kinds.js';
 import { makeSignal, until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 

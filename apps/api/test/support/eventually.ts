@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { ExpireLeases } from '../../src/jobs/expire-leases.js';
-import { PruneFinished, PruneHousekeeping } from '../../src/jobs/prune.js';
+import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
+import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
 
 const timeoutMs = 60_000;

@@ -5,7 +5,7 @@ import { problem } from '@spool/contracts';
 import type { ApiResponse, Call, ExtraHeaders } from '@spool/test-bed/caller.js';
 import type { z } from 'zod';
 import { validate } from '../../src/http/serves.js';
-import { SpoolError } from '../../src/spool-error.js';
+import { SpoolError } from '../../src/shared/spool-error.js';
 import type { TestSpool } from './spool.js';
 
 /** One request, valid or not. */

@@ -23,8 +23,8 @@ import {
   shortLivedNodeOptions,
   startReplica,
 } from '@spool/test-bed/replica.js';
-import { StoredApiKeys } from '../../src/auth/access-control.js';
-import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
+import { StoredApiKeys } from '../../src/http/access-control.js';
+import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll } from '@jest/globals';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { createConnection } from 'mysql2/promise';
-import { generateApiKey, writeApiKey } from '../../src/auth/credentials.js';
+import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { type Config, readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import { Database, UrgentDatabase } from '../../src/database/database.js';

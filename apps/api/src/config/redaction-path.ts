@@ -1,0 +1,23 @@
+/** One step of a path: a member's name, any one member or element, or any number of levels. */
+export type PathStep = { readonly name: string } | 'any' | 'any-depth';
+
+const form = /^(?:\/(?:[^~/]|~[01])*)+$/;
+
+const stepOf = (segment: string): PathStep => {
+  if (segment === '*') return 'any';
+  if (segment === '**') return 'any-depth';
+  return { name: segment.replaceAll('~1', '/').replaceAll('~0', '~') };
+};
+
+/**
+ * Parses a path such as `/card/number`: a JSON Pointer in which `*` stands for any one member or element and `**` for any
+ * number of levels; null for any other text. A path ends with the redacted value, so never with `**`.
+ */
+export const parseRedactionPath = (text: string): readonly PathStep[] | null => {
+  if (!form.test(text)) return null;
+  const steps = text.slice(1).split('/').map(stepOf);
+  return steps.at(-1) === 'any-depth' ? null : steps;
+};
+
+/** Whether a text is a path of values to hide. */
+export const isRedactionPath = (text: string): boolean => parseRedactionPath(text) !== null;

@@ -1,0 +1,136 @@
+import { decideDeathHold, decideReturn, type ReturnCause, type ThreadChange } from '@spool/thread-engine';
+import { type Caller, coversQueue, systemCaller } from '../../shared/caller.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { insertCancelled } from '../../store/finished-tasks.js';
+import { deleteLeases } from '../../store/leases.js';
+import { type HoldRecord, storeHolds } from '../../store/thread-holds.js';
+import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { planThreads, type ThreadBatch } from '../transaction/thread-plans.js';
+import {
+  type Change,
+  changeOf,
+  type ChangeOptions,
+  isCancellation,
+  type Promotions,
+  queueOf,
+  staysLive,
+  type Work,
+} from './changes.js';
+import { countChanges, noteLimits, recordStats, recordSteps } from './count-changes.js';
+import {
+  deleteEnded,
+  insertCompletions,
+  insertDeaths,
+  insertFailures,
+  keepAwaited,
+  recordRestartEnds,
+} from './write-endings.js';
+import { writeThreads } from './write-threads.js';
+
+/**
+ * Applies outcomes to locked live tasks and has their threads elect: the one path by which a task leaves its thread,
+ * returns to it or moves in it (R1 to R8, R10). Each task has at most one outcome. The number of statements does not
+ * depend on the number of outcomes.
+ */
+export const changeTasks = async (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  outcomes: readonly Outcome[],
+  { newHolds = [], claimPromoted }: ChangeOptions = {},
+): Promise<Promotions> => {
+  if (outcomes.length === 0) return new Map();
+  const changes = outcomes.map((outcome) => changeOf(locked, outcome));
+  const holds = [...newHolds, ...holdsOfDeaths(locked, changes)];
+  storeHolds(transaction.sql, holds);
+  const threadPlans = await planThreads(transaction.sql, batchesOf(locked, changes, holds), locked);
+  const work: Work = { transaction, locked, changes, threadPlans, claimPromoted };
+  countChanges(work);
+  await insertDeaths(work);
+  await insertCompletions(work);
+  await keepAwaited(work);
+  insertCancelled(transaction.sql, idsOf(changes.filter(isCancellation)), locked.nowMs);
+  deleteEnded(work);
+  await recordRestartEnds(work);
+  insertFailures(work);
+  deleteLeases(
+    transaction.sql,
+    changes.flatMap(({ task }) => task.lease?.key ?? []),
+  );
+  const promotions = await writeThreads(work);
+  noteLimits(work);
+  recordStats(work);
+  recordSteps(work);
+  return promotions;
+};
+
+/** Elects the heads of all locked threads after their holds have changed (R22). Their current members are locked too. */
+export const electHeads = async (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  heldKeys: ReadonlySet<string>,
+): Promise<void> => {
+  const batches = [...locked.threads].map(([key, thread]) => ({
+    thread,
+    changes: [],
+    isHeld: heldKeys.has(key),
+  }));
+  const threadPlans = await planThreads(transaction.sql, batches, locked);
+  await writeThreads({ transaction, locked, changes: [], threadPlans });
+};
+
+/** The member that the batch promoted in a task's thread, unless the caller may not read its queue. */
+export const promotedFor = (
+  promotions: Promotions,
+  { threadKey }: Pick<LockedTask, 'threadKey'>,
+  caller: Caller,
+): { promoted?: string } => {
+  const promotion = threadKey === null ? undefined : promotions.get(threadKey);
+  if (promotion === undefined || !coversQueue(caller, promotion.queue.name)) return {};
+  return { promoted: promotion.member.id };
+};
+
+/** The hold that a death puts on the thread of a locked task, if the task's queue asks for one (R23). */
+export const holdOfDeath = (
+  locked: LockedTasks,
+  task: LockedTask,
+  death: { readonly id: string; readonly type: string | null; readonly group: string | null },
+): HoldRecord | null => {
+  const thread = locked.threads.get(task.threadKey ?? '');
+  if (thread === undefined) return null;
+  const hold = decideDeathHold(queueOf(locked, task).configuration.onDeath, death, locked.nowMs);
+  return hold && { ...thread, ...hold, queueId: task.queueId, heldBy: systemCaller.name, group: death.group };
+};
+
+const holdsOfDeaths = (locked: LockedTasks, changes: readonly Change[]): HoldRecord[] =>
+  changes
+    .filter((change) => change.kind === 'dead')
+    .flatMap(({ id, task, failure }) => holdOfDeath(locked, task, { id, ...failure }) ?? []);
+
+const batchesOf = (
+  { threads }: LockedTasks,
+  changes: readonly Change[],
+  holds: readonly HoldRecord[],
+): ThreadBatch[] => {
+  const heldKeys = new Set(holds.map(({ key }) => key));
+  const batches: ThreadBatch[] = [];
+  for (const [key, ofThread] of groupBy(changes, ({ task }) => task.threadKey)) {
+    const thread = threads.get(key ?? '');
+    if (thread === undefined) continue;
+    const isHeld = thread.isHeld || heldKeys.has(thread.key);
+    batches.push({ thread, changes: ofThread.map(threadChangeOf), isHeld });
+  }
+  return batches;
+};
+
+const threadChangeOf = (change: Change): ThreadChange => {
+  if (!staysLive(change)) return { kind: 'leaves', id: change.id };
+  if (change.kind === 'returned' && change.takesFront === true)
+    return { kind: 'returns', id: change.id, scheduledAtMs: change.scheduledAtMs, isPinned: true };
+  return decideReturn(change, returnCauseOf(change), change.queue.configuration.retryOrder);
+};
+
+const returnCauseOf = ({ kind, task }: Change): ReturnCause => {
+  if (kind === 'retrying') return 'failure';
+  return task.lease === null ? 'reschedule' : 'release';
+};

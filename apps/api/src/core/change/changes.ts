@@ -1,0 +1,99 @@
+/** What the steps of `changeTasks` share: outcomes with their tasks, and where each leaves its task. */
+import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
+import type { QueueRecord } from '../../store/queues.js';
+import type { HoldRecord } from '../../store/thread-holds.js';
+import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { PlannedMember, ThreadPlans } from '../transaction/thread-plans.js';
+
+/** An outcome with its task and the task's queue. */
+export type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord };
+export type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kind }>;
+export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
+
+/** The options of {@link changeTasks}. */
+export interface ChangeOptions {
+  /** These threads are held instead of moving on. */
+  readonly newHolds?: readonly HoldRecord[];
+  /** Chooses the ids of promoted members that the caller leases in this transaction. They never become eligible. */
+  readonly claimPromoted?: ((promotions: Promotions) => ReadonlySet<string>) | undefined;
+}
+
+export interface Work extends Pick<ChangeOptions, 'claimPromoted'> {
+  readonly transaction: TaskTransaction;
+  readonly locked: LockedTasks;
+  readonly changes: readonly Change[];
+  readonly threadPlans: ThreadPlans;
+}
+
+/** A waiting member that became its thread's current member; its queue may be one that no changed task is in. */
+export interface Promotion {
+  readonly threadKey: string;
+  readonly member: PlannedMember;
+  readonly queue: QueueRecord;
+  readonly eligibleAtMs: number;
+}
+
+/** The members that a batch of outcomes promoted, by thread key. */
+export type Promotions = ReadonlyMap<string, Promotion>;
+
+/** The queue of a locked task. */
+export const queueOf = (locked: LockedTasks, { queueId }: LockedTask): QueueRecord => {
+  const queue = locked.queues.get(queueId);
+  if (queue === undefined) throw new Error(`Queue ${queueId} has live tasks but no row.`);
+  return queue;
+};
+
+export const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
+  const task = locked.tasks.get(outcome.id);
+  if (task === undefined)
+    throw new Error(`An outcome names task ${outcome.id}, which this transaction has not locked.`);
+  return { task, queue: queueOf(locked, task), ...outcome };
+};
+
+export const staysLive = (change: Change): change is ChangeTo<'retrying' | 'returned'> =>
+  change.kind === 'retrying' || change.kind === 'returned';
+
+export const isFinal = (change: Change): change is FinalChange => !staysLive(change);
+
+export const isCancellation = (change: Change): boolean =>
+  change.kind === 'deleted' && change.isCancelled === true;
+
+export const targetOf = (
+  { forwardTargets }: LockedTasks,
+  { configuration }: QueueRecord,
+): QueueRecord | undefined =>
+  configuration.deadLetter.queue === undefined
+    ? undefined
+    : forwardTargets.get(configuration.deadLetter.queue);
+
+export const routeOf = (locked: LockedTasks, { queue }: ChangeTo<'dead'>): DeadRoute => {
+  const { deadLetter, retention } = queue.configuration;
+  return decideDeadRoute({
+    mode: deadLetter.mode,
+    retentionMs: retention.deadMs,
+    hasTarget: targetOf(locked, queue) !== undefined,
+  });
+};
+
+export const isRetained = ({ queue }: ChangeTo<'completed'>): boolean =>
+  queue.configuration.retention.completedMs > 0;
+
+/** Whether a task is gone without a record, so that its history goes with it. */
+export const isForgotten = (locked: LockedTasks, change: Change): boolean => {
+  switch (change.kind) {
+    case 'deleted':
+      return !isCancellation(change);
+    case 'completed':
+      return !isRetained(change);
+    case 'dead':
+      return routeOf(locked, change) === 'discard';
+    case 'retrying':
+    case 'returned':
+      return false;
+  }
+};
+
+/** Whether a task can still be read after an outcome. */
+export const keepsTask = (locked: LockedTasks, outcome: Outcome): boolean =>
+  !isForgotten(locked, changeOf(locked, outcome));

@@ -1,0 +1,79 @@
+/** What changes add to counters, limits, statistics and traces. */
+import { overtakeOf } from '@spool/thread-engine';
+import type { TaskStep } from '../../telemetry/tracing.js';
+import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import { type Change, isFinal, isRetained, routeOf, type Work } from './changes.js';
+
+/** Counts each task out of the place that it leaves, and one that ends into the place where it is kept. */
+export const countChanges = ({ transaction: { counters }, locked, changes }: Work): void => {
+  for (const change of changes) {
+    const { queueId, lease, eligibleAtMs } = change.task;
+    if (lease !== null) counters.add(queueId, 'inProgress', -1);
+    else if (eligibleAtMs === null) counters.add(queueId, 'waiting', -1);
+    if (isFinal(change)) counters.add(queueId, 'live', -1);
+    if (change.kind === 'completed' && isRetained(change)) counters.add(queueId, 'completed', 1);
+    if (change.kind === 'dead' && routeOf(locked, change) === 'retain') counters.add(queueId, 'dead', 1);
+  }
+};
+
+/** Notes the slots that were freed (L6), and the lanes that tasks may have left. */
+export const noteLimits = ({ transaction: { ready, lanes }, changes }: Work): void => {
+  for (const { task, queue } of changes) {
+    if (!queue.hasHadLimits) continue;
+    if (task.lease !== null) ready.addFreedSlot(queue.id);
+    else if (task.limitKey !== null && task.eligibleAtMs !== null) lanes.add(queue.id, task.limitKey);
+  }
+};
+
+/** Counts how attempts ended, and how long they ran. */
+export const recordStats = ({ transaction: { stats }, locked, changes }: Work): void => {
+  for (const change of changes) {
+    if (change.kind === 'returned' || change.kind === 'deleted') continue;
+    const { queueId, lease } = change.task;
+    if (lease !== null) stats.addDuration(queueId, 'run', locked.nowMs - lease.startedAtMs);
+    stats.add(queueId, change.kind === 'completed' ? 'completed' : 'failed');
+    if (change.kind === 'dead') stats.add(queueId, 'died');
+    if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');
+    if (ranBeforeEarlierArrival(locked, change.task)) stats.add(queueId, 'overtook');
+  }
+};
+
+/** The next member's `restartedFrom` is not read, so the metric leaves out overtakes of a restart. */
+const ranBeforeEarlierArrival = (
+  { earliestOthers }: LockedTasks,
+  { id, threadKey, attempt, restartedFrom }: LockedTask,
+): boolean => {
+  const next = earliestOthers.get(threadKey ?? '') ?? null;
+  const later = next && { taskId: next.id, attempt: next.attempt, restartedFrom: null };
+  return overtakeOf({ taskId: id, attempt, restartedFrom }, later) !== null;
+};
+
+const stepOf = (change: Exclude<Change, { kind: 'deleted' }>): Pick<TaskStep, 'kind' | 'outcome'> => {
+  switch (change.kind) {
+    case 'completed':
+      return { kind: 'complete', outcome: 'completed' };
+    case 'returned':
+      return { kind: 'release', outcome: 'returned' };
+    case 'retrying':
+    case 'dead':
+      return { kind: 'fail', outcome: change.failure.lapsed ? 'lapsed' : change.kind };
+  }
+};
+
+/** Records the ends of attempts on tasks that belong to a trace. */
+export const recordSteps = ({ transaction: { steps }, locked, changes }: Work): void => {
+  for (const change of changes) {
+    const { task, queue } = change;
+    if (change.kind === 'deleted' || task.traceparent === null || task.lease === null) continue;
+    steps.push({
+      ...stepOf(change),
+      traceparent: task.traceparent,
+      queue: queue.name,
+      taskId: task.id,
+      threadId: task.threadId,
+      attempt: task.attempt,
+      fromMs: locked.nowMs,
+      toMs: null,
+    });
+  }
+};

@@ -1,0 +1,92 @@
+import { TransactionConflict } from '../../database/database-error.js';
+import { idsOf } from '../../shared/collections.js';
+import { type DeadTaskRecord, deleteDead, lockDead, readDead } from '../../store/dead-tasks.js';
+import { deleteFailedAttempts } from '../../store/failed-attempts.js';
+import {
+  deleteFinished,
+  type FinishedRecord,
+  lockFinished,
+  readFinished,
+} from '../../store/finished-tasks.js';
+import { deleteTags } from '../../store/task-tags.js';
+import { locateTasks } from '../../store/tasks.js';
+import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { changeTasks } from './change-tasks.js';
+import type { Promotions } from './changes.js';
+
+/** Tasks in any state, locked in their tables. */
+export interface DeletableTasks {
+  readonly locked: LockedTasks;
+  readonly dead: ReadonlyMap<string, DeadTaskRecord>;
+  readonly finished: ReadonlyMap<string, FinishedRecord>;
+}
+
+/** Locks tasks in any state. Throws {@link TransactionConflict} when one moved between its read and its lock. */
+export const lockDeletable = async (
+  transaction: TaskTransaction,
+  ids: readonly string[],
+): Promise<DeletableTasks> => {
+  const { sql } = transaction;
+  const seenDead = await readDead(sql, ids);
+  const dead = await lockDead(sql, [...seenDead.keys()]);
+  const seenLive = await locateTasks(sql, ids);
+  const liveIds = idsOf(seenLive);
+  const locked = await loadLockedTasks(transaction, liveIds, { areLeased: false });
+  const seenFinished = await readFinished(sql, ids);
+  const finished = await lockFinished(sql, [...seenFinished.keys()]);
+  // A task that died or was restored between the reads was found nowhere.
+  const missing = ids.filter((id) => !dead.has(id) && !locked.tasks.has(id) && !finished.has(id));
+  const hasMoved =
+    dead.size < seenDead.size ||
+    locked.tasks.size < seenLive.length ||
+    finished.size < seenFinished.size ||
+    (await readDead(sql, missing)).size > 0 ||
+    (await locateTasks(sql, missing)).length > 0;
+  if (hasMoved) throw new TransactionConflict('A task to be deleted moved meanwhile.');
+  return { locked, dead, finished };
+};
+
+/**
+ * Deletes those of the locked tasks that have these ids (R8). A live task leaves its thread, and the next member is
+ * promoted; its lease ends, so that calls of its worker are refused.
+ */
+export const deleteLocked = async (
+  transaction: TaskTransaction,
+  { locked, dead, finished }: DeletableTasks,
+  ids: readonly string[],
+): Promise<Promotions> => {
+  const { sql, counters } = transaction;
+  const promotions = await changeTasks(
+    transaction,
+    locked,
+    ids.filter((id) => locked.tasks.has(id)).map((id) => ({ kind: 'deleted', id })),
+  );
+  const deadIds = ids.filter((id) => dead.has(id));
+  const finishedIds = ids.filter((id) => finished.has(id));
+  await deleteDead(sql, deadIds);
+  await deleteFinished(sql, finishedIds);
+  deleteFailedAttempts(sql, [...deadIds, ...finishedIds]);
+  deleteTags(
+    sql,
+    ids.flatMap((id) => dead.get(id) ?? finished.get(id) ?? []),
+  );
+  for (const id of deadIds) counters.add(dead.get(id)?.queueId ?? 0, 'dead', -1);
+  for (const id of finishedIds) {
+    const record = finished.get(id);
+    if (record?.state === 'COMPLETED') counters.add(record.queueId, 'completed', -1);
+  }
+  return promotions;
+};
+
+/** Deletes locked dead tasks with their histories. */
+export const deleteDeadTasks = async (
+  { sql, counters }: TaskTransaction,
+  dead: readonly DeadTaskRecord[],
+): Promise<void> => {
+  const ids = idsOf(dead);
+  await deleteDead(sql, ids);
+  deleteFailedAttempts(sql, ids);
+  deleteTags(sql, dead);
+  for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
+};

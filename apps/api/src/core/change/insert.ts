@@ -1,0 +1,292 @@
+import type { NewTask } from '@spool/contracts';
+import {
+  eligibleAtMsAfter,
+  isLimiting,
+  type Member,
+  rankOf,
+  scheduleArrival,
+  scheduleRestart,
+  scheduleRetryInFront,
+  type ThreadChange,
+  type ThreadPlan,
+} from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { indexBy } from '../../shared/collections.js';
+import { type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { attributesOfRequest } from '../../store/task-attributes.js';
+import {
+  type InsertedIds,
+  insertTaskRows,
+  insertTaskRowsAtEnd,
+  knownIds,
+  type TaskInsert,
+} from '../../store/task-inserts.js';
+import { updateTasks } from '../../store/tasks.js';
+import { deleteHolds } from '../../store/thread-holds.js';
+import {
+  lockOrCreateThreads,
+  readThreadsWithCurrent,
+  type ThreadIdentity,
+  threadKeyOf,
+  type ThreadRecord,
+  type ThreadsWithCurrent,
+  type ThreadUpdate,
+  updateThreads,
+} from '../../store/threads.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import {
+  demotedMembers,
+  planThreads,
+  type ThreadBatch,
+  type ThreadPlans,
+  writePins,
+} from '../transaction/thread-plans.js';
+import { inheritPriorities } from './priorities.js';
+
+/** A task that is about to enter its queue and its thread. */
+export interface Arrival extends Pick<TaskInsert, 'type' | 'maxAttempts' | 'payloadBytes' | 'attributes'> {
+  readonly queue: QueueRecord;
+  readonly thread: ThreadIdentity | null;
+  /** The dead task that it restarts, never before now (R9). If that death holds the thread, the hold ends (R23). */
+  readonly dead?: Member;
+  /** Without a time and a delay it is scheduled at its arrival (R4). */
+  readonly requestedAtMs: number | null;
+  readonly delayMs: number | null;
+}
+
+/** An arrival with its row, whose times its thread has decided. */
+export interface PlacedTask<Given extends Arrival> {
+  readonly arrival: Given;
+  readonly row: Omit<TaskInsert, 'payload'>;
+}
+
+/** Arrivals whose threads are locked and have elected. Nothing is written yet. */
+export interface Placement<Given extends Arrival> {
+  readonly tasks: readonly PlacedTask<Given>[];
+  readonly threads: ReadonlyMap<string, ThreadRecord>;
+  readonly batches: readonly ThreadBatch[];
+  readonly threadPlans: ThreadPlans;
+  readonly schedule: Schedule;
+}
+
+/** The thread that a thread id names in a queue. */
+export const threadIn = (queue: QueueRecord, threadId: string | null = null): ThreadIdentity | null => {
+  const scopeQueueId = threadScopeOf(queue);
+  return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
+};
+
+/** The task of a request or a schedule, as it arrives in a queue. */
+export const arrivalOf = (
+  queue: QueueRecord,
+  task: Omit<NewTask, 'payload'> & { readonly payload: string },
+): Arrival & { readonly payload: string } => ({
+  queue,
+  thread: threadIn(queue, task.threadId),
+  type: task.type ?? null,
+  maxAttempts: task.maxAttempts ?? queue.configuration.maxAttempts,
+  payload: task.payload,
+  payloadBytes: Buffer.byteLength(task.payload),
+  attributes: attributesOfRequest(task),
+  requestedAtMs: task.scheduledAt ?? null,
+  delayMs: task.delayMs ?? null,
+});
+
+/**
+ * The first step of an insert: locks or creates the threads, schedules each task in order (R4, R9), and elects (R2, R3).
+ * The caller holds the queues against deletion.
+ */
+export const placeTasks = async <Given extends Arrival>(
+  { sql }: TaskTransaction,
+  arrivals: readonly Given[],
+): Promise<Placement<Given>> => {
+  const [{ threads, currentMembers }, nowMs] = await Promise.all([
+    lockThreadsOf(sql, arrivals),
+    readClock(sql),
+  ]);
+  const schedule = scheduleAll(arrivals, threads, nowMs);
+  const batches = batchesOf(arrivals, threads, schedule);
+  const threadPlans = await planThreads(sql, batches, { ...nothingLocked, currentMembers });
+  const tasks = arrivals.map((arrival, index) => ({
+    arrival,
+    row: rowOf(arrival, index, schedule, threadPlans),
+  }));
+  return { tasks, threads, batches, threadPlans, schedule };
+};
+
+/** The second step. Unless the transaction itself needs the ids, they come with its commit, which saves a packet. */
+export const insertPlaced = async (
+  transaction: TaskTransaction,
+  placement: Placement<Arrival & { readonly payload: string }>,
+  { needsIds }: { readonly needsIds: boolean },
+): Promise<InsertedIds> => {
+  const { sql } = transaction;
+  const rows = placement.tasks.map(({ arrival, row }) => ({ payload: arrival.payload, ...row }));
+  const ids = needsIds ? knownIds(await insertTaskRows(sql, rows)) : await insertTaskRowsAtEnd(sql, rows);
+  await joinThreads(transaction, placement, ids);
+  return ids;
+};
+
+/** Counts placed tasks whose rows were just inserted, and writes their threads. */
+export const joinThreads = async (
+  transaction: TaskTransaction,
+  { tasks, threads, batches, threadPlans, schedule }: Placement<Arrival>,
+  ids: InsertedIds,
+): Promise<void> => {
+  const { sql } = transaction;
+  countInserts(transaction, tasks);
+  writeThreads(transaction, threadPlans, schedule, ids);
+  writePins(sql, threadPlans, threads);
+  deleteHolds(
+    sql,
+    batches.filter(({ thread, isHeld }) => thread.isHeld && !isHeld).map(({ thread }) => thread.key),
+  );
+  await inheritPriorities(
+    transaction,
+    tasks.map(({ arrival: { queue }, row: { threadKey } }) => ({ threadKey, queue })),
+  );
+};
+
+const countInserts = (
+  { counters, stats, ready, lanes }: TaskTransaction,
+  tasks: readonly PlacedTask<Arrival>[],
+): void => {
+  for (const { row } of tasks) {
+    const { queueId, type, eligibleAtMs, isParked, attributes } = row;
+    counters.add(queueId, 'live', 1);
+    stats.add(queueId, 'enqueued');
+    if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
+    else ready.add(queueId, type, rankOf(attributes.priority, eligibleAtMs));
+    if (attributes.limitKey !== null && isParked) lanes.add(queueId, attributes.limitKey);
+  }
+};
+
+const nothingLocked = { tasks: new Map(), leases: new Map(), earliestOthers: new Map() };
+
+const lockThreadsOf = async (sql: Sql, inserts: readonly Arrival[]): Promise<ThreadsWithCurrent> => {
+  const threads = inserts.map(({ thread }) => thread).filter((thread) => thread !== null);
+  const identities = indexBy(threads, ({ key }) => key);
+  if (identities.size === 0) return { threads: new Map(), currentMembers: new Map() };
+  lockOrCreateThreads(sql, [...identities.values()]);
+  const locked = await readThreadsWithCurrent(sql, identities.keys());
+  const collision = threads.find(({ key, threadId }) => locked.threads.get(key)?.threadId !== threadId);
+  if (collision !== undefined) throw new Error(`Thread key ${collision.key} belongs to two thread ids.`);
+  return locked;
+};
+
+interface Schedule {
+  readonly nowMs: number;
+  readonly scheduledAtMs: readonly number[];
+  readonly lastArrivalMs: ReadonlyMap<string, number | null>;
+}
+
+const endsHold = (
+  insert: Arrival,
+  threads: ReadonlyMap<string, ThreadRecord>,
+): insert is Arrival & { readonly dead: Member } =>
+  insert.dead !== undefined && insert.dead.id === threads.get(insert.thread?.key ?? '')?.deadTaskId;
+
+const scheduleAll = (
+  inserts: readonly Arrival[],
+  threads: ReadonlyMap<string, ThreadRecord>,
+  nowMs: number,
+): Schedule => {
+  const lastArrivalMs = new Map([...threads].map(([key, thread]) => [key, thread.lastArrivalMs]));
+  const scheduledAtMs = inserts.map((insert) => {
+    const { thread, delayMs } = insert;
+    const requestedAtMs = delayMs === null ? insert.requestedAtMs : nowMs + delayMs;
+    if (endsHold(insert, threads)) return scheduleRetryInFront(requestedAtMs, insert.dead, nowMs);
+    if (insert.dead !== undefined) return scheduleRestart(requestedAtMs, nowMs);
+    const last = thread === null ? null : (lastArrivalMs.get(thread.key) ?? null);
+    const scheduled = scheduleArrival({ requestedAtMs, nowMs, lastArrivalMs: last });
+    if (thread !== null) lastArrivalMs.set(thread.key, scheduled.lastArrivalMs);
+    return scheduled.scheduledAtMs;
+  });
+  return { nowMs, scheduledAtMs, lastArrivalMs };
+};
+
+const batchesOf = (
+  inserts: readonly Arrival[],
+  threads: ReadonlyMap<string, ThreadRecord>,
+  { scheduledAtMs, nowMs }: Schedule,
+): ThreadBatch[] => {
+  const batches = new Map<string, { thread: ThreadRecord; changes: ThreadChange[]; isHeld: boolean }>();
+  for (const [arrival, insert] of inserts.entries()) {
+    const thread = threads.get(insert.thread?.key ?? '');
+    if (thread === undefined) continue;
+    const batch = batches.get(thread.key) ?? { thread, changes: [], isHeld: thread.isHeld };
+    const isPinned = endsHold(insert, threads);
+    batch.changes.push({
+      kind: 'arrives',
+      arrival,
+      scheduledAtMs: scheduledAtMs[arrival] ?? nowMs,
+      isPinned,
+    });
+    if (isPinned) batch.isHeld = false;
+    batches.set(thread.key, batch);
+  }
+  return [...batches.values()];
+};
+
+const rowOf = (
+  { thread, queue, type, maxAttempts, payloadBytes, attributes }: Arrival,
+  arrival: number,
+  schedule: Schedule,
+  { plans }: ThreadPlans,
+): PlacedTask<Arrival>['row'] => {
+  const { nowMs } = schedule;
+  const { ordering, limits } = queue.configuration;
+  const scheduledAtMs = schedule.scheduledAtMs[arrival] ?? nowMs;
+  const plan = thread === null ? null : plans.get(thread.key);
+  const member = { kind: 'arrival', arrival, scheduledAtMs, eligibleAtMs: null } as const;
+  const eligibleAtMs = plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs });
+  // A ready task with a limited key begins in the lane of its key, so that no claim has to pass it (L3).
+  const isParked =
+    attributes.limitKey !== null &&
+    isLimiting(limits.perKey) &&
+    eligibleAtMs !== null &&
+    eligibleAtMs <= nowMs;
+  return {
+    queueId: queue.id,
+    threadKey: thread?.key ?? null,
+    threadId: thread?.threadId ?? null,
+    type,
+    attempt: 0,
+    maxAttempts,
+    scheduledAtMs,
+    eligibleAtMs,
+    enqueuedAtMs: nowMs,
+    payloadBytes,
+    attributes,
+    isParked,
+  };
+};
+
+const writeThreads = (
+  { sql, counters }: TaskTransaction,
+  threadPlans: ThreadPlans,
+  schedule: Schedule,
+  ids: InsertedIds,
+): void => {
+  const demoted = demotedMembers(threadPlans);
+  for (const { queueId } of demoted) counters.add(queueId, 'waiting', 1);
+  updateTasks(
+    sql,
+    demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
+  );
+  const updates = [...threadPlans.plans].map(([key, { current, size }]) => {
+    if (current === null) throw new Error(`Thread ${key} has new members but no current one.`);
+    const lastArrivalMs = schedule.lastArrivalMs.get(key) ?? null;
+    return { key, current: currentOf(current, ids), size, lastArrivalMs };
+  });
+  updateThreads(sql, updates);
+};
+
+const currentOf = (
+  current: NonNullable<ThreadPlan['current']>,
+  { known }: InsertedIds,
+): ThreadUpdate['current'] => {
+  if (current.kind === 'member') return { id: current.id };
+  const id = known?.[current.arrival];
+  return id === undefined ? { insertedAt: current.arrival } : { id };
+};

@@ -1,0 +1,64 @@
+import { inheritedPriority, rankOf } from '@spool/thread-engine';
+import { groupBy } from '../../shared/collections.js';
+import type { QueueRecord } from '../../store/queues.js';
+import { type LiveTask, lockTasks, updatePriorities } from '../../store/tasks.js';
+import { readMemberPriorities, readThreads } from '../../store/threads.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+
+/** A task that joined, left or changed in its thread. */
+export interface ChangedMember {
+  readonly threadKey: string | null;
+  readonly queue: QueueRecord;
+}
+
+/** Gives locked ENQUEUED tasks other priorities (R20). Each keeps its time, and so its place in its thread. */
+export const changePriorities = async (
+  transaction: TaskTransaction,
+  changes: readonly { readonly task: LiveTask; readonly queue: QueueRecord; readonly priority: number }[],
+): Promise<void> => {
+  writePriorities(
+    transaction,
+    changes.map(({ task, priority }) => ({ ...task, priority, readyPriority: priority })),
+  );
+  await inheritPriorities(
+    transaction,
+    changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
+  );
+};
+
+/**
+ * Lets the heads of locked threads inherit again, after the changes of their members are written (R21). It sends no
+ * statement for queues without `inheritPriority`.
+ */
+export const inheritPriorities = async (
+  transaction: TaskTransaction,
+  changed: readonly ChangedMember[],
+): Promise<void> => {
+  const { sql } = transaction;
+  const inheriting = changed.filter(({ queue }) => queue.configuration.inheritPriority);
+  const keys = inheriting.flatMap(({ threadKey }) => threadKey ?? []);
+  if (keys.length === 0) return;
+  const [threads, priorities] = await Promise.all([readThreads(sql, keys), readMemberPriorities(sql, keys)]);
+  const current = await lockTasks(
+    sql,
+    [...threads.values()].flatMap(({ currentId }) => currentId ?? []),
+  );
+  const members = groupBy(priorities, ({ threadKey }) => threadKey);
+  const queueIds = new Set(inheriting.map(({ queue }) => queue.id));
+  const heads = [...current.values()].filter(
+    ({ queueId, eligibleAtMs }) => eligibleAtMs !== null && queueIds.has(queueId),
+  );
+  writePriorities(
+    transaction,
+    heads.flatMap((head) => {
+      const readyPriority = inheritedPriority(head, members.get(head.threadKey) ?? []);
+      return readyPriority === head.readyPriority ? [] : [{ ...head, readyPriority }];
+    }),
+  );
+};
+
+const writePriorities = ({ sql, ready }: TaskTransaction, tasks: readonly LiveTask[]): void => {
+  updatePriorities(sql, tasks);
+  for (const { queueId, type, readyPriority, eligibleAtMs } of tasks)
+    if (eligibleAtMs !== null) ready.add(queueId, type, rankOf(readyPriority, eligibleAtMs));
+};

@@ -1,0 +1,468 @@
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  decideEligibleAtMs,
+  decideRepair,
+  rankOf,
+  type ReadyPosition,
+  type RepairKind,
+  type RepairPlan,
+  type StoredThread,
+} from '@spool/thread-engine';
+import type { Logger } from 'pino';
+import { errorKindOf } from '../../database/database-error.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import {
+  counterNames,
+  findQueuesToCount,
+  hasDrifted,
+  lockCounterCorrections,
+  readCounters,
+  readDrifts,
+} from '../../store/counters.js';
+import {
+  findInconsistentLeases,
+  findInconsistentReady,
+  findInconsistentTasks,
+  findInconsistentThreads,
+  type InconsistencyPage,
+  type InconsistentRow,
+  readEligibleMembers,
+  readFirstMember,
+  readSize,
+} from '../../store/inconsistencies.js';
+import {
+  deleteLeases,
+  isThreadKey,
+  type Lease,
+  leaseKeyOf,
+  lockLeases,
+  readLeases,
+  taskIdOfLeaseKey,
+} from '../../store/leases.js';
+import { findQueue, readQueues } from '../../store/queues.js';
+import { firstPosition } from '../../store/ready-index.js';
+import { readClock } from '../../store/sql.js';
+import { type LiveTask, lockTasks, type TaskUpdate, updateTasks } from '../../store/tasks.js';
+import {
+  deleteThreads,
+  lockOrCreateThreads,
+  lockThreads,
+  readThreads,
+  type ThreadIdentity,
+  threadKeyOf,
+  type ThreadRecord,
+  updateThreads,
+} from '../../store/threads.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { Metrics } from '../../telemetry/metrics.js';
+import { type TaskTransaction, TaskTransactions } from '../transaction/task-transactions.js';
+
+/** A thread, or a task without one, whose rows contradict each other. */
+interface InconsistentThread {
+  readonly kind: 'thread';
+  readonly leaseKey: string;
+  /** The tasks in which the inconsistency was found. */
+  readonly taskIds: readonly string[];
+}
+
+/** A queue whose counters differ from its tables. */
+interface InconsistentCounters {
+  readonly kind: 'counters';
+  readonly queueId: number;
+}
+
+/** A lane whose row does not lead to one of its tasks. */
+interface InconsistentLane {
+  readonly kind: 'lane';
+  readonly queueId: number;
+  readonly limitKey: string;
+}
+
+/** An inconsistency that was read without a lock. It may be gone once its rows are locked. */
+export type Inconsistency = InconsistentThread | InconsistentCounters | InconsistentLane;
+
+/** A position in the walk over every thread, lease, task and counter. */
+export interface WalkPosition {
+  readonly walk: 'threads' | 'leases' | 'tasks' | 'counters';
+  /** The key or id checked last; empty before the first. */
+  readonly after: string;
+}
+
+/** The inconsistencies of a page, and the position of the next; null after the last. */
+export interface WalkedPage {
+  readonly inconsistencies: readonly Inconsistency[];
+  readonly next: WalkPosition | null;
+}
+
+/** The start of a walk. */
+export const walkStart: WalkPosition = { walk: 'threads', after: '' };
+
+const nextWalk = { threads: 'leases', leases: 'tasks', tasks: 'counters', counters: null } as const;
+const countedTasksPerPage = 20_000;
+
+/**
+ * Reads a page of up to `limit` rows, without a lock, and finds the inconsistent ones. Each page is one statement and
+ * so one snapshot: it has all of a concurrent dequeue or nothing of it.
+ */
+export const findInconsistencies = async (
+  sql: Sql,
+  position: WalkPosition,
+  limit: number,
+): Promise<WalkedPage> => {
+  if (position.walk === 'counters') return await findWrongCounters(sql, position.after);
+  const { found, wrongLanes = [], next } = await readPage(sql, position.walk, position.after, limit);
+  const lanes = wrongLanes.map((lane): InconsistentLane => ({ kind: 'lane', ...lane }));
+  return {
+    inconsistencies: [...inconsistentThreads(found), ...lanes],
+    next: positionAfter(position.walk, next),
+  };
+};
+
+const readPage = (
+  sql: Sql,
+  walk: Exclude<WalkPosition['walk'], 'counters'>,
+  after: string,
+  limit: number,
+): Promise<InconsistencyPage<string>> => {
+  switch (walk) {
+    case 'threads':
+      return findInconsistentThreads(sql, after, limit);
+    case 'leases':
+      return findInconsistentLeases(sql, after, limit);
+    case 'tasks':
+      return findInconsistentTasks(sql, after === '' ? '0' : after, limit);
+  }
+};
+
+const findWrongCounters = async (sql: Sql, after: string): Promise<WalkedPage> => {
+  const { queueIds, next } = await findQueuesToCount(sql, Number(after), countedTasksPerPage);
+  const drifted = (await readDrifts(sql, queueIds)).filter(hasDrifted);
+  return {
+    inconsistencies: drifted.map(({ queueId }) => ({ kind: 'counters', queueId })),
+    next: positionAfter('counters', next === null ? null : String(next)),
+  };
+};
+
+const positionAfter = (walk: WalkPosition['walk'], last: string | null): WalkPosition | null => {
+  if (last !== null) return { walk, after: last };
+  const next = nextWalk[walk];
+  return next === null ? null : { walk: next, after: '' };
+};
+
+const inconsistentThreads = (rows: readonly InconsistentRow[]): InconsistentThread[] =>
+  [...groupBy(rows, ({ leaseKey }) => leaseKey)].map(([leaseKey, found]) => ({
+    kind: 'thread',
+    leaseKey,
+    taskIds: found.flatMap(({ taskId }) => taskId ?? []),
+  }));
+
+/** Locks an inconsistency, checks it again and repairs it. Returns the kinds of the repairs. */
+export const repair = (
+  transaction: TaskTransaction,
+  inconsistency: Inconsistency,
+): Promise<readonly RepairKind[]> => {
+  switch (inconsistency.kind) {
+    case 'thread':
+      return repairThreads(transaction, [inconsistency]);
+    case 'counters':
+      return repairCounters(transaction, inconsistency.queueId);
+    case 'lane':
+      transaction.lanes.add(inconsistency.queueId, inconsistency.limitKey);
+      return Promise.resolve(['wrong_lane']);
+  }
+};
+
+const readyRowsPerPage = 500;
+const readyPages = 20;
+
+/**
+ * Repairs the first ready tasks of a queue that must not be eligible: leased ones, and second ones of a thread. For a
+ * dequeue whose lease the database has refused (R1).
+ */
+export const repairReady = async (
+  transaction: TaskTransaction,
+  queueName: string,
+): Promise<readonly RepairKind[]> => {
+  const queue = await findQueue(transaction.sql, queueName);
+  let position: ReadyPosition | null = queue === null ? null : firstPosition;
+  for (let page = 0; queue !== null && position !== null && page < readyPages; page += 1) {
+    const { found, next }: InconsistencyPage<ReadyPosition> = await findInconsistentReady(transaction.sql, {
+      queueId: queue.id,
+      after: position,
+      entries: readyRowsPerPage,
+    });
+    if (found.length > 0) return await repairThreads(transaction, inconsistentThreads(found));
+    position = next;
+  }
+  return [];
+};
+
+/** The locked rows of one lease key, and the engine's decision about them. */
+interface DecidedRepair {
+  readonly leaseKey: string;
+  readonly lease: Lease | null;
+  /** The thread's row; null for a task without a thread. */
+  readonly row: ThreadRecord | null;
+  /** The members that matter: current, earliest, eligible and leased ones. */
+  readonly members: readonly LiveTask[];
+  readonly plan: RepairPlan;
+}
+
+const repairThreads = async (
+  transaction: TaskTransaction,
+  inconsistent: readonly InconsistentThread[],
+): Promise<readonly RepairKind[]> => {
+  const { sql } = transaction;
+  const repairs = await lockAndDecide(sql, inconsistent);
+  writeThreadRows(sql, repairs);
+  await writeTaskRows(transaction, repairs);
+  deleteLeases(
+    sql,
+    repairs.filter(({ plan }) => plan.deletesLease).map(({ leaseKey }) => leaseKey),
+  );
+  await recount(transaction, repairs);
+  return repairs.flatMap(({ plan }) => plan.kinds);
+};
+
+/** The rows of inconsistent threads that were read before their tasks are locked. */
+interface SurveyedRows {
+  readonly threads: ReadonlyMap<string, ThreadRecord>;
+  /** The keys of threads whose rows this transaction has just created. */
+  readonly created: ReadonlySet<string>;
+  readonly leases: ReadonlyMap<string, Lease>;
+}
+
+/** The tasks of a lease key that have to be locked. */
+interface Survey {
+  readonly leaseKey: string;
+  readonly row: ThreadRecord | null;
+  readonly isRowCreated: boolean;
+  readonly earliestId: string | null;
+  readonly taskIds: readonly string[];
+}
+
+/** Locks threads, tasks and leases and decides the repairs. A thread whose lease changes meanwhile is left out. */
+const lockAndDecide = async (
+  sql: Sql,
+  inconsistent: readonly InconsistentThread[],
+): Promise<DecidedRepair[]> => {
+  const leaseKeys = inconsistent.map(({ leaseKey }) => leaseKey);
+  const threadKeys = leaseKeys.filter(isThreadKey);
+  const created = await createMissingThreads(sql, threadKeys);
+  const threads = await lockThreads(sql, threadKeys);
+  const rows: SurveyedRows = { threads, created, leases: await readLeases(sql, leaseKeys) };
+  const surveys: Survey[] = [];
+  for (const thread of inconsistent) surveys.push(await surveyOf(sql, thread, rows));
+  const tasks = await lockTasks(
+    sql,
+    surveys.flatMap(({ taskIds }) => taskIds),
+  );
+  const leases = await lockLeases(sql, leaseKeys);
+  const repairs: DecidedRepair[] = [];
+  for (const survey of surveys) {
+    const lease = leases.get(survey.leaseKey) ?? null;
+    if (lease === null || survey.taskIds.includes(lease.taskId))
+      repairs.push(await decide(sql, survey, tasks, lease));
+  }
+  return repairs;
+};
+
+/** Creates the rows of threads that have members but no row; returns their keys. */
+const createMissingThreads = async (sql: Sql, keys: readonly string[]): Promise<Set<string>> => {
+  const present = await readThreads(sql, keys);
+  const missing: ThreadIdentity[] = [];
+  for (const key of keys.filter((one) => !present.has(one))) {
+    const identity = await identityOf(sql, key);
+    if (identity !== null) missing.push(identity);
+  }
+  if (missing.length > 0) lockOrCreateThreads(sql, missing);
+  return new Set(missing.map(({ key }) => key));
+};
+
+/** The identity of a thread without a row, from its first member; null without members. */
+const identityOf = async (sql: Sql, key: string): Promise<ThreadIdentity | null> => {
+  const member = await readFirstMember(sql, key);
+  if (member === null) return null;
+  const { threadId, queueId } = member;
+  const scopeQueueId = [0, queueId].find((scope) => threadKeyOf(scope, threadId) === key);
+  if (scopeQueueId === undefined)
+    throw new Error(`The thread key of task ${member.id} is not that of its thread id.`);
+  return { key, threadId, scopeQueueId };
+};
+
+const surveyOf = async (
+  sql: Sql,
+  { leaseKey, taskIds }: InconsistentThread,
+  { threads, created, leases }: SurveyedRows,
+): Promise<Survey> => {
+  const row = threads.get(leaseKey) ?? null;
+  const survey = { leaseKey, row, isRowCreated: created.has(leaseKey) };
+  const seen = [...taskIds, leases.get(leaseKey)?.taskId ?? null];
+  if (!isThreadKey(leaseKey))
+    return { ...survey, earliestId: null, taskIds: distinct([taskIdOfLeaseKey(leaseKey), ...seen]) };
+  const earliestId = (await readFirstMember(sql, leaseKey))?.id ?? null;
+  const eligibleIds = await readEligibleMembers(sql, leaseKey);
+  return {
+    ...survey,
+    earliestId,
+    taskIds: distinct([earliestId, row?.currentId ?? null, ...eligibleIds, ...seen]),
+  };
+};
+
+const distinct = (ids: readonly (string | null)[]): string[] => [...new Set(ids.filter((id) => id !== null))];
+
+const decide = async (
+  sql: Sql,
+  { leaseKey, row, isRowCreated, earliestId, taskIds }: Survey,
+  tasks: ReadonlyMap<string, LiveTask>,
+  lease: Lease | null,
+): Promise<DecidedRepair> => {
+  const members = taskIds
+    .flatMap((id) => tasks.get(id) ?? [])
+    .filter((task) => leaseKeyOf(task.id, task.threadKey) === leaseKey);
+  const thread: StoredThread | null =
+    row === null
+      ? null
+      : {
+          row: isRowCreated ? null : row,
+          isHeld: row.isHeld,
+          earliestId,
+          size: await readSize(sql, leaseKey, row.size),
+        };
+  const plan = decideRepair({
+    leasedTaskId: lease?.taskId ?? null,
+    members: members.map((member) => ({ ...member, isEligible: member.eligibleAtMs !== null })),
+    thread,
+  });
+  return { leaseKey, lease, row, members, plan };
+};
+
+const writeThreadRows = (sql: Sql, repairs: readonly DecidedRepair[]): void => {
+  const changed = repairs.flatMap(({ row, plan: { thread } }) =>
+    row === null || thread === 'unchanged' ? [] : [{ row, thread }],
+  );
+  deleteThreads(
+    sql,
+    changed.flatMap(({ row, thread }) => (thread === 'none' ? row.key : [])),
+  );
+  updateThreads(
+    sql,
+    changed.flatMap(({ row: { key, lastArrivalMs }, thread }) =>
+      thread === 'none' ? [] : [{ key, lastArrivalMs, current: { id: thread.currentId }, size: thread.size }],
+    ),
+  );
+};
+
+/** Updates the members that become eligible, no longer are, or get an attempt back. */
+const writeTaskRows = async (
+  { sql, ready }: TaskTransaction,
+  repairs: readonly DecidedRepair[],
+): Promise<void> => {
+  const promoted = repairs.flatMap(({ members, plan }) => members.filter(({ id }) => id === plan.promotedId));
+  const queues = await readQueues(
+    sql,
+    promoted.map(({ queueId }) => queueId),
+  );
+  const nowMs = await readClock(sql);
+  const eligibleAtMsOf = (task: LiveTask, { promotedId, demotedIds }: RepairPlan): number | null => {
+    if (demotedIds.includes(task.id)) return null;
+    if (task.id !== promotedId) return task.eligibleAtMs;
+    const ordering = queues.get(task.queueId)?.configuration.ordering ?? 'scheduled';
+    return decideEligibleAtMs(ordering, task.scheduledAtMs, nowMs);
+  };
+  const updates = repairs.flatMap(({ members, plan }) =>
+    members
+      .filter(({ id }) => plan.demotedIds.includes(id) || plan.promotedId === id || plan.attempts.has(id))
+      .map((task): TaskUpdate => {
+        const attempt = plan.attempts.get(task.id) ?? task.attempt;
+        const { id, scheduledAtMs } = task;
+        return { id, scheduledAtMs, attempt, eligibleAtMs: eligibleAtMsOf(task, plan) };
+      }),
+  );
+  updateTasks(sql, updates);
+  for (const { queueId, type, priority, scheduledAtMs } of promoted)
+    ready.add(queueId, type, rankOf(priority, scheduledAtMs));
+};
+
+/** A queue with at most so many live tasks is recounted with each repair, a larger one when the walk reaches it. */
+const recountedTasks = 50_000;
+
+/** Corrects the counters of repaired threads' queues: changes of rows from outside leave them wrong. */
+const recount = async (transaction: TaskTransaction, repairs: readonly DecidedRepair[]): Promise<void> => {
+  const repaired = repairs.filter(({ plan }) => plan.kinds.length > 0);
+  const queueIds = new Set(
+    repaired.flatMap(({ members, lease }) => [
+      ...members.map(({ queueId }) => queueId),
+      ...(lease === null ? [] : [lease.queueId]),
+    ]),
+  );
+  const totals = await readCounters(transaction.sql, [...queueIds]);
+  const recounted = [...queueIds].filter((id) => (totals.get(id)?.live ?? 0) <= recountedTasks);
+  await correctCounters(transaction, recounted);
+  for (const one of repaired) countMoves(transaction, one, new Set(recounted));
+};
+
+/** Counts what a repair changed in queues that are not recounted. */
+const countMoves = (
+  { counters }: TaskTransaction,
+  { lease, members, plan: { demotedIds, promotedId } }: DecidedRepair,
+  recounted: ReadonlySet<number>,
+): void => {
+  for (const { id, queueId } of members) {
+    if (recounted.has(queueId)) continue;
+    if (demotedIds.includes(id) && id !== lease?.taskId) counters.add(queueId, 'waiting', 1);
+    if (id === promotedId) counters.add(queueId, 'waiting', -1);
+  }
+};
+
+/** Makes queues' counters equal to their tables, this transaction's changes included. Returns whether one differed. */
+const correctCounters = async (
+  { sql, counters }: TaskTransaction,
+  queueIds: readonly number[],
+): Promise<boolean> => {
+  await lockCounterCorrections(sql, queueIds);
+  const drifts = await readDrifts(sql, queueIds);
+  for (const { queueId, excess } of drifts)
+    for (const name of counterNames) counters.add(queueId, name, -excess[name]);
+  return drifts.some(hasDrifted);
+};
+
+const repairCounters = async (
+  transaction: TaskTransaction,
+  queueId: number,
+): Promise<readonly RepairKind[]> =>
+  (await correctCounters(transaction, [queueId])) ? ['wrong_counters'] : [];
+
+/** Handles leases that the database refused (R1): rows were changed from outside, or there is a fault. */
+@Injectable()
+export class RefusedLeases {
+  private readonly refusals;
+
+  constructor(
+    private readonly transactions: TaskTransactions,
+    @Inject(LOGGER) private readonly logger: Logger,
+    metrics: Metrics,
+  ) {
+    this.refusals = metrics.counter({
+      name: 'spool_refused_leases_total',
+      help: 'Dequeues whose lease the database refused, since another holds it. Each is a fault, or outside hands.',
+    });
+  }
+
+  /** Claims from a queue. After a refused lease it repairs the queue's ready tasks and claims once more. */
+  async claimAgain<Result>(queueName: string, claim: () => Promise<Result>): Promise<Result> {
+    try {
+      return await claim();
+    } catch (error) {
+      if (errorKindOf(error) !== 'duplicate-key') throw error;
+      this.refusals.inc();
+      const repairs = await this.transactions.run({ kind: 'repair' }, (transaction) =>
+        repairReady(transaction, queueName),
+      );
+      const logged = { err: error, queue: queueName, repairs: repairs.length };
+      this.logger.error(logged, 'the database refused a second lease');
+      return await claim();
+    }
+  }
+}

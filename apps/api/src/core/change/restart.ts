@@ -1,0 +1,192 @@
+import type { Member } from '@spool/thread-engine';
+import { TransactionConflict } from '../../database/database-error.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import {
+  type DeadTaskRecord,
+  deleteDead,
+  lockDead,
+  readDead,
+  readDeadPayloads,
+} from '../../store/dead-tasks.js';
+import {
+  deleteFinished,
+  type FinishedRecord,
+  insertRestarted,
+  lockFinished,
+  readFinished,
+  returnToDead,
+} from '../../store/finished-tasks.js';
+import { type CoveredTask, storeUndone } from '../../store/operation-tasks.js';
+import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues.js';
+import { knownIds } from '../../store/task-inserts.js';
+import type { HoldRecord } from '../../store/thread-holds.js';
+import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { changeTasks, holdOfDeath } from './change-tasks.js';
+import { type Arrival, joinThreads, placeTasks, threadIn } from './insert.js';
+import { insertCopies } from './task-copies.js';
+
+/** Dead tasks that are about to be restarted, locked with their queues. */
+export interface LockedDead {
+  readonly dead: ReadonlyMap<string, DeadTaskRecord>;
+  readonly queues: ReadonlyMap<number, QueueRecord>;
+}
+
+/** Locks dead tasks and their queues for a restart. A task that is not returned is not dead any more. */
+export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<LockedDead> => {
+  const seen = await readDead(sql, ids);
+  const records = await readQueues(
+    sql,
+    [...seen.values()].map(({ queueId }) => queueId),
+  );
+  const queues = new Map<number, QueueRecord>();
+  for (const { name } of [...records.values()].toSorted((left, right) => left.id - right.id)) {
+    const queue = await lockQueueShared(sql, name);
+    if (queue !== null) queues.set(queue.id, queue);
+  }
+  return { dead: await lockDead(sql, [...seen.keys()]), queues };
+};
+
+/** Reads what became of tasks that were not in the DLQ. Throws {@link TransactionConflict} when an undo has returned one. */
+export const readDeparted = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, FinishedRecord>> => {
+  const finished = await readFinished(sql, ids);
+  const returned = await readDead(
+    sql,
+    ids.filter((id) => !finished.has(id)),
+  );
+  if (returned.size > 0) throw new TransactionConflict('A task entered the DLQ meanwhile.');
+  return finished;
+};
+
+/** The changes that a restart makes to a task (R9). */
+export interface RestartOptions {
+  readonly requestedAtMs: number | null;
+  /** Replaces the payload, as JSON text; null keeps it. */
+  readonly payload: string | null;
+}
+
+export interface RestartedTask {
+  readonly id: string;
+  readonly newId: string;
+  readonly scheduledAtMs: number;
+}
+
+/**
+ * Restarts locked dead tasks, in the order given: each becomes a new arrival with a new id, attempt 0, not before now,
+ * and leaves the DLQ (R9). One whose death holds its thread returns to the front, and the hold ends (R23).
+ */
+export const restartDead = async (
+  transaction: TaskTransaction,
+  dead: readonly DeadTaskRecord[],
+  queues: ReadonlyMap<number, QueueRecord>,
+  options: RestartOptions,
+): Promise<RestartedTask[]> => {
+  const { sql, counters } = transaction;
+  const placement = await placeTasks(
+    transaction,
+    dead.map((task) => arrivalOfDead(task, queues, options)),
+  );
+  const edited = options.payload === null ? {} : { payload: options.payload };
+  const copies = placement.tasks.map(({ arrival, row }) => ({
+    sourceId: arrival.dead.id,
+    ...row,
+    ...edited,
+  }));
+  const ids = await insertCopies(sql, copies, readDeadPayloads);
+  await joinThreads(transaction, placement, knownIds(ids));
+  const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({
+    id,
+    newId: ids[index] ?? '',
+    scheduledAtMs,
+  }));
+  await insertRestarted(sql, restarted, placement.schedule.nowMs);
+  await deleteDead(sql, idsOf(dead));
+  for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
+  return restarted;
+};
+
+const arrivalOfDead = (
+  dead: DeadTaskRecord,
+  queues: ReadonlyMap<number, QueueRecord>,
+  { requestedAtMs, payload }: RestartOptions,
+): Arrival & { readonly dead: Member } => {
+  const queue = queues.get(dead.queueId);
+  if (queue === undefined) throw new Error(`Dead task ${dead.id} has no queue.`);
+  return {
+    queue,
+    thread: threadIn(queue, dead.threadId),
+    type: dead.type,
+    maxAttempts: dead.maxAttempts,
+    payloadBytes: payload === null ? dead.payloadBytes : Buffer.byteLength(payload),
+    attributes: { ...dead, restartedFrom: dead.id },
+    dead: { id: dead.id, scheduledAtMs: dead.scheduledAtMs },
+    requestedAtMs,
+    delayMs: null,
+  };
+};
+
+const hasNotStarted = (task: LockedTask | undefined): boolean =>
+  task !== undefined && task.attempt === 0 && task.lease === null;
+
+/** A death holds its thread again when its retry in front is undone (R23). */
+const holdAfterUndo = (
+  locked: LockedTasks,
+  { taskId, newId, group }: CoveredTask & { readonly newId: string },
+  errorType: string | null,
+): HoldRecord | null => {
+  const task = locked.tasks.get(newId);
+  const thread = locked.threads.get(task?.threadKey ?? '');
+  if (task === undefined || thread?.currentId !== newId || !thread.isPinned) return null;
+  return holdOfDeath(locked, task, { id: taskId, type: errorType, group });
+};
+
+/**
+ * Returns restarted tasks that have not started to the DLQ (R9): each is the dead task that it was, with its id, its
+ * death and its history, and its restart is deleted. A task that has started or was moved, or whose old record is past its
+ * retention, stays as it is. Returns how many were returned.
+ */
+export const undoRestarts = async (
+  transaction: TaskTransaction,
+  covered: readonly CoveredTask[],
+): Promise<number> => {
+  const { sql, counters } = transaction;
+  const restarted = covered.flatMap(({ newId, ...task }) => (newId === null ? [] : { ...task, newId }));
+  const locked = await loadLockedTasks(
+    transaction,
+    restarted.map(({ newId }) => newId),
+    { areLeased: false },
+  );
+  const notStarted = restarted.filter(({ newId }) => hasNotStarted(locked.tasks.get(newId)));
+  const finished = await lockFinished(
+    sql,
+    notStarted.map(({ taskId }) => taskId),
+  );
+  const returning = notStarted.filter(({ taskId, newId }) => {
+    const record = finished.get(taskId);
+    return record?.successorId === newId && record.queueId === locked.tasks.get(newId)?.queueId;
+  });
+  await returnToDead(
+    sql,
+    returning.map(({ taskId, sinceMs, group }) => ({ id: taskId, diedAtMs: sinceMs, group })),
+  );
+  await deleteFinished(
+    sql,
+    returning.map(({ taskId }) => taskId),
+  );
+  storeUndone(sql, returning);
+  for (const { newId } of returning) counters.add(locked.tasks.get(newId)?.queueId ?? 0, 'dead', 1);
+  const newHolds = returning.flatMap(
+    (one) => holdAfterUndo(locked, one, finished.get(one.taskId)?.errorType ?? null) ?? [],
+  );
+  await changeTasks(
+    transaction,
+    locked,
+    returning.map(({ newId }) => ({ kind: 'deleted', id: newId })),
+    { newHolds },
+  );
+  return returning.length;
+};

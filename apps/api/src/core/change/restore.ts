@@ -1,0 +1,87 @@
+import { TransactionConflict } from '../../database/database-error.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { deleteAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import {
+  type CancelledTask,
+  deleteFinished,
+  insertRestored,
+  lockFinished,
+  readCancelled,
+} from '../../store/finished-tasks.js';
+import { lockQueuesShared } from '../../store/queues.js';
+import { lockOrCreateThreads } from '../../store/threads.js';
+import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { changeTasks } from './change-tasks.js';
+import { threadIn } from './insert.js';
+
+/**
+ * Makes tasks that are cancelled in these queues ENQUEUED again, each with its id, time and attempts (R26). Returns their ids.
+ * Throws {@link TransactionConflict} when one was restored or deleted between its read and its lock.
+ */
+export const restoreCancelled = async (
+  transaction: TaskTransaction,
+  queueIdOfTask: ReadonlyMap<string, number>,
+): Promise<Set<string>> => {
+  const { sql, counters } = transaction;
+  const cancelled = (await readCancelled(sql, [...queueIdOfTask.keys()])).filter(
+    ({ id, queueId }) => queueIdOfTask.get(id) === queueId,
+  );
+  const pinnedIds = new Set(idsOf(cancelled.filter(({ wasPinned }) => wasPinned)));
+  const ids = await insertAsWaiting(transaction, cancelled);
+  if (ids.length === 0) return new Set();
+  const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
+  const tasks = [...locked.tasks.values()];
+  for (const { queueId } of tasks) {
+    counters.add(queueId, 'live', 1);
+    counters.add(queueId, 'waiting', 1);
+  }
+  await changeTasks(
+    transaction,
+    withTasksCounted(locked),
+    tasks.map(({ id, scheduledAtMs, attempt }) => ({
+      kind: 'returned',
+      id,
+      scheduledAtMs,
+      attempt,
+      takesFront: pinnedIds.has(id),
+    })),
+  );
+  // Finished tasks come after live ones in the lock order.
+  const finished = await lockFinished(sql, ids);
+  if (ids.some((id) => !locked.tasks.has(id) || finished.get(id)?.state !== 'CANCELLED'))
+    throw new TransactionConflict('A task to be restored moved meanwhile.');
+  deleteAwaitedOutcomes(sql, ids);
+  await deleteFinished(sql, ids);
+  return new Set(ids);
+};
+
+/** Copies cancelled tasks into the threads that their thread ids name now; returns their ids. */
+const insertAsWaiting = async (
+  { sql }: TaskTransaction,
+  cancelled: readonly CancelledTask[],
+): Promise<string[]> => {
+  const queues = await lockQueuesShared(
+    sql,
+    cancelled.map(({ queueId }) => queueId),
+  );
+  const tasks = cancelled.flatMap(({ id, queueId, threadId }) => {
+    const queue = queues.get(queueId);
+    if (queue === undefined) return [];
+    const thread = threadIn(queue, threadId);
+    return { id, thread, threadKey: thread?.key ?? null };
+  });
+  const threads = tasks.flatMap(({ thread }) => thread ?? []);
+  if (threads.length > 0) lockOrCreateThreads(sql, threads);
+  if (tasks.length > 0) insertRestored(sql, tasks);
+  return idsOf(tasks);
+};
+
+/** The rows of the threads do not count the inserted members yet. */
+const withTasksCounted = (locked: LockedTasks): LockedTasks => {
+  const members = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
+  const threads = new Map(locked.threads);
+  for (const [key, thread] of locked.threads)
+    threads.set(key, { ...thread, size: thread.size + (members.get(key)?.length ?? 0) });
+  return { ...locked, threads };
+};

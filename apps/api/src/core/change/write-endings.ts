@@ -1,0 +1,249 @@
+/** Moves tasks that have ended to where they are kept, with their history. */
+import type { DeadLetterRecord } from '@spool/contracts';
+import { decideForward, rankOf } from '@spool/thread-engine';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { type AwaitedOutcome, insertAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { insertDead } from '../../store/dead-tasks.js';
+import { deleteFailedAttempts, insertFailedAttempts } from '../../store/failed-attempts.js';
+import {
+  type FinishedInsert,
+  insertCompletedWithoutResult,
+  insertFinished,
+} from '../../store/finished-tasks.js';
+import {
+  type CountKind,
+  readRestartedFrom,
+  storeOutcomes,
+  type SubjectOutcome,
+} from '../../store/operation-tasks.js';
+import { deleteTags } from '../../store/task-tags.js';
+import { deleteTasks, readPayloads } from '../../store/tasks.js';
+import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import {
+  type ChangeTo,
+  type FinalChange,
+  isCancellation,
+  isFinal,
+  isForgotten,
+  isRetained,
+  routeOf,
+  targetOf,
+  type Work,
+} from './changes.js';
+import { insertCopies, type TaskCopy } from './task-copies.js';
+
+/** The token with which a worker failed the last attempt; null after a lapse. */
+const settledTokenOf = ({ failure, task }: ChangeTo<'dead'>): string | null =>
+  failure.lapsed ? null : (task.lease?.token ?? null);
+
+/** Moves dead tasks as their queues' policies say (R6): into the DLQ, into another queue, or nowhere. */
+export const insertDeaths = async (work: Work): Promise<void> => {
+  const { transaction, locked, changes } = work;
+  const byRoute = groupBy(
+    changes.filter((change) => change.kind === 'dead'),
+    (death) => routeOf(locked, death),
+  );
+  await forwardDead(work, byRoute.get('forward') ?? []);
+  const retained = byRoute.get('retain') ?? [];
+  await insertDead(
+    transaction.sql,
+    retained.map((death) => ({
+      id: death.id,
+      diedAtMs: locked.nowMs,
+      errorType: death.failure.type,
+      errorMessage: death.failure.message,
+      group: death.failure.group,
+      token: settledTokenOf(death),
+    })),
+  );
+};
+
+/** Enqueues dead tasks into the forward targets of their queues, and keeps them as FORWARDED (R6, R13). */
+const forwardDead = async (
+  { transaction, locked }: Work,
+  deaths: readonly ChangeTo<'dead'>[],
+): Promise<void> => {
+  const copies = deaths.map((death) => forwardedCopyOf(locked, death));
+  for (const { queueId, type, attributes } of copies) {
+    transaction.counters.add(queueId, 'live', 1);
+    transaction.stats.add(queueId, 'enqueued');
+    transaction.ready.add(queueId, type, rankOf(attributes.priority, locked.nowMs));
+  }
+  const newIds = await insertCopies(transaction.sql, copies, readPayloads);
+  await insertFinished(
+    transaction.sql,
+    deaths.map((death, index) => ({
+      ...finishedInsertOf(locked, death.task),
+      state: 'FORWARDED',
+      token: settledTokenOf(death),
+      successorId: newIds[index] ?? null,
+      errorType: death.failure.type,
+      errorMessage: death.failure.message,
+    })),
+  );
+};
+
+const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo<'dead'>): TaskCopy => {
+  const target = targetOf(locked, queue);
+  if (target === undefined) throw new Error(`Task ${task.id} is forwarded to a queue that is not locked.`);
+  const { nowMs } = locked;
+  const origin: DeadLetterRecord = {
+    taskId: task.id,
+    queue: queue.name,
+    threadId: task.threadId,
+    attempt: task.attempt,
+    diedAt: new Date(nowMs).toISOString(),
+    error: { type: failure.type, message: failure.message },
+  };
+  return {
+    ...decideForward(target.configuration, nowMs),
+    sourceId: task.id,
+    queueId: target.id,
+    threadKey: null,
+    threadId: null,
+    type: task.type,
+    enqueuedAtMs: nowMs,
+    payloadBytes: task.payloadBytes,
+    attributes: {
+      ...task,
+      backoff: null,
+      restartedFrom: null,
+      deadLetter: JSON.stringify(origin),
+      schedule: null,
+    },
+    isParked: false,
+  };
+};
+
+const finishedInsertOf = (
+  { nowMs }: LockedTasks,
+  { id, lease }: LockedTask,
+): Omit<FinishedInsert, 'state'> => ({
+  id,
+  endedAtMs: nowMs,
+  result: null,
+  workerId: lease?.workerId ?? '',
+  startedAtMs: lease?.startedAtMs ?? nowMs,
+  token: lease?.token ?? null,
+  successorId: null,
+  errorType: null,
+  errorMessage: null,
+});
+
+/** Keeps completed tasks until their retention ends. */
+export const insertCompletions = async ({ transaction: { sql }, locked, changes }: Work): Promise<void> => {
+  const retained = changes.filter((change) => change.kind === 'completed').filter(isRetained);
+  const isPlain = ({ result, task }: ChangeTo<'completed'>): boolean =>
+    result === null && task.lease !== null;
+  insertCompletedWithoutResult(
+    sql,
+    retained.filter(isPlain).map(({ id }) => id),
+    locked.nowMs,
+  );
+  await insertFinished(
+    sql,
+    retained
+      .filter((completion) => !isPlain(completion))
+      .map(({ task, result }) => ({ state: 'COMPLETED', ...finishedInsertOf(locked, task), result })),
+  );
+};
+
+/** Keeps the outcomes that reads wait for, whatever the queues retain. Other tasks cost no statement. */
+export const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
+  const awaited = changes
+    .filter(({ task }) => task.isAwaited)
+    .flatMap((change): AwaitedOutcome[] => {
+      const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, error: null };
+      if (change.kind === 'completed') return [{ ...ended, state: 'COMPLETED', result: change.result }];
+      if (isCancellation(change)) return [{ ...ended, state: 'CANCELLED' }];
+      if (change.kind !== 'dead') return [];
+      const { type, message } = change.failure;
+      return [{ ...ended, state: 'DEAD', error: { type, message } }];
+    });
+  if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
+};
+
+/** Deletes ended tasks from the live table, and the history of those that leave no record. */
+export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
+  const ended = changes.filter(isFinal);
+  const ids = idsOf(ended);
+  deleteTasks(transaction.sql, ids);
+  transaction.cache.forgetLocations(ids);
+  const forgotten = ended.filter((change) => isForgotten(locked, change));
+  deleteFailedAttempts(transaction.sql, idsOf(forgotten));
+  deleteTags(
+    transaction.sql,
+    forgotten.map(({ task }) => task),
+  );
+};
+
+/** Inserts failed attempts, except those of tasks that leave no record. */
+export const insertFailures = ({ transaction, locked, changes }: Work): void => {
+  const failures = changes
+    .filter((change) => change.kind === 'retrying' || change.kind === 'dead')
+    .filter((change) => !isForgotten(locked, change));
+  insertFailedAttempts(
+    transaction.sql,
+    failures.flatMap(({ task, task: { lease }, failure }) =>
+      lease === null
+        ? []
+        : [
+            {
+              taskId: task.id,
+              queueId: task.queueId,
+              threadKey: task.threadKey,
+              attempt: task.attempt,
+              token: lease.token,
+              lapsed: failure.lapsed,
+              workerId: lease.workerId,
+              startedAtMs: lease.startedAtMs,
+              endedAtMs: locked.nowMs,
+              errorType: failure.type,
+              errorMessage: failure.message,
+              errorStack: failure.stack,
+            },
+          ],
+    ),
+  );
+};
+
+interface RestartEnd {
+  readonly outcome: 'passed' | 'failed_again' | 'removed';
+  readonly kind: CountKind;
+  readonly newGroup: string | null;
+}
+
+const restartEndOf = (change: FinalChange, groupBefore: string | null): RestartEnd => {
+  switch (change.kind) {
+    case 'completed':
+      return { outcome: 'passed', kind: 'passed', newGroup: null };
+    case 'deleted':
+      return { outcome: 'removed', kind: 'removed', newGroup: null };
+    case 'dead': {
+      const { group } = change.failure;
+      const kind = group === groupBefore ? 'failedAgainAlike' : 'failedAgainAnew';
+      return { outcome: 'failed_again', kind, newGroup: group };
+    }
+  }
+};
+
+/** Records the ends of restarted tasks for the operations that restarted them. Other tasks cost nothing here. */
+export const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> => {
+  const ended = changes.filter(isFinal).filter(({ task }) => task.restartedFrom !== null);
+  if (ended.length === 0) return;
+  const restarted = await readRestartedFrom(
+    transaction.sql,
+    ended.flatMap(({ task }) => task.restartedFrom ?? []),
+  );
+  const outcomes: SubjectOutcome[] = [];
+  for (const change of ended) {
+    const covered = restarted.get(change.id);
+    if (covered === undefined) continue;
+    const { operationId, place } = covered;
+    const { outcome, kind, newGroup } = restartEndOf(change, covered.group);
+    const code = isCancellation(change) ? 'task_cancelled' : null;
+    outcomes.push({ operationId, place, outcome, code, newId: change.id, newGroup });
+    transaction.operationCounts.add({ operationId, kind, group: newGroup, sampleId: change.id });
+  }
+  storeOutcomes(transaction.sql, outcomes);
+};

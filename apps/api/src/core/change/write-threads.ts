@@ -1,0 +1,105 @@
+import { decideEligibleAtMs, eligibleAtMsAfter, rankOf } from '@spool/thread-engine';
+import { type QueueRecord, readQueues } from '../../store/queues.js';
+import { type TaskUpdate, updateTasks } from '../../store/tasks.js';
+import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../../store/threads.js';
+import type { LockedTasks } from '../transaction/locked-tasks.js';
+import { demotedMembers, memberOf, writePins } from '../transaction/thread-plans.js';
+import { type Promotion, type Promotions, staysLive, type Work } from './changes.js';
+import { inheritPriorities } from './priorities.js';
+
+type PromotedMember = Pick<Promotion, 'threadKey' | 'member'>;
+
+/** Writes the plans: the times of tasks that stay live, the members that become eligible or wait, the threads' rows. */
+export const writeThreads = async (work: Work): Promise<Promotions> => {
+  const { transaction, locked, threadPlans } = work;
+  const returned = returnedTasks(work);
+  const demoted = demotedMembers(threadPlans).filter(({ id }) => !returned.has(id));
+  const members = promotedMembers(work, returned);
+  const otherQueueIds = members.map(({ member }) => member.queueId).filter((id) => !locked.queues.has(id));
+  const promotions = promotionsOf(locked, members, await readQueues(transaction.sql, otherQueueIds));
+  for (const { queueId } of demoted) transaction.counters.add(queueId, 'waiting', 1);
+  updateTasks(transaction.sql, [
+    ...returned.values(),
+    ...demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
+  ]);
+  writePromotions(work, promotions);
+  writeOtherThreads(work, promotions);
+  writePins(transaction.sql, threadPlans, locked.threads);
+  await inheritPriorities(transaction, [
+    ...work.changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
+    ...promotions.values(),
+  ]);
+  return promotions;
+};
+
+/** The rows of the tasks that stay live, with their new times and attempts, by id. */
+const returnedTasks = ({ transaction, locked, changes, threadPlans }: Work): Map<string, TaskUpdate> => {
+  const updates = new Map<string, TaskUpdate>();
+  for (const change of changes.filter(staysLive)) {
+    const { id, scheduledAtMs, task, queue } = change;
+    const plan = task.threadKey === null ? null : threadPlans.plans.get(task.threadKey);
+    const member = { kind: 'member', id, scheduledAtMs, eligibleAtMs: task.eligibleAtMs } as const;
+    const { ordering } = queue.configuration;
+    // A member whose thread has no row waits until that is repaired.
+    const eligibleAtMs =
+      plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs: locked.nowMs });
+    const attempt = change.kind === 'returned' ? change.attempt : task.attempt;
+    updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs });
+    if (eligibleAtMs === null) transaction.counters.add(task.queueId, 'waiting', 1);
+    else transaction.ready.add(task.queueId, task.type, rankOf(task.priority, eligibleAtMs));
+  }
+  return updates;
+};
+
+/** The waiting members that the plans promote. */
+const promotedMembers = (
+  { threadPlans }: Work,
+  returned: ReadonlyMap<string, TaskUpdate>,
+): PromotedMember[] => {
+  const members: PromotedMember[] = [];
+  for (const [threadKey, { promoted }] of threadPlans.plans)
+    if (promoted?.kind === 'member' && !returned.has(promoted.id))
+      members.push({ threadKey, member: memberOf(threadPlans, promoted.id) });
+  return members;
+};
+
+const promotionsOf = (
+  locked: LockedTasks,
+  members: readonly PromotedMember[],
+  otherQueues: ReadonlyMap<number, QueueRecord>,
+): Promotions => {
+  const promotions = new Map<string, Promotion>();
+  for (const { threadKey, member } of members) {
+    const queue = locked.queues.get(member.queueId) ?? otherQueues.get(member.queueId);
+    if (queue === undefined) throw new Error(`Queue ${member.queueId} has live tasks but no row.`);
+    const eligibleAtMs = decideEligibleAtMs(queue.configuration.ordering, member.scheduledAtMs, locked.nowMs);
+    promotions.set(threadKey, { threadKey, member, queue, eligibleAtMs });
+  }
+  return promotions;
+};
+
+const writePromotions = ({ transaction, threadPlans, claimPromoted }: Work, promotions: Promotions): void => {
+  const claimedIds = claimPromoted?.(promotions);
+  const rows = [...promotions.values()].map(({ threadKey, member, eligibleAtMs }) => {
+    const size = threadPlans.plans.get(threadKey)?.size ?? 0;
+    transaction.counters.add(member.queueId, 'waiting', -1);
+    if (claimedIds?.has(member.id) === true) return { memberId: member.id, eligibleAtMs: null, size };
+    transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
+    return { memberId: member.id, eligibleAtMs, size };
+  });
+  promoteMembers(transaction.sql, rows);
+};
+
+/** Updates the rows of threads without a promotion; threads whose last member has left are deleted (R10). */
+const writeOtherThreads = ({ transaction, locked, threadPlans }: Work, promotions: Promotions): void => {
+  const ended: string[] = [];
+  const updates: ThreadUpdate[] = [];
+  for (const [key, { current, size }] of threadPlans.plans) {
+    if (promotions.has(key)) continue;
+    const lastArrivalMs = locked.threads.get(key)?.lastArrivalMs ?? null;
+    if (current?.kind === 'member') updates.push({ key, current: { id: current.id }, size, lastArrivalMs });
+    else ended.push(key);
+  }
+  deleteThreads(transaction.sql, ended);
+  updateThreads(transaction.sql, updates);
+};

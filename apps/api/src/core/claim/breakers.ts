@@ -1,0 +1,146 @@
+import type { BreakerStatus, Cause } from '@spool/contracts';
+import {
+  type Breaker,
+  closeBreaker,
+  decideBreaker,
+  type EndedAttempt,
+  nextProbeAtMs,
+  openBreaker,
+  rampOf,
+} from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
+import { idsOf } from '../../shared/collections.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import {
+  type BreakerNow,
+  hasBreaker,
+  lockBreaker,
+  readBreaker,
+  refundAttempts,
+  storeBreaker,
+} from '../../store/breakers.js';
+import type { QueueRecord } from '../../store/queues.js';
+import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+
+/** The end of the attempt of a locked task. */
+export interface AttemptEnd extends Pick<EndedAttempt, 'failure'> {
+  readonly task: LockedTask;
+}
+
+/**
+ * Counts attempts that are about to end in the breakers of their queues, which may open or close (B1, B3). Returns the
+ * tasks whose attempts are refunded, by id, as they are after that (B5). `endsOf` is called only for a breaker.
+ */
+export const countInBreakers = async (
+  transaction: TaskTransaction,
+  { queues }: LockedTasks,
+  endsOf: () => readonly AttemptEnd[],
+): Promise<Map<string, LockedTask>> => {
+  const guarded = [...queues.values()].filter(hasBreaker).sort((left, right) => left.id - right.id);
+  const ends = guarded.length === 0 ? [] : endsOf();
+  const refunded: LockedTask[] = [];
+  for (const queue of guarded) {
+    const ofQueue = ends.filter(({ task }) => task.queueId === queue.id);
+    if (ofQueue.length > 0) refunded.push(...(await countInBreaker(transaction.sql, queue, ofQueue)));
+  }
+  refundAttempts(transaction.sql, idsOf(refunded));
+  for (const { queueId } of refunded) transaction.stats.add(queueId, 'refunded');
+  return new Map(refunded.map((task) => [task.id, { ...task, maxAttempts: task.maxAttempts + 1 }]));
+};
+
+const countInBreaker = async (
+  sql: Sql,
+  queue: QueueRecord,
+  ends: readonly AttemptEnd[],
+): Promise<LockedTask[]> => {
+  const { policy, breaker: before, nowMs } = await loadLockedBreaker(sql, queue);
+  const ended = ends.map(({ task, failure }) => ({
+    task,
+    failure,
+    startedAtMs: task.lease?.startedAtMs ?? nowMs,
+    maxAttempts: task.maxAttempts,
+  }));
+  const { breaker: after, refunded } = decideBreaker(policy, before, ended, nowMs);
+  storeBreaker(sql, queue.id, after);
+  if (after.state !== before.state) {
+    const audit = systemAuditContext(after.state === 'open' ? 'queue.open-breaker' : 'queue.close-breaker');
+    const reason = after.state === 'open' ? after.reason : 'a probe completed';
+    recordChange(sql, audit, queue, { before, after, reason });
+  }
+  return refunded.map(({ task }) => task);
+};
+
+/** The state that an operator gives a breaker. */
+export interface BreakerCommand {
+  readonly state: Breaker['state'];
+  readonly reason?: string | undefined;
+}
+
+/** Opens or closes the breaker of a queue (B6). Throws `conflict` for a queue without one. */
+export const commandBreaker = async (
+  sql: Sql,
+  queue: QueueRecord,
+  command: BreakerCommand,
+  audit: AuditContext,
+): Promise<void> => {
+  const { state, reason = null } = command;
+  const { breaker: before, nowMs } = await loadLockedBreaker(sql, queue);
+  const after = state === 'open' ? openBreaker(before, reason, nowMs) : closeBreaker(before, nowMs);
+  storeBreaker(sql, queue.id, after);
+  recordChange(sql, audit, queue, { before, after, reason });
+};
+
+const loadLockedBreaker = async (sql: Sql, queue: QueueRecord): Promise<BreakerNow> => {
+  lockBreaker(sql, queue);
+  const found = await readBreaker(sql, queue);
+  if (found !== null) return found;
+  throw new SpoolError(
+    'conflict',
+    `Queue "${queue.name}" has no breaker: add "breaker" to its configuration, or pause the queue.`,
+  );
+};
+
+const summaryOf = ({ state, sinceMs }: Breaker) => ({ state, since: isoTimeOrNull(sinceMs) });
+
+const recordChange = (
+  sql: Sql,
+  audit: AuditContext,
+  { name }: QueueRecord,
+  {
+    before,
+    after,
+    reason,
+  }: { readonly before: Breaker; readonly after: Breaker; readonly reason: string | null },
+): void =>
+  recordAudit(sql, audit, {
+    target: { type: 'queue', id: name },
+    queue: name,
+    reason,
+    before: summaryOf(before),
+    after: summaryOf(after),
+  });
+
+/** A breaker in a response. */
+export const breakerStatusOf = ({ policy, breaker, nowMs }: BreakerNow): BreakerStatus => ({
+  ...summaryOf(breaker),
+  reason: breaker.state === 'open' ? breaker.reason : null,
+  nextProbeAt: breaker.state === 'open' ? isoTime(nextProbeAtMs(policy, breaker)) : null,
+  rampUntil: isoTimeOrNull(rampOf(policy, breaker, nowMs)?.untilMs ?? null),
+});
+
+/** How a breaker holds ready tasks back while so many are in progress; null if it does not. */
+export const causeOfBreaker = ({ policy, breaker, nowMs }: BreakerNow, inProgress: number): Cause | null => {
+  if (breaker.state === 'open')
+    return {
+      code: 'breaker_open',
+      since: isoTime(breaker.sinceMs),
+      until: isoTime(nextProbeAtMs(policy, breaker)),
+    };
+  const ramp = rampOf(policy, breaker, nowMs);
+  if (ramp === null || inProgress < ramp.slots) return null;
+  return { code: 'breaker_ramp', limit: ramp.slots, until: isoTime(ramp.untilMs) };
+};

@@ -1,0 +1,241 @@
+import { leaseExpiryMs } from '@spool/thread-engine';
+import { TransactionConflict } from '../../database/database-error.js';
+import type { AuditContext } from '../../shared/caller.js';
+import { idsOf } from '../../shared/collections.js';
+import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases.js';
+import { findQueue, type QueueNow, type QueueRecord } from '../../store/queues.js';
+import { markClaimed, type ReadyTask } from '../../store/ready-index.js';
+import type { TaskAttributes } from '../../store/task-attributes.js';
+import type { TaskStep } from '../../telemetry/tracing.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { lockWithinLimits } from './limited-claim.js';
+import { type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
+import type { TypeFilter } from './type-search.js';
+
+/** A caller's request for tasks of a queue. */
+export interface ClaimRequest {
+  readonly max: number;
+  readonly workerId: string;
+  /** The caller's own timeout, or null for the queue's. */
+  readonly keepaliveTimeoutMs: number | null;
+  /** Set where the caller takes only tasks of some types. */
+  readonly types?: TypeFilter;
+  /** Set where the caller gave its call an id. */
+  readonly dequeueDigest?: string;
+  /** Set where the audit log records the claim: it records operators, but no workers with keys. */
+  readonly audit?: AuditContext;
+}
+
+type ShownToWorker =
+  | 'id'
+  | 'threadId'
+  | 'type'
+  | 'payload'
+  | 'attempt'
+  | 'maxAttempts'
+  | 'scheduledAtMs'
+  | 'enqueuedAtMs';
+
+/** A task with the lease that its worker got. */
+export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
+  readonly attributes: TaskAttributes;
+  readonly leaseToken: string;
+  readonly leaseExpiresAtMs: number;
+}
+
+/** The tasks of each request of a claim, by position. */
+export type ClaimShares = readonly (readonly ClaimedTask[])[];
+
+/** A committed claim: the queue, null when there is no such queue, and the tasks of each request. */
+export interface ClaimResult extends Pick<LockedReady, 'isUnfinished' | 'retryInMs'> {
+  readonly queue: QueueRecord | null;
+  readonly shares: ClaimShares;
+}
+
+/** A claim in a transaction. */
+export interface Claim extends Omit<ClaimResult, 'shares'> {
+  /** Resolves once the transaction has ended: the lease tokens come with the commit. */
+  readonly shares: () => Promise<ClaimShares>;
+}
+
+/** Thrown when a queue was paused while its tasks were being claimed: the transaction must be rolled back. */
+export class QueuePausedMeanwhile extends Error {
+  override readonly name = 'QueuePausedMeanwhile';
+
+  constructor(readonly queue: QueueRecord | null) {
+    super('The queue was paused meanwhile.');
+  }
+}
+
+/**
+ * Claims ready tasks in order for several requests (R2, R20). It locks no thread: only eligible tasks are in the
+ * ready index, each thread has at most one, and the lease's primary key refuses a second holder (R1). It reads the
+ * pause after the rows are locked, so that a pause holds from its response on (R14). All requests are for the same types.
+ */
+export const claimTasks = async (
+  transaction: TaskTransaction,
+  queueName: string,
+  requests: readonly ClaimRequest[],
+): Promise<Claim> => {
+  const seen = await seeQueue(transaction, queueName);
+  if (seen === null || seen.isPaused || requests.length === 0) return noTasks(seen, requests);
+  const lock = seen.hasHadLimits ? lockWithinLimits : lockInMainLane;
+  return await claimLocked(
+    transaction,
+    seen,
+    await lock(transaction, readySelectionOf(seen, requests)),
+    requests,
+  );
+};
+
+/** The combined selection of several requests on a queue. */
+export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimRequest[]): ReadySelection => ({
+  queue,
+  wanted: requests.reduce((sum, { max }) => sum + max, 0),
+  types: requests[0]?.types,
+});
+
+/** Claims locked tasks. Throws if their queue was deleted, limited or paused since it was `seen`. */
+export const claimLocked = async (
+  transaction: TaskTransaction,
+  seen: QueueRecord,
+  { tasks, queueNow, ...next }: LockedReady,
+  requests: readonly ClaimRequest[],
+): Promise<Claim> => {
+  const { cache } = transaction;
+  if (queueNow?.queue.id !== seen.id) {
+    cache.forgetQueue(seen.name);
+    throw new TransactionConflict(`Queue ${seen.name} was deleted.`);
+  }
+  cache.noteQueue(queueNow.queue);
+  if (queueNow.queue.hasHadLimits && queueNow.queue.version !== seen.version)
+    throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
+  if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
+  if (queueNow.queue.isPaused) throw new QueuePausedMeanwhile(queueNow.queue);
+  return await leaseTasks(transaction, queueNow, tasks, requests);
+};
+
+/** Gives locked tasks to the requests, each with a lease. */
+const leaseTasks = async (
+  transaction: TaskTransaction,
+  queueNow: QueueNow,
+  tasks: readonly ReadyTask[],
+  requests: readonly ClaimRequest[],
+): Promise<Claim> => {
+  const { sql, cache } = transaction;
+  const { queue } = queueNow;
+  const shares = shareOut(tasks, requests);
+  const leases = requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow));
+  // The successors of an exchange were never eligible: their promotion has counted the attempt.
+  markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
+  const leasesByTask = await insertLeases(sql, leases);
+  cache.noteLocations(tasks);
+  for (const [index, { audit, workerId }] of requests.entries()) {
+    if (audit === undefined) continue;
+    const ids = idsOf(shares[index] ?? []);
+    recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
+  }
+  recordClaims(transaction, queueNow, tasks);
+  const sharesOf = async (): Promise<ClaimShares> => {
+    const inserted = await leasesByTask();
+    return shares.map((share) => share.map((task) => claimedOf(task, inserted.get(task.id))));
+  };
+  return { queue, shares: sharesOf, isUnfinished: false };
+};
+
+const recordClaims = (
+  { counters, stats, steps }: TaskTransaction,
+  { queue, nowMs }: QueueNow,
+  tasks: readonly ReadyTask[],
+): void => {
+  counters.add(queue.id, 'inProgress', tasks.length);
+  for (const task of tasks) {
+    stats.addDuration(queue.id, 'wait', nowMs - task.scheduledAtMs);
+    if (task.traceparent !== null) steps.push(waitStepOf(queue, task, task.traceparent, nowMs));
+  }
+};
+
+const claimedOf = (task: ReadyTask, lease: Lease | undefined): ClaimedTask => {
+  if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
+  return {
+    id: task.id,
+    threadId: task.threadId,
+    type: task.type,
+    payload: task.payload,
+    attempt: task.attempt + 1,
+    maxAttempts: task.maxAttempts,
+    scheduledAtMs: task.scheduledAtMs,
+    enqueuedAtMs: task.enqueuedAtMs,
+    attributes: task,
+    leaseToken: lease.token,
+    leaseExpiresAtMs: lease.expiresAtMs,
+  };
+};
+
+const noTasks = (queue: QueueRecord | null, requests: readonly ClaimRequest[]): Claim => ({
+  queue,
+  shares: () => Promise.resolve(requests.map(() => [])),
+  isUnfinished: false,
+});
+
+/** A queue as it was seen last, unless it was paused; null when there is none. */
+const seeQueue = async ({ sql, cache }: TaskTransaction, queueName: string): Promise<QueueRecord | null> => {
+  const known = cache.queueNamed(queueName);
+  if (known !== undefined && !known.isPaused) return known;
+  const queue = await findQueue(sql, queueName);
+  if (queue !== null) cache.noteQueue(queue);
+  return queue;
+};
+
+/** Divides claimed tasks among requests, in order. */
+const shareOut = (tasks: readonly ReadyTask[], requests: readonly ClaimRequest[]): ReadyTask[][] => {
+  let from = 0;
+  return requests.map(({ max }) => {
+    const share = tasks.slice(from, from + max);
+    from += share.length;
+    return share;
+  });
+};
+
+const leasesOf = (
+  { keepaliveTimeoutMs, workerId, dequeueDigest }: ClaimRequest,
+  tasks: readonly ReadyTask[],
+  { queue: { id: queueId, configuration }, nowMs }: QueueNow,
+): NewLease[] => {
+  const timeoutMs = keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs;
+  const expiresAtMs = leaseExpiryMs({
+    startedAtMs: nowMs,
+    nowMs,
+    extendMs: timeoutMs,
+    maxRunMs: configuration.maxRunMs,
+  });
+  return tasks.map(({ id, threadKey, limitKey }) => ({
+    key: leaseKeyOf(id, threadKey),
+    taskId: id,
+    queueId,
+    workerId,
+    startedAtMs: nowMs,
+    expiresAtMs,
+    timeoutMs,
+    limitKey,
+    dequeueDigest,
+  }));
+};
+
+/** The time that a claimed task spent in its queue since it was due. */
+const waitStepOf = (
+  { name }: QueueRecord,
+  { id, threadId, attempt, enqueuedAtMs, scheduledAtMs }: ReadyTask,
+  traceparent: string,
+  claimedAtMs: number,
+): TaskStep => ({
+  kind: 'wait',
+  traceparent,
+  queue: name,
+  taskId: id,
+  threadId,
+  attempt: attempt + 1,
+  fromMs: Math.min(claimedAtMs, Math.max(enqueuedAtMs, scheduledAtMs)),
+  toMs: claimedAtMs,
+});

@@ -1,0 +1,279 @@
+import { describe, expect, it, jest } from '@jest/globals';
+import { queueConfiguration } from '@spool/contracts';
+import { noAttributes } from '../../store/task-attributes.js';
+import type { ClaimedTask, ClaimRequest, ClaimResult } from './claim.js';
+import { LongPollQueue, type Share, Waiter } from './long-poll-queue.js';
+
+const record = {
+  id: 7,
+  name: 'orders',
+  configuration: queueConfiguration.parse({}),
+  isPaused: false,
+  hasHadLimits: false,
+  pauseReason: null,
+  pausedAtMs: null,
+  version: 1,
+  createdAtMs: 0,
+  updatedAtMs: 0,
+};
+
+const aTask = (id: string): ClaimedTask => ({
+  attributes: noAttributes,
+  id,
+  threadId: null,
+  type: null,
+  attempt: 1,
+  maxAttempts: 5,
+  scheduledAtMs: 0,
+  enqueuedAtMs: 0,
+  payload: 'null',
+  leaseToken: id,
+  leaseExpiresAtMs: 0,
+});
+
+/** Runs everything that follows from a settled promise. */
+const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+/** A transaction of a queue, which the test ends. */
+interface Claim {
+  readonly requests: readonly ClaimRequest[];
+  give(...shares: string[][]): Promise<void>;
+  fail(error: Error): Promise<void>;
+  findNoQueue(): Promise<void>;
+  /** Finds nothing so far, behind many tasks of other types. */
+  endUnfinished(): Promise<void>;
+}
+
+const setUp = () => {
+  const claims: Claim[] = [];
+  const onWaiting = jest.fn();
+  const queue = new LongPollQueue(
+    (requests) =>
+      new Promise<ClaimResult>((resolve, reject) => {
+        const resolveWith = (result: ClaimResult): Promise<void> => {
+          resolve(result);
+          return turn();
+        };
+        claims.push({
+          requests,
+          give: (...shares) =>
+            resolveWith({
+              queue: record,
+              shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
+              isUnfinished: false,
+            }),
+          findNoQueue: () =>
+            resolveWith({ queue: null, shares: requests.map(() => []), isUnfinished: false }),
+          endUnfinished: () =>
+            resolveWith({ queue: record, shares: requests.map(() => []), isUnfinished: true }),
+          fail: (error) => {
+            reject(error);
+            return turn();
+          },
+        });
+      }),
+    onWaiting,
+  );
+  const claimAt = (index: number): Claim => {
+    const claim = claims[index];
+    if (claim === undefined) throw new Error(`There were only ${claims.length} transactions.`);
+    return claim;
+  };
+  const add = (
+    workerId: string,
+    { max = 1, waitMs = 0, disconnected = new AbortController().signal } = {},
+  ) => {
+    const waiter = new Waiter({ max, workerId, keepaliveTimeoutMs: null }, waitMs, disconnected);
+    const caller: { response: string[] | 'no queue' | Error | undefined } = { response: undefined };
+    const read = (share: Share) =>
+      (caller.response = share === null ? 'no queue' : share.map(({ id }) => id));
+    waiter.response.then(read, (error: Error) => (caller.response = error));
+    queue.add(waiter);
+    return caller;
+  };
+  return { queue, claims, claimAt, onWaiting, add };
+};
+
+const workersOf = ({ requests }: Claim): string[] => requests.map(({ workerId }) => workerId);
+const patient = { waitMs: 60_000 };
+
+describe('A long-poll queue', () => {
+  it('serves the callers that arrive during a transaction together, in order', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const callers = [add('first'), add('second', { max: 2 }), add('third')];
+    expect(workersOf(claimAt(0))).toEqual(['first']);
+    await claimAt(0).give(['1']);
+    expect(claimAt(1).requests.map(({ workerId, max }) => [workerId, max])).toEqual([
+      ['second', 2],
+      ['third', 1],
+    ]);
+    await claimAt(1).give(['2', '3'], ['4']);
+    expect(callers.map(({ response }) => response)).toEqual([['1'], ['2', '3'], ['4']]);
+    expect([claims.length, queue.isEmpty]).toEqual([2, true]);
+  });
+
+  it('serves no caller before one whose request does not fit into the same transaction', async () => {
+    const { claimAt, add } = setUp();
+    add('first');
+    add('much', { max: 300 });
+    add('more', { max: 300 });
+    add('one');
+    await claimAt(0).give(['1']);
+    expect(workersOf(claimAt(1))).toEqual(['much']);
+    await claimAt(1).give(['2']);
+    expect(workersOf(claimAt(2))).toEqual(['more', 'one']);
+  });
+
+  it('responds at once to callers that do not wait, and keeps the others', async () => {
+    const { queue, claimAt, onWaiting, add } = setUp();
+    const waiting = add('waiting', patient);
+    await claimAt(0).give([]);
+    const hasty = add('hasty');
+    await claimAt(1).give([], []);
+    expect([hasty.response, waiting.response]).toEqual([[], undefined]);
+    expect([queue.waitingCount, queue.queueId]).toEqual([1, record.id]);
+    expect(onWaiting).toHaveBeenCalled();
+    queue.close();
+    await turn();
+    expect(waiting.response).toEqual([]);
+  });
+
+  it('polls when it is notified, and serves the longest waiting caller first', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const early = add('early', patient);
+    await claimAt(0).give([]);
+    const late = add('late', patient);
+    await claimAt(1).give([], []);
+    expect(claims).toHaveLength(2);
+    queue.poll();
+    expect(workersOf(claimAt(2))).toEqual(['early', 'late']);
+    await claimAt(2).give(['1'], []);
+    expect([early.response, late.response]).toEqual([['1'], undefined]);
+    await claimAt(3).give([]);
+    queue.close();
+  });
+
+  it('polls again after a notice during a transaction', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const waiting = add('waiting', patient);
+    queue.poll();
+    await claimAt(0).give([]);
+    expect(claims).toHaveLength(2);
+    await claimAt(1).give(['1']);
+    expect(waiting.response).toEqual(['1']);
+  });
+
+  it('goes on until a claim is finished, also for a caller that does not wait', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const [hasty, other] = [add('hasty'), add('other')];
+    await claimAt(0).endUnfinished();
+    expect([hasty.response, claims.length]).toEqual([undefined, 2]);
+    await claimAt(1).endUnfinished();
+    await claimAt(2).give(['1']);
+    await claimAt(3).give([]);
+    expect([hasty.response, other.response, queue.isEmpty]).toEqual([['1'], [], true]);
+  });
+
+  it('runs no transaction without a caller', async () => {
+    const { queue, claims } = setUp();
+    queue.poll();
+    await turn();
+    expect(claims).toEqual([]);
+  });
+
+  it('responds to every caller when there is no such queue', async () => {
+    const { claimAt, add } = setUp();
+    const callers = [add('hasty'), add('waiting', patient)];
+    await claimAt(0).findNoQueue();
+    await claimAt(1).findNoQueue();
+    expect(callers.map(({ response }) => response)).toEqual(['no queue', 'no queue']);
+  });
+
+  it('rejects the callers of a failed transaction, and serves those behind them', async () => {
+    const { claimAt, add } = setUp();
+    const [first, next, behind] = [add('first'), add('next', patient), add('behind', { max: 500 })];
+    await claimAt(0).fail(new Error('away'));
+    expect(first.response).toEqual(new Error('away'));
+    expect(workersOf(claimAt(1))).toEqual(['next']);
+    await claimAt(1).fail(new Error('still away'));
+    expect(next.response).toEqual(new Error('still away'));
+    expect(workersOf(claimAt(2))).toEqual(['behind']);
+    await claimAt(2).give(['1']);
+    expect(behind.response).toEqual(['1']);
+  });
+});
+
+describe('A waiting caller', () => {
+  it('gets no tasks when its wait ends', async () => {
+    jest.useFakeTimers({ doNotFake: ['setImmediate'] });
+    try {
+      const { queue, claimAt, add } = setUp();
+      const waiting = add('waiting', { waitMs: 1_000 });
+      await claimAt(0).give([]);
+      jest.advanceTimersByTime(999);
+      await turn();
+      expect(waiting.response).toBeUndefined();
+      jest.advanceTimersByTime(1);
+      await turn();
+      expect([waiting.response, queue.isEmpty]).toEqual([[], true]);
+    } finally {
+      jest.useRealTimers();
+    }
+  });
+
+  it('is removed when it disconnects', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const connection = new AbortController();
+    const caller = add('caller', { ...patient, disconnected: connection.signal });
+    await claimAt(0).give([]);
+    connection.abort();
+    await turn();
+    expect([caller.response, queue.isEmpty]).toEqual([[], true]);
+    queue.poll();
+    expect(claims).toHaveLength(1);
+  });
+
+  it('still gets its tasks when it disconnects during the transaction: they have to be handed back', async () => {
+    const { claimAt, add } = setUp();
+    const connection = new AbortController();
+    const caller = add('caller', { ...patient, disconnected: connection.signal });
+    connection.abort();
+    await turn();
+    expect(caller.response).toBeUndefined();
+    await claimAt(0).give(['1']);
+    expect(caller.response).toEqual(['1']);
+  });
+
+  it('gets nothing when it disconnected before its turn', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const connection = new AbortController();
+    add('first');
+    const caller = add('caller', { disconnected: connection.signal });
+    connection.abort();
+    await claimAt(0).give(['1']);
+    expect([caller.response, claims.length, queue.isEmpty]).toEqual([[], 1, true]);
+  });
+
+  it('gets nothing when it had disconnected before', async () => {
+    const { queue, claims, add } = setUp();
+    const caller = add('caller', { ...patient, disconnected: AbortSignal.abort() });
+    await turn();
+    expect([caller.response, claims.length, queue.isEmpty]).toEqual([[], 0, true]);
+  });
+});
+
+describe('A long-poll queue that closes', () => {
+  it('responds to waiting callers, serves those that were not served yet, and lets none wait any more', async () => {
+    const { queue, claimAt, add } = setUp();
+    const waiting = add('waiting', patient);
+    await claimAt(0).give([]);
+    const unserved = add('unserved', patient);
+    queue.close();
+    await claimAt(1).give([], ['1']);
+    await claimAt(2).give([]);
+    expect([waiting.response, unserved.response]).toEqual([[], ['1']]);
+    const late = add('late', patient);
+    await claimAt(3).give([]);
+    expect([late.response, queue.isEmpty]).toEqual([[], true]);
+  });
+});

@@ -1,0 +1,187 @@
+import { limits } from '@spool/contracts';
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { countWithin, idsOf } from '../../shared/collections.js';
+import { findQueueNow, type QueueNow, type QueueRecord } from '../../store/queues.js';
+import {
+  envelopeBytes,
+  findReadyOfTypes,
+  firstPosition,
+  lockReady,
+  lockStep,
+  type ReadyEntry,
+  type ReadyTask,
+} from '../../store/ready-index.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { exactTasks, type TypeFilter, type TypeWalk } from './type-search.js';
+
+const smallestPage = 20;
+
+/** The ready tasks that a claim is to take. */
+export interface ReadySelection {
+  /** The queue as it was last read. */
+  readonly queue: QueueRecord;
+  readonly wanted: number;
+  readonly types: TypeFilter | undefined;
+  /** Those of the wanted tasks that an exchange has claimed already. */
+  readonly successors?: readonly ReadyTask[];
+}
+
+/** Locked tasks in order, and their queue as it was after that; null if it was gone. */
+export interface LockedReady {
+  readonly tasks: readonly ReadyTask[];
+  readonly queueNow: QueueNow | null;
+  /** Whether the search found nothing so far, and the next goes on behind the tasks that it passed. */
+  readonly isUnfinished: boolean;
+  /** The time until a rate allows a task that it holds back now (L6). */
+  readonly retryInMs?: number | undefined;
+}
+
+/** Locks the first ready tasks of a queue's main lane, as many as are wanted and fit into a response. */
+export const lockInMainLane = (
+  transaction: TaskTransaction,
+  selection: ReadySelection,
+): Promise<LockedReady> => {
+  const locks = new ReadyLocks(transaction.sql, selection);
+  return selection.types === undefined
+    ? lockByPages(locks)
+    : lockReadyOfTypes(transaction, locks, selection.types);
+};
+
+/** The first of these tasks, as far as they fit into a response. */
+export const fittingResponse = <Entry extends ReadyEntry>(entries: readonly Entry[]): Entry[] =>
+  entries.slice(0, countWithin(entries, limits.responseBytes, sizeOf));
+
+const sizeOf = ({ payloadBytes }: { readonly payloadBytes: number }): number => payloadBytes + envelopeBytes;
+
+/** Locks ready tasks up to a number, as many as fit into a response. */
+class ReadyLocks {
+  private readonly tasks: ReadyTask[] = [];
+  private bytesLeft: number = limits.responseBytes;
+  private queueNow: QueueNow | null = null;
+  private readonly wanted: number;
+  readonly queue: QueueRecord;
+
+  constructor(
+    readonly sql: Sql,
+    { queue, wanted, successors = [] }: ReadySelection,
+  ) {
+    this.queue = queue;
+    this.wanted = wanted;
+    this.add(successors);
+  }
+
+  /** How many more tasks are wanted. */
+  get missing(): number {
+    return this.wanted - this.tasks.length;
+  }
+
+  get isEmpty(): boolean {
+    return this.tasks.length === 0;
+  }
+
+  /** Locks those of a page that are wanted and fit. Returns the last that it tried, null when the first does not fit. */
+  async lock(page: readonly ReadyEntry[]): Promise<ReadyEntry | null> {
+    const { sql, queue } = this;
+    const [next] = page;
+    if (next === undefined || sizeOf(next) > this.bytesLeft) return null;
+    const wantedOfPage = page.slice(0, this.missing);
+    const chosen = wantedOfPage.slice(0, countWithin(wantedOfPage, this.bytesLeft, sizeOf));
+    const [tasks, now] = await Promise.all([
+      lockReady(sql, queue.id, idsOf(chosen)),
+      findQueueNow(sql, queue.name),
+    ]);
+    this.queueNow = now;
+    this.add(tasks);
+    return chosen.at(-1) ?? next;
+  }
+
+  /**
+   * Locks the missing tasks behind a position with one packet, as far as they fit. Returns the last that it tried, null at
+   * the end of the index or of the response.
+   */
+  async lockAfter(after: ReadyPosition): Promise<ReadyEntry | null> {
+    const { sql, queue, missing, bytesLeft } = this;
+    const [{ entries, tasks }, now] = await Promise.all([
+      lockStep(sql, { queueId: queue.id, after, entries: missing }, bytesLeft),
+      findQueueNow(sql, queue.name),
+    ]);
+    this.queueNow = now;
+    this.add(tasks);
+    const [first] = entries;
+    if (first === undefined || sizeOf(first) > bytesLeft) return null;
+    const tried = countWithin(entries, bytesLeft, sizeOf);
+    return tried === entries.length && tried < missing ? null : (entries[tried - 1] ?? null);
+  }
+
+  private add(tasks: readonly ReadyTask[]): void {
+    this.tasks.push(...tasks);
+    for (const task of tasks) this.bytesLeft -= sizeOf(task);
+  }
+
+  /** The locked tasks, and the queue as it was after that. */
+  async result(isUnfinished = false): Promise<LockedReady> {
+    const queueNow = this.queueNow ?? (await findQueueNow(this.sql, this.queue.name));
+    return { tasks: this.tasks.sort(comparePositions), queueNow, isUnfinished };
+  }
+}
+
+/** Reads the ready index page by page, to its end if need be, and locks what fits into a response. */
+const lockByPages = async (locks: ReadyLocks): Promise<LockedReady> => {
+  let position: ReadyPosition | null = firstPosition;
+  while (position !== null && locks.missing > 0) position = await locks.lockAfter(position);
+  return await locks.result();
+};
+
+const largestStep = 4_000;
+const stepGrowth = 4;
+/** One transaction passes no more tasks of other types than this. */
+const mostPassed = 20_000;
+
+/**
+ * Walks the ready index in steps, past the tasks of other types, and locks tasks of these types as far as they fit into
+ * a response. Behind `exactTasks` tasks it is content with what it has. A walk that has found nothing in `mostPassed` ends
+ * unfinished, and the next one goes on.
+ */
+const lockReadyOfTypes = async (
+  { ready, cache: { typeWalks } }: TaskTransaction,
+  locks: ReadyLocks,
+  types: TypeFilter,
+): Promise<LockedReady> => {
+  // A task that an exchange has just made ready may be among those that an earlier walk passed.
+  for (const [queueId, readyTypes] of ready.entries()) typeWalks.notice(queueId, readyTypes);
+  const walk = typeWalks.begin(locks.queue.id, types, performance.now());
+  let isFinished = false;
+  try {
+    isFinished = await walkReady(locks, walk, Math.max(locks.missing, smallestPage));
+  } finally {
+    typeWalks.end(walk, isFinished, performance.now());
+  }
+  return await locks.result(!isFinished);
+};
+
+/** Returns whether it is finished: it has found a task, or the end of the index, or it could not pass one. */
+const walkReady = async (locks: ReadyLocks, walk: TypeWalk, firstStep: number): Promise<boolean> => {
+  let after = walk.position;
+  let entries = firstStep;
+  for (let seen = 0; seen < mostPassed; entries = Math.min(entries * stepGrowth, largestStep)) {
+    const startedAtMs = performance.now();
+    const step = { queueId: walk.queueId, after, entries };
+    const limit = locks.missing;
+    const { found, end } = await findReadyOfTypes(locks.sql, step, walk.filter.list, limit);
+    seen += entries;
+    if (found.length > 0) {
+      const last = await locks.lock(found);
+      if (last === null || locks.missing === 0) return true;
+      if (last !== found.at(-1) || found.length === limit) {
+        after = last;
+        continue;
+      }
+    } else if (end !== null && locks.isEmpty && walk.position === after) {
+      walk.pass(end, entries, performance.now() - startedAtMs);
+    }
+    if (end === null || (!locks.isEmpty && seen > exactTasks)) return true;
+    after = end;
+  }
+  return !locks.isEmpty || walk.position !== after;
+};

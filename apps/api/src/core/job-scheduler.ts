@@ -1,0 +1,98 @@
+import {
+  type BeforeApplicationShutdown,
+  Inject,
+  Injectable,
+  type OnApplicationBootstrap,
+} from '@nestjs/common';
+import { SchedulerRegistry } from '@nestjs/schedule';
+import type { Logger } from 'pino';
+import { LOGGER } from '../telemetry/logger.js';
+import { Metrics } from '../telemetry/metrics.js';
+
+/** Work that runs at an interval on every replica. Runs on several replicas at once are safe. */
+export interface Job {
+  /** The name in the log and in metrics. */
+  readonly name: string;
+  readonly intervalMs: number;
+  /** Does the work that is due. An error is logged, and the job runs again at its next interval. */
+  run(): Promise<unknown>;
+  /** Calls `start` when there is work before the next interval. */
+  listenForWork?(start: () => void): void;
+}
+
+/** The injection token of the jobs of a replica. */
+export const JOBS = Symbol('Jobs');
+
+/**
+ * Adds the interval of each job to the SchedulerRegistry. `@Interval` does not suffice: the interval of `expire-leases` is
+ * a setting, runs of a job must not overlap on a replica, a stop waits for the runs under way, and runs are measured.
+ */
+@Injectable()
+export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly running = new Map<Job, Promise<void>>();
+  private readonly startAgain = new Set<Job>();
+  private isStopping = false;
+  private readonly seconds;
+  private readonly failures;
+
+  constructor(
+    @Inject(JOBS) private readonly jobs: readonly Job[],
+    private readonly registry: SchedulerRegistry,
+    @Inject(LOGGER) private readonly logger: Logger,
+    metrics: Metrics,
+  ) {
+    this.failures = metrics.counter({
+      name: 'spool_job_failures_total',
+      help: 'Runs of scheduled jobs that failed, by job.',
+      labels: ['name'],
+    });
+    this.seconds = metrics.seconds({
+      name: 'spool_job_duration_seconds',
+      help: 'Time that a run of a scheduled job took, by job; their number is the number of runs.',
+      labels: ['name'],
+    });
+    for (const { name } of jobs) this.failures.inc({ name }, 0);
+  }
+
+  onApplicationBootstrap(): void {
+    for (const job of this.jobs) {
+      const interval = setInterval(() => this.start(job), job.intervalMs);
+      this.registry.addInterval(job.name, interval);
+      job.listenForWork?.(() => this.startSoon(job));
+    }
+  }
+
+  /** ScheduleModule clears the intervals of the registry. */
+  async beforeApplicationShutdown(): Promise<void> {
+    this.isStopping = true;
+    await Promise.all(this.running.values());
+  }
+
+  /** Starts a run, unless one is under way. */
+  private start(job: Job): void {
+    if (this.isStopping || this.running.has(job)) return;
+    const run = this.runOnce(job).finally(() => {
+      this.running.delete(job);
+      if (this.startAgain.delete(job)) this.start(job);
+    });
+    this.running.set(job, run);
+  }
+
+  /** Starts a run now, or after the one under way, which may have missed the new work. */
+  private startSoon(job: Job): void {
+    if (this.running.has(job)) this.startAgain.add(job);
+    else this.start(job);
+  }
+
+  private async runOnce(job: Job): Promise<void> {
+    const end = this.seconds.startTimer({ name: job.name });
+    try {
+      await job.run();
+    } catch (error) {
+      this.failures.inc({ name: job.name });
+      this.logger.warn({ err: error, job: job.name }, 'a scheduled job failed; it runs again at its time');
+    } finally {
+      end();
+    }
+  }
+}

@@ -1,0 +1,144 @@
+import { limits } from '@spool/contracts';
+import { mayBeOneCallersFault } from '../../database/database.js';
+import { countWithin } from '../../shared/collections.js';
+import { currentTraces, inTraces, type TraceContext } from '../../telemetry/tracing.js';
+
+/** How a batcher merges calls. */
+interface CallBatcherOptions<Call> {
+  /** The size of a call. A call larger than a batch is a batch of its own. */
+  readonly sizeOf: (call: Call) => number;
+  readonly batchSize: number;
+  readonly batchesAtOnce: number;
+  /** The number of concurrent batches while a quarter of a batch waits: merging gains nothing for calls that large. */
+  readonly largeBatchesAtOnce: number;
+  /** Whether a batch that failed with this error did nothing, so that its calls may run again one by one. */
+  readonly mayRepeat: (error: unknown) => boolean;
+}
+
+/** The options for calls that change tasks. */
+export const taskBatches = {
+  batchSize: limits.batchItems,
+  batchesAtOnce: 2,
+  largeBatchesAtOnce: 4,
+  mayRepeat: mayBeOneCallersFault,
+} as const;
+
+interface PendingCall<Call, Result> {
+  readonly call: Call;
+  readonly traces: readonly TraceContext[];
+  readonly resolve: (result: Result) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/**
+ * Merges concurrent calls into batches, in the order of their arrival. There is no timer: a call runs at once when
+ * fewer batches run than may, and the calls that arrive while batches run are the next batch. A batch that failed
+ * without an effect runs again call by call, so that an error reaches only the call that caused it.
+ */
+export class CallBatcher<Call, Result> {
+  private readonly pending: PendingCall<Call, Result>[] = [];
+  private running = 0;
+  private pendingSize = 0;
+
+  /** `work` returns the result of each call of a batch, by position. */
+  constructor(
+    private readonly work: (calls: readonly Call[]) => Promise<readonly Result[]>,
+    private readonly options: CallBatcherOptions<Call>,
+  ) {}
+
+  /** Whether no call is pending and no batch runs. */
+  get isIdle(): boolean {
+    return this.running === 0 && this.pending.length === 0;
+  }
+
+  /** Adds a call; resolves with its result. */
+  submit(call: Call): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      this.pending.push({ call, traces: currentTraces(), resolve, reject });
+      this.pendingSize += this.options.sizeOf(call);
+      this.start();
+    });
+  }
+
+  private start(): void {
+    while (this.pending.length > 0 && this.running < this.mostAtOnce()) {
+      const batch = this.takeBatch();
+      this.running += 1;
+      void this.run(batch).finally(() => {
+        this.running -= 1;
+        this.start();
+      });
+    }
+  }
+
+  private mostAtOnce(): number {
+    const { batchSize, batchesAtOnce, largeBatchesAtOnce } = this.options;
+    return this.pendingSize >= batchSize / 4 ? largeBatchesAtOnce : batchesAtOnce;
+  }
+
+  private takeBatch(): PendingCall<Call, Result>[] {
+    const { batchSize, sizeOf } = this.options;
+    const count = countWithin(this.pending, batchSize, ({ call }) => sizeOf(call));
+    const batch = this.pending.splice(0, count);
+    for (const { call } of batch) this.pendingSize -= sizeOf(call);
+    return batch;
+  }
+
+  private async run(batch: readonly PendingCall<Call, Result>[]): Promise<void> {
+    try {
+      await this.runTogether(batch);
+    } catch (error) {
+      if (batch.length > 1 && this.options.mayRepeat(error))
+        await Promise.all(batch.map((one) => this.run([one])));
+      else for (const { reject } of batch) reject(error);
+    }
+  }
+
+  private async runTogether(batch: readonly PendingCall<Call, Result>[]): Promise<void> {
+    const results = await inTraces(
+      batch.flatMap(({ traces }) => traces),
+      () => this.work(batch.map(({ call }) => call)),
+    );
+    for (const [index, { resolve }] of batch.entries()) {
+      const result = results[index];
+      if (result === undefined) throw new Error('A call of the batch has no result.');
+      resolve(result);
+    }
+  }
+}
+
+/** A batcher for each key, such as a queue's name. It is created when it is needed and dropped when it is idle. */
+export class KeyedCallBatchers<Call, Result> {
+  private readonly batchers = new Map<string, CallBatcher<Call, Result>>();
+
+  constructor(
+    private readonly work: (key: string, calls: readonly Call[]) => Promise<readonly Result[]>,
+    private readonly options: CallBatcherOptions<Call>,
+  ) {}
+
+  /** Adds a call to the batcher of its key; resolves with its result. */
+  async submit(key: string, call: Call): Promise<Result> {
+    let batcher = this.batchers.get(key);
+    if (batcher === undefined) {
+      batcher = new CallBatcher((calls) => this.work(key, calls), this.options);
+      this.batchers.set(key, batcher);
+    }
+    try {
+      return await batcher.submit(call);
+    } finally {
+      if (batcher.isIdle && this.batchers.get(key) === batcher) this.batchers.delete(key);
+    }
+  }
+}
+
+/** Divides the results of merged calls, one an item, into those of each call. */
+export const divideByCall = <Result>(
+  calls: readonly { readonly length: number }[],
+  results: readonly Result[],
+): Result[][] => {
+  let from = 0;
+  return calls.map(({ length }) => {
+    from += length;
+    return results.slice(from - length, from);
+  });
+};

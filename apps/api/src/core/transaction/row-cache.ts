@@ -1,0 +1,69 @@
+import type { QueueRecord } from '../../store/queues.js';
+import type { TaskLocation } from '../../store/tasks.js';
+import { TypeWalks } from '../claim/type-search.js';
+
+const maxQueues = 10_000;
+const maxLocations = 100_000;
+
+/**
+ * Caches the queues that this replica read last, and the locations of the tasks that it handed out. With them one
+ * packet can lock every row that a decision needs. No decision depends on the cache: the transaction reads each row
+ * again under its locks, and starts over if an entry was stale.
+ */
+export class RowCache {
+  readonly typeWalks = new TypeWalks();
+  private readonly queuesById = new Map<number, QueueRecord>();
+  private readonly queuesByName = new Map<string, QueueRecord>();
+  private readonly locations = new Map<string, TaskLocation>();
+
+  /** Caches a queue as it was just read. */
+  noteQueue(queue: QueueRecord): void {
+    makeRoom(this.queuesById, maxQueues);
+    makeRoom(this.queuesByName, maxQueues);
+    this.queuesById.set(queue.id, queue);
+    this.queuesByName.set(queue.name, queue);
+  }
+
+  /** Caches queues as they were just read. */
+  noteQueues(queues: Iterable<QueueRecord>): void {
+    for (const queue of queues) this.noteQueue(queue);
+  }
+
+  /** Forgets the queue of a name, which is gone. */
+  forgetQueue(name: string): void {
+    this.queuesByName.delete(name);
+  }
+
+  /** The queue of a name, or undefined. */
+  queueNamed(name: string): QueueRecord | undefined {
+    return this.queuesByName.get(name);
+  }
+
+  /** The queue of an id, or undefined. */
+  queueOf(id: number): QueueRecord | undefined {
+    return this.queuesById.get(id);
+  }
+
+  /** Caches where tasks belong. */
+  noteLocations(tasks: readonly TaskLocation[]): void {
+    for (const { id, queueId, threadKey } of tasks) {
+      makeRoom(this.locations, maxLocations);
+      this.locations.set(id, { id, queueId, threadKey });
+    }
+  }
+
+  /** Forgets tasks that have ended. */
+  forgetLocations(ids: readonly string[]): void {
+    for (const id of ids) this.locations.delete(id);
+  }
+
+  /** Where a task belongs, or undefined. */
+  locationOf(id: string): TaskLocation | undefined {
+    return this.locations.get(id);
+  }
+}
+
+/** Empties a full map. To drop only its first entry, V8 would walk over all that were deleted before it. */
+const makeRoom = <Key>(map: Map<Key, unknown>, size: number): void => {
+  if (map.size > size) map.clear();
+};

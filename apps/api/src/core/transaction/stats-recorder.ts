@@ -1,0 +1,78 @@
+import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
+import { Database } from '../../database/database.js';
+import {
+  addStatistics,
+  type Depths,
+  everyQueueId,
+  QueueStats,
+  readDepths,
+  type StatisticsRow,
+} from '../../store/queue-stats.js';
+import { readClock } from '../../store/sql.js';
+
+const freshMs = 1_000;
+const empty: Depths = { depth: 0, inProgress: 0, dead: 0 };
+
+/** Collects in memory what committed transactions of this replica did, and writes it to the statistics. */
+@Injectable()
+export class QueueStatsRecorder implements OnApplicationShutdown {
+  /** Everything since this replica started, for metrics. */
+  readonly sinceStart = new QueueStats();
+  private readonly unwritten = new QueueStats();
+  private flushing: Promise<void> | null = null;
+  private flushedAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(private readonly database: Database) {}
+
+  /** Records what a committed transaction did. */
+  record(stats: QueueStats): void {
+    if (stats.isEmpty) return;
+    this.unwritten.addAll(stats);
+    this.sinceStart.addAll(stats);
+  }
+
+  /** Flushes unless the last flush is less than a second old. */
+  async flushIfStale(): Promise<void> {
+    if (this.flushing !== null || performance.now() - this.flushedAtMs > freshMs) await this.flush();
+  }
+
+  /** Writes what was recorded, and the present depths; concurrent calls share a flush. */
+  async flush(): Promise<void> {
+    this.flushing ??= this.write().finally(() => {
+      this.flushing = null;
+    });
+    await this.flushing;
+  }
+
+  /** Writes the last statistics of a replica that has stopped serving; an error does not fail the stop. */
+  async onApplicationShutdown(): Promise<void> {
+    await this.flush().catch(() => undefined);
+  }
+
+  private async write(): Promise<void> {
+    const taken = this.unwritten.take();
+    try {
+      await this.database.write(async (sql) =>
+        addStatistics(sql, rowsOf(taken, await readDepths(sql)), await readClock(sql)),
+      );
+      this.flushedAtMs = performance.now();
+    } catch (error) {
+      this.unwritten.addAll(taken);
+      throw error;
+    }
+  }
+}
+
+const rowsOf = (stats: QueueStats, depths: ReadonlyMap<number, Depths>): StatisticsRow[] => {
+  const byQueue = new Map(stats.entries());
+  const nothing = new QueueStats().total();
+  const rows = [...new Set([...byQueue.keys(), ...depths.keys()])].flatMap((queueId): StatisticsRow[] => {
+    const { depth, inProgress, dead } = depths.get(queueId) ?? empty;
+    const happened = byQueue.get(queueId);
+    const isIdle = happened === undefined && depth === 0 && inProgress === 0 && dead === 0;
+    return isIdle ? [] : [{ queueId, ...(happened ?? nothing), depth, inProgress, dead }];
+  });
+  const sum = (name: keyof Depths): number => rows.reduce((total, row) => total + row[name], 0);
+  const all = { depth: sum('depth'), inProgress: sum('inProgress'), dead: sum('dead') };
+  return [{ queueId: everyQueueId, ...stats.total(), ...all }, ...rows];
+};

@@ -1,0 +1,69 @@
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { addToCounters, CounterDelta } from '../../store/counters.js';
+import { ChangedLanes } from '../../store/lanes.js';
+import { addToOperationCounts, OperationCounts } from '../../store/operation-tasks.js';
+import { QueueStats } from '../../store/queue-stats.js';
+import type { TaskStep } from '../../telemetry/tracing.js';
+import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
+import { CounterShards } from './counter-shards.js';
+import { Notifier, ReadyNotices } from './notifier.js';
+import { RowCache } from './row-cache.js';
+import { QueueStatsRecorder } from './stats-recorder.js';
+
+/**
+ * A running transaction that changes tasks. Its work runs statements over `sql` and records here what follows from
+ * them: lanes and counts are written as the last statements, the rest takes effect after the commit.
+ */
+export class TaskTransaction {
+  readonly counters = new CounterDelta();
+  readonly operationCounts = new OperationCounts();
+  readonly stats = new QueueStats();
+  /** Steps of tasks that belong to a trace. */
+  readonly steps: TaskStep[] = [];
+  readonly ready = new ReadyNotices();
+  readonly lanes = new ChangedLanes();
+
+  constructor(
+    readonly sql: Sql,
+    readonly cache = new RowCache(),
+  ) {}
+}
+
+/** Runs every transaction that changes tasks. */
+export class TaskTransactions {
+  private readonly cache = new RowCache();
+
+  constructor(
+    private readonly database: Database,
+    private readonly notifier: Notifier,
+    private readonly recorder: QueueStatsRecorder,
+    private readonly shards = new CounterShards(Math.random()),
+  ) {
+    notifier.onReady((queueId, ready) => this.cache.typeWalks.notice(queueId, ready));
+  }
+
+  /**
+   * Runs `work` in a transaction, then notifies and records what it did. `work` may run several times, each time
+   * with a new transaction; see {@link Database.write}.
+   */
+  async run<Result>(
+    purpose: TransactionPurpose,
+    work: (transaction: TaskTransaction) => Promise<Result>,
+  ): Promise<Result> {
+    const { transaction, result } = await this.shards.withShard((shard) =>
+      this.database.write(async (sql) => {
+        const running = new TaskTransaction(sql, this.cache);
+        const done = await work(running);
+        if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
+        addToCounters(sql, shard, running.counters);
+        addToOperationCounts(sql, shard, running.operationCounts);
+        return { transaction: running, result: done };
+      }, purpose),
+    );
+    for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
+    this.recorder.record(transaction.stats);
+    if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);
+    return result;
+  }
+}

@@ -1,0 +1,116 @@
+import { randomBytes } from 'node:crypto';
+import { errorKindOf } from '../database-error.js';
+import type { Connection, Sql } from '../pipelined-session.js';
+
+const insertMarker = 'INSERT INTO transaction_marks (mark, made_at) VALUES (?, NOW(3))';
+const insertMarkerWithIds = `
+  INSERT INTO transaction_marks (mark, made_at, first_id, id_step)
+  VALUES (?, NOW(3), LAST_INSERT_ID(), @@SESSION.auto_increment_increment)`;
+const selectGenerated = `
+  SELECT LAST_INSERT_ID() AS first_id, @@SESSION.auto_increment_increment AS id_step`;
+const selectMarker = 'SELECT first_id, id_step FROM transaction_marks WHERE mark = ?';
+const insertMarkerAndCheck = 'INSERT INTO transaction_marks (mark, made_at) VALUES (?, NOW(3)), (?, NOW(3))';
+const countMarkers = 'SELECT COUNT(*) AS count FROM transaction_marks WHERE mark = ?';
+const selectFutureMarker = `
+  SELECT 1 FROM transaction_marks FORCE INDEX (transaction_marks_by_age) WHERE made_at > NOW(3) LIMIT 1`;
+const deleteOldMarkers = `
+  DELETE FROM transaction_marks WHERE made_at < NOW(3) - INTERVAL 10 MINUTE ORDER BY made_at LIMIT ?`;
+
+interface GeneratedRow {
+  first_id: string | number | null;
+  id_step: string | number | null;
+}
+
+/** Consecutive ids that an INSERT generated. */
+interface GeneratedIds {
+  readonly first: bigint;
+  readonly step: bigint;
+}
+
+const generatedIdsOf = ({ first_id: first, id_step: step }: GeneratedRow): GeneratedIds => ({
+  first: BigInt(first ?? 0),
+  step: BigInt(step ?? 1),
+});
+
+/**
+ * The marker of a transaction: its row exists exactly if the transaction was committed. It also keeps the ids that the
+ * transaction generated, because the response that names them may be lost.
+ */
+export class CommitMarker {
+  readonly value = randomBytes(16);
+  private isWritten = false;
+  private resolveIds: ((ids: GeneratedIds) => void) | null = null;
+
+  /** Writes the marker, unless it has been written. */
+  write(sql: Pick<Sql, 'defer'>): void {
+    if (!this.isWritten) sql.defer(insertMarker, [this.value]);
+    this.isWritten = true;
+  }
+
+  /**
+   * Writes the marker with the ids that the INSERT before it generates. Returns a function that resolves to so many ids,
+   * in order, once the transaction has been committed.
+   */
+  writeWithIds(sql: Pick<Sql, 'defer' | 'rowsAtEnd'>, count: number): () => Promise<string[]> {
+    if (this.isWritten) throw new Error('The marker of this transaction has been written.');
+    this.isWritten = true;
+    sql.defer(insertMarkerWithIds, [this.value]);
+    const generated = new Promise<GeneratedIds>((resolve) => {
+      this.resolveIds = resolve;
+      // Where the response is lost, `recoverIds` resolves it.
+      sql.rowsAtEnd<GeneratedRow>(selectGenerated).then(
+        ([row]) => resolve(generatedIdsOf(row ?? { first_id: null, id_step: null })),
+        () => undefined,
+      );
+    });
+    return async () => {
+      const { first, step } = await generated;
+      return Array.from({ length: count }, (_, place) => String(first + BigInt(place) * step));
+    };
+  }
+
+  /** Reads the generated ids of a committed transaction whose response was lost. */
+  async recoverIds(connection: Pick<Connection, 'query'>): Promise<void> {
+    if (this.resolveIds === null) return;
+    const [row] = (await connection.query(selectMarker, [this.value])) as GeneratedRow[];
+    if (row === undefined) throw new Error('The marker of a committed transaction is gone.');
+    this.resolveIds(generatedIdsOf(row));
+  }
+}
+
+/**
+ * Finds out whether a transaction was committed. The check inserts the transaction's marker itself. That waits until
+ * the transaction has ended; where the marker was missing, it also keeps the transaction from ever committing, on any
+ * node. The check writes a second marker of its own, so that it can be repeated when its response is lost.
+ */
+export class CommitMarkerCheck {
+  private readonly own = new CommitMarker();
+
+  constructor(private readonly marker: CommitMarker) {}
+
+  /** True: the transaction was committed, and its ids are recovered. False: it never will be. */
+  async wasCommitted(connection: Pick<Connection, 'query'>): Promise<boolean> {
+    if (!(await this.isMarked(connection))) return false;
+    await this.marker.recoverIds(connection);
+    return true;
+  }
+
+  private async isMarked(connection: Pick<Connection, 'query'>): Promise<boolean> {
+    try {
+      await connection.query(insertMarkerAndCheck, [this.marker.value, this.own.value]);
+      return false;
+    } catch (error) {
+      if (errorKindOf(error) !== 'duplicate-key') throw error;
+      const [row] = (await connection.query(countMarkers, [this.own.value])) as { count: number | string }[];
+      return Number(row?.count) === 0;
+    }
+  }
+}
+
+/** Whether the database's clock is behind a time at which a transaction was committed. */
+export const hasClockSteppedBack = async (sql: Sql): Promise<boolean> =>
+  (await sql.rows(selectFutureMarker)).length > 0;
+
+/** Deletes markers that no check needs any more; returns how many. */
+export const pruneCommitMarkers = async (sql: Sql, limit: number): Promise<number> =>
+  (await sql.change(deleteOldMarkers, [limit])).affectedRows;

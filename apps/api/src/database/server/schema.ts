@@ -1,0 +1,145 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Connection } from 'mysql2/promise';
+import { type DatabaseServer, openConnection } from '../data-source.js';
+import { errorKindOf, errorNumberOf } from '../database-error.js';
+import { migrations } from '../migrations/index.js';
+import type { Sql } from '../pipelined-session.js';
+import { requireSuitableServer } from './settings.js';
+
+/** The schema of the database, compared with this version. */
+export interface Schema {
+  /** Migrations of this version that the database has. */
+  readonly applied: readonly string[];
+  /** Migrations of this version that the database lacks. */
+  readonly missing: readonly string[];
+  /** Migrations of newer versions. */
+  readonly newer: readonly string[];
+  /** A newer migration removed something that this version needs: it must not serve. */
+  readonly isTooNew: boolean;
+}
+
+const showMigrations = `SHOW TABLES LIKE 'migrations'`;
+const showFloor = `SHOW TABLES LIKE 'schema_floor'`;
+const selectMigrations = 'SELECT /* scan: every migration */ name FROM migrations ORDER BY timestamp, id';
+const selectFloor = 'SELECT floor FROM schema_floor WHERE id = 1';
+
+const known = migrations.map((migration) => new migration().name);
+
+/** A migration's name ends with its time. */
+const timeOf = (name: string): number => Number(/\d+$/.exec(name)?.[0] ?? 0);
+const newestKnown = Math.max(...known.map(timeOf));
+
+const readApplied = async (sql: Sql): Promise<string[]> => {
+  if ((await sql.rows(showMigrations)).length === 0) return [];
+  return (await sql.rows<{ name: string }>(selectMigrations)).map(({ name }) => name);
+};
+
+const readFloor = async (sql: Sql): Promise<number> => {
+  if ((await sql.rows(showFloor)).length === 0) return 0;
+  const [row] = await sql.rows<{ floor: string | number }>(selectFloor);
+  return Number(row?.floor ?? 0);
+};
+
+/** Reads which migrations the database has, and whether this version may serve with it. */
+export const readSchema = async (sql: Sql): Promise<Schema> => {
+  const [inDatabase, floor] = await Promise.all([readApplied(sql), readFloor(sql)]);
+  return {
+    applied: inDatabase.filter((name) => known.includes(name)),
+    missing: known.filter((name) => !inDatabase.includes(name)),
+    newer: inDatabase.filter((name) => !known.includes(name)),
+    isTooNew: floor > newestKnown,
+  };
+};
+
+const createTable = `
+  CREATE TABLE IF NOT EXISTS migration_lock (id TINYINT NOT NULL, PRIMARY KEY (id))
+  ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;
+const selectRow = 'SELECT id FROM migration_lock WHERE id = 1';
+const insertRow = 'INSERT IGNORE INTO migration_lock (id) VALUES (1)';
+const lockRow = `${selectRow} FOR UPDATE`;
+const lockRowWithoutWaiting = `${selectRow} FOR UPDATE NOWAIT`;
+const anyStatement = 'SELECT 1';
+/** Well below the session's wait_timeout, after which the server would end the connection and release the lock. */
+const keepAliveMs = 5_000;
+const retryDelayMs = 100;
+
+const insertMissingRow = async (connection: Connection): Promise<void> => {
+  const [rows] = await connection.query(selectRow);
+  if (!Array.isArray(rows) || rows.length === 0) await connection.query(insertRow);
+};
+
+const waitForLock = async (connection: Connection): Promise<void> => {
+  for (;;) {
+    try {
+      await connection.beginTransaction();
+      await connection.query(lockRow);
+      return;
+    } catch (error) {
+      const kind = errorKindOf(error);
+      if (kind !== 'lock-timeout' && kind !== 'deadlock') throw error;
+      await connection.rollback();
+      await pause(retryDelayMs);
+    }
+  }
+};
+
+/**
+ * Keeps other replicas from migrating at the same time: a row lock on a connection of its own. A killed replica loses
+ * it at once, a stalled one within the session's wait_timeout.
+ */
+export class MigrationLock {
+  private readonly keepAlive: NodeJS.Timeout;
+
+  private constructor(private readonly connection: Connection) {
+    this.keepAlive = setInterval(
+      () => void connection.query(anyStatement).catch(() => undefined),
+      keepAliveMs,
+    );
+  }
+
+  /** Waits for the lock, however long another replica migrates. Throws where a setting of the server is unsuitable. */
+  static async acquire(server: DatabaseServer): Promise<MigrationLock> {
+    const connection = await openConnection(server);
+    try {
+      await requireSuitableServer(async (statement) => (await connection.query(statement))[0]);
+      await connection.query(createTable);
+      await insertMissingRow(connection);
+      await waitForLock(connection);
+      return new MigrationLock(connection);
+    } catch (error) {
+      connection.destroy();
+      throw error;
+    }
+  }
+
+  async release(): Promise<void> {
+    clearInterval(this.keepAlive);
+    await this.connection.end();
+  }
+}
+
+/** ER_LOCK_NOWAIT of MySQL; MariaDB reports a lock timeout at once. */
+const lockRefusals = new Set<number | null>([3572, 1205]);
+
+/**
+ * Whether the server refuses the migration lock's row, which another connection holds. Some servers that speak MySQL's
+ * protocol ignore row locks and would run a thread's tasks side by side (R1).
+ */
+export const isMigrationRowLocked = async (sql: Sql): Promise<boolean> => {
+  try {
+    await sql.rows(lockRowWithoutWaiting);
+    return false;
+  } catch (error) {
+    if (lockRefusals.has(errorNumberOf(error))) return true;
+    throw error;
+  }
+};
+
+const selectCursorKey = "SELECT secret FROM installation_keys WHERE purpose = 'cursor'";
+
+/** The key of the cursors of lists, which a migration has made. */
+export const readCursorKey = async (sql: Sql): Promise<Buffer> => {
+  const [row] = await sql.rows<{ secret: Buffer }>(selectCursorKey);
+  if (row === undefined) throw new Error('The table installation_keys has no key for cursors.');
+  return row.secret;
+};

@@ -1,0 +1,212 @@
+import type { Connection, RowDataPacket } from 'mysql2/promise';
+import { UnsuitableServer } from '../database-error.js';
+import type { Sql } from '../pipelined-session.js';
+
+/** The properties of a server that change how it must be used. */
+export interface ServerType {
+  readonly kind: 'mariadb' | 'mysql';
+  /** Whether it is a node of a Galera cluster. */
+  readonly isClustered: boolean;
+}
+
+const selectVersion = 'SELECT VERSION() AS version';
+const selectClusterMode = "SHOW VARIABLES LIKE 'wsrep_on'";
+
+/** Reads what kind of server a connection leads to. */
+export const readServerType = async (connection: Connection): Promise<ServerType> => {
+  const [version] = await connection.query(selectVersion);
+  const [clusterMode] = await connection.query(selectClusterMode);
+  return {
+    kind: /mariadb/i.test(JSON.stringify(version)) ? 'mariadb' : 'mysql',
+    isClustered: /"ON"/.test(JSON.stringify(clusterMode)),
+  };
+};
+
+const selectCommand = 'SELECT command AS command FROM information_schema.processlist WHERE id = ?';
+/** The server waits for a statement of this connection. */
+const idleCommand = 'Sleep';
+
+/** Whether the server is running a statement of the connection `threadId`; read over another connection. */
+export const isRunningStatement = async (
+  connection: Connection,
+  threadId: number,
+  timeoutMs: number,
+): Promise<boolean> => {
+  const [rows] = await connection.query<(RowDataPacket & { command: string })[]>(
+    { sql: selectCommand, timeout: timeoutMs },
+    [threadId],
+  );
+  return rows.some(({ command }) => command !== idleCommand);
+};
+
+/*
+ * The settings of a server that change what a statement does or returns: those that each session sets for itself, those
+ * that a session may not set, which are checked, and those that make no difference.
+ *
+ * No difference, because the statements do not depend on it:
+ * - default character sets and collations of the server and the database: every column, also of JSON_TABLE, names its
+ *   own; connections name theirs
+ * - lower_case_table_names: all names are in lower case. sql_quote_show_create, lc_messages: no name or message is parsed
+ * - foreign_key_checks, check_constraint_checks, explicit_defaults_for_timestamp, default_week_format, event_scheduler,
+ *   max_recursive_iterations, sql_if_exists, old_mode: the schema and the statements have nothing that they concern
+ * - div_precision_increment: the one quotient is rounded to milliseconds
+ * - sql_require_primary_key, innodb_force_primary_key: every table has a primary key
+ * - auto_increment_increment and auto_increment_offset: read with every insert. innodb_autoinc_lock_mode: inserts whose
+ *   ids are used name all their rows, so their ids are consecutive in every mode
+ * - innodb_rollback_on_timeout: a transaction is rolled back whole after every failure. innodb_deadlock_detect: a
+ *   deadlock ends by lock timeout. innodb_snapshot_isolation: its error counts as a deadlock
+ * - optimizer_switch, statistics, buffer sizes, query_cache_type: the same rows, sooner or later
+ * - innodb_flush_log_at_trx_commit, sync_binlog, innodb_doublewrite: what a crash of the server loses. The operator's choice
+ *
+ * Found by the write that fails: read_only, super_read_only, innodb_read_only, a full disk, a missing right.
+ */
+
+/** The server ends a stalled replica's connection, and with it its locks, after this time. */
+const waitTimeoutSeconds = 20;
+/** How long one statement waits for a row. */
+const lockWaitTimeoutSeconds = 3;
+/** How long one statement waits for a table: a migration waits for every transaction on it. */
+const tableWaitTimeoutSeconds = 86_400;
+const unlimited = '18446744073709551615';
+
+/** `utf8mb4_bin` as the tables have it. */
+const names = "SET NAMES 'utf8mb4' COLLATE 'utf8mb4_bin'";
+const transactions = 'SET SESSION TRANSACTION READ WRITE, ISOLATION LEVEL READ COMMITTED';
+/** Without it a node would grant a lease although it has yet to apply one that another node committed. */
+const waitForCluster = 'SET SESSION wsrep_sync_wait = 1';
+
+/** Set by {@link names}. */
+const characterSets = {
+  character_set_client: "'utf8mb4'",
+  character_set_connection: "'utf8mb4'",
+  character_set_results: "'utf8mb4'",
+  collation_connection: "'utf8mb4_bin'",
+};
+
+/** In this order: a change of max_join_size also changes sql_big_selects. */
+const values = {
+  autocommit: '1',
+  completion_type: "'NO_CHAIN'",
+  time_zone: "'+00:00'",
+  // As the server lists them.
+  sql_mode: "'STRICT_ALL_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'",
+  sql_auto_is_null: '0',
+  sql_safe_updates: '0',
+  sql_select_limit: unlimited,
+  max_join_size: unlimited,
+  sql_big_selects: '1',
+  max_sort_length: '1024',
+  group_concat_max_len: '1048576',
+  // TypeORM creates the table of migrations without naming an engine.
+  default_storage_engine: "'InnoDB'",
+  // Off, InnoDB may store a second row under a unique key.
+  unique_checks: '1',
+  innodb_lock_wait_timeout: String(lockWaitTimeoutSeconds),
+  lock_wait_timeout: String(tableWaitTimeoutSeconds),
+  wait_timeout: String(waitTimeoutSeconds),
+  net_read_timeout: '30',
+  net_write_timeout: '60',
+};
+
+const valuesOfMariadb = {
+  // Above this length, MariaDB converts a list of keys into a join.
+  in_predicate_conversion_threshold: '0',
+  max_statement_time: '0',
+  // An idle transaction holds the migration lock.
+  idle_transaction_timeout: '0',
+  idle_write_transaction_timeout: '0',
+  idle_readonly_transaction_timeout: '0',
+};
+
+const valuesOfMysql = {
+  max_execution_time: '0',
+  // Beyond this memory, a list of keys becomes a scan of the table, and locks it.
+  range_optimizer_max_mem_size: '0',
+};
+
+const assignments = (settings: Readonly<Record<string, string>>): string =>
+  Object.entries(settings)
+    .map(([name, value]) => `${name} = ${value}`)
+    .join(', ');
+
+/** Each server runs the conditional comment of its own kind and ignores the other. */
+const assignValues = `SET SESSION ${assignments(values)} /*M!100600 , ${assignments(valuesOfMariadb)} */ /*!80013 , ${assignments(valuesOfMysql)} */`;
+
+/** The largest statement that the limits of the API allow has 12 MiB; this is also MariaDB's default. */
+const minPacketBytes = 16 * 1024 * 1024;
+const packetAdvice = `set max_allowed_packet to at least ${minPacketBytes} (16M)`;
+
+const differing = Object.entries({ ...characterSets, ...values }).map(
+  ([name, value]) => `IF(@@SESSION.${name} = ${value}, NULL, '${name}')`,
+);
+const selectDifferences = `
+  SELECT CONCAT_WS(', ', ${differing.join(', ')}) AS differing, @@SESSION.max_allowed_packet AS packet_bytes`;
+
+/** The statements that prepare a session. */
+const sessionStatements = ({ isClustered }: Pick<ServerType, 'isClustered'>): readonly string[] =>
+  isClustered ? [names, transactions, assignValues, waitForCluster] : [names, transactions, assignValues];
+
+/**
+ * Prepares a new session: its statements mean the same on every server. `query` runs a statement and returns its rows;
+ * the statements are sent in one turn. Throws {@link UnsuitableServer}, which names the setting, where one does not hold.
+ */
+export const prepareSession = async (
+  query: (statement: string) => Promise<unknown>,
+  type: Pick<ServerType, 'isClustered'>,
+): Promise<void> => {
+  const responses = await Promise.all([...sessionStatements(type), selectDifferences].map(query));
+  // The response to the SELECT above.
+  const [row] = responses.at(-1) as { differing: string; packet_bytes: number | string }[];
+  if (row === undefined || row.differing !== '')
+    throw new UnsuitableServer(
+      `The database, or a proxy before it, does not let a session set ${row?.differing ?? 'anything'}`,
+    );
+  if (Number(row.packet_bytes) < minPacketBytes)
+    throw new UnsuitableServer(`max_allowed_packet of the database is ${row.packet_bytes}: ${packetAdvice}`);
+};
+
+/** A setting that a session may not set, and that must have a certain value. */
+interface Requirement {
+  readonly setting: string;
+  readonly isMet: (value: string, all: ReadonlyMap<string, string>) => boolean;
+  readonly advice: string;
+}
+
+const requirements: readonly Requirement[] = [
+  {
+    setting: 'max_allowed_packet',
+    isMet: (value) => Number(value) >= minPacketBytes,
+    advice: packetAdvice,
+  },
+  {
+    setting: 'binlog_format',
+    isMet: (value, all) => value !== 'STATEMENT' || all.get('log_bin') !== 'ON',
+    advice: 'set binlog_format to ROW, since InnoDB does not write at READ COMMITTED otherwise',
+  },
+  {
+    setting: 'enforce_storage_engine',
+    isMet: (value) => ['', 'NULL', 'innodb'].includes(value.toLowerCase()),
+    advice: 'unset enforce_storage_engine, since Spool needs InnoDB',
+  },
+];
+
+const selectRequired = `SHOW GLOBAL VARIABLES WHERE variable_name IN (${['log_bin', ...requirements.map(({ setting }) => setting)].map((name) => `'${name}'`).join(', ')})`;
+
+/** Throws {@link UnsuitableServer}, which names the setting, where sessions of the server cannot work from now on. */
+export const requireSuitableServer = async (
+  query: (statement: string) => Promise<unknown>,
+): Promise<void> => {
+  const rows = (await query(selectRequired)) as { Variable_name: string; Value: string }[];
+  const all = new Map(rows.map(({ Variable_name: name, Value: value }) => [name, value]));
+  for (const { setting, isMet, advice } of requirements) {
+    const value = all.get(setting);
+    if (value !== undefined && !isMet(value, all))
+      throw new UnsuitableServer(`${setting} of the database is ${value}: ${advice}`);
+  }
+};
+
+/** Begins a read-only transaction that sees the database as of this instant. */
+export const beginSnapshot = async (sql: Sql): Promise<void> => {
+  sql.defer('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+  await sql.change('START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY');
+};

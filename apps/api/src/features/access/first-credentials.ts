@@ -1,0 +1,231 @@
+import { randomUUID } from 'node:crypto';
+import { chmod, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { Inject, Injectable } from '@nestjs/common';
+import { permission, username as usernameSchema } from '@spool/contracts';
+import type { Logger } from 'pino';
+import { z } from 'zod';
+import { type Config, CONFIG, ConfigError, serviceUrl } from '../../config/config.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { findApiKey, insertApiKey } from '../../store/api-keys.js';
+import { recordAudit } from '../../store/audit-log.js';
+import {
+  findOperator,
+  hasOperators,
+  insertOperator,
+  storePassword,
+  storeRights,
+} from '../../store/operators.js';
+import { deleteSessionsOf } from '../../store/sessions.js';
+import { systemAuditContext } from '../../shared/caller.js';
+import {
+  generateApiKey,
+  generatePassword,
+  hashPassword,
+  hashSecret,
+  parseApiKey,
+  secretMatches,
+  writeApiKey,
+} from '../../shared/credentials.js';
+
+/** The first operator and the first API key, which are printed once and stored in a file. */
+export interface FirstCredentials {
+  readonly url: string;
+  readonly username: string;
+  readonly password: string;
+  readonly apiKey: string;
+}
+
+const fileName = 'first-credentials.json';
+const ownerOnly = 0o600;
+const storedCredentials = z.object({
+  url: z.string(),
+  username: z.string(),
+  /** Absent once it was changed. */
+  password: z.string().optional(),
+  apiKey: z.string(),
+});
+
+type StoredCredentials = z.output<typeof storedCredentials>;
+
+/** Replaces the file in one step: no reader sees half of it, and no other user can read it. */
+const writeFileOf = async (directory: string, credentials: StoredCredentials): Promise<void> => {
+  await mkdir(directory, { recursive: true });
+  const temporary = path.join(directory, `${fileName}.${randomUUID()}`);
+  await writeFile(temporary, `${JSON.stringify(credentials, null, 2)}\n`, { mode: ownerOnly });
+  await chmod(temporary, ownerOnly);
+  await rename(temporary, path.join(directory, fileName));
+};
+
+const writeFirst = async (directory: string, credentials: FirstCredentials): Promise<void> => {
+  try {
+    await writeFileOf(directory, credentials);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ConfigError(
+      `The first credentials cannot be stored (${reason}). Let this user write to ${directory}, or name another folder in SPOOL_DATA_DIR.`,
+    );
+  }
+};
+
+/**
+ * At the first start of an installation, creates the operator `admin` and an API key with every scope, and stores both
+ * in the data directory. The file is written before the commit, so that all credentials are known to somebody. Runs under
+ * the lock of the migrations. Returns null when there are operators. Throws a {@link ConfigError} when the data directory
+ * cannot be written.
+ */
+export const makeFirstCredentials = async (
+  database: Database,
+  config: Config,
+): Promise<FirstCredentials | null> => {
+  if (await database.read(hasOperators)) return null;
+  const { id: keyId, secret } =
+    (config.apiKey === null ? null : parseApiKey(config.apiKey)) ?? generateApiKey();
+  const credentials = {
+    url: serviceUrl(config),
+    username: 'admin',
+    password: config.adminPassword ?? generatePassword(),
+    apiKey: writeApiKey({ id: keyId, secret }),
+  };
+  const passwordHash = await hashPassword(credentials.password);
+  const operator = { username: credentials.username, role: 'admin', queues: ['*'] } as const;
+  const apiKey = { name: 'first key', scopes: permission.options, queues: ['*'] };
+  await database.write(async (sql) => {
+    const id = await insertOperator(sql, {
+      ...operator,
+      queuePatterns: operator.queues,
+      passwordHash,
+    });
+    await insertApiKey(sql, {
+      ...apiKey,
+      queuePatterns: apiKey.queues,
+      sharesThreads: true,
+      id: keyId,
+      secretHash: hashSecret(secret),
+      expiresAtMs: null,
+    });
+    recordAudit(sql, systemAuditContext('operator.create'), {
+      target: { type: 'operator', id },
+      after: operator,
+    });
+    recordAudit(sql, systemAuditContext('api-key.create'), {
+      target: { type: 'api-key', id: keyId },
+      after: apiKey,
+    });
+    await writeFirst(config.dataDirectory, credentials);
+  });
+  return credentials;
+};
+
+const healthTimeoutMs = 1_000;
+
+const isResponding = async (url: string): Promise<boolean> => {
+  try {
+    await fetch(new URL('/health/live', url), { signal: AbortSignal.timeout(healthTimeoutMs) });
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+/** The file `first-credentials.json` in this replica's data directory. */
+@Injectable()
+export class FirstCredentialsFile {
+  constructor(
+    private readonly database: Database,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(LOGGER) private readonly logger: Logger,
+  ) {}
+
+  /** Removes the password once any replica changed it or removed its operator. */
+  async removeChangedPassword(): Promise<void> {
+    const credentials = await this.read();
+    if (credentials?.password === undefined) return;
+    const operator = await this.database.read((sql) => findOperator(sql, credentials.username));
+    if (operator !== null && operator.passwordChangedAtMs === null) return;
+    const { password: _password, ...rest } = credentials;
+    await writeFileOf(this.config.dataDirectory, rest);
+  }
+
+  /**
+   * Updates the address when a later start has another, for the command line and the demo. It stays as it is when a
+   * service responds there, which may be another replica, and in the file of another installation.
+   */
+  async updateAddress(): Promise<void> {
+    const url = serviceUrl(this.config);
+    try {
+      const stored = await this.read();
+      if (stored === null || stored.url === url || (await isResponding(stored.url))) return;
+      if (await this.hasKey(stored.apiKey)) await writeFileOf(this.config.dataDirectory, { ...stored, url });
+    } catch (error) {
+      this.logger.warn({ err: error }, 'The address in first-credentials.json could not be updated');
+    }
+  }
+
+  /** The content of the file; null when there is none, or another program wrote it. */
+  private async read(): Promise<StoredCredentials | null> {
+    try {
+      const text = await readFile(path.join(this.config.dataDirectory, fileName), 'utf8');
+      return storedCredentials.safeParse(JSON.parse(text)).data ?? null;
+    } catch {
+      return null;
+    }
+  }
+
+  private async hasKey(text: string): Promise<boolean> {
+    const key = parseApiKey(text);
+    if (key === null) return false;
+    const record = await this.database.read((sql) => findApiKey(sql, key.id));
+    return record !== null && secretMatches(key.secret, record.secretHash);
+  }
+}
+
+const adminRights = { role: 'admin', queuePatterns: ['*'] } as const;
+
+const requireUsername = (username: string): void => {
+  const [issue] = usernameSchema.safeParse(username).error?.issues ?? [];
+  if (issue !== undefined) throw new ConfigError(`This is no name for an operator: ${issue.message}`);
+};
+
+const makeAdministrator = async (sql: Sql, username: string, passwordHash: string): Promise<string> => {
+  const operator = await findOperator(sql, username);
+  if (operator === null) {
+    requireUsername(username);
+    return await insertOperator(sql, { ...adminRights, username, passwordHash });
+  }
+  if (operator.issuer !== null)
+    throw new ConfigError(
+      `"${username}" signs in with OpenID Connect and has no password here: name another.`,
+    );
+  await storeRights(sql, { ...operator, ...adminRights, isEnabled: true });
+  await storePassword(sql, operator.id, passwordHash);
+  return operator.id;
+};
+
+/**
+ * Recovers access for the owner of the database: makes an operator an enabled administrator of every queue with a new
+ * random password, ends its sessions, and returns the password. The audit log records it. Throws a ConfigError for an
+ * operator of OpenID Connect, and for an invalid name.
+ */
+export const resetAdmin = async (database: Database, username: string): Promise<string> => {
+  const password = generatePassword();
+  const passwordHash = await hashPassword(password);
+  await database.write(async (sql) => {
+    const id = await makeAdministrator(sql, username, passwordHash);
+    await deleteSessionsOf(sql, username);
+    recordAudit(sql, systemAuditContext('operator.update'), {
+      target: { type: 'operator', id },
+      reason: 'reset-admin.js, with access to the database',
+      after: {
+        username,
+        role: adminRights.role,
+        queues: adminRights.queuePatterns,
+        enabled: true,
+        passwordChanged: true,
+      },
+    });
+  });
+  return password;
+};

@@ -1,0 +1,255 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { role, type Role } from '@spool/contracts';
+import * as openid from 'openid-client';
+import type { Logger } from 'pino';
+import { type Config, CONFIG, type GroupRoles, isSecureOrigin } from '../../config/config.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { ClientAuthentication } from './client-authentication.js';
+import { asProviderFailure, memberOf, reasonOf } from './provider-errors.js';
+import { endSessionAddress } from './provider-sign-out.js';
+
+const maxNameCharacters = 100;
+
+const claimOf = (claims: object, path: string): unknown =>
+  memberOf(claims, path) ?? path.split('.').reduce<unknown>(memberOf, claims);
+
+/**
+ * The groups in a claim; null without the claim, or when it is no list of groups. The claim is found by its name, which
+ * may contain dots, or by its path, such as `realm_access.roles`.
+ */
+export const groupsIn = (claims: object, path: string): readonly string[] | null => {
+  const found = claimOf(claims, path);
+  if (typeof found === 'string') return [found];
+  return Array.isArray(found) ? found.filter((group) => typeof group === 'string') : null;
+};
+
+/** `overage`: the provider has groups, but only refers to them, as Entra ID does above 200 groups. */
+export type GroupsClaim = 'present' | 'absent' | 'overage';
+
+/** Whether claims list the groups. */
+export const groupsClaimIn = (claims: object, path: string): GroupsClaim => {
+  if (groupsIn(claims, path) !== null) return 'present';
+  const isElsewhere = memberOf(memberOf(claims, '_claim_names'), path) !== undefined;
+  const isLeftOut = path === 'groups' && String(memberOf(claims, 'hasgroups')) === 'true';
+  return isElsewhere || isLeftOut ? 'overage' : 'absent';
+};
+
+/** The highest role of the groups; null when no group has a role. */
+export const roleOf = (groups: readonly string[], roles: GroupRoles): Role | null => {
+  const granted = new Set(groups.map((group) => roles.get(group)));
+  return role.options.findLast((option) => granted.has(option)) ?? null;
+};
+
+/** The first characters of a name, none of them split. */
+export const truncateName = (name: string, characters: number): string =>
+  [...name].slice(0, characters).join('');
+
+/** A readable name from the claims: a name or an email address, else the subject. Control characters and line breaks are removed. */
+export const nameIn = (claims: object, subject: string): string => {
+  const candidates = ['preferred_username', 'email', 'name'].map((claim) => memberOf(claims, claim));
+  const texts = [...candidates, subject].filter((text) => typeof text === 'string');
+  const [name = subject] = texts
+    .map((text) => text.replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, '').trim())
+    .filter((text) => text !== '');
+  return truncateName(name, maxNameCharacters);
+};
+
+/** The values that the provider's response must match; each sign-in has its own. */
+export interface SignInSecrets {
+  readonly state: string;
+  readonly nonce: string;
+  readonly verifier: string;
+}
+
+/** The identity that the provider confirmed. */
+export interface ProviderIdentity {
+  readonly issuer: string;
+  /** Unique at the issuer; names are not. */
+  readonly subject: string;
+  readonly name: string;
+  /** Null when none of the groups has a role. */
+  readonly role: Role | null;
+  readonly groupsClaim: GroupsClaim;
+  /** Identifies the sign-in to the provider at the sign-out. */
+  readonly idToken: string;
+}
+
+const timeoutSeconds = 5;
+const clockToleranceSeconds = 30;
+
+/** The page of the console to which the provider returns the browser. */
+const responsePath = '/sign-in/answer';
+
+/** The page of the console to which the provider returns the browser after a sign-out. */
+const afterSignOutPath = '/sign-in';
+
+/** The client registration at the provider. */
+export interface ProviderSettings {
+  readonly issuer: URL;
+  readonly clientId: string;
+  readonly clientSecret: string;
+  readonly redirectUri: URL;
+}
+
+/** The validation of the settings guarantees that all of these are set, or none. */
+const providerSettings = ({
+  oidcIssuer,
+  oidcClientId,
+  oidcClientSecret,
+  publicUrl,
+}: Config): ProviderSettings | null =>
+  oidcIssuer === null || oidcClientId === null || oidcClientSecret === null || publicUrl === null
+    ? null
+    : {
+        issuer: new URL(oidcIssuer),
+        clientId: oidcClientId,
+        clientSecret: oidcClientSecret,
+        redirectUri: new URL(responsePath, publicUrl),
+      };
+
+/**
+ * The identity provider: OpenID Connect, authorization code with PKCE. Its metadata and keys are read for every sign-in,
+ * so that changes apply at once, and only sign-ins depend on it.
+ */
+@Injectable()
+export class IdentityProvider {
+  private readonly settings: ProviderSettings | null;
+  private readonly authentication = new ClientAuthentication();
+
+  constructor(
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(LOGGER) private readonly logger: Logger,
+  ) {
+    this.settings = providerSettings(config);
+  }
+
+  /** Its name for operators; null without a provider. */
+  get name(): string | null {
+    return this.settings === null ? null : this.config.oidcName;
+  }
+
+  /** The client registration. Throws `not_found` without a provider. */
+  requireSettings(): ProviderSettings {
+    if (this.settings !== null) return this.settings;
+    throw new SpoolError('not_found', 'No identity provider is set up: SPOOL_OIDC_ISSUER is not set.');
+  }
+
+  /** The address to which the browser goes, and the secrets that the response must match. Throws `unavailable`. */
+  async begin(): Promise<{ readonly address: string; readonly secrets: SignInSecrets }> {
+    return await this.call(async (settings) => {
+      const secrets = {
+        state: openid.randomState(),
+        nonce: openid.randomNonce(),
+        verifier: openid.randomPKCECodeVerifier(),
+      };
+      const address = openid.buildAuthorizationUrl(await this.discover(settings), {
+        redirect_uri: settings.redirectUri.href,
+        scope: this.config.oidcScopes,
+        state: secrets.state,
+        nonce: secrets.nonce,
+        code_challenge: await openid.calculatePKCECodeChallenge(secrets.verifier),
+        code_challenge_method: 'S256',
+      });
+      return { address: address.href, secrets };
+    });
+  }
+
+  /** The identity in the provider's response. Throws `unauthenticated` for a response that does not match or refuses, `unavailable`. */
+  async identify(query: string, secrets: SignInSecrets): Promise<ProviderIdentity> {
+    return await this.call(async (settings) => {
+      const address = new URL(settings.redirectUri);
+      address.search = query;
+      const { client, tokens } = await this.authentication.attempt(settings.clientSecret, async (auth) => {
+        const authenticated = await this.discover(settings, auth);
+        const granted = await openid.authorizationCodeGrant(authenticated, address, {
+          expectedState: secrets.state,
+          expectedNonce: secrets.nonce,
+          pkceCodeVerifier: secrets.verifier,
+          idTokenExpected: true,
+        });
+        return { client: authenticated, tokens: granted };
+      });
+      const idToken = tokens.claims();
+      if (idToken === undefined || tokens.id_token === undefined)
+        throw new Error('The provider sent no ID token.');
+      const claims = await this.completeClaims(client, tokens.access_token, idToken);
+      const groups = groupsIn(claims, this.config.oidcGroupsClaim) ?? [];
+      return {
+        issuer: idToken.iss,
+        subject: idToken.sub,
+        name: nameIn(claims, idToken.sub),
+        role: roleOf(groups, this.config.oidcRoles),
+        groupsClaim: groupsClaimIn(claims, this.config.oidcGroupsClaim),
+        idToken: tokens.id_token,
+      };
+    });
+  }
+
+  /**
+   * The address at which the browser signs out at the provider, which then returns it to the sign-in page. Null when
+   * switched off, when the session is from another provider, or when the provider offers no sign-out or does not respond.
+   */
+  async signOutAddress(issuer: string, idToken: string | null): Promise<string | null> {
+    if (this.settings === null || this.config.oidcSignOut === 'off') return null;
+    try {
+      const client = await this.discover(this.settings);
+      // By origin: the metadata of a provider with tenants has a placeholder in its issuer.
+      if (new URL(client.serverMetadata().issuer).origin !== new URL(issuer).origin) return null;
+      return endSessionAddress(client, new URL(afterSignOutPath, this.settings.redirectUri).href, idToken);
+    } catch (error) {
+      this.logger.warn(
+        { reason: await reasonOf(error, this.settings.clientSecret) },
+        'The identity provider could not be asked for its sign-out',
+      );
+      return null;
+    }
+  }
+
+  /** The claims of the ID token; without groups in it, completed by the provider's user info. */
+  private async completeClaims(
+    client: openid.Configuration,
+    accessToken: string,
+    idToken: openid.IDToken,
+  ): Promise<object> {
+    const state = groupsClaimIn(idToken, this.config.oidcGroupsClaim);
+    if (state === 'present' || client.serverMetadata().userinfo_endpoint === undefined) return idToken;
+    try {
+      return { ...(await openid.fetchUserInfo(client, accessToken, idToken.sub)), ...idToken };
+    } catch (error) {
+      if (state === 'overage') return idToken;
+      throw error;
+    }
+  }
+
+  private async discover(
+    { issuer, clientId }: ProviderSettings,
+    auth?: openid.ClientAuth,
+  ): Promise<openid.Configuration> {
+    const isOnThisMachine = issuer.protocol === 'http:' && isSecureOrigin(issuer.href);
+    return await openid.discovery(
+      issuer,
+      clientId,
+      { [openid.clockTolerance]: clockToleranceSeconds },
+      auth,
+      {
+        timeout: timeoutSeconds,
+        execute: [
+          openid.enableNonRepudiationChecks,
+          ...(isOnThisMachine ? [openid.allowInsecureRequests] : []),
+        ],
+      },
+    );
+  }
+
+  private async call<Result>(work: (settings: ProviderSettings) => Promise<Result>): Promise<Result> {
+    const settings = this.requireSettings();
+    try {
+      return await work(settings);
+    } catch (error) {
+      const reason = await reasonOf(error, settings.clientSecret);
+      this.logger.warn({ reason }, 'A sign-in at the identity provider failed');
+      throw asProviderFailure(error, this.config.oidcName);
+    }
+  }
+}

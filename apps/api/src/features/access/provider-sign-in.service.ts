@@ -1,0 +1,188 @@
+import { createHash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import type { Role } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type AuditContext, operatorCaller, unverifiedCaller } from '../../shared/caller.js';
+import { hashSecret } from '../../shared/credentials.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { recordAudit } from '../../store/audit-log.js';
+import {
+  findOperatorByIdentity,
+  insertOperator,
+  lockOperators,
+  type OperatorRecord,
+  storeRights,
+} from '../../store/operators.js';
+import { deleteSessionsOf } from '../../store/sessions.js';
+import { insertProviderSignIn, type ProviderSignIn, takeProviderSignIn } from '../../store/sign-ins.js';
+import { IdentityProvider, type ProviderIdentity, truncateName } from './identity-provider.js';
+import {
+  newToken,
+  SessionsService,
+  signInAuditContext,
+  type SignInClient,
+  type StartedSession,
+} from './sessions.service.js';
+import { SignInThrottle } from './sign-in-throttle.js';
+
+/** Signs operators in and out at the identity provider. */
+@Injectable()
+export class ProviderSignInService {
+  constructor(
+    private readonly database: Database,
+    private readonly provider: IdentityProvider,
+    private readonly throttle: SignInThrottle,
+    private readonly sessions: SessionsService,
+  ) {}
+
+  /**
+   * Begins a sign-in: the browser goes to the address, and the token binds the sign-in to it. Throws `rate_limited`,
+   * `unavailable`, or `not_found` without a provider.
+   */
+  async begin(
+    returnTo: string,
+    { address }: SignInClient,
+  ): Promise<{ readonly token: string; readonly address: string }> {
+    this.provider.requireSettings();
+    await this.throttle.beginAtProvider(address);
+    const { address: providerAddress, secrets } = await this.provider.begin();
+    const token = newToken();
+    await this.database.write((sql) =>
+      insertProviderSignIn(sql, hashSecret(token), { ...secrets, returnTo }),
+    );
+    return { token, address: providerAddress };
+  }
+
+  /**
+   * Starts a session from the provider's response; `from` is the console page of {@link begin}. Throws `unauthenticated` for
+   * a response to no sign-in of this browser or a refusal, `forbidden` for an operator without a role or disabled,
+   * `unavailable`, `not_found`.
+   */
+  async finish(
+    token: string | null,
+    query: string,
+    client: SignInClient,
+  ): Promise<StartedSession & { readonly from: string }> {
+    this.provider.requireSettings();
+    const { returnTo: from, ...secrets } = await this.takePending(token);
+    const identity = await this.provider.identify(query, secrets);
+    const operator = await this.operatorOf(identity, client);
+    return { ...(await this.sessions.start(operator, client, identity.idToken)), from };
+  }
+
+  /** Ends the session of a token, and returns the provider's sign-out address; null for a local account or without one. */
+  async signOut(token: string, audit: AuditContext): Promise<string | null> {
+    const issuer = (await this.sessions.find(token))?.operator.issuer ?? null;
+    const idToken = issuer === null ? null : await this.sessions.findIdToken(token);
+    await this.sessions.end(token, audit);
+    return issuer === null ? null : await this.provider.signOutAddress(issuer, idToken);
+  }
+
+  /** Takes a pending sign-in, once over all replicas. */
+  private async takePending(token: string | null): Promise<ProviderSignIn> {
+    const signIn =
+      token === null ? null : await this.database.write((sql) => takeProviderSignIn(sql, hashSecret(token)));
+    if (signIn !== null) return signIn;
+    const { origin } = this.provider.requireSettings().redirectUri;
+    const advice = token === null ? ` If this repeats, begin at ${origin} and allow its cookies.` : '';
+    throw new SpoolError(
+      'unauthenticated',
+      `This sign-in took too long or was used already: begin again.${advice}`,
+    );
+  }
+
+  /** The enabled operator of an identity. Throws `forbidden`. */
+  private async operatorOf(identity: ProviderIdentity, client: SignInClient): Promise<OperatorRecord> {
+    const { role } = identity;
+    const operator =
+      role === null
+        ? null
+        : await this.database.write((sql) => storeOperator(sql, { ...identity, role }, client));
+    if (operator?.isEnabled === true) return operator;
+    await this.database.write((sql) => refuse(sql, identity, client));
+    const subject = `You are known at ${this.provider.name ?? 'the provider'} as ${identity.name}, but`;
+    const reason = operator === null ? reasonsWithoutRole[identity.groupsClaim] : 'are barred here.';
+    throw new SpoolError('forbidden', `${subject} ${reason}`);
+  }
+}
+
+const reasonsWithoutRole: Readonly<Record<ProviderIdentity['groupsClaim'], string>> = {
+  present: 'none of your groups has a role here.',
+  absent:
+    'none of your groups has a role here. The provider sent no groups at all: if you have some, an administrator ' +
+    'must check SPOOL_OIDC_GROUPS_CLAIM, SPOOL_OIDC_SCOPES and the claims of the client.',
+  overage:
+    'you have too many groups for a token, so it sent none (groups overage; Entra ID sends up to 200). ' +
+    'An administrator can limit the claim to the groups assigned to the application, or use app roles with ' +
+    'SPOOL_OIDC_GROUPS_CLAIM=roles.',
+};
+
+type IdentityWithRole = ProviderIdentity & { readonly role: Role };
+
+/**
+ * Creates or updates the operator of an identity. It keeps its name and the queues that an administrator gave it; its role
+ * follows its groups.
+ */
+const storeOperator = async (
+  sql: Sql,
+  identity: IdentityWithRole,
+  client: SignInClient,
+): Promise<OperatorRecord> => {
+  const all = await lockOperators(sql);
+  const existing = all.find(
+    ({ issuer, subject }) => issuer === identity.issuer && subject === identity.subject,
+  );
+  const operator = { ...(existing ?? (await insertNew(sql, identity, all))), role: identity.role };
+  if (existing?.role === identity.role) return operator;
+  await storeRights(sql, operator);
+  const action = existing === undefined ? 'operator.create' : 'operator.update';
+  recordAudit(sql, signInAuditContext(action, operatorCaller(operator), client), {
+    target: { type: 'operator', id: operator.id },
+    before: existing === undefined ? null : { role: existing.role },
+    after: { username: operator.username, role: operator.role },
+  });
+  return operator;
+};
+
+const insertNew = async (
+  sql: Sql,
+  identity: IdentityWithRole,
+  all: readonly OperatorRecord[],
+): Promise<OperatorRecord> => {
+  const { issuer, subject, role } = identity;
+  await insertOperator(sql, {
+    username: freeName(identity, all),
+    role,
+    queuePatterns: ['*'],
+    passwordHash: null,
+    issuer,
+    subject,
+  });
+  const created = await findOperatorByIdentity(sql, identity);
+  if (created === null) throw new Error('The operator was not stored.');
+  return created;
+};
+
+const maxNameCharacters = 90;
+
+/** The identity's name, with a hash where another operator has it: names are not unique at a provider. */
+const freeName = ({ name, issuer, subject }: ProviderIdentity, all: readonly OperatorRecord[]): string => {
+  const taken = new Set(all.map(({ username }) => username));
+  const hash = createHash('sha256')
+    .update(JSON.stringify([issuer, subject]))
+    .digest('hex');
+  const hashed = (digits: number): string =>
+    `${truncateName(name, maxNameCharacters - 1 - digits)}#${hash.slice(0, digits)}`;
+  return [name, hashed(8)].find((candidate) => !taken.has(candidate)) ?? hashed(hash.length);
+};
+
+/** Records the refusal of an identity, and ends the sessions that its operator has. An overage proves no loss of a role. */
+const refuse = async (sql: Sql, identity: ProviderIdentity, client: SignInClient): Promise<void> => {
+  const known = await findOperatorByIdentity(sql, identity);
+  if (known !== null && identity.groupsClaim !== 'overage') await deleteSessionsOf(sql, known.username);
+  const caller = known === null ? unverifiedCaller(identity.name) : operatorCaller(known);
+  recordAudit(sql, signInAuditContext('session.refuse', caller, client), {
+    target: { type: 'session', id: null },
+  });
+};

@@ -1,0 +1,143 @@
+import { Controller, Inject } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import type { FastifyRequest } from 'fastify';
+import { type Config, CONFIG, isSecureOrigin } from '../../config/config.js';
+import { checkOrigin } from '../../http/access-control.js';
+import { setCookie } from '../../http/loopback-cookies.js';
+import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
+import {
+  endedSessionCookie,
+  endedSignInCookie,
+  readSessionToken,
+  readSignInToken,
+  sessionCookie,
+  signInCookie,
+} from '../../shared/credentials.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { providerSignInSeconds } from '../../store/sign-ins.js';
+import { IdentityProvider } from './identity-provider.js';
+import { ProviderSignInService } from './provider-sign-in.service.js';
+import { SessionsService, type SignInClient, toSessionResponse } from './sessions.service.js';
+
+/** The session's token. A cookie beside an API key does not count: a key has no session. Throws `forbidden`. */
+const tokenOf = (request: FastifyRequest): string => {
+  const token = request.headers.authorization === undefined ? readSessionToken(request.headers.cookie) : null;
+  if (token === null) throw new SpoolError('forbidden', 'An API key has no session: sign in to get one.');
+  return token;
+};
+
+const clientOf = ({ address, headers, id }: FastifyRequest): SignInClient => ({
+  address,
+  userAgent: headers['user-agent'] ?? null,
+  requestId: id,
+  token: headers.authorization === undefined ? readSessionToken(headers.cookie) : null,
+});
+
+/**
+ * Refuses a password that arrived over plain HTTP from another machine. A browser that names the service `localhost`
+ * reached it on its own machine; HTTPS ends at a proxy, which must be trusted to report it.
+ */
+const requireSecureTransport = (request: FastifyRequest): void => {
+  if (isSecureOrigin(`${request.protocol}://${request.host}`)) return;
+  throw new SpoolError(
+    'forbidden',
+    'Passwords are not taken over plain HTTP beyond this machine: put a proxy with HTTPS in front, ' +
+      'set SPOOL_PUBLIC_URL to its https address and SPOOL_TRUSTED_PROXIES to the address it connects from.',
+  );
+};
+
+/** The routes of the caller's own session, with a password. */
+@Controller()
+export class SessionsController {
+  constructor(
+    private readonly sessions: SessionsService,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  @Serves(routes.signIn)
+  async signIn({ body, request, reply }: Call<typeof routes.signIn>) {
+    if (this.config.localSignIn === 'off') {
+      throw new SpoolError('forbidden', 'Signing in with a password is switched off: SPOOL_LOCAL_SIGN_IN.');
+    }
+    requireSecureTransport(request);
+    checkOrigin(request, this.config.publicUrl);
+    const { token, session } = await this.sessions.signIn(body, clientOf(request));
+    setCookie(reply, sessionCookie(token)).header('cache-control', 'no-store');
+    return toSessionResponse(session);
+  }
+
+  @Serves(routes.getSession)
+  get({ request }: Call<typeof routes.getSession>) {
+    return this.sessions.get(tokenOf(request));
+  }
+
+  @Serves(routes.signOut)
+  async signOut({ request, reply, audit }: Call<typeof routes.signOut>) {
+    await this.sessions.end(tokenOf(request), audit);
+    setCookie(reply, endedSessionCookie());
+  }
+
+  @Serves(routes.changePassword)
+  async changePassword({ body, request, reply, audit }: Call<typeof routes.changePassword>) {
+    requireSecureTransport(request);
+    const token = await this.sessions.changePassword(body, tokenOf(request), audit);
+    setCookie(reply, sessionCookie(token)).header('cache-control', 'no-store');
+  }
+
+  @Serves(routes.listSessions)
+  list({ query, request, caller }: Call<typeof routes.listSessions>) {
+    return this.sessions.list(caller.actor.name, tokenOf(request), query);
+  }
+
+  @Serves(routes.endSession)
+  async end({ params, request, audit }: Call<typeof routes.endSession>) {
+    tokenOf(request);
+    await this.sessions.endOne(params.id, audit);
+  }
+}
+
+/** The routes of signing in at the identity provider. */
+@Controller()
+export class ProviderSignInController {
+  constructor(
+    private readonly signIns: ProviderSignInService,
+    private readonly provider: IdentityProvider,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  @Serves(routes.getSignInWays)
+  getWays(): ResponseOf<typeof routes.getSignInWays> {
+    const { name } = this.provider;
+    return { local: this.config.localSignIn === 'on', provider: name === null ? null : { name } };
+  }
+
+  @Serves(routes.beginProviderSignIn)
+  async begin({ body, request, reply }: Call<typeof routes.beginProviderSignIn>) {
+    this.checkRequest(request);
+    const { address, token } = await this.signIns.begin(body.from, clientOf(request));
+    setCookie(reply, signInCookie(token, providerSignInSeconds)).header('cache-control', 'no-store');
+    return { address };
+  }
+
+  @Serves(routes.finishProviderSignIn)
+  async finish({ body, request, reply }: Call<typeof routes.finishProviderSignIn>) {
+    this.checkRequest(request);
+    setCookie(reply, endedSignInCookie()).header('cache-control', 'no-store');
+    const signInToken = readSignInToken(request.headers.cookie);
+    const { token, session, from } = await this.signIns.finish(signInToken, body.query, clientOf(request));
+    setCookie(reply, sessionCookie(token));
+    return { session: toSessionResponse(session), from };
+  }
+
+  @Serves(routes.signOutAtProvider)
+  async signOut({ request, reply, audit }: Call<typeof routes.signOutAtProvider>) {
+    const address = await this.signIns.signOut(tokenOf(request), audit);
+    setCookie(reply, endedSessionCookie()).header('cache-control', 'no-store');
+    return { address };
+  }
+
+  private checkRequest(request: FastifyRequest): void {
+    requireSecureTransport(request);
+    checkOrigin(request, this.config.publicUrl);
+  }
+}

@@ -1,0 +1,166 @@
+import { createHash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { addressGroupOf } from '../../http/client-address.js';
+import { SpoolError, unavailable } from '../../shared/spool-error.js';
+import {
+  countAttempts,
+  forgetAttempts,
+  isKnownAddress,
+  noteKnownAddress,
+  takeBackAttempt,
+} from '../../store/sign-ins.js';
+
+/**
+ * Limits concurrent work and the calls that wait for it. The waiting calls of each address are a queue of their own, and
+ * the queues take turns, so that many calls of one address do not keep another one waiting.
+ */
+export class FairSemaphore {
+  private running = 0;
+  private waiting = 0;
+  private readonly queues = new Map<string, (() => void)[]>();
+
+  constructor(
+    private readonly limits: {
+      readonly running: number;
+      readonly waiting: number;
+      readonly waitingOfAddress: number;
+    },
+  ) {}
+
+  /**
+   * Runs work for an address. Throws its error, `rate_limited` when too many calls of the address wait, and `unavailable`
+   * when too many wait in all.
+   */
+  async run<Result>(address: string, work: () => Promise<Result>): Promise<Result> {
+    if (this.running < this.limits.running) this.running += 1;
+    else await this.wait(address);
+    try {
+      return await work();
+    } finally {
+      this.release();
+    }
+  }
+
+  private async wait(address: string): Promise<void> {
+    const queue = this.queues.get(address) ?? [];
+    if (queue.length >= this.limits.waitingOfAddress)
+      throw new SpoolError(
+        'rate_limited',
+        `${queue.length} sign-ins of this address wait already: try again shortly.`,
+        { retryAfterSeconds: 1 },
+      );
+    if (this.waiting >= this.limits.waiting)
+      throw unavailable('Too many sign in at this moment: try again shortly.');
+    this.waiting += 1;
+    this.queues.set(address, queue);
+    await new Promise<void>((resolve) => queue.push(resolve));
+  }
+
+  /** Hands the place to the first call of the address whose turn it is. */
+  private release(): void {
+    const [next] = this.queues;
+    if (next === undefined) {
+      this.running -= 1;
+      return;
+    }
+    const [address, queue] = next;
+    const begin = queue.shift();
+    this.queues.delete(address);
+    if (queue.length > 0) this.queues.set(address, queue);
+    this.waiting -= 1;
+    begin?.();
+  }
+}
+
+/** An attempt to sign in. */
+interface SignInAttempt {
+  readonly username: string;
+  readonly address: string;
+}
+
+/** Attempts of one address on one user. */
+const attemptsPerPair = 5;
+/** Attempts of one address on all users. */
+const attemptsPerAddress = 30;
+/**
+ * Attempts of all unknown addresses on one user. An address from which the operator has signed in is not among them:
+ * otherwise strangers could lock an operator out of its own desk.
+ */
+const attemptsPerUsername = 100;
+/** Sign-ins of one address at the identity provider: high, because they guess no password and an office may share it. */
+const providerSignInsPerAddress = 100;
+/** A check of a password takes a processor and 19 MiB; a count takes a connection and the lock of one row. */
+const concurrency = { running: 2, waiting: 100, waitingOfAddress: 10 };
+
+const subjectOf = (...parts: readonly string[]): string =>
+  createHash('sha256').update(JSON.stringify(parts)).digest('hex');
+
+const subjectsOf = ({ username, address }: SignInAttempt) => ({
+  pair: subjectOf('pair', username, addressGroupOf(address)),
+  address: subjectOf('address', addressGroupOf(address)),
+  username: subjectOf('username', username),
+});
+
+/** Limits sign-ins over all replicas: by user and address, by address, and from unknown addresses by user. */
+@Injectable()
+export class SignInThrottle {
+  private readonly passwords = new FairSemaphore(concurrency);
+  private readonly providerSignIns = new FairSemaphore(concurrency);
+
+  constructor(private readonly database: Database) {}
+
+  /**
+   * Runs an attempt. It is counted before it runs, so that concurrent attempts count as well; a refused attempt does not
+   * count. Throws `rate_limited` after too many attempts, `unavailable` while too many wait.
+   */
+  async attempt<Result>(attempt: SignInAttempt, work: () => Promise<Result>): Promise<Result> {
+    const subjects = subjectsOf(attempt);
+    return await this.passwords.run(addressGroupOf(attempt.address), async () => {
+      const isKnown = await this.database.read((sql) => isKnownAddress(sql, subjects.pair));
+      await this.count([
+        [subjects.pair, attemptsPerPair],
+        [subjects.address, attemptsPerAddress],
+        ...(isKnown ? [] : [[subjects.username, attemptsPerUsername] as const]),
+      ]);
+      return await work();
+    });
+  }
+
+  /** Counts a sign-in that begins at the identity provider. Throws `rate_limited`, `unavailable`. */
+  async beginAtProvider(address: string): Promise<void> {
+    const group = addressGroupOf(address);
+    const subject = subjectOf('provider', group);
+    await this.providerSignIns.run(group, () => this.count([[subject, providerSignInsPerAddress]]));
+  }
+
+  /**
+   * Clears the attempts of a user at an address after a right password, and makes the address known. The wider counts
+   * only lose this one attempt: otherwise the owner of an account could reset them and go on guessing others.
+   */
+  async succeeded(sql: Sql, attempt: SignInAttempt): Promise<void> {
+    const { pair, address, username } = subjectsOf(attempt);
+    await forgetAttempts(sql, pair);
+    const wasCounted = !(await isKnownAddress(sql, pair));
+    await takeBackAttempt(sql, wasCounted ? [address, username] : [address]);
+    await noteKnownAddress(sql, pair);
+  }
+
+  private async count(limits: readonly (readonly [subject: string, max: number])[]): Promise<void> {
+    await this.database.write(async (sql) => {
+      const counted = await countAttempts(
+        sql,
+        limits.map(([subject]) => subject),
+      );
+      const waitsMs = limits.flatMap(([subject, max]) => {
+        const { attempts = 0, windowEndsInMs = 0 } = counted.get(subject) ?? {};
+        return attempts > max ? [windowEndsInMs] : [];
+      });
+      if (waitsMs.length === 0) return;
+      throw new SpoolError('rate_limited', 'Too many sign-ins were tried: wait before trying again.', {
+        retryAfterSeconds: Math.max(...waitsMs) / 1_000,
+      });
+    });
+  }
+}

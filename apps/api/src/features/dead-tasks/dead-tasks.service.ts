@@ -1,0 +1,193 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type DeadTask,
+  type DeadTaskQuery,
+  type DeleteResult,
+  type ItemRefusal,
+  limits,
+  type Page,
+  type RestartRequest,
+  type RestartResult,
+} from '@spool/contracts';
+import { compareMembers } from '@spool/thread-engine';
+import { deleteDeadTasks } from '../../core/change/delete.js';
+import { lockForRestart, readDeparted, restartDead } from '../../core/change/restart.js';
+import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { Redaction } from '../../http/redaction.js';
+import { toDeadTaskResponse } from '../../http/task-presenter.js';
+import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
+import { isoTime } from '../../shared/time.js';
+import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { selectDeadTasks } from '../../store/dead-task-search.js';
+import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../../store/dead-tasks.js';
+import { readVisibleQueues, threadKeysOf, visibleQueueIds } from '../../store/queues.js';
+import { readHolds } from '../../store/thread-holds.js';
+import { threadKeyOf } from '../../store/threads.js';
+
+/** Lists, restarts and deletes dead tasks. */
+@Injectable()
+export class DeadTasksService {
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+    private readonly redaction: Redaction,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** A page of dead tasks, newest death first. A slow search ends early: its page is short and has a cursor. */
+  list(query: DeadTaskQuery, caller: Caller): Promise<Page<DeadTask>> {
+    const page = this.cursors.page('dead-tasks', query, [timeValue, idValue]);
+    return this.database.read(async (sql) => {
+      const { queue, threadId, ...filters } = query;
+      const { rows, searchedUpTo } = await selectDeadTasks(sql, {
+        ...filters,
+        queueIds: await visibleQueueIds(sql, caller, queue),
+        threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+        before: page.after && { diedAtMs: page.after[0], id: page.after[1] },
+        rows: page.rows,
+      });
+      const found = page.of(rows, toDeadTaskResponse, ({ endedAtMs, id }) => [endedAtMs ?? 0, id]);
+      if (searchedUpTo === null) return found;
+      return { ...found, nextCursor: page.cursorAt([searchedUpTo.diedAtMs, searchedUpTo.id]) };
+    });
+  }
+
+  /**
+   * Restarts dead tasks, each at most once however many requests race (R9), those of one thread in their old order.
+   * Returns one result an id: that of a second restart names the new id of the first.
+   */
+  restart(request: RestartRequest, audit: AuditContext): Promise<(RestartResult | ItemRefusal)[]> {
+    return this.transactions.run({ kind: 'restart' }, (transaction) =>
+      this.restartIn(transaction, request, audit),
+    );
+  }
+
+  /** Deletes the tasks of these ids that are dead, for good. Returns one result an id. */
+  delete(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
+    return this.transactions.run({ kind: 'delete_dead' }, (transaction) => deleteIn(transaction, ids, audit));
+  }
+
+  private async restartIn(
+    transaction: TaskTransaction,
+    request: RestartRequest,
+    audit: AuditContext,
+  ): Promise<(RestartResult | ItemRefusal)[]> {
+    const { sql } = transaction;
+    const { dead, queues } = await lockForRestart(sql, request.ids);
+    const queueNameOf = ({ queueId }: { queueId: number }): string => queues.get(queueId)?.name ?? '';
+    const visible = [...dead.values()]
+      .filter((task) => queues.has(task.queueId) && coversQueue(audit.caller, queueNameOf(task)))
+      .toSorted(compareMembers);
+    if (request.scheduledAt !== undefined) await checkPostponement(sql, visible, audit.caller);
+    const inserted =
+      visible.length === 0
+        ? null
+        : await restartDead(transaction, visible, queues, {
+            requestedAtMs: request.scheduledAt ?? null,
+            payload: await this.payloadOf(sql, request),
+          });
+    const newIds = new Map(inserted?.map(({ id, newId }) => [id, newId]));
+    recordAuditOfTasks(sql, audit, {
+      ids: [...newIds.keys()],
+      queues: visible.map(queueNameOf),
+      after: {
+        newIds: [...newIds.values()].slice(0, limits.auditIds),
+        ...(request.scheduledAt === undefined ? {} : { scheduledAt: isoTime(request.scheduledAt) }),
+        ...(request.payload === undefined ? {} : { payloadReplaced: true }),
+      },
+    });
+    const earlier = await readSuccessors(
+      sql,
+      request.ids.filter((id) => !dead.has(id)),
+      audit.caller,
+    );
+    const unreported = new Map(newIds);
+    return request.ids.map((id): RestartResult | ItemRefusal => {
+      const newId = newIds.get(id) ?? earlier.get(id);
+      if (newId === undefined) return notInDlq(id);
+      // The first mention of an id counts: a second one finds the task restarted.
+      if (unreported.delete(id)) return { id, status: 'ok', newId };
+      const detail = `It was restarted as ${newId}.`;
+      return { id, status: 'error', code: 'already_restarted', detail, newId };
+    });
+  }
+
+  /** The new payload of the request, or null. Redaction marks in it are replaced by the values of the dead task. */
+  private async payloadOf(sql: Sql, { ids, payload }: RestartRequest): Promise<string | null> {
+    if (payload === undefined) return null;
+    const [id = ''] = ids;
+    return await this.redaction.restore(
+      payload,
+      async () => (await readDeadPayloads(sql, [id])).get(id) ?? 'null',
+    );
+  }
+}
+
+/** A retry in front that is postponed holds up the members of every queue (R23). Throws `forbidden`. */
+const checkPostponement = async (
+  sql: Sql,
+  dead: readonly DeadTaskRecord[],
+  caller: Caller,
+): Promise<void> => {
+  if (caller.sharesThreads) return;
+  const holds = await readHolds(
+    sql,
+    dead.flatMap(({ threadId }) => (threadId === null ? [] : threadKeyOf(0, threadId))),
+  );
+  const holdingIds = new Set([...holds.values()].map(({ deadTaskId }) => deadTaskId));
+  if (dead.some(({ id }) => holdingIds.has(id))) requireSharedThreads(caller);
+};
+
+/** The new ids of tasks that were restarted before and that the caller may read. */
+const readSuccessors = async (
+  sql: Sql,
+  ids: readonly string[],
+  caller: Caller,
+): Promise<Map<string, string>> => {
+  const finished = [...(await readDeparted(sql, ids))];
+  const queues = await readVisibleQueues(
+    sql,
+    finished.map(([, { queueId }]) => queueId),
+    caller,
+  );
+  return new Map(
+    finished.flatMap(([id, { state, queueId, successorId }]) =>
+      state === 'RESTARTED' && successorId !== null && queues.has(queueId) ? [[id, successorId]] : [],
+    ),
+  );
+};
+
+const deleteIn = async (
+  transaction: TaskTransaction,
+  ids: readonly string[],
+  audit: AuditContext,
+): Promise<(DeleteResult | ItemRefusal)[]> => {
+  const { sql } = transaction;
+  const dead = [...(await lockDead(sql, ids)).values()];
+  const queues = await readVisibleQueues(
+    sql,
+    dead.map(({ queueId }) => queueId),
+    audit.caller,
+  );
+  const visible = dead.filter(({ queueId }) => queues.has(queueId));
+  await deleteDeadTasks(transaction, visible);
+  const remaining = new Set(visible.map(({ id }) => id));
+  recordAuditOfTasks(sql, audit, {
+    ids: [...remaining],
+    queues: visible.map(({ queueId }) => queues.get(queueId)?.name ?? ''),
+  });
+  // The first mention of an id counts: a second one finds no task.
+  return ids.map((id): DeleteResult | ItemRefusal =>
+    remaining.delete(id) ? { id, status: 'ok' } : notInDlq(id),
+  );
+};
+
+const notInDlq = (id: string): ItemRefusal => ({
+  id,
+  status: 'error',
+  code: 'task_not_found',
+  detail: `There is no task ${id} in the DLQ.`,
+});

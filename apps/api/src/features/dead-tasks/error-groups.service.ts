@@ -1,0 +1,118 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type DeadTaskGroup,
+  type DeadTaskGroupPatch,
+  type DeadTaskGroupQuery,
+  type DeadTaskGroupStatus,
+  limits,
+  type Page,
+} from '@spool/contracts';
+import { ErrorGroupFolding, hourMs } from '../../core/error-groups.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
+import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { markChanged } from '../../store/changes.js';
+import {
+  type ErrorGroupRecord,
+  readErrorGroup,
+  readGroupHours,
+  selectErrorGroups,
+  storeGroupStatus,
+} from '../../store/error-groups.js';
+import { visibleQueueIds } from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+
+/** Reads groups of dead tasks with the same error, and changes their status. */
+@Injectable()
+export class ErrorGroupsService {
+  constructor(
+    private readonly database: Database,
+    private readonly folding: ErrorGroupFolding,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** A page of the groups that have dead tasks, largest first. Throws `queue_not_found`. */
+  async list(query: DeadTaskGroupQuery, caller: Caller): Promise<Page<DeadTaskGroup>> {
+    const page = this.cursors.page('dead-task-groups', query, [numberValue, timeValue, hexValue]);
+    const [count = 0, lastSeenAtMs = 0, group = ''] = page.after ?? [];
+    await this.folding.catchUp();
+    return await this.database.read(async (sql) => {
+      const rows = await selectErrorGroups(sql, {
+        queueIds: await visibleQueueIds(sql, caller, query.queue),
+        after: page.after && { count, lastSeenAtMs, group },
+        rows: page.rows,
+      });
+      const found = page.of(
+        rows,
+        (row) => row,
+        (row) => [row.count, row.lastSeenAtMs, row.group],
+      );
+      return { ...found, items: await toGroupResponses(sql, found.items) };
+    });
+  }
+
+  /** Resolves a group or reopens it. Throws `not_found`. */
+  async update(
+    group: string,
+    { status, note }: DeadTaskGroupPatch,
+    audit: AuditContext,
+  ): Promise<DeadTaskGroup> {
+    await this.folding.catchUp();
+    return await this.database.write(async (sql) => {
+      const before = await readErrorGroup(sql, group);
+      if (before === null || !coversQueue(audit.caller, before.queue)) throw groupNotFound(group);
+      await storeGroupStatus(sql, group, { isResolved: status === 'resolved', note });
+      await markChanged(sql, 'dead-tasks', [before.queueId]);
+      const after = (await readErrorGroup(sql, group)) ?? before;
+      recordAudit(sql, audit, {
+        target: { type: 'dead-task-group', id: group },
+        queue: before.queue,
+        before: { status: statusOf(before), note: before.note },
+        after: { status: statusOf(after), note: after.note },
+      });
+      const [response] = await toGroupResponses(sql, [after]);
+      if (response === undefined) throw groupNotFound(group);
+      return response;
+    });
+  }
+}
+
+const groupNotFound = (group: string): SpoolError =>
+  new SpoolError('not_found', `There is no group "${group}" of dead tasks.`);
+
+const statusOf = ({ resolvedAtMs, lastSeenAtMs }: ErrorGroupRecord): DeadTaskGroupStatus => {
+  if (resolvedAtMs === null) return 'open';
+  return lastSeenAtMs > resolvedAtMs ? 'regressed' : 'resolved';
+};
+
+const toGroupResponses = async (sql: Sql, records: readonly ErrorGroupRecord[]): Promise<DeadTaskGroup[]> => {
+  const currentHourMs = Math.floor((await readClock(sql)) / hourMs) * hourMs;
+  const firstHourMs = currentHourMs - (limits.groupHours - 1) * hourMs;
+  const hours = await readGroupHours(
+    sql,
+    records.map(({ group }) => group),
+    firstHourMs,
+  );
+  return records.map((record) => ({
+    group: record.group,
+    queue: record.queue,
+    errorType: record.errorType,
+    message: record.message,
+    count: record.count,
+    threads: record.threads,
+    sampleTaskId: record.sampleTaskId,
+    firstSeenAt: isoTime(record.firstSeenAtMs),
+    lastSeenAt: isoTime(record.lastSeenAtMs),
+    deathsPerHour: Array.from(
+      { length: limits.groupHours },
+      (_, index) => hours.get(record.group)?.get(firstHourMs + index * hourMs) ?? 0,
+    ),
+    status: statusOf(record),
+    statusChangedAt: isoTimeOrNull(record.changedAtMs),
+    note: record.note,
+  }));
+};

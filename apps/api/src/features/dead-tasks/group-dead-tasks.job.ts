@@ -1,0 +1,41 @@
+import { Injectable } from '@nestjs/common';
+import { ErrorGroupFolding } from '../../core/error-groups.js';
+import type { Job } from '../../core/job-scheduler.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { findUngrouped, fingerprintOf, groupDead, lockUngrouped } from '../../store/error-groups.js';
+
+/** Few, since each task may have 40 KiB of text. */
+const tasksPerTransaction = 100;
+
+/** Counts deaths and removals in the error groups, and assigns a group to tasks that died before groups existed. */
+@Injectable()
+export class GroupDeadTasks implements Job {
+  readonly name = 'group-dead-tasks';
+  readonly intervalMs = 1_000;
+
+  constructor(
+    private readonly database: Database,
+    private readonly folding: ErrorGroupFolding,
+  ) {}
+
+  /** Returns how many tasks got a group. */
+  async run(): Promise<number> {
+    let grouped = 0;
+    for (;;) {
+      const ids = await this.database.read((sql) => findUngrouped(sql, tasksPerTransaction));
+      if (ids.length > 0) grouped += await this.database.write((sql) => groupTogether(sql, ids));
+      const counted = await this.folding.catchUp();
+      if (ids.length < tasksPerTransaction && counted === 0) return grouped;
+    }
+  }
+}
+
+const groupTogether = async (sql: Sql, ids: readonly string[]): Promise<number> => {
+  const ungrouped = await lockUngrouped(sql, ids);
+  await groupDead(
+    sql,
+    ungrouped.map(({ id, ...traits }) => ({ id, group: fingerprintOf(traits) })),
+  );
+  return ungrouped.length;
+};

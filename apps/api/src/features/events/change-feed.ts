@@ -1,0 +1,116 @@
+import { randomBytes } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import { type ChangeEvent, type ChangeKind, limits } from '@spool/contracts';
+import { ErrorGroupFolding } from '../../core/error-groups.js';
+import { Database } from '../../database/database.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { type PartVersion, readChangeSnapshot } from '../../store/changes.js';
+
+/** The name under which changes outside any queue are listed; only callers that cover every queue get them. */
+export const noQueue = '';
+
+/** The names of the changed queues, by kind of change. */
+export type Changes = ReadonlyMap<ChangeKind, ReadonlySet<string>>;
+
+export const noChanges: Changes = new Map();
+
+/** The changes of both. */
+export const mergeChanges = (one: Changes, other: Changes): Changes => {
+  const merged = new Map<ChangeKind, ReadonlySet<string>>(one);
+  for (const [kind, queues] of other) merged.set(kind, new Set([...(one.get(kind) ?? []), ...queues]));
+  return merged;
+};
+
+/** The changes in queues that a caller covers. */
+export const changesFor = (caller: Caller, changes: Changes): Changes => {
+  if (coversEveryQueue(caller)) return changes;
+  const visible = new Map<ChangeKind, ReadonlySet<string>>();
+  for (const [kind, queues] of changes) {
+    const covered = [...queues].filter((name) => name !== noQueue && coversQueue(caller, name));
+    if (covered.length > 0) visible.set(kind, new Set(covered));
+  }
+  return visible;
+};
+
+/** The event for changes. Beyond a limit it names no queues: any may have changed. */
+export const toChangeEvent = (changes: Changes): ChangeEvent => ({
+  changes: [...changes].map(([kind, queues]) => {
+    const names = [...queues].filter((name) => name !== noQueue).sort();
+    return { kind, queues: names.length > limits.eventQueues ? null : names };
+  }),
+});
+
+/** Five minutes, at one event a second. */
+const maxKeptEvents = 300;
+
+interface Snapshot {
+  readonly parts: ReadonlyMap<string, PartVersion>;
+  readonly queueNames: ReadonlyMap<number, string>;
+}
+
+/**
+ * Finds out what changed, on any replica, by comparing the versions in a few small tables. It keeps the latest events, so
+ * that a stream can resume from the id of the last event that it received.
+ */
+@Injectable()
+export class ChangeFeed {
+  /** Ids of other replicas, and of earlier runs of this one, have other epochs. */
+  private readonly epoch = randomBytes(8).toString('hex');
+  private readonly events: Changes[] = [];
+  private eventCount = 0;
+  private last: Snapshot | null = null;
+
+  constructor(
+    @Inject(Database)
+    private readonly database: {
+      read(work: typeof readChangeSnapshot): ReturnType<typeof readChangeSnapshot>;
+    },
+    @Inject(ErrorGroupFolding) private readonly folding: Pick<ErrorGroupFolding, 'catchUp'>,
+  ) {}
+
+  /** The id of the latest event. */
+  get lastId(): string {
+    return `${this.epoch}-${this.eventCount}`;
+  }
+
+  /** Takes a first snapshot, unless there is one: changes after this call are found by the next poll. */
+  async prepare(): Promise<void> {
+    if (this.last === null) await this.poll();
+  }
+
+  /** The changes since the last poll, however long ago that was. */
+  async poll(): Promise<Changes> {
+    await this.folding.catchUp();
+    const { versions, queueNames } = await this.database.read(readChangeSnapshot);
+    const now: Snapshot = { parts: new Map(versions.map((part) => [keyOf(part), part])), queueNames };
+    const changes = this.last === null ? noChanges : changesBetween(this.last, now);
+    this.last = now;
+    if (changes.size > 0) {
+      this.eventCount += 1;
+      this.events.push(changes);
+      if (this.events.length > maxKeptEvents) this.events.shift();
+    }
+    return changes;
+  }
+
+  /** The changes after an event; null for an id that is not of this replica, too old, or malformed. */
+  since(id: string): Changes | null {
+    const [, epoch, digits] = /^([0-9a-f]{1,32})-([0-9]{1,15})$/.exec(id) ?? [];
+    const missed = this.eventCount - Number(digits);
+    if (epoch !== this.epoch || missed < 0 || missed > this.events.length) return null;
+    return missed === 0 ? noChanges : this.events.slice(-missed).reduce(mergeChanges);
+  }
+}
+
+const keyOf = ({ kind, queueId, version }: PartVersion): string => `${kind} ${queueId} ${version}`;
+
+/** The parts that only one of the snapshots has: new, deleted, or of another version. */
+const changesBetween = (before: Snapshot, after: Snapshot): Changes => {
+  const changes = new Map<ChangeKind, Set<string>>();
+  for (const [key, { kind, queueId }] of [...after.parts, ...before.parts]) {
+    if (before.parts.has(key) && after.parts.has(key)) continue;
+    const name = queueId === 0 ? noQueue : (after.queueNames.get(queueId) ?? before.queueNames.get(queueId));
+    if (name !== undefined) changes.set(kind, (changes.get(kind) ?? new Set()).add(name));
+  }
+  return changes;
+};

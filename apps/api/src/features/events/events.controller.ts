@@ -1,0 +1,33 @@
+import type { Readable } from 'node:stream';
+import { Controller } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import { type Call, Serves } from '../../http/serves.js';
+import { Metrics } from '../../telemetry/metrics.js';
+import { EventsService } from './events.service.js';
+
+/** Headers that keep proxies from buffering, compressing or caching the stream. */
+const streamHeaders = {
+  'content-type': 'text/event-stream; charset=utf-8',
+  'cache-control': 'no-store, no-transform',
+  'x-accel-buffering': 'no',
+};
+
+/** The route of server-sent events. */
+@Controller()
+export class EventsController {
+  constructor(
+    private readonly events: EventsService,
+    metrics: Metrics,
+  ) {
+    metrics.gauge({ name: 'spool_event_streams', help: 'Open event streams.' }, () => [
+      { labels: {}, value: events.openStreams },
+    ]);
+  }
+
+  @Serves(routes.streamEvents)
+  async stream({ request, reply, caller }: Call<typeof routes.streamEvents>): Promise<string | Readable> {
+    reply.headers(streamHeaders);
+    if (request.method === 'HEAD') return '';
+    return await this.events.open(request, caller);
+  }
+}

@@ -1,0 +1,285 @@
+import { Readable } from 'node:stream';
+import { Inject, Injectable } from '@nestjs/common';
+import { type EndEvent, limits, routes } from '@spool/contracts';
+import type { FastifyRequest } from 'fastify';
+import type { Logger } from 'pino';
+import { StreamCallers } from '../../http/access-control.js';
+import { authorize, type Caller } from '../../shared/caller.js';
+import { Shutdown } from '../../shared/shutdown.js';
+import { SpoolError, unavailable } from '../../shared/spool-error.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import {
+  ChangeFeed,
+  type Changes,
+  changesFor,
+  mergeChanges,
+  noChanges,
+  toChangeEvent,
+} from './change-feed.js';
+
+/** The delay after which a browser reopens a broken stream. */
+const reopenAfterMs = 2_000;
+/** The longest time that a reader may accept nothing. */
+const stallTimeoutMs = 30_000;
+
+/**
+ * One listener's stream of events, as text. While the reader does not keep up, changes are merged instead of queued, so
+ * the memory that a stream takes is bounded by the number of queues.
+ */
+export class EventStream extends Readable {
+  private pending: Changes = noChanges;
+  private pendingId = '';
+  private blockedSinceMs: number | null = null;
+  private isEnding = false;
+
+  constructor(private caller: Caller) {
+    super({ highWaterMark: 16_384 });
+  }
+
+  override _read(): void {
+    this.blockedSinceMs = null;
+    if (this.pending.size > 0) this.sendPending();
+  }
+
+  /** Sends the id from which the stream can be resumed. */
+  start(id: string): void {
+    this.send(`retry: ${reopenAfterMs}\n\n`);
+    this.sendEvent('ready', {}, id);
+  }
+
+  /** Reports that events were missed: the listener has to read everything again. */
+  reset(id: string): void {
+    this.sendEvent('reset', {}, id);
+  }
+
+  /** Applies the caller's present rights, to pending changes as well. */
+  updateCaller(caller: Caller): void {
+    this.caller = caller;
+    this.pending = changesFor(caller, this.pending);
+  }
+
+  /** Sends the changes that the caller may see, now or when the reader accepts them. */
+  publish(changes: Changes, id: string): void {
+    this.pending = mergeChanges(this.pending, changesFor(this.caller, changes));
+    this.pendingId = id;
+    if (this.pending.size > 0 && this.blockedSinceMs === null) this.sendPending();
+  }
+
+  /** Sends a heartbeat. It keeps proxies from closing the stream, and reports whether the changes are current. */
+  sendHeartbeat(isCurrent: boolean): void {
+    if (this.blockedSinceMs !== null) return;
+    this.send(isCurrent ? ': alive\nevent: alive\ndata: {}\n\n' : ': open\n\n');
+  }
+
+  /** Whether the reader has accepted nothing for too long. */
+  isStalled(nowMs: number): boolean {
+    return this.blockedSinceMs !== null && nowMs - this.blockedSinceMs > stallTimeoutMs;
+  }
+
+  /** Ends the stream, once, with the reason. A reader that accepts nothing, or not the end, is disconnected. */
+  close(reason: EndEvent['reason']): void {
+    if (this.isEnding && reason !== 'too-slow') return;
+    if (this.blockedSinceMs !== null) {
+      this.destroy();
+      return;
+    }
+    this.sendEvent('end', { reason }, null);
+    this.push(null);
+    this.isEnding = true;
+    this.blockedSinceMs = performance.now();
+  }
+
+  private sendPending(): void {
+    const changes = this.pending;
+    this.pending = noChanges;
+    this.sendEvent('change', toChangeEvent(changes), this.pendingId);
+  }
+
+  private sendEvent(name: string, data: object, id: string | null): void {
+    this.send(`event: ${name}\n${id === null ? '' : `id: ${id}\n`}data: ${JSON.stringify(data)}\n\n`);
+  }
+
+  private send(text: string): void {
+    if (this.destroyed || this.isEnding) return;
+    if (!this.push(text)) this.blockedSinceMs = performance.now();
+  }
+}
+
+const retryAfterSeconds = 10;
+
+/** Limits the open streams of this replica and of each caller. */
+class StreamSlots {
+  private readonly taken = new Set<{ readonly callerName: string }>();
+
+  /** Takes a slot and returns its release. Throws `rate_limited` for a caller with too many streams, else `unavailable`. */
+  take(callerName: string): () => void {
+    const own = [...this.taken].filter((slot) => slot.callerName === callerName).length;
+    if (own >= limits.eventStreamsPerCaller) {
+      throw new SpoolError(
+        'rate_limited',
+        `This caller has ${own} event streams open here, which is the limit: close one, or share one between tabs.`,
+        { retryAfterSeconds },
+      );
+    }
+    if (this.taken.size >= limits.eventStreams)
+      throw unavailable(
+        `This replica has ${this.taken.size} event streams open, which is the limit: poll instead.`,
+      );
+    const slot = { callerName };
+    this.taken.add(slot);
+    return () => void this.taken.delete(slot);
+  }
+}
+
+const pollIntervalMs = 1_000;
+/** A stream ends within a second of the end of its key or session, on every replica. */
+const accessCheckIntervalMs = 500;
+const heartbeatIntervalMs = 2_000;
+
+/** The open event streams of this replica: one poll serves all of them, one check reads the rights of all callers. */
+@Injectable()
+export class EventsService {
+  private readonly slots = new StreamSlots();
+  private readonly streams = new Map<EventStream, FastifyRequest>();
+  private timers: readonly NodeJS.Timeout[] = [];
+  private unpublished: Changes = noChanges;
+  /** Whether the changes were read since the last heartbeat. */
+  private hasPolled = false;
+
+  constructor(
+    @Inject(ChangeFeed) private readonly feed: Pick<ChangeFeed, 'lastId' | 'poll' | 'prepare' | 'since'>,
+    @Inject(StreamCallers) private readonly callers: Pick<StreamCallers, 'of'>,
+    private readonly shutdown: Shutdown,
+    @Inject(LOGGER) private readonly logger: Pick<Logger, 'debug'>,
+  ) {
+    shutdown.signal.addEventListener('abort', () => this.closeAll());
+  }
+
+  /** The number of open streams. */
+  get openStreams(): number {
+    return this.streams.size;
+  }
+
+  /**
+   * Opens a stream. A caller that names the last event it received gets the changes since then, or a `reset` when that
+   * event is unknown here. Throws `rate_limited`, `unavailable`, and `unauthenticated` for a caller that was authenticated
+   * from a cache and has lost its rights.
+   */
+  async open(request: FastifyRequest, caller: Caller): Promise<EventStream> {
+    const release = this.slots.take(caller.name);
+    try {
+      // Changes after this are published: a listener that reads once its stream is ready misses none.
+      await this.feed.prepare();
+      const [present = null] = await this.callersOf([request]);
+      if (present === null)
+        throw new SpoolError('unauthenticated', 'This key was revoked, or this session has ended.');
+      if (this.shutdown.signal.aborted) throw unavailable('This replica is stopping: try again.');
+      const stream = new EventStream(present);
+      stream.once('close', release);
+      this.start(stream, request.headers['last-event-id']);
+      this.add(stream, request);
+      return stream;
+    } catch (error) {
+      release();
+      throw error;
+    }
+  }
+
+  private start(stream: EventStream, lastSeenId: string | string[] | undefined): void {
+    const { lastId } = this.feed;
+    stream.start(lastId);
+    if (lastSeenId === undefined) return;
+    const missed = this.feed.since(String(lastSeenId));
+    if (missed === null) stream.reset(lastId);
+    else stream.publish(missed, lastId);
+  }
+
+  private add(stream: EventStream, request: FastifyRequest): void {
+    this.streams.set(stream, request);
+    stream.once('close', () => {
+      this.streams.delete(stream);
+      if (this.streams.size === 0) this.stopTimers();
+    });
+    if (this.timers.length > 0) return;
+    this.timers = [
+      this.repeat(pollIntervalMs, () => this.publishChanges()),
+      // Apart from the polls: rights end in time however long a poll takes.
+      this.repeat(accessCheckIntervalMs, () => this.checkAccess()),
+      setInterval(() => this.sendHeartbeats(), heartbeatIntervalMs),
+    ];
+  }
+
+  /** Runs work at an interval, never twice at once. A failed run is logged; the next one retries. */
+  private repeat(intervalMs: number, work: () => Promise<unknown>): NodeJS.Timeout {
+    let isRunning = false;
+    return setInterval(() => {
+      if (isRunning) return;
+      isRunning = true;
+      void work()
+        .catch((error: unknown) => this.logger.debug({ err: error }, 'A look for listeners failed'))
+        .finally(() => {
+          isRunning = false;
+        });
+    }, intervalMs);
+  }
+
+  private stopTimers(): void {
+    for (const timer of this.timers) clearInterval(timer);
+    this.timers = [];
+  }
+
+  private closeAll(): void {
+    this.stopTimers();
+    for (const stream of this.streams.keys()) stream.close('stopping');
+  }
+
+  /**
+   * Checks access after the changes were read, so that a listener never gets changes made after its rights ended. A stream
+   * that opened meanwhile started with an id that includes these changes.
+   */
+  private async publishChanges(): Promise<void> {
+    this.unpublished = mergeChanges(this.unpublished, await this.feed.poll());
+    this.hasPolled = true;
+    if (this.unpublished.size === 0) return;
+    const remaining = await this.checkAccess();
+    const changes = this.unpublished;
+    this.unpublished = noChanges;
+    for (const stream of remaining) stream.publish(changes, this.feed.lastId);
+  }
+
+  /** Ends the streams of callers that have lost their rights, and returns the others. */
+  private async checkAccess(): Promise<EventStream[]> {
+    const open = [...this.streams];
+    const callers = await this.callersOf(open.map(([, request]) => request));
+    return open.flatMap(([stream], index) => {
+      const caller = callers[index] ?? null;
+      if (caller === null) stream.close('unauthenticated');
+      else stream.updateCaller(caller);
+      return caller === null ? [] : [stream];
+    });
+  }
+
+  /** The present callers of open requests, in order; null for one that may not listen any more. */
+  private async callersOf(requests: readonly FastifyRequest[]): Promise<(Caller | null)[]> {
+    const callers = await this.callers.of(requests);
+    return callers.map((caller) => (caller !== null && mayListen(caller) ? caller : null));
+  }
+
+  private sendHeartbeats(): void {
+    const nowMs = performance.now();
+    for (const stream of this.streams.keys()) {
+      if (stream.isStalled(nowMs)) stream.close('too-slow');
+      else stream.sendHeartbeat(this.hasPolled);
+    }
+    this.hasPolled = false;
+  }
+}
+
+const mayListen = (caller: Caller): boolean => {
+  try {
+    authorize(routes.streamEvents, caller, {});
+    return true;
+  } catch {
+    return false;
+  }
+};

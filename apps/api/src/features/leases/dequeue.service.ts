@@ -1,0 +1,99 @@
+import { Injectable } from '@nestjs/common';
+import type { DequeueRequest } from '@spool/contracts';
+import { RefusedLeases } from '../../core/change/repair.js';
+import {
+  type ClaimedTask,
+  type ClaimRequest,
+  type ClaimResult,
+  claimTasks,
+  QueuePausedMeanwhile,
+} from '../../core/claim/claim.js';
+import { LongPollQueues, Waiter } from '../../core/claim/long-poll-queue.js';
+import { TypeFilter } from '../../core/claim/type-search.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { undoClaim } from '../../core/undo-claim.js';
+import type { AuditContext } from '../../shared/caller.js';
+import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
+import { WorkersSeen } from '../../store/workers.js';
+
+/** A caller that claims tasks. */
+export interface Claimant {
+  readonly audit: AuditContext;
+  /** Set where the caller gave its call an id. */
+  readonly dequeueDigest?: string;
+  /** Aborts when the caller disconnects, or cancels the call. */
+  readonly disconnected: AbortSignal;
+  /** Whether the caller's credentials are still valid: they may have ended while it waited. Never throws. */
+  readonly isStillKnown: () => Promise<boolean>;
+}
+
+/** A response within this time needs no second authentication: the caller was authenticated as the call began. */
+const authenticatedForMs = 500;
+
+/** Claims tasks for callers of dequeue, at once or when some become ready. */
+@Injectable()
+export class DequeueService {
+  constructor(
+    private readonly transactions: TaskTransactions,
+    private readonly longPolls: LongPollQueues,
+    private readonly workers: WorkersSeen,
+    private readonly refusedLeases: RefusedLeases,
+  ) {}
+
+  /**
+   * Claims up to `max` tasks, waiting up to `waitMs` for the first. When the caller disconnects before its response,
+   * or its credentials end while it waits, its tasks are handed back and the attempts do not count (R11). Throws
+   * `queue_not_found`, `unauthenticated`.
+   */
+  async dequeue(
+    queueName: string,
+    request: DequeueRequest,
+    claimant: Claimant,
+  ): Promise<readonly ClaimedTask[]> {
+    const { disconnected, isStillKnown } = claimant;
+    const startedAtMs = performance.now();
+    const waiter = new Waiter(claimRequestOf(request, claimant), request.waitMs, disconnected);
+    const tasks = await this.longPolls.waitIn(queueName, waiter, (requests) =>
+      this.claim(queueName, requests),
+    );
+    if (tasks === null) throw queueNotFound(queueName);
+    if (tasks.length === 0) return tasks;
+    const isKnown = performance.now() - startedAtMs < authenticatedForMs || (await isStillKnown());
+    if (isKnown && !disconnected.aborted) return tasks;
+    await undoClaim(this.transactions, tasks);
+    if (!isKnown) throw new SpoolError('unauthenticated', 'These credentials ended while the call waited.');
+    return [];
+  }
+
+  /** Whether an exchange may take the slots that it frees. A worker of some types would keep them from all others. */
+  mayRetakeSlots(queueName: string, { types }: ClaimRequest): boolean {
+    return types === undefined || !this.longPolls.hasRivals(queueName, types);
+  }
+
+  private async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
+    const purpose = { kind: 'dequeue', callers: requests.length } as const;
+    try {
+      const { queue, shares, ...next } = await this.refusedLeases.claimAgain(queueName, () =>
+        this.transactions.run(purpose, (transaction) => claimTasks(transaction, queueName, requests)),
+      );
+      if (queue !== null) this.workers.note(queue.id, requests);
+      return { queue, shares: await shares(), ...next };
+    } catch (error) {
+      if (error instanceof QueuePausedMeanwhile)
+        return { queue: error.queue, shares: [], isUnfinished: false };
+      throw error;
+    }
+  }
+}
+
+export const claimRequestOf = (
+  { max, workerId, keepaliveTimeoutMs, types }: DequeueRequest,
+  { audit, dequeueDigest }: Claimant,
+): ClaimRequest => ({
+  max,
+  workerId,
+  keepaliveTimeoutMs: keepaliveTimeoutMs ?? null,
+  ...(types === undefined ? {} : { types: new TypeFilter(types) }),
+  ...(dequeueDigest === undefined ? {} : { dequeueDigest }),
+  ...(audit.isAudited ? { audit } : {}),
+});

@@ -1,0 +1,106 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { Logger } from 'pino';
+import { type Config, CONFIG } from '../../config/config.js';
+import { changeTasks } from '../../core/change/change-tasks.js';
+import { failedOutcome } from '../../core/change/failure.js';
+import { countInBreakers } from '../../core/claim/breakers.js';
+import type { Job } from '../../core/job-scheduler.js';
+import { type Failure, loadLockedTasks } from '../../core/transaction/locked-tasks.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { isDatabaseDown } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import { findLapsed, type LapsedLease } from '../../store/leases.js';
+import { LOGGER } from '../../telemetry/logger.js';
+
+const leasesPerTransaction = 500;
+/** The concurrent transactions after many lapses. Each lease has its own thread, so none waits for another. */
+const transactionsAtOnce = 4;
+
+/** The failure of a task whose lease lapsed (R7). */
+const lapse: Failure = {
+  type: 'KEEPALIVE_LAPSED',
+  message: 'The keepalive timeout passed without a word from the worker.',
+  stack: null,
+  lapsed: true,
+};
+
+/** Turns leases whose keepalive timeout has passed into failed attempts (R7), the longest lapsed first. */
+@Injectable()
+export class ExpireLeases implements Job {
+  readonly name = 'expire-leases';
+  readonly intervalMs: number;
+
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+    @Inject(LOGGER) private readonly logger: Logger,
+    @Inject(CONFIG) config: Config,
+  ) {
+    this.intervalMs = config.expireLeasesIntervalMs;
+  }
+
+  /** Expires every lease that has lapsed; returns how many. */
+  async run(): Promise<number> {
+    const batches = this.findBatches();
+    let expired = 0;
+    const sweep = async (): Promise<void> => {
+      for await (const taskIds of batches) {
+        const count = await this.expire(taskIds);
+        expired += count;
+      }
+    };
+    await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
+    return expired;
+  }
+
+  /** The ids of the tasks whose leases have lapsed, as many at a time as one transaction takes. */
+  private async *findBatches(): AsyncGenerator<string[]> {
+    let after: LapsedLease | null = null;
+    do {
+      const page: LapsedLease[] = await this.database.read((sql) =>
+        findLapsed(sql, after, leasesPerTransaction),
+      );
+      if (page.length > 0) yield page.map(({ taskId }) => taskId);
+      after = page[leasesPerTransaction - 1] ?? null;
+    } while (after !== null);
+  }
+
+  /** Expires tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */
+  private async expire(taskIds: readonly string[]): Promise<number> {
+    try {
+      return await this.expireTogether(taskIds);
+    } catch (error) {
+      if (isDatabaseDown(error)) throw error;
+      if (taskIds.length === 1) {
+        this.logger.error({ err: error, taskId: taskIds[0] }, 'a lapsed lease could not be expired');
+        return 0;
+      }
+      const middle = Math.ceil(taskIds.length / 2);
+      return (await this.expire(taskIds.slice(0, middle))) + (await this.expire(taskIds.slice(middle)));
+    }
+  }
+
+  private async expireTogether(taskIds: readonly string[]): Promise<number> {
+    const expired = await this.transactions.run({ kind: 'expire' }, async (transaction) => {
+      const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
+      const lapsed = [...locked.tasks.values()].filter(
+        ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,
+      );
+      const refunded = await countInBreakers(transaction, locked, () =>
+        lapsed.map((task) => ({ task, failure: { type: lapse.type, retryable: true } })),
+      );
+      const outcomes = lapsed.map((task) =>
+        failedOutcome(locked, refunded.get(task.id) ?? task, {
+          failure: lapse,
+          retryable: true,
+          retryAfterMs: null,
+        }),
+      );
+      await changeTasks(transaction, locked, outcomes);
+      return lapsed;
+    });
+    for (const { id, queueId, attempt, lease } of expired)
+      this.logger.debug({ taskId: id, queueId, attempt, workerId: lease?.workerId }, 'a lease lapsed');
+    return expired.length;
+  }
+}

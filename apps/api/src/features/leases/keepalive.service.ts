@@ -1,0 +1,128 @@
+import { Injectable } from '@nestjs/common';
+import { type ItemRefusal, type KeepaliveItem, type KeepaliveResult, limits } from '@spool/contracts';
+import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
+import { type LeaseHolder, refusalOf, withTokenStates } from '../../core/change/settle.js';
+import { CallBatcher, divideByCall } from '../../core/transaction/call-batcher.js';
+import { mayBeOneCallersFault, UrgentDatabase } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { AuditContext } from '../../shared/caller.js';
+import { idsOf } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
+import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { extendLeases, type LeaseExtension, leaseKeyOf, lockLeases } from '../../store/leases.js';
+import { type QueueRecord, readQueues } from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { locateTasks } from '../../store/tasks.js';
+
+type Result = KeepaliveResult | ItemRefusal;
+
+interface KeepaliveCall {
+  readonly items: readonly KeepaliveItem[];
+  readonly audit: AuditContext;
+}
+
+/**
+ * Extends leases. It locks lease rows only, no thread, task or counter, and uses connections of its own, which bulk
+ * work cannot take. Calls that arrive together share a transaction.
+ */
+@Injectable()
+export class KeepaliveService {
+  private readonly batcher: CallBatcher<KeepaliveCall, Result[]>;
+
+  constructor(database: UrgentDatabase) {
+    this.batcher = new CallBatcher(
+      (calls) =>
+        database.write((sql) => keepaliveIn(sql, calls), {
+          kind: 'keepalive',
+          callers: calls.length,
+          isTriedApart: true,
+        }),
+      {
+        sizeOf: ({ items }) => items.length,
+        batchSize: limits.batchItems,
+        batchesAtOnce: 1,
+        largeBatchesAtOnce: 1,
+        mayRepeat: mayBeOneCallersFault,
+      },
+    );
+  }
+
+  /** Extends leases; one result an item. */
+  keepalive(items: readonly KeepaliveItem[], audit: AuditContext): Promise<Result[]> {
+    return this.batcher.submit({ items, audit });
+  }
+}
+
+const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<Result[][]> => {
+  const items = calls.flatMap(({ items: ofCall, audit }) => ofCall.map((item) => ({ ...item, audit })));
+  const locked = await lockHolders(sql, idsOf(items));
+  const { holders, queues } = locked;
+  const presented = await withTokenStates(sql, holders, queues, items);
+  const extensions = new Map<string, LeaseExtension>();
+  const results = presented.map((item): Result => {
+    const check = checkToken(item.state, item.leaseToken);
+    if (check.kind !== 'current') return refusalOf(item.id, check);
+    const extension = extensionOf(item, locked);
+    // A second item on a lease keeps the progress that the first reported, unless it reports its own.
+    const progress = extension.progress ?? extensions.get(extension.key)?.progress ?? null;
+    extensions.set(extension.key, { ...extension, progress });
+    return { id: item.id, status: 'ok', leaseExpiresAt: isoTime(extension.expiresAtMs) };
+  });
+  await extendLeases(sql, [...extensions.values()]);
+  const divided = divideByCall(
+    calls.map((call) => call.items),
+    results,
+  );
+  for (const [index, { audit }] of calls.entries()) {
+    if (!audit.isAudited) continue;
+    const ids = idsOf((divided[index] ?? []).filter(({ status }) => status === 'ok'));
+    const queueNames = ids.map((id) => queues.get(holders.get(id)?.queueId ?? 0)?.name ?? '');
+    recordAuditOfTasks(sql, audit, { ids, queues: queueNames });
+  }
+  return divided;
+};
+
+interface LockedHolders {
+  readonly holders: ReadonlyMap<string, LeaseHolder>;
+  readonly queues: ReadonlyMap<number, QueueRecord>;
+  readonly nowMs: number;
+}
+
+/**
+ * Locks the leases of tasks. A task's lease key never changes, so it is read without a lock. A task without a lease
+ * may have been deleted meanwhile, so it is read once more.
+ */
+const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHolders> => {
+  const locations = await locateTasks(sql, ids);
+  const keys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
+  const queueIds = locations.map(({ queueId }) => queueId);
+  const [leases, queues, nowMs] = await Promise.all([
+    lockLeases(sql, keys),
+    readQueues(sql, queueIds),
+    readClock(sql),
+  ]);
+  const holders = new Map<string, LeaseHolder>();
+  for (const { id, queueId, threadKey } of locations) {
+    const lease = leases.get(leaseKeyOf(id, threadKey)) ?? null;
+    holders.set(id, { queueId, lease: lease?.taskId === id ? lease : null });
+  }
+  const unheld = [...holders].flatMap(([id, { lease }]) => (lease === null ? [id] : []));
+  const live = new Set(idsOf(await locateTasks(sql, unheld)));
+  for (const id of unheld) if (!live.has(id)) holders.delete(id);
+  return { holders, queues, nowMs };
+};
+
+const extensionOf = (item: KeepaliveItem, { holders, queues, nowMs }: LockedHolders): LeaseExtension => {
+  const holder = holders.get(item.id);
+  const queue = queues.get(holder?.queueId ?? 0);
+  if (holder === undefined || holder.lease === null || queue === undefined)
+    throw new Error(`Task ${item.id} is held but its lease was not locked.`);
+  const { keepaliveTimeoutMs, maxRunMs } = queue.configuration;
+  const expiresAtMs = leaseExpiryMs({
+    startedAtMs: holder.lease.startedAtMs,
+    nowMs,
+    extendMs: item.extendMs ?? holder.lease.timeoutMs ?? keepaliveTimeoutMs,
+    maxRunMs,
+  });
+  return { key: holder.lease.key, expiresAtMs, progress: item.progress ?? null };
+};

@@ -1,0 +1,153 @@
+import { Controller, type OnApplicationShutdown } from '@nestjs/common';
+import { dequeueId, dequeueIdHeader, routes } from '@spool/contracts';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { AccessControl } from '../../http/access-control.js';
+import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
+import { onlyResult, toLeasedTaskResponse } from '../../http/task-presenter.js';
+import { validationFailed } from '../../shared/spool-error.js';
+import { type Claimant, DequeueService } from './dequeue.service.js';
+import { ExchangeService } from './exchange.service.js';
+import { KeepaliveService } from './keepalive.service.js';
+import { LeaseCheckService } from './lease-check.service.js';
+import { dequeueDigestOf, NamedDequeues } from './named-dequeues.js';
+import { SettleService } from './settle.service.js';
+import { TakeBackService } from './take-back.service.js';
+
+/** The calls about tasks that workers hold. */
+@Controller()
+export class LeasesController {
+  constructor(
+    private readonly keepalives: KeepaliveService,
+    private readonly checks: LeaseCheckService,
+    private readonly settling: SettleService,
+    private readonly takeBacks: TakeBackService,
+  ) {}
+
+  @Serves(routes.keepaliveTasks)
+  async keepaliveTasks({ body, audit }: Call<typeof routes.keepaliveTasks>) {
+    return { results: await this.keepalives.keepalive(body.items, audit) };
+  }
+
+  @Serves(routes.checkLeases)
+  async checkLeases({ body, caller }: Call<typeof routes.checkLeases>) {
+    return { lost: await this.checks.findLost(body, caller) };
+  }
+
+  @Serves(routes.completeTasks)
+  async completeTasks({ body, audit }: Call<typeof routes.completeTasks>) {
+    return { results: await this.settling.complete(body.items, audit) };
+  }
+
+  @Serves(routes.failTasks)
+  async failTasks({ body, audit }: Call<typeof routes.failTasks>) {
+    return { results: await this.settling.fail(body.items, audit) };
+  }
+
+  @Serves(routes.releaseTasks)
+  async releaseTasks({ body, audit }: Call<typeof routes.releaseTasks>) {
+    return { results: await this.settling.release(body.items, audit) };
+  }
+
+  @Serves(routes.takeBackTasks)
+  async takeBackTasks({ body, audit }: Call<typeof routes.takeBackTasks>) {
+    return { results: await this.takeBacks.takeBack(body, audit) };
+  }
+
+  @Serves(routes.takeBackTask)
+  async takeBackTask({ params, body, audit }: Call<typeof routes.takeBackTask>) {
+    const { leaseStartedAt, ...options } = body;
+    return onlyResult(
+      await this.takeBacks.takeBack({ items: [{ ...params, leaseStartedAt }], ...options }, audit),
+    );
+  }
+
+  @Serves(routes.keepaliveTask)
+  async keepaliveTask({ params, body, audit }: Call<typeof routes.keepaliveTask>) {
+    return onlyResult(await this.keepalives.keepalive([{ ...body, ...params }], audit));
+  }
+
+  @Serves(routes.completeTask)
+  async completeTask({ params, body, audit }: Call<typeof routes.completeTask>) {
+    return onlyResult(await this.settling.complete([{ ...body, ...params }], audit));
+  }
+
+  @Serves(routes.failTask)
+  async failTask({ params, body, audit }: Call<typeof routes.failTask>) {
+    return onlyResult(await this.settling.fail([{ ...body, ...params }], audit));
+  }
+
+  @Serves(routes.releaseTask)
+  async releaseTask({ params, body, audit }: Call<typeof routes.releaseTask>) {
+    return onlyResult(await this.settling.release([{ ...body, ...params }], audit));
+  }
+}
+
+type ClaimingCall = Pick<
+  Call<typeof routes.dequeue>,
+  'params' | 'headers' | 'audit' | 'disconnected' | 'request'
+>;
+
+/** The calls of workers that claim tasks. */
+@Controller()
+export class ClaimController implements OnApplicationShutdown {
+  private readonly named: NamedDequeues;
+
+  constructor(
+    private readonly dequeues: DequeueService,
+    private readonly exchanges: ExchangeService,
+    private readonly access: AccessControl,
+    transactions: TaskTransactions,
+  ) {
+    this.named = new NamedDequeues(transactions);
+  }
+
+  @Serves(routes.dequeue)
+  async dequeue(call: Call<typeof routes.dequeue>): Promise<ResponseOf<typeof routes.dequeue>> {
+    const { params, body, caller } = call;
+    const tasks = await this.claim(call, (claimant) => this.dequeues.dequeue(params.queue, body, claimant));
+    return { tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)) };
+  }
+
+  @Serves(routes.exchange)
+  async exchange(call: Call<typeof routes.exchange>): Promise<ResponseOf<typeof routes.exchange>> {
+    const { params, body, caller } = call;
+    const exchanged = await this.claim(call, (claimant) =>
+      this.exchanges.exchange(params.queue, body, claimant),
+    );
+    const { complete, fail, tasks } = exchanged;
+    return { complete, fail, tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)) };
+  }
+
+  @Serves(routes.cancelDequeues)
+  async cancelDequeues({ params, body, audit }: Call<typeof routes.cancelDequeues>) {
+    return { releasedIds: await this.named.cancel(params.queue, body.dequeueIds, audit) };
+  }
+
+  onApplicationShutdown(): void {
+    this.named.stop();
+  }
+
+  /** Runs a call, which can be cancelled if it has an id. Throws `validation_failed` for a malformed id. */
+  private claim<Result>(call: ClaimingCall, run: (claimant: Claimant) => Promise<Result>): Promise<Result> {
+    const claimant = this.claimantOf(call);
+    const header = call.headers[dequeueIdHeader];
+    if (header === undefined) return run(claimant);
+    const id = dequeueId.safeParse(header);
+    if (!id.success)
+      throw validationFailed(
+        id.error.issues.map(({ message }) => ({ path: `/headers/${dequeueIdHeader}`, message })),
+      );
+    const { audit, isStillKnown } = claimant;
+    const dequeueDigest = dequeueDigestOf(call.params.queue, id.data);
+    return this.named.run(dequeueDigest, claimant.disconnected, (disconnected) =>
+      run({ audit, dequeueDigest, disconnected, isStillKnown }),
+    );
+  }
+
+  /** A failed query does not revoke the caller's authentication. */
+  private claimantOf({ audit, disconnected, request }: ClaimingCall): Claimant {
+    const isStillKnown = async (): Promise<boolean> =>
+      (await this.access.authenticateAgain(request).catch(() => audit.caller)) !== null;
+    return { audit, disconnected, isStillKnown };
+  }
+}

@@ -1,0 +1,78 @@
+import { Injectable } from '@nestjs/common';
+import type {
+  CompleteItem,
+  CompleteResult,
+  FailItem,
+  FailResult,
+  ItemRefusal,
+  ReleaseItem,
+  ReleaseResult,
+} from '@spool/contracts';
+import { settle, type SettleItem, type SettleResult } from '../../core/change/settle.js';
+import { CallBatcher, divideByCall, taskBatches } from '../../core/transaction/call-batcher.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import type { AuditContext } from '../../shared/caller.js';
+import { isoTime } from '../../shared/time.js';
+
+/** The items of a complete call. */
+export const completeItems = (items: readonly CompleteItem[], audit: AuditContext): SettleItem[] =>
+  items.map((item) => ({ kind: 'complete', audit, ...item }));
+
+/** The items of a fail call. */
+export const failItems = (items: readonly FailItem[], audit: AuditContext): SettleItem[] =>
+  items.map((item) => ({ kind: 'fail', audit, ...item }));
+
+const releaseItems = (items: readonly ReleaseItem[], audit: AuditContext): SettleItem[] =>
+  items.map((item) => ({ kind: 'release', audit, ...item }));
+
+/** The response to an item of a complete call. */
+export const completeResultOf = (settled: SettleResult): CompleteResult | ItemRefusal =>
+  settled.refusal ?? { id: settled.outcome.id, status: 'ok', ...settled.promoted };
+
+/** The response to an item of a fail call. */
+export const failResultOf = (settled: SettleResult): FailResult | ItemRefusal => {
+  if (settled.refusal !== null) return settled.refusal;
+  const { outcome, promoted } = settled;
+  if (outcome.kind !== 'retrying') return { id: outcome.id, status: 'ok', outcome: 'dead', ...promoted };
+  const scheduledAt = isoTime(outcome.scheduledAtMs);
+  return { id: outcome.id, status: 'ok', outcome: 'retrying', scheduledAt, ...promoted };
+};
+
+const releaseResultOf = (settled: SettleResult): ReleaseResult | ItemRefusal => {
+  if (settled.refusal !== null) return settled.refusal;
+  const { outcome, promoted } = settled;
+  if (outcome.kind !== 'returned') throw new Error(`The release of task ${outcome.id} was ${outcome.kind}.`);
+  return { id: outcome.id, status: 'ok', scheduledAt: isoTime(outcome.scheduledAtMs), ...promoted };
+};
+
+/** Completes, fails and releases tasks. Calls that arrive together share a transaction, whatever their kind. */
+@Injectable()
+export class SettleService {
+  private readonly batcher: CallBatcher<readonly SettleItem[], SettleResult[]>;
+
+  constructor(transactions: TaskTransactions) {
+    this.batcher = new CallBatcher(
+      async (calls) => {
+        const purpose = { kind: 'settle', callers: calls.length, isTriedApart: true } as const;
+        const results = await transactions.run(purpose, (transaction) => settle(transaction, calls.flat()));
+        return divideByCall(calls, results);
+      },
+      { ...taskBatches, sizeOf: (items) => items.length },
+    );
+  }
+
+  /** Completes tasks; one result an item. */
+  async complete(items: readonly CompleteItem[], audit: AuditContext) {
+    return (await this.batcher.submit(completeItems(items, audit))).map(completeResultOf);
+  }
+
+  /** Fails attempts: each task is retried (R5) or dies (R6); one result an item. */
+  async fail(items: readonly FailItem[], audit: AuditContext) {
+    return (await this.batcher.submit(failItems(items, audit))).map(failResultOf);
+  }
+
+  /** Hands tasks back without counting the attempt (R11); one result an item. */
+  async release(items: readonly ReleaseItem[], audit: AuditContext) {
+    return (await this.batcher.submit(releaseItems(items, audit))).map(releaseResultOf);
+  }
+}

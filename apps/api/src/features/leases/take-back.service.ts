@@ -1,0 +1,34 @@
+import { Injectable } from '@nestjs/common';
+import type { ItemRefusal, TakeBackBatch, TakeBackResult } from '@spool/contracts';
+import { takeBack } from '../../core/change/take-back.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import type { AuditContext } from '../../shared/caller.js';
+
+type Results = readonly (TakeBackResult | ItemRefusal)[];
+
+/** Rolls back the transaction of a dry run, and carries its results. */
+class Previewed extends Error {
+  constructor(readonly results: Results) {
+    super('A preview was rolled back.');
+  }
+}
+
+/** Takes tasks back from workers. */
+@Injectable()
+export class TakeBackService {
+  constructor(private readonly transactions: TaskTransactions) {}
+
+  /** Ends the leases of tasks; one result an item. With `dryRun` it returns the results and changes nothing. */
+  async takeBack({ dryRun, ...request }: TakeBackBatch, audit: AuditContext): Promise<Results> {
+    try {
+      return await this.transactions.run({ kind: 'settle' }, async (transaction) => {
+        const results = await takeBack(transaction, request, audit);
+        if (dryRun) throw new Previewed(results);
+        return results;
+      });
+    } catch (error) {
+      if (error instanceof Previewed) return error.results;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,48 @@
+import { Injectable } from '@nestjs/common';
+import type { Page, Worker } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { Cursors, textValue } from '../../shared/cursor.js';
+import { isoTime } from '../../shared/time.js';
+import { findVisibleQueue, listQueues } from '../../store/queues.js';
+import { readWorkersSeen, WorkersSeen } from '../../store/workers.js';
+
+const workerIdValue = textValue(/^[^]{0,400}$/);
+
+/** Lists the workers that dequeued in the last minutes. */
+@Injectable()
+export class WorkersService {
+  constructor(
+    private readonly database: Database,
+    private readonly seen: WorkersSeen,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** A page of workers, by name, on one queue or on all that the caller covers. Throws `queue_not_found`. */
+  async list(
+    query: { queue?: string | undefined; limit: number; cursor?: string | undefined },
+    caller: Caller,
+  ): Promise<Page<Worker>> {
+    const page = this.cursors.page('workers', query, [workerIdValue]);
+    const after = page.after?.[0] ?? '';
+    await this.seen.flush();
+    return await this.database.read(async (sql) => {
+      const queues =
+        query.queue !== undefined
+          ? [await findVisibleQueue(sql, caller, query.queue)]
+          : (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
+      const names = new Map(queues.map(({ id, name }) => [id, name]));
+      const rows = await readWorkersSeen(sql, { queueIds: [...names.keys()], after, limit: page.rows });
+      return page.of(
+        rows,
+        ({ workerId, queueIds, lastCallAtMs, leases }) => ({
+          workerId,
+          queues: queueIds.flatMap((id) => names.get(id) ?? []),
+          leases,
+          lastCallAt: isoTime(lastCallAtMs),
+        }),
+        ({ workerId }) => [workerId],
+      );
+    });
+  }
+}

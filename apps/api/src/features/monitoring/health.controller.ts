@@ -1,0 +1,106 @@
+import { Controller, Injectable } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import { adviceOn, errorKindOf } from '../../database/database-error.js';
+import { Database, UrgentDatabase } from '../../database/database.js';
+import { readSchema, type Schema } from '../../database/server/schema.js';
+import { requireSuitableServer } from '../../database/server/settings.js';
+import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
+import { Shutdown } from '../../shared/shutdown.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { withDeadline } from '../../shared/time.js';
+
+/** Whether the service can work, with the state of each check. */
+export interface ReadinessReport {
+  readonly status: 'ok' | 'unavailable';
+  readonly checks: Record<string, string>;
+}
+
+const databaseTimeoutMs = 2_000;
+
+const unavailable = (migrations: string): ReadinessReport => ({
+  status: 'unavailable',
+  checks: { database: 'ok', migrations },
+});
+
+const reportOf = ({ missing, newer, isTooNew }: Schema): ReadinessReport => {
+  if (isTooNew) return unavailable(`the schema is too new for this replica: ${newer.join(', ')}`);
+  if (missing.length > 0) return unavailable(`missing: ${missing.join(', ')}`);
+  return {
+    status: 'ok',
+    checks: { database: 'ok', migrations: newer.length === 0 ? 'ok' : `newer: ${newer.join(', ')}` },
+  };
+};
+
+/** Why the database cannot be used, from the error of {@link Database}; without names and values, since it is public. */
+const reasonOf = (error: unknown): string => {
+  const cause = error instanceof SpoolError ? error.cause : error;
+  const kind = errorKindOf(cause);
+  switch (kind) {
+    case 'refused':
+      return adviceOn(cause);
+    case 'read-only':
+      return 'is read-only';
+    case 'cannot-write':
+      return 'cannot write; its disk may be full';
+    default:
+      return 'cannot be reached';
+  }
+};
+
+/** Checks that the database responds, has the settings and the schema that this replica needs, and takes writes. */
+@Injectable()
+export class Readiness {
+  private reading: Promise<Schema> | null = null;
+
+  constructor(
+    private readonly urgent: UrgentDatabase,
+    private readonly database: Database,
+    private readonly shutdown: Shutdown,
+  ) {}
+
+  /** Checks now; never throws. */
+  async check(): Promise<ReadinessReport> {
+    if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
+    try {
+      return reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
+    } catch (error) {
+      return { status: 'unavailable', checks: { database: reasonOf(error) } };
+    }
+  }
+
+  /** Concurrent checks share one read: they are public, and use the connections of credentials and keepalives. */
+  private inspect(): Promise<Schema> {
+    this.reading ??= this.read().finally(() => {
+      this.reading = null;
+    });
+    return this.reading;
+  }
+
+  private async read(): Promise<Schema> {
+    const [schema] = await this.urgent.read((sql) =>
+      Promise.all([readSchema(sql), requireSuitableServer((statement) => sql.rows(statement))]),
+    );
+    await this.database.requireWrites();
+    return schema;
+  }
+}
+
+type Health = ResponseOf<typeof routes.ready>;
+
+/** Responds whether the process runs, and whether it can work. */
+@Controller()
+export class HealthController {
+  constructor(private readonly readiness: Readiness) {}
+
+  @Serves(routes.live)
+  live(): Health {
+    return { status: 'ok' };
+  }
+
+  @Serves(routes.ready)
+  async ready({ reply }: Call<typeof routes.ready>): Promise<Health> {
+    const health = await this.readiness.check();
+    if (health.status !== 'ok') reply.status(503).header('retry-after', '1');
+    return health;
+  }
+}

@@ -1,0 +1,34 @@
+import type { Database } from '../../database/database.js';
+import { refusalsOfStored } from '../../shared/cron/schedule-checks.js';
+import type { InvalidSchedule } from '../../store/problem-facts.js';
+import { readSpecsAfter } from '../../store/schedules.js';
+
+const pageSize = 200;
+/** The search reads every schedule, so its result is kept for this many times its duration. */
+const freshFactor = 100;
+const maxFreshMs = 60_000;
+
+/** Finds the stored schedules whose specs a new schedule could not have. */
+export class InvalidSchedules {
+  private found: readonly InvalidSchedule[] = [];
+  private freshUntilMs = 0;
+
+  async read(database: Database): Promise<readonly InvalidSchedule[]> {
+    const startedMs = performance.now();
+    if (startedMs < this.freshUntilMs) return this.found;
+    const found: InvalidSchedule[] = [];
+    for (let afterId: number | undefined = 0; afterId !== undefined;) {
+      const id: number = afterId;
+      const page = await database.read((sql) => readSpecsAfter(sql, id, pageSize));
+      for (const { name, queueId, updatedAtMs, specs } of page) {
+        const [reason] = refusalsOfStored(specs);
+        if (reason !== undefined) found.push({ name, queueId, updatedAtMs, reason });
+      }
+      afterId = page[pageSize - 1]?.id;
+    }
+    const endMs = performance.now();
+    this.found = found;
+    this.freshUntilMs = endMs + Math.min(maxFreshMs, (endMs - startedMs) * freshFactor);
+    return found;
+  }
+}

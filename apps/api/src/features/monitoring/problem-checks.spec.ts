@@ -1,0 +1,223 @@
+import { describe, expect, it } from '@jest/globals';
+import type { ErrorFacts, ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import { findProblems, leaseBoundsOf } from './problem-checks.js';
+
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const nowMs = Date.parse('2026-11-30T12:30:00.000Z');
+
+const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
+  id: 1,
+  name: 'orders',
+  tasks: { ready: 20, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0, dead: 0, completed: 0 },
+  oldestReadyAgeMs: 2 * minuteMs,
+  workers: 1,
+  unhandledTasks: 0,
+  ageMs: 24 * hourMs,
+  pausedSinceMs: null,
+  pauseReason: null,
+  openBreaker: null,
+  flow: { enqueued: 0, finished: 0, waitP95Ms: null },
+  runP95Ms: null,
+  bounds: leaseBoundsOf(null, 30_000),
+  deadToLookAt: 0,
+  holds: { threads: 0, deaths: 0, sinceMs: 0 },
+  oldestDeadAtMs: null,
+  ...given,
+});
+
+const errorWith = (given: Partial<ErrorFacts['group']>, ...lastHours: number[]): ErrorFacts => ({
+  group: {
+    group: '0123456789abcdef',
+    queueId: 1,
+    queue: 'orders',
+    errorType: 'HTTP_503',
+    message: 'The receiver answered 503',
+    count: 5,
+    threads: 1,
+    firstSeenAtMs: nowMs - hourMs,
+    lastSeenAtMs: nowMs - minuteMs,
+    sampleTaskId: '1',
+    resolvedAtMs: null,
+    changedAtMs: null,
+    note: null,
+    ...given,
+  },
+  deathsPerHour: [...Array.from({ length: 24 - lastHours.length }, () => 1), ...lastHours],
+});
+
+const kindsOf = (facts: Partial<ProblemFacts>): string[] =>
+  findProblems({
+    nowMs,
+    queues: [],
+    leases: [],
+    retries: [],
+    errors: [],
+    lateSchedules: [],
+    invalidSchedules: [],
+    isComplete: true,
+    ...facts,
+  }).map(({ kind, severity }) => `${kind} ${severity}`);
+
+describe('The bounds of a lease', () => {
+  it('follow the usual run and the keepalive timeout, and are at least a minute', () => {
+    expect(leaseBoundsOf(2_000, 30_000)).toEqual({ heldMs: minuteMs, silentMs: minuteMs });
+    expect(leaseBoundsOf(40 * minuteMs, hourMs)).toEqual({ heldMs: 2 * hourMs, silentMs: 30 * minuteMs });
+    expect(leaseBoundsOf(null, hourMs).heldMs).toBe(10 * minuteMs);
+    expect(leaseBoundsOf(21_000, 130_000)).toEqual({ heldMs: 65_000, silentMs: 65_000 });
+  });
+});
+
+describe('A queue', () => {
+  it.each([
+    ['has no worker', { workers: 0 }, ['no-workers critical']],
+    ['has no worker for moments', { workers: 0, oldestReadyAgeMs: 20_000 }, []],
+    ['has only busy workers', { workers: 0, tasks: { ...queueWith({}).tasks, in_progress: 2 } }, []],
+    ['has a type without a worker', { unhandledTasks: 3 }, ['no-workers warning']],
+    ['has such a type for moments', { unhandledTasks: 3, oldestReadyAgeMs: 20_000 }, []],
+    ['keeps up', { flow: { enqueued: 100, finished: 95, waitP95Ms: 2_000 } }, []],
+    [
+      'falls behind',
+      { flow: { enqueued: 190, finished: 75, waitP95Ms: 58 * minuteMs } },
+      ['falling-behind warning'],
+    ],
+    [
+      'falls behind by an hour',
+      { flow: { enqueued: 190, finished: 0, waitP95Ms: 2 * hourMs } },
+      ['falling-behind critical'],
+    ],
+    [
+      'grows although nothing is late',
+      { oldestReadyAgeMs: 0, flow: { enqueued: 90, finished: 0, waitP95Ms: 9 } },
+      [],
+    ],
+    [
+      'gets many members that are due much later',
+      {
+        tasks: { ...queueWith({}).tasks, ready: 1, waiting: 8_500 },
+        flow: { enqueued: 20_000, finished: 90, waitP95Ms: 9 },
+      },
+      [],
+    ],
+    [
+      'falls behind in one thread',
+      {
+        tasks: { ...queueWith({}).tasks, ready: 1, waiting: 8_500 },
+        flow: { enqueued: 20_000, finished: 90, waitP95Ms: 2 * minuteMs },
+      },
+      ['falling-behind warning'],
+    ],
+    [
+      'waits in its threads',
+      { oldestReadyAgeMs: 0, flow: { enqueued: 9, finished: 9, waitP95Ms: 6 * minuteMs } },
+      ['long-wait warning'],
+    ],
+    [
+      'waits long behind its breaker',
+      {
+        oldestReadyAgeMs: hourMs,
+        openBreaker: { state: 'open' as const, sinceMs: 0, probedAtMs: 0, reason: null },
+      },
+      ['open-breaker critical'],
+    ],
+    ['is paused', { pausedSinceMs: nowMs - minuteMs, workers: 0 }, ['paused-queue info']],
+    ['is paused for long', { pausedSinceMs: nowMs - 2 * hourMs }, ['paused-queue warning']],
+    [
+      'is stopped for long before threads that are not due',
+      {
+        pausedSinceMs: nowMs - 2 * hourMs,
+        openBreaker: { state: 'open' as const, sinceMs: 0, probedAtMs: 0, reason: null },
+        tasks: { ...queueWith({}).tasks, ready: 0, scheduled: 500, waiting: 15_500 },
+      },
+      ['open-breaker warning', 'paused-queue info'],
+    ],
+  ])('that %s has the problems %j', (_what, given, kinds) => {
+    expect(kindsOf({ queues: [queueWith(given)] })).toEqual(kinds);
+  });
+});
+
+it('A long wait names only the time that its histogram proves', () => {
+  const queues = [queueWith({ flow: { enqueued: 9, finished: 9, waitP95Ms: 14 * minuteMs } })];
+  const facts = {
+    nowMs,
+    queues,
+    leases: [],
+    retries: [],
+    errors: [],
+    lateSchedules: [],
+    invalidSchedules: [],
+    isComplete: true,
+  };
+  expect(findProblems(facts)[0]?.message).toContain('waited for more than 5 min.');
+});
+
+describe('A retry that blocks its thread', () => {
+  it.each([
+    ['briefly', 4 * minuteMs, {}, []],
+    ['for minutes', 6 * minuteMs, {}, ['blocked-thread warning']],
+    ['for an hour', hourMs, {}, ['blocked-thread critical']],
+    ['in a paused queue', hourMs, { pausedSinceMs: nowMs }, []],
+  ])('%s', (_, waitMs, given, expected) => {
+    const thread = { id: 'customer-42', scopeQueueId: 0, waiting: 3 };
+    const retry = {
+      queueId: 1,
+      taskId: '7',
+      dueAtMs: nowMs + hourMs,
+      thread,
+      waitingSinceMs: nowMs - waitMs,
+    };
+    const kinds = kindsOf({ queues: [queueWith(given)], retries: [retry] });
+    expect(kinds.filter((kind) => kind.startsWith('blocked-thread'))).toEqual(expected);
+  });
+});
+
+describe('An error', () => {
+  it.each([
+    ['rises', errorWith({}, 4, 9), ['rising-error critical']],
+    ['stopped an hour ago', errorWith({ lastSeenAtMs: nowMs - hourMs }, 9, 4), []],
+    ['occurs as usual', errorWith({}, 1, 1), []],
+    ['is resolved', errorWith({ resolvedAtMs: nowMs }, 4, 9), []],
+    ['recurs', errorWith({ resolvedAtMs: nowMs - hourMs }, 0, 1), ['regressed-error warning']],
+  ])('that %s', (_what, error, kinds) => {
+    expect(kindsOf({ errors: [error] })).toEqual(kinds);
+  });
+});
+
+describe('A late schedule', () => {
+  it('is critical from five minutes on, and is hidden with its queue', () => {
+    const lateSchedules = [4, 5].map((minutes) => ({
+      name: 'nightly',
+      queueId: 1,
+      runAtMs: nowMs - minutes * minuteMs,
+    }));
+    expect(kindsOf({ lateSchedules, queues: [queueWith({})] })).toEqual([
+      'late-schedule critical',
+      'late-schedule warning',
+    ]);
+    expect(kindsOf({ lateSchedules })).toEqual([]);
+  });
+});
+
+it.each([
+  [2, 2],
+  [60, 10],
+])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
+  const flow = { enqueued: 100, finished: 20, waitP95Ms: null };
+  const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
+  const facts = {
+    nowMs,
+    queues,
+    leases: [],
+    retries: [],
+    errors: [],
+    lateSchedules: [],
+    invalidSchedules: [],
+    isComplete: true,
+  };
+  expect(findProblems(facts)).toMatchObject([
+    {
+      since: new Date(nowMs - minutes * minuteMs).toISOString(),
+      numbers: { enqueuedPerMinute: 100 / minutes, drainMs: minutes * minuteMs },
+    },
+  ]);
+});

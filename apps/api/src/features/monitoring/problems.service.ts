@@ -1,0 +1,118 @@
+import { Injectable } from '@nestjs/common';
+import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
+import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { Database } from '../../database/database.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { queueNotFound } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { type ProblemFacts, readProblemFacts, readRunP95 } from '../../store/problem-facts.js';
+import { findQueue, listQueues } from '../../store/queues.js';
+import { InvalidSchedules } from './invalid-schedules.js';
+import { findProblems, leaseBoundsOf } from './problem-checks.js';
+
+/** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
+const freshFactor = 20;
+const freshBoundsMs = { least: 1_000, most: 5_000 } as const;
+/** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
+const usualRunsFreshMs = 300_000;
+
+/** Reads the facts that problems follow from, at most once a second and less often when they are costly. */
+@Injectable()
+export class ProblemFactsCache {
+  private latest: { readonly facts: ProblemFacts; readonly freshUntilMs: number } | null = null;
+  private readonly invalidSchedules = new InvalidSchedules();
+  private reading: Promise<ProblemFacts> | null = null;
+  private readonly usualRuns = new Map<
+    number,
+    { readonly p95Ms: number | null; readonly freshUntilMs: number }
+  >();
+
+  constructor(
+    private readonly database: Database,
+    private readonly recorder: QueueStatsRecorder,
+  ) {}
+
+  /** The facts of all queues. Concurrent callers share one read. */
+  async read(): Promise<ProblemFacts> {
+    if (this.latest !== null && performance.now() < this.latest.freshUntilMs) return this.latest.facts;
+    this.reading ??= this.readNow().finally(() => {
+      this.reading = null;
+    });
+    return await this.reading;
+  }
+
+  private async readNow(): Promise<ProblemFacts> {
+    await this.recorder.flushIfStale();
+    const invalidSchedules = await this.invalidSchedules.read(this.database);
+    const startedMs = performance.now();
+    await this.refreshUsualRuns();
+    const runP95Ms = new Map([...this.usualRuns].map(([id, { p95Ms }]) => [id, p95Ms]));
+    const stored = await this.database.read((sql) =>
+      readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }),
+    );
+    const facts = { ...stored, invalidSchedules };
+    const endMs = performance.now();
+    const freshMs = Math.max(freshBoundsMs.least, (endMs - startedMs) * freshFactor);
+    this.latest = { facts, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };
+    return facts;
+  }
+
+  private async refreshUsualRuns(): Promise<void> {
+    const nowMs = performance.now();
+    const ids = new Set((await this.database.read(listQueues)).map(({ id }) => id));
+    for (const id of this.usualRuns.keys()) if (!ids.has(id)) this.usualRuns.delete(id);
+    // A queue that begins to work can have enough runs at any moment.
+    for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])
+      if (runP95Ms === null && tasks.in_progress > 0) this.usualRuns.delete(id);
+    const stale = [...ids].filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
+    const found = await this.database.read((sql) => readRunP95(sql, stale));
+    for (const [id, p95Ms] of found)
+      this.usualRuns.set(id, { p95Ms, freshUntilMs: nowMs + usualRunsFreshMs });
+  }
+}
+
+/** The facts about the queues that a caller covers, or one of them. */
+const visibleFacts = (facts: ProblemFacts, caller: Caller, queueName: string | undefined): ProblemFacts => {
+  const isVisible = (name: string): boolean =>
+    (queueName === undefined || queueName === name) && coversQueue(caller, name);
+  const queues = facts.queues.filter(({ name }) => isVisible(name));
+  const ids = new Set(queues.map(({ id }) => id));
+  return {
+    ...facts,
+    queues,
+    leases: facts.leases.filter(({ queueId }) => ids.has(queueId)),
+    retries: facts.retries.filter(({ queueId }) => ids.has(queueId)),
+    errors: facts.errors.filter(({ group }) => isVisible(group.queue)),
+  };
+};
+
+/** Finds problems in all queues, threads, leases and error groups. */
+@Injectable()
+export class ProblemsService {
+  constructor(
+    private readonly database: Database,
+    private readonly cache: ProblemFactsCache,
+  ) {}
+
+  /** The problems in the queues that the caller covers. Throws `queue_not_found`. */
+  async list({ queue }: HealthProblemQuery, caller: Caller): Promise<HealthProblems> {
+    if (queue !== undefined) {
+      const isKnown =
+        coversQueue(caller, queue) && (await this.database.read((sql) => findQueue(sql, queue))) !== null;
+      if (!isKnown) throw queueNotFound(queue);
+    }
+    const facts = await this.cache.read();
+    const found = findProblems(visibleFacts(facts, caller, queue));
+    return {
+      items: found.slice(0, limits.problems),
+      more: Math.max(0, found.length - limits.problems),
+      complete: facts.isComplete,
+      checkedAt: isoTime(facts.nowMs),
+    };
+  }
+
+  /** All problems in the queues that the caller covers, for metrics. */
+  async all(caller: Caller): Promise<HealthProblem[]> {
+    return findProblems(visibleFacts(await this.cache.read(), caller, undefined));
+  }
+}

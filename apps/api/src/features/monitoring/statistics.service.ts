@@ -1,0 +1,209 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type Deploy,
+  limits,
+  type NewDeploy,
+  type Page,
+  type PauseSpan,
+  type QueueActivity,
+  type Statistics,
+  type StatisticsPoint,
+  type StatisticsQuery,
+} from '@spool/contracts';
+import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
+import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { groupBy } from '../../shared/collections.js';
+import { Cursors, queueNameValue } from '../../shared/cursor.js';
+import { SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { recordAudit, selectAudit } from '../../store/audit-log.js';
+import { type DeployRecord, insertDeploy, readDeploys } from '../../store/deploys.js';
+import {
+  type Activity,
+  emptyHistogram,
+  everyQueueId,
+  fineStatisticsKeptMs,
+  type Histogram,
+  quantileOf,
+  readActivity,
+  readStatistics,
+  type StatisticsBucket,
+  type StatisticsWidth,
+  statisticsWidths,
+} from '../../store/queue-stats.js';
+import { listQueues, visibleQueueIds } from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+
+/** Reads rates, durations and depths of queues over time, and notes the deploys among them. */
+@Injectable()
+export class StatisticsService {
+  constructor(
+    private readonly database: Database,
+    private readonly recorder: QueueStatsRecorder,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** The statistics of a queue, or of all that the caller covers. Throws `queue_not_found`, `validation_failed`. */
+  async get(query: StatisticsQuery, caller: Caller): Promise<Statistics> {
+    await this.recorder.flushIfStale();
+    return await this.database.read(async (sql) => {
+      const visibleIds = await visibleQueueIds(sql, caller, query.queue);
+      const queueIds = visibleIds ?? [everyQueueId];
+      const steps = stepsOf(query, await readClock(sql));
+      const { fromMs, toMs, stepMs } = steps;
+      const points = toPointResponses(steps, await readStatistics(sql, { ...steps, queueIds }));
+      const deploys = (await readDeploys(sql, { fromMs, toMs, queueIds: visibleIds })).map(toDeployResponse);
+      const pauses = query.queue === undefined ? [] : await readPauses(sql, query.queue, steps);
+      return { from: isoTime(fromMs), to: isoTime(toMs), stepMs, points, deploys, pauses };
+    });
+  }
+
+  /** Notes a deploy now. Throws `queue_not_found`, and `forbidden` without a queue unless the caller covers all. */
+  async noteDeploy({ note, queue }: NewDeploy, audit: AuditContext): Promise<Deploy> {
+    if (queue === undefined && !coversEveryQueue(audit.caller))
+      throw new SpoolError('forbidden', 'You do not cover every queue: send the "queue" of the deploy.');
+    return await writeOnce(this.database, audit, async (sql) => {
+      const queueId = (await visibleQueueIds(sql, audit.caller, queue))?.[0] ?? null;
+      const atMs = await readClock(sql);
+      const id = await insertDeploy(sql, { atMs, queueId, note });
+      recordAudit(sql, audit, { target: { type: 'deploy', id }, queue: queue ?? null, after: { note } });
+      return toDeployResponse({ id, atMs, note, queue: queue ?? null });
+    });
+  }
+
+  /** A page of the queues that the caller covers, by name, with their rates and depths. */
+  async listActivity(
+    query: { limit: number; cursor?: string | undefined },
+    caller: Caller,
+  ): Promise<Page<QueueActivity>> {
+    const page = this.cursors.page('queue-activity', query, [queueNameValue]);
+    const after = page.after?.[0] ?? '';
+    await this.recorder.flushIfStale();
+    return await this.database.read(async (sql) => {
+      const queues = (await listQueues(sql)).filter(({ name }) => name > after && coversQueue(caller, name));
+      const queueIds = queues.slice(0, query.limit).map(({ id }) => id);
+      const nowMs = await readClock(sql);
+      const activity = await readActivity(sql, { queueIds, nowMs, count: limits.activityDepths });
+      return page.of(
+        queues,
+        ({ id, name }) => toActivityResponse(name, activity.get(id) ?? noActivity),
+        ({ name }) => [name],
+      );
+    });
+  }
+}
+
+const toDeployResponse = ({ id, atMs, note, queue }: DeployRecord): Deploy => ({
+  id,
+  at: isoTime(atMs),
+  note,
+  queue,
+});
+
+const searchedAuditEntries = 200;
+
+/** The pauses of a queue that reach into a time span, from its latest audit entries. */
+const readPauses = async (sql: Sql, queue: string, { fromMs, toMs }: Steps): Promise<PauseSpan[]> => {
+  const entries = await selectAudit(sql, {
+    target: `queue:${queue}`,
+    before: null,
+    rows: searchedAuditEntries,
+  });
+  let pauses: PauseSpan[] = [];
+  for (const { action, atMs, reason } of entries.toReversed()) {
+    const last = pauses.at(-1);
+    const isPaused = last?.to === null;
+    if (action === 'queue.delete') pauses = [];
+    if (action === 'queue.pause' && !isPaused) pauses.push({ from: isoTime(atMs), to: null, reason });
+    if (action === 'queue.resume' && isPaused) last.to = isoTime(atMs);
+  }
+  return pauses.filter(({ from, to }) => Date.parse(from) < toMs && (to === null || Date.parse(to) > fromMs));
+};
+
+const noActivity: Activity = { enqueuedPerSecond: 0, finishedPerSecond: 0, depths: [] };
+
+const toHundredths = (value: number): number => Math.round(value * 100) / 100;
+
+const toActivityResponse = (queue: string, activity: Activity): QueueActivity => ({
+  queue,
+  enqueuedPerSecond: toHundredths(activity.enqueuedPerSecond),
+  finishedPerSecond: toHundredths(activity.finishedPerSecond),
+  depths: [...activity.depths],
+});
+
+/** A time span in steps, each the sum of whole buckets of one width. */
+interface Steps {
+  readonly width: StatisticsWidth;
+  readonly fromMs: number;
+  /** The end of the span, exclusive. */
+  readonly toMs: number;
+  readonly stepMs: number;
+}
+
+const defaultSpanMs = 3_600_000;
+const defaultSteps = 60;
+
+const roundUp = (ms: number, unitMs: number): number => Math.ceil(ms / unitMs) * unitMs;
+
+/**
+ * Fits a query to the buckets that are kept: ten seconds wide for the last two hours, five minutes wide otherwise. Throws
+ * `validation_failed` for an empty span or too many steps.
+ */
+export const stepsOf = (query: Omit<StatisticsQuery, 'queue'>, nowMs: number): Steps => {
+  const requestedToMs = query.to ?? nowMs + 1;
+  const requestedFromMs = query.from ?? requestedToMs - defaultSpanMs;
+  if (query.from !== undefined && query.from >= requestedToMs)
+    throw validationFailed([{ path: '/from', message: '"from" lies before "to", and before now.' }]);
+  const requestedStepMs = query.step ?? Math.max(1, (requestedToMs - requestedFromMs) / defaultSteps);
+  const hasFineBuckets = requestedFromMs >= nowMs - fineStatisticsKeptMs;
+  const width = hasFineBuckets && requestedStepMs < statisticsWidths.coarse * 1_000 ? 'fine' : 'coarse';
+  const stepMs = roundUp(requestedStepMs, statisticsWidths[width] * 1_000);
+  const toMs = roundUp(requestedToMs, stepMs);
+  const fromMs = Math.floor(requestedFromMs / stepMs) * stepMs;
+  if ((toMs - fromMs) / stepMs > limits.statisticsPoints) {
+    const message = `That is more than ${limits.statisticsPoints} points: ask for a longer step or a shorter span.`;
+    throw validationFailed([{ path: '/step', message }]);
+  }
+  return { width, fromMs, toMs, stepMs };
+};
+
+/** One point for each step, including steps without buckets. */
+export const toPointResponses = (
+  { fromMs, toMs, stepMs }: Steps,
+  buckets: readonly StatisticsBucket[],
+): StatisticsPoint[] => {
+  const byStep = groupBy(buckets, ({ atMs }) => Math.floor((atMs - fromMs) / stepMs));
+  return Array.from({ length: (toMs - fromMs) / stepMs }, (_, step) =>
+    toPointResponse(fromMs + step * stepMs, byStep.get(step) ?? []),
+  );
+};
+
+const toPointResponse = (atMs: number, buckets: readonly StatisticsBucket[]): StatisticsPoint => {
+  const sum = (count: (bucket: StatisticsBucket) => number): number =>
+    buckets.reduce((total, bucket) => total + count(bucket), 0);
+  const last = buckets.toSorted((left, right) => left.atMs - right.atMs).at(-1);
+  return {
+    at: isoTime(atMs),
+    enqueued: sum(({ counts }) => counts.enqueued),
+    completed: sum(({ counts }) => counts.completed),
+    failed: sum(({ counts }) => counts.failed),
+    died: sum(({ counts }) => counts.died),
+    wait: quantilesOf(buckets.map(({ wait }) => wait)),
+    run: quantilesOf(buckets.map(({ run }) => run)),
+    depth: Math.max(0, last?.depth ?? 0),
+    inProgress: Math.max(0, last?.inProgress ?? 0),
+    dead: Math.max(0, last?.dead ?? 0),
+  };
+};
+
+const quantilesOf = (histograms: readonly Histogram[]): StatisticsPoint['wait'] => {
+  const sum = emptyHistogram().map((_, bucket) =>
+    histograms.reduce((total, histogram) => total + (histogram[bucket] ?? 0), 0),
+  );
+  const p50Ms = quantileOf(sum, 0.5);
+  const p95Ms = quantileOf(sum, 0.95);
+  return p50Ms === null || p95Ms === null ? null : { p50Ms, p95Ms };
+};

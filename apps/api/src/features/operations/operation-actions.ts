@@ -1,0 +1,461 @@
+import type { OperationFailureCode, OperationOutcome } from '@spool/contracts';
+import { decideEligibleAtMs, isSelectedHold, rankOf, undoHold, undoRelease } from '@spool/thread-engine';
+import { changeTasks } from '../../core/change/change-tasks.js';
+import { queueOf } from '../../core/change/changes.js';
+import { deleteDeadTasks } from '../../core/change/delete.js';
+import { changePriorities, inheritPriorities } from '../../core/change/priorities.js';
+import { lockForRestart, readDeparted, restartDead, undoRestarts } from '../../core/change/restart.js';
+import { restoreCancelled } from '../../core/change/restore.js';
+import { changeHolds, type HoldDecision } from '../../core/change/thread-holds.js';
+import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/transaction/locked-tasks.js';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { countWithin } from '../../shared/collections.js';
+import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks.js';
+import { readFinished } from '../../store/finished-tasks.js';
+import { type CoveredTask, noTaskId, storeUndone, type SubjectOutcome } from '../../store/operation-tasks.js';
+import type { OperationRecord } from '../../store/operations.js';
+import {
+  findQueue,
+  lockQueueShared,
+  lockQueuesShared,
+  type QueueRecord,
+  threadScopeOf,
+} from '../../store/queues.js';
+import { updateQueuesOfTasks } from '../../store/tasks.js';
+import type { HoldRecord } from '../../store/thread-holds.js';
+import { type ThreadIdentity, threadKeyOf } from '../../store/threads.js';
+
+/** A step of a locked operation. */
+export interface Step {
+  readonly transaction: TaskTransaction;
+  readonly operation: OperationRecord;
+  readonly nowMs: number;
+}
+
+/** The result of a step. A subject without an outcome stays pending. */
+export interface WorkDone {
+  readonly outcomes: readonly SubjectOutcome[];
+  /** The latest time that a restart was given. */
+  readonly lastRestartAtMs?: number;
+}
+
+/** Carries out one action of operations. Each method locks its subjects and checks them again. */
+export interface Action {
+  apply(step: Step, pending: readonly CoveredTask[]): Promise<WorkDone>;
+  /** Reverts the subjects that are still as the action left them, and marks them as undone; returns how many. */
+  undo?(step: Step, processed: readonly CoveredTask[]): Promise<number>;
+}
+
+/** The outcome of a subject. */
+const outcomeOf = ({ operationId, place }: CoveredTask, outcome: OperationOutcome): SubjectOutcome => ({
+  operationId,
+  place,
+  outcome,
+  code: null,
+  newId: null,
+  newGroup: null,
+});
+
+/** The outcome of a subject that cannot be processed. */
+export const failureOf = (covered: CoveredTask, code: OperationFailureCode): SubjectOutcome => ({
+  ...outcomeOf(covered, 'failed'),
+  code,
+});
+
+/** The ids of covered tasks, in order. */
+const taskIdsOf = (covered: readonly CoveredTask[]): string[] => covered.map(({ taskId }) => taskId);
+
+/** The payloads of one transaction. */
+const payloadBytesAtOnce = 8 * 1024 * 1024;
+
+/** Restarts dead tasks in their order (R9). None gets a time before that of an earlier one, even when the clock steps back. */
+const restart: Action = {
+  async apply({ transaction, operation }, pending) {
+    const { dead, queues } = await lockForRestart(transaction.sql, taskIdsOf(pending));
+    const present = pending.flatMap((covered) => {
+      const record = dead.get(covered.taskId);
+      return record === undefined ? [] : { ...record, covered };
+    });
+    const restarting = present.slice(
+      0,
+      countWithin(present, payloadBytesAtOnce, ({ payloadBytes }) => payloadBytes),
+    );
+    const gone = await goneOutcomes(transaction.sql, pending, dead);
+    if (restarting.length === 0) return { outcomes: gone };
+    const restarts = await restartDead(transaction, restarting, queues, {
+      requestedAtMs: operation.lastRestartAtMs,
+      payload: null,
+    });
+    const restarted = restarting.map(({ covered }, index) => ({
+      ...outcomeOf(covered, 'restarted'),
+      newId: restarts[index]?.newId ?? null,
+    }));
+    return {
+      outcomes: [...gone, ...restarted],
+      lastRestartAtMs: Math.max(
+        operation.lastRestartAtMs ?? 0,
+        ...restarts.map(({ scheduledAtMs }) => scheduledAtMs),
+      ),
+    };
+  },
+  undo: ({ transaction }, restarted) => undoRestarts(transaction, restarted),
+};
+
+const deletion: Action = {
+  async apply({ transaction }, pending) {
+    const dead = await lockDead(transaction.sql, taskIdsOf(pending));
+    const gone = await goneOutcomes(transaction.sql, pending, dead);
+    await deleteDeadTasks(transaction, [...dead.values()]);
+    const deleted = pending.filter(({ taskId }) => dead.has(taskId));
+    return { outcomes: [...gone, ...deleted.map((covered) => outcomeOf(covered, 'deleted'))] };
+  },
+};
+
+/** The outcomes of the tasks that are not dead any more: restarted by another call, or gone. */
+const goneOutcomes = async (
+  sql: Sql,
+  pending: readonly CoveredTask[],
+  dead: ReadonlyMap<string, DeadTaskRecord>,
+): Promise<SubjectOutcome[]> => {
+  const gone = pending.filter(({ taskId }) => !dead.has(taskId));
+  const finished = await readDeparted(sql, taskIdsOf(gone));
+  return gone.map((covered) => {
+    const record = finished.get(covered.taskId);
+    return record?.state === 'RESTARTED'
+      ? { ...failureOf(covered, 'already_restarted'), newId: record.successorId }
+      : failureOf(covered, 'task_not_found');
+  });
+};
+
+/** The actions on dead tasks. */
+export const deadTaskActions = { restart, delete: deletion };
+
+/** A covered task that is locked and ENQUEUED. */
+interface Enqueued {
+  readonly covered: CoveredTask;
+  readonly task: LockedTask;
+  readonly queue: QueueRecord;
+}
+
+/** Locks covered tasks, and finds those that are ENQUEUED in the queue in which they were selected, or in `queueId`. */
+const lockEnqueued = async (transaction: TaskTransaction, all: readonly CoveredTask[], queueId?: number) => {
+  const locked = await loadLockedTasks(transaction, taskIdsOf(all), { areLeased: false });
+  const enqueued: Enqueued[] = [];
+  const failures: SubjectOutcome[] = [];
+  for (const covered of all) {
+    const task = locked.tasks.get(covered.taskId);
+    if (task?.lease === null && task.queueId === (queueId ?? covered.queueId))
+      enqueued.push({ covered, task, queue: queueOf(locked, task) });
+    else failures.push(failureOf(covered, 'task_not_enqueued'));
+  }
+  return { locked, enqueued, failures };
+};
+
+const coveredOf = (enqueued: readonly Enqueued[]): CoveredTask[] => enqueued.map(({ covered }) => covered);
+
+const purge: Action = {
+  async apply({ transaction }, pending) {
+    const { locked, enqueued, failures } = await lockEnqueued(transaction, pending);
+    await changeTasks(
+      transaction,
+      locked,
+      enqueued.map(({ task }) => ({ kind: 'deleted', id: task.id })),
+    );
+    return { outcomes: [...failures, ...enqueued.map(({ covered }) => outcomeOf(covered, 'deleted'))] };
+  },
+};
+
+/** Changes the state of those covered tasks that allow it. */
+type Transition = (
+  transaction: TaskTransaction,
+  all: readonly CoveredTask[],
+) => Promise<{ readonly changed: CoveredTask[]; readonly failures: SubjectOutcome[] }>;
+
+const toCancelled: Transition = async (transaction, all) => {
+  const { locked, enqueued, failures } = await lockEnqueued(transaction, all);
+  await changeTasks(
+    transaction,
+    locked,
+    enqueued.map(({ task }) => ({ kind: 'deleted', id: task.id, isCancelled: true })),
+  );
+  return { changed: coveredOf(enqueued), failures };
+};
+
+const toEnqueued: Transition = async (transaction, all) => {
+  const restored = await restoreCancelled(
+    transaction,
+    new Map(all.map(({ taskId, queueId }) => [taskId, queueId])),
+  );
+  const gone = all.filter(({ taskId }) => !restored.has(taskId));
+  return {
+    changed: all.filter(({ taskId }) => restored.has(taskId)),
+    failures: gone.map((covered) => failureOf(covered, 'task_not_found')),
+  };
+};
+
+const transitionAction = (forward: Transition, backward: Transition): Action => ({
+  async apply({ transaction }, pending) {
+    const { changed, failures } = await forward(transaction, pending);
+    return { outcomes: [...failures, ...changed.map((covered) => outcomeOf(covered, 'done'))] };
+  },
+  undo: async ({ transaction }, done) =>
+    storeUndone(transaction.sql, (await backward(transaction, done)).changed),
+});
+
+type FieldWrite = (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  changes: readonly (Enqueued & { readonly value: number })[],
+) => Promise<unknown>;
+
+/** Sets a field of tasks to a parameter of the operation. The undo passes tasks whose field has changed since. */
+const fieldAction = (
+  field: 'scheduledAtMs' | 'priority',
+  parameter: 'scheduledAt' | 'priority',
+  write: FieldWrite,
+): Action => ({
+  async apply({ transaction, operation }, pending) {
+    const value = operation.parameters?.[parameter];
+    if (value === undefined) throw new Error(`Operation ${operation.id} has no "${parameter}".`);
+    const { locked, enqueued, failures } = await lockEnqueued(transaction, pending);
+    await write(
+      transaction,
+      locked,
+      enqueued.map((one) => ({ ...one, value })),
+    );
+    const done = enqueued.map(({ covered, task }) => ({
+      ...outcomeOf(covered, 'done'),
+      previous: { [field]: task[field] },
+    }));
+    return { outcomes: [...failures, ...done] };
+  },
+  async undo({ transaction, operation }, done) {
+    const { locked, enqueued } = await lockEnqueued(transaction, done);
+    const reverted = enqueued.flatMap((one) => {
+      const value = one.covered.previous?.[field];
+      return value !== undefined && one.task[field] === operation.parameters?.[parameter]
+        ? { ...one, value }
+        : [];
+    });
+    await write(transaction, locked, reverted);
+    return storeUndone(transaction.sql, coveredOf(reverted));
+  },
+});
+
+const reschedule = fieldAction('scheduledAtMs', 'scheduledAt', (transaction, locked, changes) =>
+  changeTasks(
+    transaction,
+    locked,
+    changes.map(({ task: { id, attempt }, value }) => ({
+      kind: 'returned',
+      id,
+      scheduledAtMs: value,
+      attempt,
+    })),
+  ),
+);
+
+const prioritize = fieldAction('priority', 'priority', (transaction, _locked, changes) =>
+  changePriorities(
+    transaction,
+    changes.map(({ task, queue, value }) => ({ task, queue, priority: value })),
+  ),
+);
+
+const keepsThread = ({ task, queue }: Enqueued, target: QueueRecord): boolean =>
+  task.threadKey === null || threadScopeOf(queue) === threadScopeOf(target);
+
+/** Moves tasks into queues that are locked against deletion. Their threads do not change, so none elects (R27). */
+const moveTasks = async (
+  { transaction, nowMs }: Step,
+  moves: readonly (Enqueued & { readonly target: QueueRecord })[],
+): Promise<void> => {
+  const { sql, counters, ready, lanes } = transaction;
+  const rows = moves.map(({ task, queue, target }) => {
+    counters.add(queue.id, 'live', -1);
+    counters.add(target.id, 'live', 1);
+    if (task.eligibleAtMs === null) {
+      counters.add(queue.id, 'waiting', -1);
+      counters.add(target.id, 'waiting', 1);
+      return { id: task.id, queueId: target.id, eligibleAtMs: null };
+    }
+    const eligibleAtMs = decideEligibleAtMs(target.configuration.ordering, task.eligibleAtMs, nowMs);
+    ready.add(target.id, task.type, rankOf(task.priority, eligibleAtMs));
+    if (queue.hasHadLimits && task.limitKey !== null) lanes.add(queue.id, task.limitKey);
+    return { id: task.id, queueId: target.id, eligibleAtMs };
+  });
+  updateQueuesOfTasks(sql, rows);
+  await inheritPriorities(
+    transaction,
+    moves.flatMap(({ task: { threadKey }, queue, target }) => [
+      { threadKey, queue },
+      { threadKey, queue: target },
+    ]),
+  );
+};
+
+const move: Action = {
+  async apply(step, pending) {
+    const { transaction, operation } = step;
+    const target = await lockQueueShared(transaction.sql, operation.parameters?.toQueue ?? '');
+    if (target === null) return { outcomes: pending.map((covered) => failureOf(covered, 'queue_not_found')) };
+    const { enqueued, failures } = await lockEnqueued(transaction, pending);
+    await moveTasks(
+      step,
+      enqueued.filter((one) => keepsThread(one, target)).map((one) => ({ ...one, target })),
+    );
+    const outcomes = enqueued.map((one) =>
+      keepsThread(one, target)
+        ? outcomeOf(one.covered, 'done')
+        : failureOf(one.covered, 'thread_bound_to_queue'),
+    );
+    return { outcomes: [...failures, ...outcomes] };
+  },
+  async undo(step, done) {
+    const { transaction, operation } = step;
+    const movedTo = await findQueue(transaction.sql, operation.parameters?.toQueue ?? '');
+    if (movedTo === null) return 0;
+    const origins = await lockQueuesShared(
+      transaction.sql,
+      done.map(({ queueId }) => queueId),
+    );
+    const { enqueued } = await lockEnqueued(transaction, done, movedTo.id);
+    const moves = enqueued.flatMap((one) => {
+      const target = origins.get(one.covered.queueId);
+      return target !== undefined && keepsThread(one, target) ? { ...one, target } : [];
+    });
+    await moveTasks(step, moves);
+    return storeUndone(transaction.sql, coveredOf(moves));
+  },
+};
+
+/** The actions on ENQUEUED and CANCELLED tasks (R25 to R27). */
+export const liveTaskActions = {
+  cancel: transitionAction(toCancelled, toEnqueued),
+  restore: transitionAction(toEnqueued, toCancelled),
+  purge,
+  reschedule,
+  prioritize,
+  move,
+};
+
+const threadOf = ({ operationId, place, threadKey: key, threadId, queueId }: CoveredTask): ThreadIdentity => {
+  if (key === null || threadId === null)
+    throw new Error(`Place ${place} of operation ${operationId} has no thread.`);
+  return { key, threadId, scopeQueueId: key === threadKeyOf(0, threadId) ? 0 : queueId };
+};
+
+/** The hold of a covered thread before and after a decision. */
+interface Decided {
+  readonly covered: CoveredTask;
+  readonly before: HoldRecord | null;
+  readonly after: HoldRecord | null;
+}
+
+const decideHolds = async (
+  { transaction }: Step,
+  all: readonly CoveredTask[],
+  decide: HoldDecision<CoveredTask>,
+): Promise<Decided[]> => {
+  const threads = all.map((covered) => ({ ...threadOf(covered), covered }));
+  const changes = await changeHolds(transaction, threads, (present, { covered }, nowMs) =>
+    decide(present, covered, nowMs),
+  );
+  return all.map((covered, index) => ({ covered, before: null, after: null, ...changes[index] }));
+};
+
+const changedOf = (decided: readonly Decided[]): CoveredTask[] =>
+  decided.filter(({ before, after }) => before !== after).map(({ covered }) => covered);
+
+const outcomesOf = (decided: readonly Decided[], outcome: 'done' | 'deleted'): SubjectOutcome[] =>
+  decided.map(({ covered, before, after }) => {
+    const hold = before ?? after;
+    return before === after || hold === null
+      ? failureOf(covered, 'hold_changed')
+      : { ...outcomeOf(covered, outcome), previous: { hold } };
+  });
+
+const isSelected = (hold: HoldRecord | null, { sinceMs, taskId }: CoveredTask): boolean =>
+  isSelectedHold(hold, { heldAtMs: sinceMs, deadTaskId: taskId === noTaskId ? null : taskId });
+
+const endSelected: HoldDecision<CoveredTask> = (present, covered) =>
+  isSelected(present, covered) ? null : present;
+
+const holding: Action = {
+  async apply(step, pending) {
+    const { reason, createdBy, parameters } = step.operation;
+    const shared = {
+      reason: reason ?? '',
+      heldBy: createdBy,
+      untilMs: parameters?.until ?? null,
+      deadTaskId: null,
+      group: null,
+    };
+    const decided = await decideHolds(
+      step,
+      pending,
+      (present, covered, heldAtMs) =>
+        present ?? { ...threadOf(covered), ...shared, queueId: covered.queueId, heldAtMs },
+    );
+    return { outcomes: outcomesOf(decided, 'done') };
+  },
+  async undo(step, done) {
+    const decided = await decideHolds(step, done, (present, { previous }) =>
+      undoHold(present, previous?.hold),
+    );
+    return storeUndone(step.transaction.sql, changedOf(decided));
+  },
+};
+
+const release: Action = {
+  apply: async (step, pending) => ({
+    outcomes: outcomesOf(await decideHolds(step, pending, endSelected), 'done'),
+  }),
+  async undo(step, done) {
+    const { sql } = step.transaction;
+    const finished = await readFinished(sql, taskIdsOf(done));
+    const decided = await decideHolds(step, done, (present, { previous, taskId }, nowMs) =>
+      undoRelease(present, previous?.hold, {
+        nowMs,
+        wasRestarted: finished.get(taskId)?.state === 'RESTARTED',
+      }),
+    );
+    return storeUndone(sql, changedOf(decided));
+  },
+};
+
+/** The restart of the dead task ends the hold, and its undo holds the thread again (R23). */
+const retry: Action = {
+  ...deadTaskActions.restart,
+  async apply(step, pending) {
+    // Queues and dead tasks come before threads in the lock order.
+    await lockForRestart(step.transaction.sql, taskIdsOf(pending));
+    const decided = await decideHolds(step, pending, (present) => present);
+    const held = decided.filter(({ before, covered }) => isSelected(before, covered));
+    const failures = decided
+      .filter((one) => !held.includes(one))
+      .map(({ covered }) => failureOf(covered, 'hold_changed'));
+    // The time of the last restart is not kept, so each task returns to its own time.
+    const { outcomes } = await deadTaskActions.restart.apply(
+      step,
+      held.map(({ covered }) => covered),
+    );
+    return { outcomes: [...failures, ...outcomes] };
+  },
+};
+
+const drop: Action = {
+  async apply(step, pending) {
+    const dead = await lockDead(step.transaction.sql, taskIdsOf(pending));
+    const decided = await decideHolds(step, pending, endSelected);
+    await deleteDeadTasks(
+      step.transaction,
+      changedOf(decided).flatMap(({ taskId }) => dead.get(taskId) ?? []),
+    );
+    return { outcomes: outcomesOf(decided, 'deleted') };
+  },
+};
+
+/** The actions on threads (R28). A skip is the release of the hold of a death. */
+export const threadActions = { hold: holding, release, retry, skip: release, drop };

@@ -1,0 +1,151 @@
+import { Injectable } from '@nestjs/common';
+import {
+  actionTraits,
+  limits,
+  type OperationAction,
+  type OperationPreview,
+  type OperationRequest,
+  type PreviewedThread,
+  type PreviewPaging,
+} from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { Caller } from '../../shared/caller.js';
+import { groupBy } from '../../shared/collections.js';
+import { Cursors, hexValue } from '../../shared/cursor.js';
+import { isoTime } from '../../shared/time.js';
+import { readLeases } from '../../store/leases.js';
+import {
+  countByQueue,
+  countThreadsTouched,
+  type OperationSelection,
+  type SelectedOfQueue,
+  selectSample,
+} from '../../store/operation-subjects.js';
+import { listQueues, visibleQueueIds } from '../../store/queues.js';
+import {
+  countRanPast,
+  readSurroundings,
+  type SelectedThread,
+  selectFirstOfThreads,
+  selectThreadsTouched,
+} from '../../store/restart-previews.js';
+import { readClock } from '../../store/sql.js';
+import { readReach } from '../../store/thread-runs.js';
+import { readThreads, threadKeyOf } from '../../store/threads.js';
+import { selectionOf } from './operations.service.js';
+
+/** Predicts the effect of an operation (a dry run). */
+@Injectable()
+export class OperationPreviewService {
+  constructor(
+    private readonly database: Database,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** The effect that the request would have now, and a page of the threads that it would change. */
+  preview(request: OperationRequest, paging: PreviewPaging, caller: Caller): Promise<OperationPreview> {
+    const { action, filter } = request;
+    const page = this.cursors.page('operation-preview', { action, ...filter, ...paging }, [hexValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const nowMs = await readClock(sql);
+      const filterUntilNow = { ...filter, to: Math.min(filter.to ?? nowMs, nowMs) };
+      const selection = await selectionOf(sql, { ...request, filter: filterUntilNow }, caller);
+      const totals = {
+        action,
+        takenAt: isoTime(nowMs),
+        ...toTotals(action, await countByQueue(sql, selection)),
+      };
+      if (actionTraits[action].subject !== 'dead task')
+        return { ...totals, ...(await previewSample(sql, selection)) };
+      const range = { afterKey: page.after?.[0] ?? null, rows: page.rows };
+      const { items, nextCursor } = page.of(
+        await selectThreadsTouched(sql, selection, range),
+        (thread) => thread,
+        ({ key }) => [key],
+      );
+      const queueIds =
+        (await visibleQueueIds(sql, caller, undefined)) ?? (await listQueues(sql)).map(({ id }) => id);
+      const { threads, lookedBackTo } = await previewThreads(sql, { selection, queueIds, nowMs }, items);
+      const hasEveryThread = page.after === null && nextCursor === null;
+      return {
+        ...totals,
+        threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
+        lookedBackTo,
+        threads: { items: threads, nextCursor },
+      };
+    });
+  }
+}
+
+const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) => {
+  const sum = (name: 'count' | 'excluded' | 'withoutThread'): number =>
+    counted.reduce((total, queue) => total + queue[name], 0);
+  const code = action === 'release' ? 'held_by_death' : 'in_another_operation';
+  return {
+    total: sum('count'),
+    eligible: sum('count') - sum('excluded'),
+    notEligible: sum('excluded') === 0 ? [] : [{ code, count: sum('excluded') } as const],
+    queues: counted.flatMap(({ queue, count, excluded, isPaused }) =>
+      queue === null || count === excluded ? [] : { queue, count: count - excluded, paused: isPaused },
+    ),
+    withoutThread: sum('withoutThread'),
+  };
+};
+
+const previewSample = async (sql: Sql, selection: OperationSelection) => ({
+  threadCount: await countThreadsTouched(sql, selection),
+  lookedBackTo: null,
+  threads: { items: [], nextCursor: null },
+  sample: await selectSample(sql, selection),
+});
+
+interface PreviewScope {
+  readonly selection: OperationSelection;
+  /** The queues that the caller may read. */
+  readonly queueIds: readonly number[];
+  readonly nowMs: number;
+}
+
+/** The places in their threads to which the tasks of a page would return. */
+const previewThreads = async (
+  sql: Sql,
+  { selection, queueIds, nowMs }: PreviewScope,
+  threads: readonly SelectedThread[],
+): Promise<{ readonly threads: PreviewedThread[]; readonly lookedBackTo: string | null }> => {
+  const keys = threads.map(({ key }) => key);
+  const tasks = groupBy(await selectFirstOfThreads(sql, selection, keys), ({ threadKey }) => threadKey);
+  const firsts = [...tasks.values()].flatMap(([first]) => first ?? []);
+  const surroundings = await readSurroundings(sql, firsts, nowMs);
+  const leases = await readLeases(sql, keys);
+  const rows = await readThreads(sql, keys);
+  const firstDeathMs = Math.min(nowMs, ...firsts.map(({ diedAtMs }) => diedAtMs));
+  const reachMs = await readReach(sql, {
+    queueIds,
+    fromMs: 0,
+    beforeMs: nowMs,
+    completions: limits.historyCompletions,
+  });
+  const fromMs = Math.max(firstDeathMs, reachMs ?? 0);
+  const ranPast = await countRanPast(sql, firsts, { queueIds, fromMs });
+  const previewed = threads.map(({ key, threadId, queueName, count }): PreviewedThread => {
+    const lease = leases.get(key);
+    const { ahead = 0, behind = 0 } = surroundings.get(key) ?? {};
+    const returnsInFront = tasks.get(key)?.some(({ id }) => id === rows.get(key)?.deadTaskId) === true;
+    return {
+      threadId,
+      queue: threadKeyOf(0, threadId) === key ? null : queueName,
+      count,
+      tasks: (tasks.get(key) ?? []).map(({ id, queue, scheduledAtMs, diedAtMs }) => ({
+        id,
+        queue,
+        scheduledAt: isoTime(scheduledAtMs),
+        diedAt: isoTime(diedAtMs),
+      })),
+      inProgress: lease !== undefined && queueIds.includes(lease.queueId) ? lease.taskId : null,
+      ...(returnsInFront ? { ahead: 0, behind: ahead + behind } : { ahead, behind }),
+      ranPast: ranPast.get(key) ?? 0,
+    };
+  });
+  return { threads: previewed, lookedBackTo: fromMs > firstDeathMs ? isoTime(fromMs) : null };
+};

@@ -1,0 +1,209 @@
+import { actionTraits, type OperationAction } from '@spool/contracts';
+import {
+  consumeRate,
+  decideOperation,
+  newRateLimit,
+  type OperationSnapshot,
+  type RateLimit,
+} from '@spool/thread-engine';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import {
+  type CoveredTask,
+  noTaskId,
+  readOperationCounts,
+  readPending,
+  readProcessedBelow,
+  storeOutcomes,
+  type SubjectOutcome,
+  type SummedCounts,
+} from '../../store/operation-tasks.js';
+import {
+  lockOperationUnlessBusy,
+  markOperationChanged,
+  type OperationRecord,
+  storeOperation,
+} from '../../store/operations.js';
+import { readClock } from '../../store/sql.js';
+import {
+  type Action,
+  deadTaskActions,
+  failureOf,
+  liveTaskActions,
+  type Step,
+  threadActions,
+} from './operation-actions.js';
+
+const actions: Readonly<Record<OperationAction, Action>> = {
+  ...deadTaskActions,
+  ...liveTaskActions,
+  ...threadActions,
+};
+
+/** Whether an operation is verified only once the tasks that it ran again have ended. */
+export const awaitsEnds = ({ action }: Pick<OperationRecord, 'action'>): boolean =>
+  actionTraits[action].awaitsEnds === true;
+
+/** An operation as the engine's decisions see it. */
+export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): OperationSnapshot => ({
+  ...operation,
+  awaitsEnds: awaitsEnds(operation),
+  isFinal: actionTraits[operation.action].isFinal === true,
+  isVerified: operation.verifiedAtMs !== null,
+  ended: {
+    passed: counts.passed,
+    failedAgain: counts.failedAgainAlike + counts.failedAgainAnew,
+    deleted: counts.removed,
+  },
+  rateLimit: rateLimitOf(operation),
+});
+
+const rateLimitOf = ({ ratePerSecond, pacedUntilUs }: OperationRecord): RateLimit | null =>
+  ratePerSecond === null ? null : { perSecond: ratePerSecond, usedUntilUs: pacedUntilUs };
+
+/** The time in microseconds until which the allowance of a new rate limit is used; 0 without a rate. */
+export const usedUntilUsFrom = (ratePerSecond: number | null, nowMs: number): number =>
+  ratePerSecond === null ? 0 : newRateLimit(ratePerSecond, nowMs * 1_000).usedUntilUs;
+
+/** Those of these operations, read without a lock, that have a step to take now. */
+export const withStepsToTake = async (
+  sql: Sql,
+  operations: readonly OperationRecord[],
+): Promise<OperationRecord[]> => {
+  if (operations.length === 0) return [];
+  const counts = await readOperationCounts(sql, idsOf(operations));
+  const nowUs = (await readClock(sql)) * 1_000;
+  return operations.filter((operation) => {
+    const counted = counts.get(operation.id);
+    if (counted === undefined) return false;
+    return decideOperation(snapshotOf(operation, counted), { nowUs, limit: 1 }).kind !== 'wait';
+  });
+};
+
+/** The subjects that a step processed, by result. */
+export interface StepCounts {
+  readonly done?: number;
+  readonly failed?: number;
+  readonly undone?: number;
+}
+
+/** The counts of a step that was taken, so that there may be another; `idle` where none could be. */
+export type StepResult = StepCounts | 'idle';
+
+/** Takes the next step of an operation, for up to `limit` tasks. Does nothing while another transaction holds it. */
+export const stepOperation = async (
+  transaction: TaskTransaction,
+  operationId: string,
+  limit: number,
+): Promise<StepResult> => {
+  const { sql } = transaction;
+  const operation = await lockOperationUnlessBusy(sql, operationId);
+  if (operation === null) return 'idle';
+  const counts = (await readOperationCounts(sql, [operationId])).get(operationId);
+  if (counts === undefined) return 'idle';
+  const nowMs = await readClock(sql);
+  const result = await takeStep({ transaction, operation, nowMs }, counts, limit);
+  // A new time, priority or hold may change no counter, so listeners need a mark for tasks too.
+  if (result !== 'idle') await markOperationChanged(sql, operationId, ['operations', 'tasks']);
+  return result;
+};
+
+const takeStep = async (step: Step, counts: SummedCounts, limit: number): Promise<StepResult> => {
+  const { operation, nowMs } = step;
+  const decision = decideOperation(snapshotOf(operation, counts), { nowUs: nowMs * 1_000, limit });
+  switch (decision.kind) {
+    case 'wait':
+      return 'idle';
+    case 'work':
+      return await work(step, decision.limit);
+    case 'undo':
+      return await undo(step, decision.limit);
+    case 'await-canary':
+      return saveOperation(step, { state: 'canary' });
+    case 'pass-canary':
+      return saveOperation(step, { state: 'running', isPastCanary: true });
+    case 'fail-canary':
+      return saveOperation(step, { state: 'paused', isPastCanary: true });
+    case 'finish': {
+      const verifiedAtMs = awaitsEnds(operation) ? null : nowMs;
+      return saveOperation(step, { state: decision.state, finishedAtMs: nowMs, verifiedAtMs });
+    }
+    case 'verify':
+      return saveOperation(step, { verifiedAtMs: nowMs });
+  }
+};
+
+const saveOperation = (
+  { transaction, operation }: Pick<Step, 'transaction' | 'operation'>,
+  change: Partial<OperationRecord>,
+  counts: StepCounts = {},
+): StepResult => {
+  const { done = 0, failed = 0, undone = 0 } = counts;
+  storeOperation(transaction.sql, {
+    ...operation,
+    ...change,
+    done: operation.done + done - undone,
+    failed: operation.failed + failed,
+    undone: operation.undone + undone,
+  });
+  return counts;
+};
+
+/** Stores outcomes, and counts the failures by their code. */
+const recordOutcomes = (
+  { sql, operationCounts }: TaskTransaction,
+  outcomes: readonly SubjectOutcome[],
+): StepCounts => {
+  storeOutcomes(sql, outcomes);
+  let failed = 0;
+  for (const { operationId, code } of outcomes) {
+    if (code === null) continue;
+    operationCounts.add({ operationId, kind: code, group: null, sampleId: noTaskId });
+    failed += 1;
+  }
+  return { done: outcomes.length - failed, failed };
+};
+
+const work = async (step: Step, limit: number): Promise<StepResult> => {
+  const { transaction, operation, nowMs } = step;
+  const pending = await readPending(transaction.sql, operation.id, limit);
+  const { outcomes, ...change } = await actions[operation.action].apply(step, pending);
+  const rateLimit = rateLimitOf(operation);
+  const pacedUntilUs =
+    rateLimit === null ? 0 : consumeRate(rateLimit, nowMs * 1_000, outcomes.length).usedUntilUs;
+  return saveOperation(step, { ...change, pacedUntilUs }, recordOutcomes(transaction, outcomes));
+};
+
+const largestPlace = 4_294_967_295;
+
+const readNextToUndo = (sql: Sql, operation: OperationRecord, limit: number): Promise<CoveredTask[]> =>
+  readProcessedBelow(sql, operation.id, {
+    outcome: awaitsEnds(operation) ? 'restarted' : 'done',
+    below: operation.undoPlace ?? largestPlace,
+    limit,
+  });
+
+const undo = async (step: Step, limit: number): Promise<StepResult> => {
+  const { transaction, operation } = step;
+  const processed = await readNextToUndo(transaction.sql, operation, limit);
+  const last = processed.at(-1);
+  if (last === undefined) return saveOperation(step, { undo: 'completed' });
+  const undone = (await actions[operation.action].undo?.(step, processed)) ?? 0;
+  return saveOperation(step, { undoPlace: last.place }, { undone });
+};
+
+/** Skips the next task of an operation after every attempt to process it has failed. */
+export const skipTask = async (transaction: TaskTransaction, operationId: string): Promise<StepResult> => {
+  const { sql } = transaction;
+  const operation = await lockOperationUnlessBusy(sql, operationId);
+  if (operation === null) return 'idle';
+  if (operation.undo === 'running') {
+    const [next] = await readNextToUndo(sql, operation, 1);
+    return next === undefined ? 'idle' : saveOperation({ transaction, operation }, { undoPlace: next.place });
+  }
+  const [next] = operation.state === 'running' ? await readPending(sql, operationId, 1) : [];
+  if (next === undefined) return 'idle';
+  const counts = recordOutcomes(transaction, [failureOf(next, 'internal_error')]);
+  return saveOperation({ transaction, operation }, {}, counts);
+};

@@ -1,0 +1,63 @@
+import { Controller } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import { type Call, Serves } from '../../http/serves.js';
+import { OperationPreviewService } from './operation-preview.service.js';
+import { OperationsService } from './operations.service.js';
+
+/** The routes of operations on many tasks or threads at once. */
+@Controller()
+export class OperationsController {
+  constructor(
+    private readonly operations: OperationsService,
+    private readonly previews: OperationPreviewService,
+  ) {}
+
+  @Serves(routes.createOperation)
+  async create(call: Call<typeof routes.createOperation>) {
+    const { body, query, caller, audit } = call;
+    if (body.dryRun) return this.previews.preview(body, query, caller);
+    const operation = await this.operations.create(body, audit);
+    call.setStatus(202);
+    return operation;
+  }
+
+  @Serves(routes.purgeQueue)
+  purge({ params, body, audit }: Call<typeof routes.purgeQueue>) {
+    return this.operations.create({ action: 'purge', filter: params, dryRun: false, ...body }, audit);
+  }
+
+  @Serves(routes.listOperations)
+  list({ query, caller }: Call<typeof routes.listOperations>) {
+    return this.operations.list(query, caller);
+  }
+
+  @Serves(routes.getOperation)
+  get({ params, caller }: Call<typeof routes.getOperation>) {
+    return this.operations.get(params.id, caller);
+  }
+
+  @Serves(routes.listOperationTasks)
+  listTasks({ params, query, caller }: Call<typeof routes.listOperationTasks>) {
+    return this.operations.listTasks(params.id, query, caller);
+  }
+
+  @Serves(routes.pauseOperation)
+  pause({ params, audit }: Call<typeof routes.pauseOperation>) {
+    return this.operations.command(params.id, 'pause', audit);
+  }
+
+  @Serves(routes.resumeOperation)
+  resume({ params, audit }: Call<typeof routes.resumeOperation>) {
+    return this.operations.command(params.id, 'resume', audit);
+  }
+
+  @Serves(routes.cancelOperation)
+  cancel({ params, audit }: Call<typeof routes.cancelOperation>) {
+    return this.operations.command(params.id, 'cancel', audit);
+  }
+
+  @Serves(routes.undoOperation)
+  undo({ params, audit }: Call<typeof routes.undoOperation>) {
+    return this.operations.command(params.id, 'undo', audit);
+  }
+}

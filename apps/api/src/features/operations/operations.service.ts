@@ -1,0 +1,369 @@
+import { Injectable } from '@nestjs/common';
+import {
+  actionTraits,
+  limits,
+  type Operation,
+  type OperationDetail,
+  type OperationFilter,
+  type OperationFilterOut,
+  type OperationParameters,
+  type OperationQuery,
+  type OperationRequest,
+  type OperationTask,
+  type OperationTaskQuery,
+  type Page,
+  unitOf,
+} from '@spool/contracts';
+import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
+import { Notifier } from '../../core/transaction/notifier.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
+import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
+import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { narrowByTag } from '../../store/dead-task-search.js';
+import {
+  addCoveredQueues,
+  countByQueue,
+  countSelected,
+  coverSelected,
+  type OperationSelection,
+  storeCoveredQueues,
+} from '../../store/operation-subjects.js';
+import {
+  failureCodes,
+  noQueueName,
+  readOperationCounts,
+  readRepeatedFailures,
+  selectOperationTasks,
+} from '../../store/operation-tasks.js';
+import {
+  insertOperation,
+  lockCreation,
+  lockOperation,
+  markOperationChanged,
+  type OperationRecord,
+  readCoveredQueues,
+  readOperation,
+  selectOperations,
+  storeOperation,
+} from '../../store/operations.js';
+import {
+  findQueue,
+  listQueues,
+  type QueueRecord,
+  threadKeysOf,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
+
+const maxRepeatedFailures = 50;
+
+/** Creates, lists and controls operations. A scheduled job carries them out. */
+@Injectable()
+export class OperationsService {
+  constructor(
+    private readonly database: Database,
+    private readonly notifier: Notifier,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /**
+   * Creates an operation over what the filter selects now. That set is final when this returns (R25). Throws as
+   * {@link selectionOf} does.
+   */
+  async create(request: OperationRequest, audit: AuditContext): Promise<Operation> {
+    const operation = await writeOnce(this.database, audit, (sql) => createIn(sql, request, audit));
+    this.notifier.notifyOperation();
+    return operation;
+  }
+
+  /** A page of the operations whose every queue the caller covers, newest first. Throws `queue_not_found`. */
+  list(query: OperationQuery, caller: Caller): Promise<Page<Operation>> {
+    const page = this.cursors.page('operations', query, [idValue]);
+    const { rows } = page;
+    const belowId = page.after?.[0] ?? null;
+    return this.database.readSnapshot(async (sql) => {
+      if (query.queue !== undefined) await visibleQueueIds(sql, caller, query.queue);
+      const { queuePatterns } = caller;
+      const records = await selectOperations(sql, { ...query, queuePatterns, belowId, rows });
+      return page.of(
+        await toOperationResponses(sql, records),
+        (operation) => operation,
+        ({ id }) => [id],
+      );
+    });
+  }
+
+  /** An operation with its failures. Throws `operation_not_found`. */
+  get(id: string, caller: Caller): Promise<OperationDetail> {
+    return this.database.readSnapshot(async (sql) => {
+      const operation = await findOperation(sql, id, caller);
+      const counts = (await readOperationCounts(sql, [id])).get(id);
+      const failures = failureCodes.map((code) => ({ code, count: counts?.[code] ?? 0 }));
+      return {
+        ...operation,
+        failures: failures.filter(({ count }) => count > 0),
+        failedAgain: await readRepeatedFailures(sql, id, maxRepeatedFailures),
+      };
+    });
+  }
+
+  /** A page of an operation's tasks in the order of their processing. Throws `operation_not_found`. */
+  listTasks(id: string, query: OperationTaskQuery, caller: Caller): Promise<Page<OperationTask>> {
+    const page = this.cursors.page('operation-tasks', { id, ...query }, [numberValue]);
+    return this.database.readSnapshot(async (sql) => {
+      await findOperation(sql, id, caller);
+      const rows = await selectOperationTasks(sql, {
+        operationId: id,
+        outcome: query.outcome ?? null,
+        afterPlace: page.after?.[0] ?? 0,
+        rows: page.rows,
+      });
+      return page.of(
+        rows,
+        (task) => task,
+        ({ place }) => [place],
+      );
+    });
+  }
+
+  /**
+   * Pauses, resumes, cancels or undoes an operation. The command holds on every replica from its response on, because it
+   * takes the lock under which each step runs. Throws `operation_not_found`, `conflict`.
+   */
+  async command(id: string, command: OperationCommand, audit: AuditContext): Promise<Operation> {
+    const operation = await this.database.write((sql) => commandIn(sql, { id, command, audit }));
+    this.notifier.notifyOperation();
+    return operation;
+  }
+}
+
+const operationNotFound = (id: string): SpoolError =>
+  new SpoolError('operation_not_found', `There is no operation ${id}.`);
+
+/** An operation whose every queue the caller covers. Throws `operation_not_found`. */
+const findOperation = async (sql: Sql, id: string, caller: Caller): Promise<Operation> => {
+  const record = await readOperation(sql, id);
+  if (record === null) throw operationNotFound(id);
+  return await toVisibleResponse(sql, record, caller);
+};
+
+const toVisibleResponse = async (sql: Sql, record: OperationRecord, caller: Caller): Promise<Operation> => {
+  const [operation] = await toOperationResponses(sql, [record]);
+  const queues = (await readCoveredQueues(sql, [record.id])).get(record.id) ?? [];
+  if (operation === undefined || !queues.every((name) => coversQueue(caller, name)))
+    throw operationNotFound(record.id);
+  return operation;
+};
+
+/** Operations with their queues and with the outcomes of the restarted tasks so far. */
+const toOperationResponses = async (sql: Sql, records: readonly OperationRecord[]): Promise<Operation[]> => {
+  const ids = records.map(({ id }) => id);
+  const counts = await readOperationCounts(sql, ids);
+  const queues = await readCoveredQueues(sql, ids);
+  return records.flatMap((record) => {
+    const counted = counts.get(record.id);
+    if (counted === undefined) return [];
+    const snapshot = snapshotOf(record, counted);
+    const verified = { ...snapshot.ended, waiting: countWaiting(snapshot) };
+    return [toOperationResponse(record, verified, queues.get(record.id) ?? [])];
+  });
+};
+
+const toOperationResponse = (
+  record: OperationRecord,
+  verified: Operation['verified'],
+  queues: readonly string[],
+): Operation => ({
+  id: record.id,
+  action: record.action,
+  filter: toFilterResponse(record.filter),
+  ...toParametersResponse(record.parameters ?? {}),
+  queues: queues.filter((name) => name !== noQueueName),
+  state: record.state,
+  total: record.total,
+  done: record.done,
+  failed: record.failed,
+  undone: record.undone,
+  verified,
+  undo: record.undo,
+  ratePerSecond: record.ratePerSecond,
+  canary: record.canary,
+  reason: record.reason,
+  createdAt: isoTime(record.createdAtMs),
+  createdBy: record.createdBy,
+  finishedAt: isoTimeOrNull(record.finishedAtMs),
+  verifiedAt: isoTimeOrNull(record.verifiedAtMs),
+});
+
+const toFilterResponse = ({ from, to, ...filters }: OperationFilter): OperationFilterOut => ({
+  ...filters,
+  ...(from === undefined ? {} : { from: isoTime(from) }),
+  ...(to === undefined ? {} : { to: isoTime(to) }),
+});
+
+const toParametersResponse = ({ scheduledAt, until, ...others }: OperationParameters) => ({
+  ...others,
+  ...(scheduledAt === undefined ? {} : { scheduledAt: isoTime(scheduledAt) }),
+  ...(until === undefined ? {} : { until: isoTime(until) }),
+});
+
+/**
+ * The subjects that a request selects in the queues that the caller covers. Throws `queue_not_found`, `forbidden` and
+ * `conflict` for threads that the action may not change, and `validation_failed` for too many subjects.
+ */
+export const selectionOf = async (
+  sql: Sql,
+  request: OperationRequest,
+  caller: Caller,
+): Promise<OperationSelection> => {
+  const { action, toQueue, until } = request;
+  if (until !== undefined && until <= (await readClock(sql)))
+    throw validationFailed([{ path: '/until', message: 'This has passed. Send a later time, or none.' }]);
+  const { queue, threadId, ...filters } = request.filter;
+  const selection = await narrowByTag(sql, {
+    ...filters,
+    action,
+    queueIds: await visibleQueueIds(sql, caller, queue),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+  });
+  const max = limits.operationTasks;
+  if ((await countSelected(sql, selection, max + 1)) > max) {
+    const message = `This names more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow the filter of the operation by queue, type or time.`;
+    throw validationFailed([{ path: '/filter', message }]);
+  }
+  if (toQueue !== undefined)
+    checkMove(await findTarget(sql, toQueue, caller), await queuesWithThreads(sql, selection));
+  if (!caller.sharesThreads && canHoldUpOthers(action)) {
+    const queues = await queuesWithThreads(sql, selection);
+    if (queues.some((one) => threadScopeOf(one) === 0)) requireSharedThreads(caller);
+  }
+  return selection;
+};
+
+/** Whether an action decides about the tasks of other queues, in threads that span queues. */
+const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
+  unitOf(action) === 'thread' || ['reschedule', 'restore', 'move'].includes(action);
+
+/** The queues in which a selection has members of threads. */
+const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
+  const counted = await countByQueue(sql, selection);
+  const names = new Set(
+    counted.filter(({ count, withoutThread }) => count > withoutThread).map(({ queue }) => queue),
+  );
+  return (await listQueues(sql)).filter(({ name }) => names.has(name));
+};
+
+const findTarget = async (sql: Sql, name: string, caller: Caller): Promise<QueueRecord> => {
+  const target = coversQueue(caller, name) ? await findQueue(sql, name) : null;
+  if (target === null) throw queueNotFound(name);
+  return target;
+};
+
+const checkMove = (target: QueueRecord, origins: readonly QueueRecord[]): void => {
+  const origin = origins.find((queue) => threadScopeOf(queue) !== threadScopeOf(target));
+  if (origin === undefined) return;
+  throw new SpoolError(
+    'conflict',
+    `"${origin.name}" and "${target.name}" do not share their threads, so members of one thread could run at the same ` +
+      'time. Move members of threads only between queues with "threadScope": "installation".',
+  );
+};
+
+const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext): Promise<Operation> => {
+  await lockCreation(sql);
+  const { caller } = audit;
+  const selection = await selectionOf(sql, request, caller);
+  const createdAtMs = await readClock(sql);
+  const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
+  const { dryRun: _dryRun, ...parameters } = rest;
+  const id = await insertOperation(sql, {
+    action,
+    filter,
+    parameters,
+    reason,
+    ratePerSecond,
+    canary,
+    createdBy: caller.name,
+    pacedUntilUs: usedUntilUsFrom(ratePerSecond, createdAtMs),
+    createdAtMs,
+  });
+  const total = await coverSelected(sql, { id, parameters }, selection, limits.operationTasks);
+  await storeCoveredQueues(sql, id, selection.queueIds);
+  if (parameters.toQueue !== undefined)
+    await addCoveredQueues(sql, id, [(await findTarget(sql, parameters.toQueue, caller)).id]);
+  const created = await readOperation(sql, id);
+  if (created === null) throw operationNotFound(id);
+  const record = { ...created, total };
+  storeOperation(sql, record);
+  await markOperationChanged(sql, id);
+  recordCreation(sql, audit, record);
+  return await toVisibleResponse(sql, record, caller);
+};
+
+const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord): void => {
+  const { id, action, filter, parameters, reason, total, ratePerSecond, canary } = record;
+  const ids = filter.ids?.slice(0, limits.auditIds);
+  recordAudit(sql, audit, {
+    target: { type: 'operation', id },
+    // A bulk action is audited under the same name as the single call.
+    action: actionTraits[action].audit,
+    queue: filter.queue ?? null,
+    reason,
+    after: {
+      action,
+      filter: { ...toFilterResponse(filter), ...(ids && { ids }) },
+      ...toParametersResponse(parameters ?? {}),
+      total,
+      ratePerSecond,
+      canary,
+    },
+  });
+};
+
+const refusals = {
+  'has-ended': (state: string) =>
+    `The operation has ended (${state}): it cannot be paused, resumed or cancelled.`,
+  'cannot-undo': () => 'Deleted tasks cannot come back: cancel the operation to keep the rest.',
+} as const;
+
+const commandIn = async (
+  sql: Sql,
+  request: { readonly id: string; readonly command: OperationCommand; readonly audit: AuditContext },
+): Promise<Operation> => {
+  const { id, command, audit } = request;
+  const before = await lockOperation(sql, id);
+  if (before === null) throw operationNotFound(id);
+  await toVisibleResponse(sql, before, audit.caller);
+  // The threads of an operation were checked for its creator only.
+  const restores = command === 'undo' && before.action === 'cancel';
+  if ((restores || canHoldUpOthers(before.action)) && before.createdBy !== audit.caller.name)
+    requireSharedThreads(audit.caller);
+  const counts = (await readOperationCounts(sql, [id])).get(id);
+  if (counts === undefined) throw operationNotFound(id);
+  const decision = decideCommand(snapshotOf(before, counts), command);
+  if ('refusal' in decision) throw new SpoolError('conflict', refusals[decision.refusal](before.state));
+  const nowMs = await readClock(sql);
+  const after = { ...before, ...decision };
+  if (hasEnded(after) && !hasEnded(before)) {
+    after.finishedAtMs = nowMs;
+    if (!awaitsEnds(after)) after.verifiedAtMs = nowMs;
+  }
+  if (command === 'resume') after.pacedUntilUs = usedUntilUsFrom(after.ratePerSecond, nowMs);
+  if (command === 'undo' && before.undo !== 'running') after.undoPlace = null;
+  storeOperation(sql, after);
+  await markOperationChanged(sql, id);
+  recordAudit(sql, audit, {
+    target: { type: 'operation', id },
+    queue: before.filter.queue ?? null,
+    before: { state: before.state, undo: before.undo },
+    after: { state: after.state, undo: after.undo },
+  });
+  return await toVisibleResponse(sql, after, audit.caller);
+};

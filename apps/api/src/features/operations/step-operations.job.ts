@@ -1,0 +1,145 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { Inject, Injectable } from '@nestjs/common';
+import { operationAction, type OperationAction } from '@spool/contracts';
+import type { Logger } from 'pino';
+import type { Job } from '../../core/job-scheduler.js';
+import { Notifier } from '../../core/transaction/notifier.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { isDatabaseDown } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { attention, findOperations } from '../../store/operations.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { Metrics } from '../../telemetry/metrics.js';
+import {
+  skipTask,
+  type StepCounts,
+  stepOperation,
+  type StepResult,
+  withStepsToTake,
+} from './operation-steps.js';
+
+const tasksPerStep = 100;
+const pageSize = 100;
+const longestPauseMs = 200;
+/** A run ends after this time, so that a stop does not wait for a long operation. The next run continues. */
+const longestRunMs = 1_000;
+const verifyIntervalMs = 1_000;
+
+/** The operations of a page that have a step to take, and the last id of a full page. */
+const findDue = async (sql: Sql, kind: number, afterId: string) => {
+  const page = await findOperations(sql, { attention: kind, afterId, limit: pageSize });
+  return { lastId: page[pageSize - 1]?.id, due: await withStepsToTake(sql, page) };
+};
+
+/** Takes single steps of operations, and counts their results. */
+@Injectable()
+export class OperationStepper {
+  private readonly processed;
+
+  constructor(
+    private readonly transactions: TaskTransactions,
+    @Inject(LOGGER) private readonly logger: Logger,
+    metrics: Metrics,
+  ) {
+    this.processed = metrics.counter({
+      name: 'spool_operation_subjects_total',
+      help: 'Tasks and threads that operations processed on this replica, by action and result.',
+      labels: ['action', 'result'],
+    });
+    for (const action of operationAction.options) this.count(action, {});
+  }
+
+  private count(action: OperationAction, counts: StepCounts): void {
+    for (const result of ['done', 'failed', 'undone'] as const)
+      this.processed.inc({ action, result }, counts[result] ?? 0);
+  }
+
+  /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
+  async stepGently(id: string, action: OperationAction): Promise<StepResult> {
+    const startedAt = performance.now();
+    const progress = await this.step(id, tasksPerStep);
+    if (progress !== 'idle') this.count(action, progress);
+    await pause(Math.min(performance.now() - startedAt, longestPauseMs));
+    return progress;
+  }
+
+  /** Takes the last step of an ended operation, which changes no task. */
+  async verify(id: string): Promise<void> {
+    await this.transactions.run({ kind: 'operation' }, (transaction) => stepOperation(transaction, id, 1));
+  }
+
+  /** Takes a step; when that fails, a smaller one, so that one corrupt task does not delay the others. */
+  private async step(id: string, most: number): Promise<StepResult> {
+    try {
+      return await this.transactions.run({ kind: 'operation' }, (transaction) =>
+        stepOperation(transaction, id, most),
+      );
+    } catch (error) {
+      if (isDatabaseDown(error)) throw error;
+      // Other transactions hold the locks of this step for too long: a later run takes it.
+      if (error instanceof SpoolError) return 'idle';
+      if (most > 1) return await this.step(id, Math.ceil(most / 2));
+      this.logger.error({ err: error, operationId: id }, 'a task of an operation could not be done');
+      return await this.transactions.run({ kind: 'operation' }, (transaction) => skipTask(transaction, id));
+    }
+  }
+}
+
+/**
+ * Takes the steps of operations: one step of each in turn, in small transactions, on any replica. One transaction changes
+ * the tasks and saves the state of the operation, so a replica that dies leaves nothing to clean up.
+ */
+@Injectable()
+export class StepOperations implements Job {
+  readonly name = 'step-operations';
+  readonly intervalMs = 200;
+  /** The position and the time of the next page of ended operations. */
+  private verification = { afterId: '0', atMs: 0 };
+
+  constructor(
+    private readonly database: Database,
+    private readonly stepper: OperationStepper,
+    private readonly notifier: Notifier,
+  ) {}
+
+  listenForWork(start: () => void): void {
+    this.notifier.onOperation(start);
+  }
+
+  /** Takes the steps that are due, for a second at most, and verifies ended operations. Returns the number of steps. */
+  async run(): Promise<number> {
+    const deadline = performance.now() + longestRunMs;
+    let steps = 0;
+    for (;;) {
+      const taken = await this.stepEach(deadline);
+      steps += taken;
+      if (taken === 0 || performance.now() > deadline) break;
+    }
+    if (performance.now() >= this.verification.atMs) await this.verifyPage();
+    return steps;
+  }
+
+  /** Verifies those of the next ended operations whose restarted tasks have all ended. */
+  private async verifyPage(): Promise<void> {
+    const { afterId } = this.verification;
+    const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.verify, afterId));
+    this.verification = { afterId: lastId ?? '0', atMs: performance.now() + verifyIntervalMs };
+    for (const { id } of due) await this.stepper.verify(id);
+  }
+
+  /** Takes one step of each operation; returns how many advanced. */
+  private async stepEach(deadline: number): Promise<number> {
+    let taken = 0;
+    for (let afterId = '0'; ;) {
+      const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.work, afterId));
+      for (const { id, action } of due) {
+        if (performance.now() > deadline) return taken;
+        if ((await this.stepper.stepGently(id, action)) !== 'idle') taken += 1;
+      }
+      if (lastId === undefined) return taken;
+      afterId = lastId;
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import { Injectable } from '@nestjs/common';
+import { limits } from '@spool/contracts';
+import { CallBatcher } from '../../core/transaction/call-batcher.js';
+import { Database } from '../../database/database.js';
+import { type CountedQueue, countQueues } from '../../store/counters.js';
+
+/** A count that is faster than this, or reads few tasks, is never cached, even on a busy machine. */
+const cheapCountMs = 50;
+const cheapCountTasks = 1_000;
+/** Other counts are cached for this many times their duration, so that counting stays a small part of the load. */
+const cacheFactor = 10;
+const maxCacheMs = 4_500;
+
+type Counts = ReadonlyMap<number, CountedQueue>;
+
+/** Counts the tasks of queues: current where counting is cheap, at most five seconds old otherwise. */
+@Injectable()
+export class QueueCountsService {
+  private readonly cache = new Map<
+    number,
+    { readonly counted: CountedQueue; readonly freshUntilMs: number }
+  >();
+  private readonly batcher: CallBatcher<readonly number[], Counts>;
+
+  constructor(private readonly database: Database) {
+    this.batcher = new CallBatcher(
+      async (calls) => {
+        const counts = await this.countAll([...new Set(calls.flat())]);
+        return calls.map(() => counts);
+      },
+      {
+        sizeOf: (queueIds) => queueIds.length,
+        batchSize: limits.listItems,
+        batchesAtOnce: 1,
+        largeBatchesAtOnce: 1,
+        mayRepeat: () => true,
+      },
+    );
+  }
+
+  /** Counts these queues. Concurrent calls share a count. */
+  count(queueIds: readonly number[]): Promise<Counts> {
+    return queueIds.length === 0 ? Promise.resolve(new Map()) : this.batcher.submit(queueIds);
+  }
+
+  private async countAll(queueIds: readonly number[]): Promise<Counts> {
+    const startedMs = performance.now();
+    const stale = queueIds.filter((id) => (this.cache.get(id)?.freshUntilMs ?? 0) <= startedMs);
+    if (stale.length > 0) {
+      const counts = await this.database.read((sql) => countQueues(sql, stale));
+      const durationMs = performance.now() - startedMs;
+      const walked = [...counts.values()].reduce(
+        (sum, one) => sum + one.counts.scheduled + one.counts.backoff,
+        0,
+      );
+      const isCheap = durationMs < cheapCountMs || walked < cheapCountTasks;
+      const cacheMs = isCheap ? 0 : Math.min(maxCacheMs, durationMs * cacheFactor);
+      for (const [id, counted] of counts) this.cache.set(id, { counted, freshUntilMs: startedMs + cacheMs });
+    }
+    return new Map(
+      queueIds.flatMap((id) => {
+        const cached = this.cache.get(id);
+        return cached === undefined ? [] : [[id, cached.counted]];
+      }),
+    );
+  }
+}

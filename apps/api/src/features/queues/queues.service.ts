@@ -1,0 +1,379 @@
+import { Injectable } from '@nestjs/common';
+import {
+  isObject,
+  type Page,
+  type Queue,
+  queueConfiguration,
+  type QueueConfiguration,
+  type QueueDetail,
+  type QueuePatch,
+} from '@spool/contracts';
+import { Allowances } from '../../core/claim/allowances.js';
+import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/claim/breakers.js';
+import { everyType, Notifier } from '../../core/transaction/notifier.js';
+import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { checkPrecondition, type Precondition } from '../../http/responses.js';
+import { validate } from '../../http/serves.js';
+import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
+import { Cursors, queueNameValue } from '../../shared/cursor.js';
+import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../../store/breakers.js';
+import { markChanged } from '../../store/changes.js';
+import { type CountedQueue, removeCounters } from '../../store/counters.js';
+import { removeLanes } from '../../store/lanes.js';
+import { removeBucket } from '../../store/limit-usage.js';
+import {
+  createQueue,
+  findQueue,
+  hasLimits,
+  hasLiveTasks,
+  hasTasks,
+  listQueues,
+  lockAllQueues,
+  lockQueue,
+  lockQueueShared,
+  pausedSinceMs,
+  type QueueRecord,
+  removeQueue,
+  storeConfiguration,
+  storePaused,
+} from '../../store/queues.js';
+import { findScheduleOfQueue } from '../../store/schedules.js';
+import { deleteHoldsOfScope } from '../../store/thread-holds.js';
+import { readUnhandledTypes } from '../../store/workers.js';
+import { QueueCountsService } from './queue-counts.service.js';
+
+/** Configures, pauses, lists and deletes queues. */
+@Injectable()
+export class QueuesService {
+  constructor(
+    private readonly database: Database,
+    private readonly counts: QueueCountsService,
+    private readonly notifier: Notifier,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** Creates a queue or replaces its configuration. Throws `precondition_failed`, `validation_failed`, `conflict`. */
+  async put(
+    name: string,
+    configuration: QueueConfiguration,
+    precondition: Precondition,
+    audit: AuditContext,
+  ): Promise<{ queue: Queue; isNew: boolean }> {
+    const { record, isNew } = await this.database.write(async (sql) => {
+      const queues = await lockForChange(sql, name, configuration);
+      const current = queues.find((queue) => queue.name === name) ?? null;
+      checkPrecondition(precondition, { noun: 'queue', version: current?.version ?? null });
+      checkForwarding(name, configuration, queues, audit.caller);
+      if (current === null) await insertQueue(sql, name, configuration);
+      else await replaceConfiguration(sql, current, configuration);
+      recordConfiguration(sql, audit, name, { before: current?.configuration ?? null, after: configuration });
+      return { record: await readAgain(sql, name), isNew: current === null };
+    });
+    return { queue: await this.toResponse(record), isNew };
+  }
+
+  /** Changes a part of a configuration. Throws `queue_not_found`, `precondition_failed`, `validation_failed`, `conflict`. */
+  async patch(
+    name: string,
+    patch: QueuePatch,
+    precondition: Precondition,
+    audit: AuditContext,
+  ): Promise<Queue> {
+    const record = await this.database.write(async (sql) => {
+      const queues = await lockForChange(sql, name, patch);
+      const current = findIn(queues, name);
+      checkPrecondition(precondition, { noun: 'queue', version: current.version });
+      const configuration = mergeConfiguration(current.configuration, patch);
+      // Nobody deletes the target of a queue, so a target that stays is still there.
+      if (targetOf(configuration) !== targetOf(current.configuration))
+        checkForwarding(name, configuration, queues, audit.caller);
+      await replaceConfiguration(sql, current, configuration);
+      recordConfiguration(sql, audit, name, { before: current.configuration, after: configuration });
+      return await readAgain(sql, name);
+    });
+    return await this.toResponse(record);
+  }
+
+  /** Pauses a queue. A caller that has the response sees no later dequeue from the queue (R14). Throws `queue_not_found`. */
+  async pause(name: string, reason: string | null, audit: AuditContext): Promise<Queue> {
+    return await this.toResponse(await this.setPaused(name, { paused: true, reason }, audit));
+  }
+
+  /** Resumes a queue. Throws `queue_not_found`. */
+  async resume(name: string, audit: AuditContext): Promise<Queue> {
+    const record = await this.setPaused(name, { paused: false, reason: null }, audit);
+    this.notifier.notifyReady(record.id, everyType);
+    return await this.toResponse(record);
+  }
+
+  private setPaused(
+    name: string,
+    state: { readonly paused: boolean; readonly reason: string | null },
+    audit: AuditContext,
+  ): Promise<QueueRecord> {
+    return this.database.write(async (sql) => {
+      const current = await lockQueue(sql, name);
+      if (current === null) throw queueNotFound(name);
+      await storePaused(sql, current, { isPaused: state.paused, pauseReason: state.reason });
+      recordAudit(sql, audit, {
+        target: { type: 'queue', id: name },
+        queue: name,
+        reason: state.reason,
+        before: { paused: current.isPaused, reason: current.pauseReason },
+        after: state,
+      });
+      return await readAgain(sql, name);
+    });
+  }
+
+  /** Opens or closes the breaker of a queue (B6). Throws `queue_not_found`, and `conflict` for a queue without one. */
+  async setBreaker(name: string, command: BreakerCommand, audit: AuditContext): Promise<Queue> {
+    const record = await this.database.write(async (sql) => {
+      const queue = await lockQueueShared(sql, name);
+      if (queue === null) throw queueNotFound(name);
+      await commandBreaker(sql, queue, command, audit);
+      await markChanged(sql, 'queues', [queue.id]);
+      return queue;
+    });
+    this.notifier.notifyReady(record.id, everyType);
+    return await this.toResponse(record);
+  }
+
+  /** Deletes a queue without live or dead tasks. Throws `queue_not_found`, `queue_not_empty`, `conflict`. */
+  async delete(name: string, audit: AuditContext): Promise<void> {
+    await this.database.write(async (sql) => {
+      const queues = await lockAllQueues(sql);
+      const current = findIn(queues, name);
+      checkNoForwardingTo(name, queues, audit.caller);
+      if (await hasTasks(sql, current.id)) {
+        throw new SpoolError(
+          'queue_not_empty',
+          `Queue "${name}" has live or dead tasks: work or delete them first.`,
+        );
+      }
+      await checkNoSchedule(sql, current);
+      await removeQueue(sql, current.id);
+      removeBreaker(sql, current.id);
+      removeBucket(sql, current.id);
+      removeLanes(sql, current.id);
+      await deleteHoldsOfScope(sql, current.id);
+      await removeCounters(sql, current.id);
+      recordConfiguration(sql, audit, name, { before: current.configuration, after: null });
+    });
+  }
+
+  /** A queue with its counts, the use of its limits, and the types that no worker asks for. Throws `queue_not_found`. */
+  async get(name: string): Promise<QueueDetail> {
+    const { record, ...details } = await this.database.read(async (sql) => {
+      const found = await findQueue(sql, name);
+      if (found === null) throw queueNotFound(name);
+      const usage = hasLimits(found.configuration)
+        ? { limitUsage: (await Allowances.read(sql, found)).usage }
+        : {};
+      return { record: found, unhandledTypes: await readUnhandledTypes(sql, found.id), ...usage };
+    });
+    return { ...(await this.toResponse(record)), ...details };
+  }
+
+  /** A page of the queues that the caller covers, by name. */
+  async list(query: { limit: number; cursor?: string | undefined }, caller: Caller): Promise<Page<Queue>> {
+    const page = this.cursors.page('queues', query, [queueNameValue]);
+    const after = page.after?.[0] ?? '';
+    const all = await this.database.read((sql) => listQueues(sql));
+    const visible = all.filter(({ name }) => name > after && coversQueue(caller, name));
+    const counts = await this.counts.count(visible.slice(0, query.limit).map(({ id }) => id));
+    const breakers = await this.breakersOf(visible.slice(0, query.limit));
+    return page.of(
+      visible,
+      (queue) => toQueueResponse(queue, counts.get(queue.id), breakers.get(queue.id)),
+      ({ name }) => [name],
+    );
+  }
+
+  private async toResponse(record: QueueRecord): Promise<Queue> {
+    const counts = await this.counts.count([record.id]);
+    const breakers = await this.breakersOf([record]);
+    return toQueueResponse(record, counts.get(record.id), breakers.get(record.id));
+  }
+
+  private async breakersOf(queues: readonly QueueRecord[]): Promise<ReadonlyMap<number, BreakerNow>> {
+    return queues.some(hasBreaker) ? await this.database.read((sql) => readBreakers(sql, queues)) : new Map();
+  }
+}
+
+const noCounts = { ready: 0, scheduled: 0, backoff: 0, waiting: 0, inProgress: 0, dead: 0, completed: 0 };
+
+const toQueueResponse = (
+  queue: QueueRecord,
+  counted: CountedQueue | undefined,
+  breaker: BreakerNow | undefined,
+): Queue => ({
+  name: queue.name,
+  ...queue.configuration,
+  paused: queue.isPaused,
+  pauseReason: queue.pauseReason,
+  pausedAt: isoTimeOrNull(pausedSinceMs(queue)),
+  ...(breaker && { breakerStatus: breakerStatusOf(breaker) }),
+  version: queue.version,
+  createdAt: isoTime(queue.createdAtMs),
+  updatedAt: isoTime(queue.updatedAtMs),
+  counts: counted?.counts ?? noCounts,
+  oldestReadyAt: isoTimeOrNull(counted?.oldestReadyAtMs ?? null),
+  countedAt: isoTime(counted?.countedAtMs ?? queue.updatedAtMs),
+});
+
+const findIn = (queues: readonly QueueRecord[], name: string): QueueRecord => {
+  const queue = queues.find((one) => one.name === name);
+  if (queue === undefined) throw queueNotFound(name);
+  return queue;
+};
+
+/**
+ * Locks the queues that a change of one depends on: the queue itself, and all of them where the change may make it forward
+ * its dead tasks, which must not lead in a circle.
+ */
+const lockForChange = async (
+  sql: Sql,
+  name: string,
+  { deadLetter }: Pick<QueueConfiguration, 'deadLetter'> | Pick<QueuePatch, 'deadLetter'>,
+): Promise<readonly QueueRecord[]> => {
+  const mayForward =
+    deadLetter !== undefined && (deadLetter.queue !== undefined || deadLetter.mode === 'forward');
+  if (mayForward) return await lockAllQueues(sql);
+  const queue = await lockQueue(sql, name);
+  return queue === null ? [] : [queue];
+};
+
+const readAgain = async (sql: Sql, name: string): Promise<QueueRecord> => {
+  const record = await findQueue(sql, name);
+  if (record === null) throw new Error(`Queue "${name}" vanished in its own transaction.`);
+  return record;
+};
+
+/** Creates a queue. Of two transactions that race, the second starts over and finds the queue. */
+const insertQueue = async (sql: Sql, name: string, configuration: QueueConfiguration): Promise<void> => {
+  try {
+    await createQueue(sql, name, configuration);
+  } catch (error) {
+    if (errorKindOf(error) === 'duplicate-key')
+      throw new TransactionConflict('The queue was created meanwhile.');
+    throw error;
+  }
+};
+
+/** Throws `conflict` when live tasks would lose their threads. */
+const replaceConfiguration = async (
+  sql: Sql,
+  current: QueueRecord,
+  configuration: QueueConfiguration,
+): Promise<void> => {
+  const changesScope = current.configuration.threadScope !== configuration.threadScope;
+  if (changesScope && (await hasLiveTasks(sql, current.id))) {
+    throw new SpoolError(
+      'conflict',
+      '"threadScope" can change only while the queue has no live tasks: their threads would be torn apart.',
+    );
+  }
+  if (changesScope) await deleteHoldsOfScope(sql, current.id);
+  await storeConfiguration(sql, current, configuration);
+  if (hasBreaker(current) !== (configuration.breaker !== null)) removeBreaker(sql, current.id);
+};
+
+const recordConfiguration = (
+  sql: Sql,
+  audit: AuditContext,
+  name: string,
+  states: { readonly before: QueueConfiguration | null; readonly after: QueueConfiguration | null },
+): void => recordAudit(sql, audit, { target: { type: 'queue', id: name }, queue: name, ...states });
+
+/** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
+export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
+  const { backoff, deadLetter, retention, limits: limitsPatch = {}, breaker, ...others } = patch;
+  return validate(queueConfiguration, {
+    ...current,
+    ...others,
+    backoff: { ...current.backoff, ...backoff },
+    deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
+    retention: { ...current.retention, ...retention },
+    limits: mergeLimits(current.limits, limitsPatch) ?? {},
+    breaker: breaker === undefined ? current.breaker : mergeLimits(current.breaker, breaker),
+  });
+};
+
+/** `limits`, `perKey`, `rate`. */
+const limitLevels = 3;
+
+/** Merges limits member by member; null removes one (RFC 7396). */
+const mergeLimits = (current: unknown, patch: unknown, levels = limitLevels): unknown => {
+  if (!isObject(patch) || levels === 0) return patch;
+  const merged = new Map(Object.entries(isObject(current) ? current : {}));
+  for (const [name, value] of Object.entries(patch)) {
+    if (value === null) merged.delete(name);
+    else merged.set(name, mergeLimits(merged.get(name), value, levels - 1));
+  }
+  return Object.fromEntries(merged);
+};
+
+/** A mode without a target drops the current target, unless the patch names one. */
+const mergeDeadLetter = (current: QueueConfiguration['deadLetter'], patch: QueuePatch['deadLetter']) => {
+  if (patch === undefined || patch['mode'] === undefined || patch['mode'] === 'forward')
+    return { ...current, ...patch };
+  return patch;
+};
+
+const targetOf = ({ deadLetter }: QueueConfiguration): string | null =>
+  deadLetter.mode === 'forward' ? (deadLetter.queue ?? null) : null;
+
+/**
+ * Refuses a queue that would forward its dead tasks to an unknown queue, to itself, or in a cycle. A target that the
+ * caller does not cover counts as unknown, unless the queue forwards to it already. Throws `validation_failed`.
+ */
+export const checkForwarding = (
+  name: string,
+  configuration: QueueConfiguration,
+  queues: readonly QueueRecord[],
+  caller: Caller,
+): void => {
+  const target = targetOf(configuration);
+  if (target === null) return;
+  const targets = new Map(queues.map((queue) => [queue.name, targetOf(queue.configuration)]));
+  const isKnown = targets.has(target) && (coversQueue(caller, target) || targets.get(name) === target);
+  if (!isKnown && target !== name) {
+    const message = `There is no queue "${target}" to forward to: create it first.`;
+    throw validationFailed([{ path: '/deadLetter/queue', message }]);
+  }
+  targets.set(name, target);
+  const visited = new Set<string>();
+  for (let next: string | null = name; next !== null; next = targets.get(next) ?? null) {
+    if (visited.has(next)) {
+      const message = `Forwarding to "${target}" would lead back: dead tasks would go round for ever.`;
+      throw validationFailed([{ path: '/deadLetter/queue', message }]);
+    }
+    visited.add(next);
+  }
+};
+
+/** Refuses to delete the queue of a schedule, whose tasks would have no place. Throws `conflict`. */
+const checkNoSchedule = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
+  const schedule = await findScheduleOfQueue(sql, id);
+  if (schedule === null) return;
+  throw new SpoolError(
+    'conflict',
+    `Schedule "${schedule}" enqueues into "${name}": delete or change it first.`,
+  );
+};
+
+/** Refuses to delete the target of another queue. Throws `conflict`, which names only queues that the caller covers. */
+export const checkNoForwardingTo = (name: string, queues: readonly QueueRecord[], caller: Caller): void => {
+  const source = queues.find((queue) => queue.name !== name && targetOf(queue.configuration) === name);
+  if (source === undefined) return;
+  const subject = coversQueue(caller, source.name)
+    ? `Queue "${source.name}"`
+    : 'A queue that you do not cover';
+  throw new SpoolError('conflict', `${subject} forwards its dead tasks to "${name}": change that first.`);
+};

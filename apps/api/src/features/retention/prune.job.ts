@@ -1,0 +1,177 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { type Config, CONFIG } from '../../config/config.js';
+import type { Job } from '../../core/job-scheduler.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { pruneCommitMarkers } from '../../database/server/commit-markers.js';
+import { idsOf } from '../../shared/collections.js';
+import { pruneAudit } from '../../store/audit-log.js';
+import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { deleteDead, findExpiredDead } from '../../store/dead-tasks.js';
+import { pruneDedupKeys } from '../../store/dedup-keys.js';
+import { pruneGroupHours, pruneGroups } from '../../store/error-groups.js';
+import { deleteFailedAttempts } from '../../store/failed-attempts.js';
+import {
+  deletedQueuesOfFinished,
+  deleteFinished,
+  findExpiredFinished,
+  finishedState,
+  type FinishedState,
+  lockFinished,
+} from '../../store/finished-tasks.js';
+import { pruneIdempotencyKeys } from '../../store/idempotency-keys.js';
+import { pruneBuckets } from '../../store/limit-usage.js';
+import { pruneOperations } from '../../store/operations.js';
+import { pruneStatistics } from '../../store/queue-stats.js';
+import { listQueuesAfter, type QueueRecord } from '../../store/queues.js';
+import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/sign-ins.js';
+import { readClock } from '../../store/sql.js';
+import { deleteTags, type TaggedTask } from '../../store/task-tags.js';
+import { pruneWorkers } from '../../store/workers.js';
+
+const tasksPerTransaction = 500;
+/** The queues that one run looks at: an installation with many queues costs no more at rest than one with few. */
+const queuesPerRun = 100;
+const finishedStates = Object.keys(finishedState) as FinishedState[];
+
+/** The tasks of a queue whose retention has ended. */
+interface Expired {
+  readonly queueId: number;
+  readonly state: FinishedState | 'DEAD';
+  readonly beforeMs: number;
+}
+
+/**
+ * Deletes finished and dead tasks whose retention has ended, in small transactions. A run looks at the next hundred
+ * queues with one packet; after the last queue it looks for tasks of deleted ones, and the next run starts over.
+ */
+@Injectable()
+export class PruneFinished implements Job {
+  readonly name = 'prune-finished';
+  readonly intervalMs = 5_000;
+  private afterQueueId = 0;
+
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+  ) {}
+
+  /** Prunes what is due in the next queues; returns how many tasks. */
+  async run(): Promise<number> {
+    const { due, found, nextId } = await this.database.read(async (sql) => {
+      const [queues, nowMs] = await Promise.all([
+        listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
+        readClock(sql),
+      ]);
+      const isLastPage = queues.length < queuesPerRun;
+      const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
+      const all = [
+        ...queues.flatMap((queue) => dueOf(queue, nowMs)),
+        ...orphans.flatMap((id) => allOf(id, nowMs)),
+      ];
+      return {
+        due: all,
+        found: await Promise.all(all.map((expired) => findExpired(sql, expired))),
+        nextId: isLastPage ? 0 : (queues.at(-1)?.id ?? 0),
+      };
+    });
+    let pruned = 0;
+    for (const [index, expired] of due.entries()) pruned += await this.prune(expired, found[index] ?? []);
+    this.afterQueueId = nextId;
+    return pruned;
+  }
+
+  /** Deletes the first tasks, and those that are found after them. */
+  private async prune(expired: Expired, first: readonly TaggedTask[]): Promise<number> {
+    let pruned = 0;
+    for (let tasks = first; ; tasks = await this.database.read((sql) => findExpired(sql, expired))) {
+      if (tasks.length > 0) pruned += await this.pruneTogether(expired, tasks);
+      if (tasks.length < tasksPerTransaction) return pruned;
+    }
+  }
+
+  private pruneTogether({ queueId, state }: Expired, found: readonly TaggedTask[]): Promise<number> {
+    return this.transactions.run({ kind: 'prune' }, async ({ sql, counters }) => {
+      const tasks = state === 'CANCELLED' ? await lockStillCancelled(sql, found) : found;
+      const ids = idsOf(tasks);
+      const deleted = state === 'DEAD' ? await deleteDead(sql, ids) : await deleteFinished(sql, ids);
+      deleteFailedAttempts(sql, ids);
+      deleteTags(sql, tasks);
+      if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);
+      if (state === 'COMPLETED') counters.add(queueId, 'completed', -deleted);
+      return deleted;
+    });
+  }
+}
+
+/** A task that was restored since it was found keeps its history. */
+const lockStillCancelled = async (sql: Sql, tasks: readonly TaggedTask[]): Promise<TaggedTask[]> => {
+  const finished = await lockFinished(sql, idsOf(tasks));
+  return tasks.filter(({ id }) => finished.get(id)?.state === 'CANCELLED');
+};
+
+const findExpired = (sql: Sql, { queueId, state, beforeMs }: Expired): Promise<TaggedTask[]> =>
+  state === 'DEAD'
+    ? findExpiredDead(sql, { queueId, beforeMs, limit: tasksPerTransaction })
+    : findExpiredFinished(sql, { queueId, state, beforeMs, limit: tasksPerTransaction });
+
+const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs: number): Expired[] => [
+  { queueId, state: 'COMPLETED', beforeMs: nowMs - retention.completedMs },
+  { queueId, state: 'DEAD', beforeMs: nowMs - retention.deadMs },
+  { queueId, state: 'RESTARTED', beforeMs: nowMs - retention.deadMs },
+  { queueId, state: 'FORWARDED', beforeMs: nowMs - retention.deadMs },
+  { queueId, state: 'CANCELLED', beforeMs: nowMs - (retention.cancelledMs ?? retention.deadMs) },
+];
+
+/** All finished tasks of a deleted queue. */
+const allOf = (queueId: number, nowMs: number): Expired[] =>
+  finishedStates.map((state) => ({ queueId, state, beforeMs: nowMs + 1 }));
+
+const rowsPerTransaction = 1_000;
+
+/**
+ * Deletes rows that are no longer needed: expired dedup keys, commit markers, workers, empty error groups, old operations,
+ * full token buckets, statistics, failed sign-ins, and the audit log past its retention.
+ */
+@Injectable()
+export class PruneHousekeeping implements Job {
+  readonly name = 'prune-housekeeping';
+  readonly intervalMs = 5_000;
+
+  constructor(
+    private readonly database: Database,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  /** Prunes everything that is due; returns how many rows. */
+  async run(): Promise<number> {
+    let pruned = 0;
+    for (const prune of [
+      pruneDedupKeys,
+      pruneIdempotencyKeys,
+      pruneAwaitedOutcomes,
+      pruneBuckets,
+      pruneCommitMarkers,
+      pruneWorkers,
+      pruneGroupHours,
+      pruneGroups,
+      pruneOperations,
+      pruneStatistics,
+      pruneSignInAttempts,
+      pruneKnownAddresses,
+      (sql: Sql, limit: number) => pruneAudit(sql, this.config.auditRetentionDays, limit),
+    ])
+      pruned += await this.pruneAll(prune);
+    return pruned;
+  }
+
+  private async pruneAll(prune: (sql: Sql, limit: number) => Promise<number>): Promise<number> {
+    let pruned = 0;
+    for (;;) {
+      const rows = await this.database.write((sql) => prune(sql, rowsPerTransaction));
+      pruned += rows;
+      if (rows < rowsPerTransaction) return pruned;
+    }
+  }
+}

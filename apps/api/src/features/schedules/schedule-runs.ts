@@ -1,0 +1,247 @@
+import { limits, type RunOutcome } from '@spool/contracts';
+import {
+  collectDue,
+  type DecidedRun,
+  decideRuns,
+  type DueTimes,
+  type Recurrence,
+  runAtMsOf,
+  scheduledThreadId,
+} from '@spool/thread-engine';
+import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { lockQueuesShared, type QueueRecord } from '../../store/queues.js';
+import {
+  deleteRunsAt,
+  deleteRunsNumbered,
+  insertRuns,
+  latestMs,
+  listRuns,
+  lockDueSchedules,
+  readRunsAt,
+  readSchedulePayloads,
+  type ScheduleRecord,
+  type ScheduleRunRecord,
+  type ScheduleTick,
+  type ScheduleTime,
+  storeTurns,
+} from '../../store/schedules.js';
+import { readClock } from '../../store/sql.js';
+import { locateTasks } from '../../store/tasks.js';
+import { nextTimeOf } from './schedule-times.js';
+
+/** The most times that one transaction decides. */
+const timesAtOnce = 1_000;
+/** The most bytes of payloads that one transaction inserts, unless a single task has more. */
+export const payloadBytesAtOnce = 8 * 1024 * 1024;
+
+/** The part of a schedule that its decisions depend on. */
+export const recurrenceOf = ({ name, configuration }: ScheduleRecord): Recurrence => ({
+  name,
+  jitterMs: configuration.jitterMs,
+  overlap: configuration.overlap,
+  catchUp: configuration.catchUp,
+  catchUpWindowMs: configuration.catchUpWindowMs,
+});
+
+/** When a schedule acts on a time. */
+export const tickOf = (schedule: Parameters<typeof runAtMsOf>[0], tickAtMs: number | null): ScheduleTick => ({
+  tickAtMs,
+  runAtMs: tickAtMs === null ? null : runAtMsOf(schedule, tickAtMs),
+});
+
+/** Runs of one schedule to be written. */
+export interface ScheduleTurn {
+  readonly schedule: ScheduleRecord;
+  /** In the order of their times. */
+  readonly runs: readonly DecidedRun[];
+  /** When the schedule acts next; null leaves it as it is. */
+  readonly tick: ScheduleTick | null;
+}
+
+/**
+ * Decides the due times of these schedules and writes the result: runs, tasks and the next time of each in one transaction,
+ * so that each time has exactly one run whichever replica gets there (R16). Returns how many times were passed.
+ */
+export const runDueSchedules = async (
+  transaction: TaskTransaction,
+  ids: readonly number[],
+): Promise<number> => {
+  const { sql } = transaction;
+  const [schedules, nowMs] = await Promise.all([lockDueSchedules(sql, ids), readClock(sql)]);
+  if (schedules.length === 0) return 0;
+  const most = mostTimesOfEach(schedules);
+  const found = schedules.map((schedule) => ({ schedule, due: dueOf(schedule, nowMs, most) }));
+  const [known, live] = await Promise.all([
+    readRunsAt(
+      sql,
+      found.flatMap(({ schedule, due }) => timesOf(schedule, due.dueAtMs)),
+    ),
+    locateTasks(sql, schedules.flatMap(tasksOf)),
+  ]);
+  const knownTimes = new Set(known.map(keyOf));
+  const liveIds = new Set(idsOf(live));
+  const turns = found.map(({ schedule, due }): ScheduleTurn => {
+    const runs = decideRuns(recurrenceOf(schedule), {
+      due,
+      nowMs,
+      live: tasksOf(schedule).filter((id) => liveIds.has(id)).length,
+      hasRun: (dueAtMs) => knownTimes.has(keyOf({ scheduleId: schedule.id, dueAtMs })),
+    });
+    return { schedule, runs, tick: tickOf(recurrenceOf(schedule), due.nextAtMs) };
+  });
+  await writeTurns(transaction, turns);
+  return found.reduce((sum, { due }) => sum + due.dueAtMs.length, 0);
+};
+
+const mostTimesOfEach = (schedules: readonly ScheduleRecord[]): number => {
+  const bytes = schedules.reduce((sum, { payloadBytes }) => sum + payloadBytes, 1);
+  const most = Math.min(timesAtOnce / schedules.length, payloadBytesAtOnce / bytes, limits.scheduleRuns);
+  return Math.max(1, Math.floor(most));
+};
+
+const dueOf = (schedule: ScheduleRecord, nowMs: number, most: number): DueTimes => {
+  const { tickAtMs: firstAtMs, configuration } = schedule;
+  if (firstAtMs === null) return { dueAtMs: [], nextAtMs: null, hasMore: false };
+  return collectDue(recurrenceOf(schedule), nextTimeOf(configuration), { firstAtMs, nowMs, most });
+};
+
+const timesOf = ({ id }: ScheduleRecord, dueAtMs: readonly number[]): ScheduleTime[] =>
+  dueAtMs.map((each) => ({ scheduleId: id, dueAtMs: each }));
+
+const tasksOf = ({ lastTaskId, previousTaskId }: ScheduleRecord): string[] =>
+  [lastTaskId, previousTaskId].filter((id) => id !== null);
+
+const keyOf = ({ scheduleId, dueAtMs }: ScheduleTime): string => `${scheduleId} ${dueAtMs}`;
+
+const hasTask = ({ outcome }: DecidedRun): boolean => outcome === 'enqueued' || outcome === 'buffered';
+
+/** The task of a run that has one. */
+interface RunTask {
+  readonly schedule: ScheduleRecord;
+  readonly run: DecidedRun;
+  readonly queue: QueueRecord;
+  readonly payload: string;
+}
+
+/**
+ * Writes the runs of schedules that this transaction has locked, with their tasks; returns the runs. A run whose queue is
+ * gone is missed. The caller has made sure that no time has a run already.
+ */
+const writeTurns = async (
+  transaction: TaskTransaction,
+  turns: readonly ScheduleTurn[],
+): Promise<ScheduleRunRecord[]> => {
+  const { sql } = transaction;
+  const taskIds = await insertTasksOf(transaction, await tasksFor(sql, turns));
+  const written = turns.map((turn) => recordsOf(turn, taskIds));
+  storeTurns(
+    sql,
+    turns.map(({ schedule, tick }, index) => ({
+      id: schedule.id,
+      tick,
+      ...afterRuns(schedule, written[index] ?? []),
+    })),
+  );
+  const records = written.flat();
+  insertRuns(sql, records);
+  forgetOldRuns(sql, records);
+  return records;
+};
+
+/** The tasks of runs whose queue exists. The queues stay until the transaction ends. */
+const tasksFor = async (sql: Sql, turns: readonly ScheduleTurn[]): Promise<RunTask[]> => {
+  const running = turns.filter(({ runs }) => runs.some(hasTask));
+  const queueIds = running.map(({ schedule }) => schedule.queueId);
+  const scheduleIds = running.map(({ schedule }) => schedule.id);
+  const [queues, payloads] = await Promise.all([
+    lockQueuesShared(sql, queueIds),
+    readSchedulePayloads(sql, scheduleIds),
+  ]);
+  return running.flatMap(({ schedule, runs }) => {
+    const queue = queues.get(schedule.queueId);
+    const payload = payloads.get(schedule.id) ?? 'null';
+    if (queue === undefined) return [];
+    return runs.filter(hasTask).map((run) => ({ schedule, run, queue, payload }));
+  });
+};
+
+const insertTasksOf = async (
+  transaction: TaskTransaction,
+  tasks: readonly RunTask[],
+): Promise<Map<string, string>> => {
+  if (tasks.length === 0) return new Map();
+  const placement = await placeTasks(transaction, tasks.map(arrivalOfRun));
+  const ids = await insertPlaced(transaction, placement, { needsIds: true });
+  const all = await ids.all();
+  return new Map(
+    tasks.map(({ schedule, run }, index) => [
+      keyOf({ scheduleId: schedule.id, dueAtMs: run.dueAtMs }),
+      all[index] ?? '',
+    ]),
+  );
+};
+
+const arrivalOfRun = ({ schedule, run, queue, payload }: RunTask) => {
+  const { task } = schedule.configuration;
+  const threadId = scheduledThreadId(recurrenceOf(schedule), task.threadId);
+  const arrival = arrivalOf(queue, { ...task, threadId, payload });
+  const origin = JSON.stringify({ name: schedule.name, dueAt: new Date(run.dueAtMs).toISOString() });
+  return { ...arrival, attributes: { ...arrival.attributes, schedule: origin } };
+};
+
+const recordsOf = (
+  { schedule, runs }: ScheduleTurn,
+  taskIds: ReadonlyMap<string, string>,
+): ScheduleRunRecord[] =>
+  runs.map(({ dueAtMs, outcome }, index) => {
+    const taskId = taskIds.get(keyOf({ scheduleId: schedule.id, dueAtMs })) ?? null;
+    const written: RunOutcome = hasTask({ dueAtMs, outcome }) && taskId === null ? 'missed' : outcome;
+    return { scheduleId: schedule.id, dueAtMs, number: schedule.runs + 1 + index, outcome: written, taskId };
+  });
+
+/** The number of the latest run, and the tasks of the last two runs with one. */
+const afterRuns = (schedule: ScheduleRecord, records: readonly ScheduleRunRecord[]) => {
+  const tasks = [...tasksOf(schedule).toReversed(), ...records.flatMap(({ taskId }) => taskId ?? [])];
+  return {
+    runs: schedule.runs + records.length,
+    lastTaskId: tasks.at(-1) ?? null,
+    previousTaskId: tasks.at(-2) ?? null,
+  };
+};
+
+/** A schedule keeps a fixed number of runs, so each new run deletes the oldest. */
+const forgetOldRuns = (sql: Sql, records: readonly ScheduleRunRecord[]): void =>
+  deleteRunsNumbered(
+    sql,
+    records.flatMap(({ scheduleId, number }) =>
+      number > limits.scheduleRuns ? [{ scheduleId, number: number - limits.scheduleRuns }] : [],
+    ),
+  );
+
+/** Writes one run of a locked schedule at the present time, or later where that is needed to be the newest run. */
+export const writeTriggeredRun = async (
+  transaction: TaskTransaction,
+  schedule: ScheduleRecord,
+  nowMs: number,
+): Promise<ScheduleRunRecord | undefined> => {
+  const [newest] = await listRuns(transaction.sql, { scheduleId: schedule.id, dueAtMs: latestMs }, 1);
+  const freeAtMs = Math.max(nowMs, (newest?.dueAtMs ?? 0) + 1);
+  // A time that is due next has its own run.
+  const dueAtMs = freeAtMs === schedule.tickAtMs ? freeAtMs + 1 : freeAtMs;
+  const turn = { schedule, tick: null, runs: [{ dueAtMs, outcome: 'enqueued' as const }] };
+  return (await writeTurns(transaction, [turn]))[0];
+};
+
+/** Enqueues the tasks of past times of a locked schedule, in place of runs without a task; returns the new runs. */
+export const writeBackfill = async (
+  transaction: TaskTransaction,
+  schedule: ScheduleRecord,
+  { dueAtMs, known }: { readonly dueAtMs: readonly number[]; readonly known: readonly ScheduleRunRecord[] },
+): Promise<ScheduleRunRecord[]> => {
+  deleteRunsAt(transaction.sql, known);
+  const runs = dueAtMs.map((each): DecidedRun => ({ dueAtMs: each, outcome: 'enqueued' }));
+  return await writeTurns(transaction, [{ schedule, runs, tick: null }]);
+};

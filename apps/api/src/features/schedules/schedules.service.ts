@@ -1,0 +1,401 @@
+import { Injectable } from '@nestjs/common';
+import {
+  limits,
+  type Page,
+  type PreviewRequest,
+  type Schedule,
+  scheduleConfiguration,
+  type ScheduleConfiguration,
+  type SchedulePatch,
+  type ScheduleQuery,
+} from '@spool/contracts';
+import { firstTimeAfterChange, scheduledThreadId } from '@spool/thread-engine';
+import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { RedactedJson } from '../../http/json.js';
+import { Redaction } from '../../http/redaction.js';
+import { checkPrecondition, type Precondition } from '../../http/responses.js';
+import { validate } from '../../http/serves.js';
+import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { issuesOfSpecs, warningsOfSpecs } from '../../shared/cron/schedule-checks.js';
+import { Cursors, textValue } from '../../shared/cursor.js';
+import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import {
+  lockQueueShared,
+  type QueueRecord,
+  readQueues,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import {
+  createSchedule,
+  findSchedule,
+  listSchedules,
+  lockSchedule,
+  readLatestRuns,
+  readSchedulePayloads,
+  removeSchedule,
+  type SchedulePause,
+  type ScheduleRecord,
+  type ScheduleRunRecord,
+  type ScheduleSettings,
+  type ScheduleTick,
+  type StoredScheduleConfiguration,
+  storeSchedulePaused,
+  storeSettings,
+} from '../../store/schedules.js';
+import { readClock } from '../../store/sql.js';
+import { recurrenceOf, tickOf } from './schedule-runs.js';
+import { nextTimeOf } from './schedule-times.js';
+
+const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
+const latestRuns = 5;
+
+/** A schedule with the related records that its response needs. */
+export interface WholeSchedule {
+  readonly record: ScheduleRecord;
+  readonly queue: string;
+  readonly payload: string;
+  readonly latest: readonly ScheduleRunRecord[];
+}
+
+/** Configures, pauses, lists and deletes schedules. */
+@Injectable()
+export class SchedulesService {
+  constructor(
+    private readonly database: Database,
+    private readonly cursors: Cursors,
+    private readonly redaction: Redaction,
+  ) {}
+
+  /**
+   * Creates a schedule or replaces its configuration. Throws `validation_failed`, `queue_not_found`, `forbidden`,
+   * `precondition_failed`.
+   */
+  async put(
+    name: string,
+    configuration: ScheduleConfiguration,
+    precondition: Precondition,
+    audit: AuditContext,
+  ): Promise<{ schedule: Schedule; isNew: boolean }> {
+    return await this.database.write(async (sql) => {
+      const current = await lockSchedule(sql, name);
+      requireSpecs(configuration, current);
+      const queue = await lockVisibleQueue(sql, configuration, audit.caller);
+      const before = current === null ? null : await wholeOf(sql, current);
+      if (before !== null && !coversQueue(audit.caller, before.queue))
+        throw new SpoolError('forbidden', 'You do not cover the queue of the schedule of that name.');
+      checkPrecondition(precondition, { noun: 'schedule', version: current?.version ?? null });
+      await this.store(sql, { name, before, configuration, queue, audit });
+      return { schedule: toScheduleResponse(await readAgain(sql, name)), isNew: current === null };
+    });
+  }
+
+  /** Changes a part of a configuration. Throws as {@link put} does, and `schedule_not_found`. */
+  async patch(
+    name: string,
+    patch: SchedulePatch,
+    precondition: Precondition,
+    audit: AuditContext,
+  ): Promise<Schedule> {
+    return await this.database.write(async (sql) => {
+      const before = await lockVisible(sql, name, audit.caller);
+      checkPrecondition(precondition, { noun: 'schedule', version: before.record.version });
+      const configuration = mergeSchedule(before, patch);
+      requireSpecs(configuration, before.record);
+      const queue = await lockVisibleQueue(sql, configuration, audit.caller);
+      await this.store(sql, { name, before, configuration, queue, audit });
+      return toScheduleResponse(await readAgain(sql, name));
+    });
+  }
+
+  private async store(sql: Sql, change: ScheduleChange): Promise<void> {
+    const { name, before, configuration, queue, audit } = change;
+    const { queue: _queue, task, paused, note, ...times } = configuration;
+    const { payload: given, ...taskSettings } = task;
+    const stored = { ...times, task: taskSettings };
+    requireThread(queue, scheduledThreadId({ name, overlap: times.overlap }, task.threadId), audit.caller);
+    const payload = await this.restorePayload(given, before?.payload ?? 'null');
+    const current = before?.record ?? null;
+    const pause = pauseAfter({ paused, note }, current);
+    const tick = pause.isPaused ? neverTick : await nextTick(sql, name, stored, current);
+    const settings: ScheduleSettings = {
+      queueId: queue.id,
+      configuration: stored,
+      payload,
+      ...pause,
+      ...tick,
+    };
+    if (before === null) await insertNew(sql, name, settings);
+    else await storeSettings(sql, before.record.id, settings);
+    recordAudit(sql, audit, {
+      target: { type: 'schedule', id: name },
+      queue: queue.name,
+      before: before === null ? null : auditedOf(before.queue, before.record),
+      after: auditedOf(queue.name, { ...pause, configuration: stored }),
+    });
+  }
+
+  /** Restores the redacted values in a payload that a caller sends back. Throws `validation_failed`. */
+  private async restorePayload(given: string, original: string): Promise<string> {
+    try {
+      return await this.redaction.restore(given, () => Promise.resolve(original));
+    } catch (error) {
+      if (!(error instanceof SpoolError) || error.extras.errors === undefined) throw error;
+      throw validationFailed(error.extras.errors.map((issue) => ({ ...issue, path: `/task${issue.path}` })));
+    }
+  }
+
+  /** A page of the schedules of the queues that the caller covers, by name. Throws `queue_not_found`. */
+  list(query: ScheduleQuery, caller: Caller): Promise<Page<Schedule>> {
+    const page = this.cursors.page('schedules', query, [nameValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const queueIds = await visibleQueueIds(sql, caller, query.queue);
+      const afterName = page.after?.[0] ?? '';
+      const records = await listSchedules(sql, { afterName, rows: page.rows, queueIds });
+      const whole = await allWholeOf(sql, records);
+      return page.of(whole, toScheduleResponse, ({ record }) => [record.name]);
+    });
+  }
+
+  /** A schedule. Throws `schedule_not_found`. */
+  async get(name: string, caller: Caller): Promise<Schedule> {
+    return toScheduleResponse(await this.database.readSnapshot((sql) => findVisible(sql, name, caller)));
+  }
+
+  /** Pauses a schedule: no time that comes after the response is acted on. Throws `schedule_not_found`. */
+  async pause(name: string, note: string | null, audit: AuditContext): Promise<Schedule> {
+    return await this.setPaused(name, { isPaused: true, note }, audit);
+  }
+
+  /** Resumes a schedule from its next time on. Throws `schedule_not_found`. */
+  async resume(name: string, audit: AuditContext): Promise<Schedule> {
+    return await this.setPaused(name, { isPaused: false, note: null }, audit);
+  }
+
+  private async setPaused(name: string, state: SchedulePause, audit: AuditContext): Promise<Schedule> {
+    return await this.database.write(async (sql) => {
+      const { record, queue } = await lockVisible(sql, name, audit.caller);
+      const { isPaused, note } = record;
+      const tick = await tickWhen(sql, record, state.isPaused);
+      await storeSchedulePaused(sql, record.id, { ...state, ...tick });
+      recordAudit(sql, audit, {
+        target: { type: 'schedule', id: name },
+        queue,
+        reason: state.note,
+        before: { paused: isPaused, note },
+        after: { paused: state.isPaused, note: state.note },
+      });
+      return toScheduleResponse(await readAgain(sql, name));
+    });
+  }
+
+  /** Deletes a schedule and its runs; its tasks stay. Throws `schedule_not_found`. */
+  async delete(name: string, audit: AuditContext): Promise<void> {
+    await this.database.write(async (sql) => {
+      const { record, queue } = await lockVisible(sql, name, audit.caller);
+      await removeSchedule(sql, record.id);
+      recordAudit(sql, audit, {
+        target: { type: 'schedule', id: name },
+        queue,
+        before: auditedOf(queue, record),
+        after: null,
+      });
+    });
+  }
+
+  /** The next times of specifications. Throws `validation_failed`. */
+  async preview(request: PreviewRequest) {
+    requireSpecs(request, null);
+    const nextTime = nextTimeOf(request);
+    const items: { dueAt: string }[] = [];
+    let next = nextTime(await this.database.read(readClock));
+    while (next !== null && items.length < limits.previewTimes) {
+      items.push({ dueAt: isoTime(next) });
+      next = nextTime(next);
+    }
+    return { items, ...warningsOfSpecs(request.specs) };
+  }
+}
+
+interface ScheduleChange {
+  readonly name: string;
+  readonly before: WholeSchedule | null;
+  readonly configuration: ScheduleConfiguration;
+  readonly queue: QueueRecord;
+  readonly audit: AuditContext;
+}
+
+const scheduleNotFound = (name: string): SpoolError =>
+  new SpoolError(
+    'schedule_not_found',
+    `There is no schedule "${name}", or this caller does not cover its queue. PUT /v1/schedules/${name} makes one.`,
+  );
+
+const requireSpecs = (
+  { specs }: Pick<ScheduleConfiguration, 'specs'>,
+  current: ScheduleRecord | null,
+): void => {
+  const issues = issuesOfSpecs(specs, current?.configuration.specs);
+  if (issues.length > 0) throw validationFailed(issues);
+};
+
+const lockVisibleQueue = async (
+  sql: Sql,
+  { queue: name }: Pick<ScheduleConfiguration, 'queue'>,
+  caller: Caller,
+): Promise<QueueRecord> => {
+  const queue = coversQueue(caller, name) ? await lockQueueShared(sql, name) : null;
+  if (queue === null) throw queueNotFound(name);
+  return queue;
+};
+
+/** Checks that a caller may use the thread of a schedule's tasks. Throws `forbidden`. */
+const requireThread = (queue: QueueRecord, threadId: string | null, caller: Caller): void => {
+  if (threadId !== null && threadScopeOf(queue) === 0) requireSharedThreads(caller);
+};
+
+const neverTick: ScheduleTick = { tickAtMs: null, runAtMs: null };
+
+/** A configuration that does not mention the pause leaves it as it is; a note is the reason of a pause. */
+const pauseAfter = (
+  { paused, note }: Pick<ScheduleConfiguration, 'paused' | 'note'>,
+  current: SchedulePause | null,
+): SchedulePause => {
+  const isPaused = paused ?? current?.isPaused ?? false;
+  return { isPaused, note: isPaused ? (note === undefined ? (current?.note ?? null) : note) : null };
+};
+
+/** A new schedule begins with the first time after now; a changed one misses no due time that it still has. */
+const nextTick = async (
+  sql: Sql,
+  name: string,
+  configuration: StoredScheduleConfiguration,
+  current: ScheduleRecord | null,
+): Promise<ScheduleTick> => {
+  const nowMs = await readClock(sql);
+  const after = nextTimeOf(configuration);
+  const tickAtMs =
+    current === null
+      ? after(nowMs)
+      : firstTimeAfterChange({ before: nextTimeOf(current.configuration), after }, current.tickAtMs, nowMs);
+  return tickOf({ name, jitterMs: configuration.jitterMs }, tickAtMs);
+};
+
+const tickWhen = async (sql: Sql, record: ScheduleRecord, isPaused: boolean): Promise<ScheduleTick> => {
+  const recurrence = recurrenceOf(record);
+  if (isPaused) return neverTick;
+  if (!record.isPaused) return tickOf(recurrence, record.tickAtMs);
+  return tickOf(recurrence, nextTimeOf(record.configuration)(await readClock(sql)));
+};
+
+/** Creates a schedule. Of two transactions that race, the second starts over and finds the schedule. */
+const insertNew = async (sql: Sql, name: string, settings: ScheduleSettings): Promise<void> => {
+  try {
+    await createSchedule(sql, name, settings);
+  } catch (error) {
+    if (errorKindOf(error) === 'duplicate-key')
+      throw new TransactionConflict('The schedule was created meanwhile.');
+    throw error;
+  }
+};
+
+const allWholeOf = async (sql: Sql, records: readonly ScheduleRecord[]): Promise<WholeSchedule[]> => {
+  const queues = await readQueues(
+    sql,
+    records.map(({ queueId }) => queueId),
+  );
+  const payloads = await readSchedulePayloads(
+    sql,
+    records.map(({ id }) => id),
+  );
+  const latest = await readLatestRuns(sql, records, latestRuns);
+  return records.map((record) => ({
+    record,
+    queue: queues.get(record.queueId)?.name ?? '',
+    payload: payloads.get(record.id) ?? 'null',
+    latest: latest.get(record.id) ?? [],
+  }));
+};
+
+const wholeOf = async (sql: Sql, record: ScheduleRecord): Promise<WholeSchedule> => {
+  const [whole] = await allWholeOf(sql, [record]);
+  if (whole === undefined) throw new Error(`Schedule ${record.name} cannot be read.`);
+  return whole;
+};
+
+const readAgain = async (sql: Sql, name: string): Promise<WholeSchedule> => {
+  const record = await findSchedule(sql, name);
+  if (record === null) throw new Error(`Schedule "${name}" vanished in its own transaction.`);
+  return await wholeOf(sql, record);
+};
+
+const visible = async (
+  sql: Sql,
+  name: string,
+  { record, caller }: { readonly record: ScheduleRecord | null; readonly caller: Caller },
+): Promise<WholeSchedule> => {
+  const whole = record === null ? null : await wholeOf(sql, record);
+  if (whole === null || !coversQueue(caller, whole.queue)) throw scheduleNotFound(name);
+  return whole;
+};
+
+/** A schedule whose queue the caller covers. Throws `schedule_not_found`. */
+export const findVisible = async (sql: Sql, name: string, caller: Caller): Promise<WholeSchedule> =>
+  await visible(sql, name, { record: await findSchedule(sql, name), caller });
+
+/** The same, locked for a change. */
+export const lockVisible = async (sql: Sql, name: string, caller: Caller): Promise<WholeSchedule> =>
+  await visible(sql, name, { record: await lockSchedule(sql, name), caller });
+
+const specOut = (spec: StoredScheduleConfiguration['specs'][number]) =>
+  'cron' in spec ? spec : { everyMs: spec.everyMs, anchor: isoTime(spec.anchor) };
+
+/** A configuration as the API writes it, without the payload. */
+const configurationOut = ({ specs, startAt, endAt, ...rest }: StoredScheduleConfiguration) => ({
+  ...rest,
+  specs: specs.map(specOut),
+  startAt: isoTimeOrNull(startAt),
+  endAt: isoTimeOrNull(endAt),
+});
+
+const auditedOf = (
+  queue: string,
+  { configuration, isPaused, note }: SchedulePause & Pick<ScheduleRecord, 'configuration'>,
+) => ({ queue, ...configurationOut(configuration), paused: isPaused, note });
+
+/** Merges a patch into a configuration and validates the result. Throws `validation_failed`. */
+const mergeSchedule = (
+  { record, queue, payload }: WholeSchedule,
+  { task, ...others }: SchedulePatch,
+): ScheduleConfiguration => {
+  const current = configurationOut(record.configuration);
+  const currentPayload: unknown = JSON.parse(payload);
+  return validate(scheduleConfiguration, {
+    ...current,
+    queue,
+    ...others,
+    task: { ...current.task, payload: currentPayload, ...task },
+  });
+};
+
+const toScheduleResponse = ({ record, queue, payload, latest }: WholeSchedule): Schedule => {
+  const { task, ...configuration } = configurationOut(record.configuration);
+  return {
+    name: record.name,
+    queue,
+    task: { ...task, payload: new RedactedJson(payload) },
+    ...configuration,
+    paused: record.isPaused,
+    note: record.note,
+    version: record.version,
+    createdAt: isoTime(record.createdAtMs),
+    updatedAt: isoTime(record.updatedAtMs),
+    nextAt: isoTimeOrNull(record.tickAtMs),
+    lastRuns: latest.map(({ dueAtMs, outcome }) => ({ dueAt: isoTime(dueAtMs), outcome })),
+    ...warningsOfSpecs(record.configuration.specs),
+  };
+};

@@ -1,0 +1,101 @@
+import { Injectable } from '@nestjs/common';
+import { compileFilter, limits, type NewView, type SavedView } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { lockOperators } from '../../store/operators.js';
+import {
+  deleteViews,
+  insertView,
+  readOwnViews,
+  readSharedViews,
+  updateView,
+  type ViewRecord,
+} from '../../store/saved-views.js';
+
+/**
+ * Keeps the saved searches of operators. A change locks the operators, so that concurrent changes keep the limits and
+ * a deleted operator leaves no view. Every method throws `forbidden` for an API key.
+ */
+@Injectable()
+export class SavedViewsService {
+  constructor(private readonly database: Database) {}
+
+  /** The caller's views and those that others share, by name. */
+  async list(caller: Caller): Promise<SavedView[]> {
+    const views = await this.database.read((sql) => readVisibleViews(sql, caller));
+    return views
+      .map((view) => toViewResponse(view, caller))
+      .sort((left, right) => left.name.localeCompare(right.name, 'en'));
+  }
+
+  /** Saves a view, or replaces the caller's view of that name. Throws `conflict` at a limit. */
+  async save(view: NewView, audit: AuditContext): Promise<SavedView> {
+    const operatorId = operatorIdOf(audit.caller);
+    return await this.database.write(async (sql) => {
+      const operator = (await lockOperators(sql)).find(({ id }) => id === operatorId);
+      if (operator === undefined) throw new SpoolError('unauthenticated', 'This operator was deleted.');
+      const own = await readOwnViews(sql, operatorId);
+      const before = own.find(({ name }) => name === view.name);
+      if (before === undefined && own.length >= limits.ownViews)
+        throw new SpoolError(
+          'conflict',
+          `An operator has at most ${limits.ownViews} views: delete one first.`,
+        );
+      if (view.shared && before?.shared !== true && (await readSharedViews(sql)).length >= limits.sharedViews)
+        throw new SpoolError(
+          'conflict',
+          `At most ${limits.sharedViews} views are shared: delete one, or save this one without sharing.`,
+        );
+      if (before !== undefined) updateView(sql, before.id, view);
+      const id = before?.id ?? (await insertView(sql, operatorId, view));
+      recordAudit(sql, audit, {
+        target: { type: 'view', id },
+        before: before === undefined ? null : toAuditState(before),
+        after: toAuditState(view),
+      });
+      return toViewResponse({ ...view, id, operatorId, owner: operator.username }, audit.caller);
+    });
+  }
+
+  /** Deletes a view. Throws `not_found`, and `forbidden` for a shared view that the caller may not delete. */
+  async delete(id: string, audit: AuditContext): Promise<void> {
+    const view = (await this.list(audit.caller)).find((one) => one.id === id);
+    if (view === undefined) throw new SpoolError('not_found', `There is no view ${id}.`);
+    if (!view.deletable)
+      throw new SpoolError(
+        'forbidden',
+        'Only its owner or an administrator of every queue may delete a view.',
+      );
+    await this.database.write(async (sql) => {
+      await lockOperators(sql);
+      deleteViews(sql, [view]);
+      recordAudit(sql, audit, { target: { type: 'view', id }, before: toAuditState(view) });
+    });
+  }
+}
+
+const operatorIdOf = ({ actor }: Caller): string => {
+  if (actor.type === 'operator' && actor.id !== null) return actor.id;
+  throw new SpoolError('forbidden', 'Views belong to operators: sign in instead of using an API key.');
+};
+
+/** A shared view of a queue is hidden from operators who do not cover that queue. */
+const readVisibleViews = async (sql: Sql, caller: Caller): Promise<ViewRecord[]> => {
+  const ownId = operatorIdOf(caller);
+  const ofOthers = (await readSharedViews(sql)).filter(({ operatorId, filter }) => {
+    const { queue } = compileFilter(filter).values;
+    return operatorId !== ownId && (queue === undefined || coversQueue(caller, queue));
+  });
+  return [...(await readOwnViews(sql, ownId)), ...ofOthers];
+};
+
+const toViewResponse = ({ operatorId, ...view }: ViewRecord, caller: Caller): SavedView => {
+  const own = operatorId === caller.actor.id;
+  return { ...view, own, deletable: own || (caller.permissions.has('admin') && coversEveryQueue(caller)) };
+};
+
+/** Without the filter, which can hold a part of a payload. */
+const toAuditState = ({ name, shared }: NewView) => ({ name, shared });

@@ -1,0 +1,159 @@
+import { Injectable } from '@nestjs/common';
+import {
+  compileFilter,
+  limits,
+  type Page,
+  type SearchQuery,
+  type SuggestedThread,
+  type Suggestions,
+  tag,
+  taskId,
+  type TaskSummary,
+} from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { Redaction } from '../../http/redaction.js';
+import { toTaskSummaryResponse } from '../../http/task-presenter.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { Cursors, idValue } from '../../shared/cursor.js';
+import { validationFailed } from '../../shared/spool-error.js';
+import { listQueues, threadKeysOf, visibleQueueIds } from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { searchTasks } from '../../store/task-search.js';
+import { findTagsWithValue } from '../../store/task-tags.js';
+import { readTask } from '../../store/task-views.js';
+import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/thread-views.js';
+
+/** Finds tasks, threads and queues by the texts that operators type. */
+@Injectable()
+export class SearchService {
+  constructor(
+    private readonly database: Database,
+    private readonly cursors: Cursors,
+    private readonly redaction: Redaction,
+  ) {}
+
+  /**
+   * A page of the tasks that match a valid filter, newest first. A slow search ends early: its page is short and has a
+   * cursor. Throws `queue_not_found`, and `validation_failed` for a search in payloads that have hidden values.
+   */
+  async findTasks(query: SearchQuery, caller: Caller): Promise<Page<TaskSummary>> {
+    const { values, texts } = compileFilter(query.q);
+    if (this.redaction.hidesValues && texts.some(({ field }) => field === 'payload')) {
+      const message =
+        'The filter "payload" is off while SPOOL_REDACTED_PATHS is set: it would reveal hidden values.';
+      throw validationFailed([{ path: '/q', message }]);
+    }
+    const page = this.cursors.page('search', query, [idValue]);
+    return await this.database.readSnapshot(async (sql) => {
+      const { queue, threadId, minAgeMs, maxAgeMs, ...exact } = values;
+      const nowMs = await readClock(sql);
+      const timeOf = (ageMs: number | undefined) =>
+        ageMs === undefined ? undefined : Math.max(0, nowMs - ageMs);
+      const { rows, searchedDownTo } = await searchTasks(sql, {
+        ...exact,
+        texts,
+        from: timeOf(maxAgeMs),
+        to: timeOf(minAgeMs),
+        queueIds: await visibleQueueIds(sql, caller, queue),
+        threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+        belowId: page.after?.[0] ?? null,
+        rows: page.rows,
+      });
+      const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
+      return page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo);
+    });
+  }
+
+  /** The tasks, queues and threads that a text may mean, of the queues that the caller covers. */
+  suggest(text: string, caller: Caller): Promise<Suggestions> {
+    return this.database.readSnapshot(async (sql) => {
+      const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
+      const names = new Map(queues.map(({ id, name }) => [id, name]));
+      const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;
+      const queueIds = coversEveryQueue(caller) ? null : [...names.keys()];
+      const threads = await findThreads(sql, text, queueIds);
+      return {
+        task: task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null,
+        tagged: await findNewestTagged(sql, text, queueIds),
+        queues: containing([...names.values()], text).slice(0, limits.suggestions),
+        threads: threads.map(({ threadId, scopeQueueId, size }) => ({
+          threadId,
+          queue: names.get(scopeQueueId) ?? null,
+          size,
+          match: matchOf(threadId, text),
+        })),
+      };
+    });
+  }
+}
+
+/** Tasks with the tags that a text may mean: `order:4711` is also written `order 4711` and `4711`. */
+const findNewestTagged = async (
+  sql: Sql,
+  text: string,
+  queueIds: readonly number[] | null,
+): Promise<TaskSummary[]> => {
+  const meant = new Set([
+    text,
+    ...(/[ :]/.test(text) ? [text.replace(' ', ':')] : await findTagsWithValue(sql, text)),
+  ]);
+  const selection = { queueIds, threadKeys: null, belowId: null, rows: limits.suggestions };
+  const found = new Map<string, TaskSummary>();
+  for (const one of meant) {
+    if (found.size >= limits.suggestions || !tag.safeParse(one).success) continue;
+    const { rows } = await searchTasks(sql, { ...selection, tag: one });
+    for (const row of rows) found.set(row.id, toTaskSummaryResponse(row));
+  }
+  return [...found.values()].slice(0, limits.suggestions);
+};
+
+const contains = (name: string, text: string): boolean => name.toLowerCase().includes(text.toLowerCase());
+
+/** The names that contain a text, the shortest first. */
+const containing = (names: readonly string[], text: string): string[] =>
+  names.filter((name) => contains(name, text)).sort((left, right) => left.length - right.length);
+
+const matchOf = (threadId: string, text: string): SuggestedThread['match'] => {
+  if (threadId.startsWith(text)) return 'prefix';
+  return contains(threadId, text) ? 'part' : 'similar';
+};
+
+/** Whether at most one character is added, missing, replaced, or swapped with the next. */
+const isOneEditApart = (left: string, right: string): boolean => {
+  let at = 0;
+  while (at < left.length && left[at] === right[at]) at += 1;
+  const isRestEqual = (leftSkip: number, rightSkip: number) =>
+    left.slice(at + leftSkip) === right.slice(at + rightSkip);
+  const isSwapped = left[at] === right[at + 1] && left[at + 1] === right[at];
+  return isRestEqual(1, 0) || isRestEqual(0, 1) || isRestEqual(1, 1) || (isSwapped && isRestEqual(2, 2));
+};
+
+const comparedIdsEachSide = 5_000;
+/** More than are suggested, because the caller may not cover some of them. */
+const maxLookups = 20;
+
+/** The thread with the text as its id, then those that begin with it, those that contain it, and similar ones. */
+const findThreads = async (
+  sql: Sql,
+  text: string,
+  queueIds: readonly number[] | null,
+): Promise<ThreadView[]> => {
+  const rows = limits.suggestions;
+  const all = { sort: 'oldest', threadId: null, prefix: null, queueIds, after: null, rows } as const;
+  const find = async (filter: { threadId: string } | { prefix: string }) =>
+    (await searchThreads(sql, { ...all, ...filter })).threads;
+  const exact = await find({ threadId: text });
+  const longer = (await find({ prefix: text })).filter(({ threadId }) => threadId !== text);
+  const found = [...exact, ...longer];
+  if (exact.length > 0 || found.length >= rows) return found.slice(0, rows);
+  const ids = (await readThreadIdsAround(sql, text, comparedIdsEachSide)).filter(
+    (id) => !id.startsWith(text),
+  );
+  const similar = ids.filter((id) => isOneEditApart(id.toLowerCase(), text.toLowerCase()));
+  for (const threadId of [...new Set([...containing(ids, text), ...similar])].slice(0, maxLookups)) {
+    if (found.length >= rows) break;
+    found.push(...(await find({ threadId })));
+  }
+  return found.slice(0, rows);
+};

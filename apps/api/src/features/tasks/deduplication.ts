@@ -1,0 +1,190 @@
+import { createHash } from 'node:crypto';
+import { limits, type NewTask } from '@spool/contracts';
+import {
+  decideReplacement,
+  deduplicate,
+  type DeduplicatedTask,
+  type DedupRequest,
+  type KnownTask,
+} from '@spool/thread-engine';
+import { changeTasks } from '../../core/change/change-tasks.js';
+import { threadIn } from '../../core/change/insert.js';
+import { loadLockedTasks, type LockedTasks, type Outcome } from '../../core/transaction/locked-tasks.js';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { lockDedupKeys, openDedupWindows } from '../../store/dedup-keys.js';
+import type { QueueRecord } from '../../store/queues.js';
+import type { TaskInsert } from '../../store/task-inserts.js';
+import { updatePayloads } from '../../store/tasks.js';
+import { lockOrCreateThreads } from '../../store/threads.js';
+
+/** A task of a request with the row that it has become or replaced. */
+export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
+  readonly id: string;
+  readonly task: NewTask;
+}
+
+/** The tasks of a request after their dedup keys were applied. */
+export interface Deduplicated {
+  /** The origin of each task's response, by position. */
+  readonly sources: readonly AcceptedTask[];
+  /** The tasks to insert. */
+  readonly fresh: readonly NewTask[];
+  readonly replaced: readonly StoredTask[];
+}
+
+/** Whether a task replaces the waiting task of its key. */
+export const isReplacing = ({ dedupMode = 'keep' }: NewTask): boolean => dedupMode !== 'keep';
+
+export const hasDedupKey = ({ dedupKey }: NewTask): boolean => dedupKey !== undefined;
+
+/** Tasks without keys are all new. */
+export const allNew = (fresh: readonly NewTask[]): Deduplicated => ({
+  sources: fresh.map((_, index) => ({ kind: 'new', index })),
+  fresh,
+  replaced: [],
+});
+
+/** Locks the keys of tasks, replaces waiting tasks where that is asked for, and finds the new ones. Throws `dedup_conflict`. */
+export const applyDedupKeys = async (
+  transaction: TaskTransaction,
+  queue: QueueRecord,
+  given: readonly NewTask[],
+): Promise<Deduplicated> => {
+  const keyed = given.map((task) => (windowMsOf(task, queue) === 0 ? withoutKey(queue, task) : task));
+  const keys = keyed.flatMap(({ dedupKey }) => dedupKey ?? []);
+  const known = await lockDedupKeys(transaction.sql, queue.id, keys);
+  const tasks = withLastReplacements(keyed);
+  const candidates = new Map<string, NewTask>();
+  for (const task of tasks.filter(isReplacing)) {
+    const first = known.get(keyOf(task));
+    if (first !== undefined) candidates.set(first.taskId, task);
+    known.delete(keyOf(task));
+  }
+  const unreplaced = sortByKeys(tasks, known);
+  if (candidates.size === 0) return { ...unreplaced, replaced: [] };
+  // The threads of new and of replaced tasks are locked in one order, before any task.
+  const threads = unreplaced.fresh.flatMap((task) => threadIn(queue, task.threadId) ?? []);
+  if (threads.length > 0) lockOrCreateThreads(transaction.sql, threads);
+  const replaced = await replaceWaiting(transaction, queue, candidates);
+  for (const { id, task } of replaced) known.set(keyOf(task), { taskId: id, digest: null });
+  return { ...sortByKeys(tasks, known), replaced };
+};
+
+/** Opens the windows of the keys of stored tasks. That of a replaceable task begins when the task is due. */
+export const openWindows = (sql: Sql, queue: QueueRecord, stored: readonly StoredTask[]): void => {
+  const windows = stored.flatMap(({ id, task, enqueuedAtMs, scheduledAtMs }) => {
+    const dedup = toDedupRequest(task);
+    const delayMs = isReplacing(task)
+      ? Math.min(limits.delayMs, Math.max(0, scheduledAtMs - enqueuedAtMs))
+      : 0;
+    return dedup === null
+      ? []
+      : [{ ...dedup, taskId: id, expiresAtMs: enqueuedAtMs + delayMs + windowMsOf(task, queue) }];
+  });
+  openDedupWindows(sql, queue.id, windows);
+};
+
+const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
+  task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
+
+/** Without a window a task is new, also within one batch. Throws `conflict` for a task that relies on a window. */
+const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
+  if (isReplacing(task))
+    throw new SpoolError(
+      'conflict',
+      `"dedupMode" needs a window: set "dedupWindowMs" of the queue ${name} above 0, or that of the task.`,
+    );
+  return { ...task, dedupKey: undefined };
+};
+
+/** The key of a task; empty, as no key is, for a task without one. */
+const keyOf = ({ dedupKey = '' }: NewTask): string => dedupKey;
+
+const sortByKeys = (
+  tasks: readonly NewTask[],
+  known: ReadonlyMap<string, KnownTask>,
+): Omit<Deduplicated, 'replaced'> => {
+  const sources = deduplicate(tasks.map(toDedupRequest), known).map(requireNoConflict);
+  return { sources, fresh: tasks.filter((_task, index) => sources[index]?.kind === 'new') };
+};
+
+/** Lets the last replacing task of a key stand for all tasks of that key in a batch. */
+export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
+  const lastOfKey = new Map(tasks.filter(isReplacing).map((task) => [keyOf(task), task]));
+  return tasks.map((task) => {
+    const last = lastOfKey.get(keyOf(task)) ?? task;
+    requireSameWork(last, task, null);
+    return last;
+  });
+};
+
+/** Replaces those of the tasks with these ids that have not started, and were not moved to another queue. */
+const replaceWaiting = async (
+  transaction: TaskTransaction,
+  queue: QueueRecord,
+  candidates: ReadonlyMap<string, NewTask>,
+): Promise<StoredTask[]> => {
+  const locked = await loadLockedTasks(transaction, [...candidates.keys()], { areLeased: false });
+  const replaced = [...candidates]
+    .filter(([id]) => locked.tasks.get(id)?.queueId === queue.id)
+    .flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
+  const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
+  await updatePayloads(transaction.sql, payloads);
+  const moves = replaced
+    .filter(({ task }) => task.dedupMode === 'debounce')
+    .map(({ id, scheduledAtMs }): Outcome => ({ kind: 'returned', id, scheduledAtMs, attempt: 0 }));
+  await changeTasks(transaction, locked, moves);
+  return replaced;
+};
+
+const replacementOf = ({ tasks, nowMs }: LockedTasks, id: string, task: NewTask): StoredTask | null => {
+  const live = tasks.get(id);
+  if (live === undefined) return null;
+  const requestedAtMs = task.scheduledAt ?? nowMs + (task.delayMs ?? 0);
+  const scheduledAtMs = decideReplacement(live, task.dedupMode === 'debounce' ? requestedAtMs : null);
+  if (scheduledAtMs === null) return null;
+  requireSameWork(task, live, id);
+  return { id, task, scheduledAtMs, enqueuedAtMs: nowMs };
+};
+
+/** Throws `dedup_conflict` unless a replacement has the type and the thread of its task. */
+const requireSameWork = (
+  task: NewTask,
+  { type = null, threadId = null }: Pick<NewTask, 'type' | 'threadId'>,
+  taskId: string | null,
+): void => {
+  if (type === (task.type ?? null) && threadId === (task.threadId ?? null)) return;
+  throw dedupConflict(
+    keyOf(task),
+    taskId,
+    'type or thread, which a replacement cannot change: send another key.',
+  );
+};
+
+const dedupConflict = (key: string, taskId: string | null, difference: string): SpoolError => {
+  const first = taskId === null ? 'another task of this request' : `task ${taskId}`;
+  const detail = `The dedupKey "${key}" belongs to ${first}, with another ${difference}`;
+  return new SpoolError('dedup_conflict', detail, taskId === null ? {} : { facts: { taskId } });
+};
+
+/** The key and a digest of the payload's text, the type and the thread; null without a key. */
+const toDedupRequest = ({ dedupKey, dedupMatch, payload, type, threadId }: NewTask): DedupRequest | null => {
+  if (dedupKey === undefined) return null;
+  const digest = createHash('sha256')
+    .update(JSON.stringify([type ?? null, threadId ?? null]))
+    .update(payload)
+    .digest('hex');
+  return { key: dedupKey, digest, isKeyEnough: dedupMatch === 'key' };
+};
+
+/** A task of a request that is new, or repeats another. */
+export type AcceptedTask = Exclude<DeduplicatedTask, { readonly kind: 'conflict' }>;
+
+/** Throws `dedup_conflict` for a task whose key belongs to another one. */
+const requireNoConflict = (source: DeduplicatedTask): AcceptedTask => {
+  if (source.kind !== 'conflict') return source;
+  const difference = 'payload, type or thread: send another key, or "dedupMatch": "key" to get that task.';
+  throw dedupConflict(source.key, source.taskId, difference);
+};

@@ -1,0 +1,136 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { Injectable } from '@nestjs/common';
+import { limits, type routes, type TaskDetail } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import { AccessControl } from '../../http/access-control.js';
+import type { Call } from '../../http/serves.js';
+import { toAttemptResponses, toTaskResponse } from '../../http/task-presenter.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { Shutdown } from '../../shared/shutdown.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { markAwaited, mayLoseOutcomes, readAwaitedOutcome } from '../../store/awaited-outcomes.js';
+import { readVisibleQueues } from '../../store/queues.js';
+import { locateTasks } from '../../store/tasks.js';
+import { TasksService } from './tasks.service.js';
+
+const pollEveryMs = 50;
+const longestRestMs = 500;
+/** A search for many callers is followed by a longer rest. */
+const restPerSearchTime = 4;
+
+interface EndWaiter {
+  readonly id: string;
+  readonly wake: () => void;
+}
+
+/** The callers of this replica that wait for tasks to end. One search serves them all, and none runs without them. */
+@Injectable()
+export class EndWaiters {
+  private readonly waiters = new Set<EndWaiter>();
+  private isSearching = false;
+
+  constructor(
+    private readonly database: Database,
+    private readonly shutdown: Shutdown,
+  ) {
+    shutdown.draining.addEventListener('abort', () => {
+      for (const { wake } of this.waiters) wake();
+    });
+  }
+
+  /** The number of callers that wait. */
+  get size(): number {
+    return this.waiters.size;
+  }
+
+  /** Resolves when the task is no longer live, the time is over, the caller has left, or the replica drains. */
+  async wait(id: string, waitMs: number, disconnected: AbortSignal): Promise<void> {
+    if (disconnected.aborted || this.shutdown.draining.aborted) return;
+    await new Promise<void>((resolve) => {
+      const wake = (): void => {
+        clearTimeout(timer);
+        disconnected.removeEventListener('abort', wake);
+        this.waiters.delete(waiter);
+        resolve();
+      };
+      const waiter = { id, wake };
+      const timer = setTimeout(wake, waitMs);
+      disconnected.addEventListener('abort', wake);
+      this.waiters.add(waiter);
+      if (!this.isSearching) void this.searchWhileWaiting();
+    });
+  }
+
+  private async searchWhileWaiting(): Promise<void> {
+    this.isSearching = true;
+    for (let restMs = pollEveryMs; this.waiters.size > 0;) {
+      await pause(restMs);
+      const startedAtMs = performance.now();
+      try {
+        await this.wakeEnded();
+        const tookMs = performance.now() - startedAtMs;
+        restMs = Math.min(longestRestMs, Math.max(pollEveryMs, restPerSearchTime * tookMs));
+      } catch {
+        // The read after the wait reports a database that is still away.
+        restMs = longestRestMs;
+      }
+    }
+    this.isSearching = false;
+  }
+
+  private async wakeEnded(): Promise<void> {
+    for (const batch of batchesWithin([...this.waiters], limits.batchItems, () => 1)) {
+      const live = new Set(idsOf(await this.database.read((sql) => locateTasks(sql, idsOf(batch)))));
+      for (const { id, wake } of batch) if (!live.has(id)) wake();
+    }
+  }
+}
+
+/** Reads tasks for callers that may wait for their end. */
+@Injectable()
+export class TaskWaitService {
+  constructor(
+    private readonly database: Database,
+    private readonly tasks: TasksService,
+    private readonly waiters: EndWaiters,
+    private readonly access: AccessControl,
+  ) {}
+
+  /**
+   * A task once it has ended, or as it is after `waitMs`. Throws `task_not_found`, also for a task that is deleted
+   * meanwhile, and `unauthenticated` when the caller's credentials ended while it waited.
+   */
+  async get(call: Call<typeof routes.getTask>): Promise<TaskDetail> {
+    const { id } = call.params;
+    const { waitMs = 0 } = call.query;
+    if (waitMs === 0) return await this.tasks.get(id, call.caller);
+    if (await this.prepareWait(id, call.caller)) await this.waiters.wait(id, waitMs, call.disconnected);
+    const caller = await this.access.authenticateAgain(call.request);
+    if (caller === null)
+      throw new SpoolError('unauthenticated', 'These credentials ended while the call waited.');
+    return await this.getEvenIfUnretained(id, caller);
+  }
+
+  /** Ensures that the outcome of a live task can be read. Returns false where the caller sees no such live task. */
+  private async prepareWait(id: string, caller: Caller): Promise<boolean> {
+    const [queue] = await this.database.read(async (sql) => {
+      const queueIds = (await locateTasks(sql, [id])).map(({ queueId }) => queueId);
+      return (await readVisibleQueues(sql, queueIds, caller)).values();
+    });
+    if (queue === undefined) return false;
+    if (mayLoseOutcomes(queue)) await this.database.write(async (sql) => markAwaited(sql, [id]));
+    return true;
+  }
+
+  private async getEvenIfUnretained(id: string, caller: Caller): Promise<TaskDetail> {
+    try {
+      return await this.tasks.get(id, caller);
+    } catch (error) {
+      if (!(error instanceof SpoolError) || error.code !== 'task_not_found') throw error;
+      const ended = await this.database.read((sql) => readAwaitedOutcome(sql, id));
+      if (ended === null || !coversQueue(caller, ended.task.queue)) throw error;
+      return { ...toTaskResponse(ended.task, ended.texts), history: toAttemptResponses(ended.task, []) };
+    }
+  }
+}

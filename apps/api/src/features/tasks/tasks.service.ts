@@ -1,0 +1,320 @@
+import { Injectable } from '@nestjs/common';
+import type {
+  Cause,
+  DeleteResult,
+  Explanation,
+  ItemRefusal,
+  NextStep,
+  Page,
+  RescheduleRequest,
+  Task,
+  TaskDetail,
+  TaskQuery,
+  TaskState,
+  TaskSummary,
+} from '@spool/contracts';
+import { changeTasks, promotedFor } from '../../core/change/change-tasks.js';
+import { queueOf } from '../../core/change/changes.js';
+import { type DeletableTasks, deleteLocked, lockDeletable } from '../../core/change/delete.js';
+import { changePriorities } from '../../core/change/priorities.js';
+import { Allowances } from '../../core/claim/allowances.js';
+import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
+import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { TransactionConflict } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import {
+  toAttemptResponses,
+  toHoldResponse,
+  toNextStepResponse,
+  toTaskResponse,
+  toTaskSummaryResponse,
+} from '../../http/task-presenter.js';
+import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { Cursors, idValue } from '../../shared/cursor.js';
+import { SpoolError, taskNotFound } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { recordAudit, recordAuditOfTasks } from '../../store/audit-log.js';
+import { markChanged } from '../../store/changes.js';
+import { readFailedAttempts } from '../../store/failed-attempts.js';
+import {
+  findQueue,
+  hasLimits,
+  readVisibleQueues,
+  threadKeysOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import { searchTasks } from '../../store/task-search.js';
+import { readTask, readWholeTask, type TaskRecord } from '../../store/task-views.js';
+import { readThread, type ThreadView } from '../../store/thread-views.js';
+import { threadKeyOf } from '../../store/threads.js';
+import { readRequestedTypes, WorkersSeen } from '../../store/workers.js';
+import { readTraceparent } from '../../telemetry/tracing.js';
+
+/** Reads, explains, reschedules and deletes tasks. */
+@Injectable()
+export class TasksService {
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+    private readonly workers: WorkersSeen,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** A task with its payload and its attempts. Throws `task_not_found`. */
+  get(id: string, caller: Caller): Promise<TaskDetail> {
+    return this.database.readSnapshot(async (sql) => {
+      const { task, texts } = await findWholeTask(sql, id, caller);
+      const history = toAttemptResponses(task, await readFailedAttempts(sql, id));
+      const trace = readTraceparent(texts.traceparent ?? '');
+      return {
+        ...toTaskResponse(task, texts),
+        history,
+        ...(trace === null ? {} : { traceId: trace.traceId }),
+      };
+    });
+  }
+
+  /** A page of tasks, newest first. A slow search ends early: its page is short and has a cursor. */
+  list(query: TaskQuery, caller: Caller): Promise<Page<TaskSummary>> {
+    const page = this.cursors.page('tasks', query, [idValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const { queue, threadId, state: states, ...filters } = query;
+      const selection = {
+        ...filters,
+        queueIds: await visibleQueueIds(sql, caller, queue),
+        threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+        belowId: page.after?.[0] ?? null,
+        rows: page.rows,
+      };
+      const { rows, searchedDownTo } = await searchTasks(sql, selection, states);
+      const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
+      return page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo);
+    });
+  }
+
+  /** Why a task is not running: the causes from the nearest to the root, and the next step. Throws `task_not_found`. */
+  async explain(id: string, caller: Caller): Promise<Explanation> {
+    await this.workers.flush();
+    return await this.database.readSnapshot(async (sql) => {
+      const task = await findTask(sql, id, caller);
+      const { state, phase } = task;
+      if (state !== 'ENQUEUED') return { state, phase, causes: [], next: { code: 'none' } };
+      const thread = task.threadKey === null ? null : await readThread(sql, task.threadKey);
+      const current = thread?.inProgress ?? thread?.head ?? task;
+      const causes = [
+        ...causesOfWaiting(task, current),
+        ...causesOfPin(thread),
+        ...(await causesOf(sql, current)),
+      ];
+      const shown = causes.map((cause) => hideCause(cause, current, caller));
+      const next =
+        nextStepOfLimits(shown) ??
+        toNextStepResponse(thread ?? { head: task, inProgress: null, hold: null }, caller);
+      return { state, phase, causes: [...(await causesOfHold(sql, thread, caller)), ...shown], next };
+    });
+  }
+
+  /** Gives an ENQUEUED task another time (R3) or priority (R20). Throws `task_not_found`, `task_not_enqueued`. */
+  reschedule(id: string, request: RescheduleRequest, audit: AuditContext): Promise<Task> {
+    return this.transactions.run({ kind: 'reschedule' }, (transaction) =>
+      rescheduleIn(transaction, id, request, audit),
+    );
+  }
+
+  /** Deletes one task in any state (R8). Throws `task_not_found`. */
+  async deleteOne(id: string, audit: AuditContext): Promise<void> {
+    const [result] = await this.deleteMany([id], audit);
+    if (result?.status !== 'ok') throw taskNotFound(id);
+  }
+
+  /** Deletes tasks in any state (R8). Returns one result an id. */
+  deleteMany(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
+    return this.transactions.run({ kind: 'delete' }, (transaction) => deleteIn(transaction, ids, audit));
+  }
+}
+
+const findTask = async (sql: Sql, id: string, caller: Caller): Promise<TaskRecord> => {
+  const task = await readTask(sql, id);
+  if (task === null || !coversQueue(caller, task.queue)) throw taskNotFound(id);
+  return task;
+};
+
+const findWholeTask = async (sql: Sql, id: string, caller: Caller) => {
+  const whole = await readWholeTask(sql, id);
+  if (whole === null || !coversQueue(caller, whole.task.queue)) throw taskNotFound(id);
+  return whole;
+};
+
+/** The causes for a task behind the current member of its thread; its queue may be paused as well. */
+const causesOfWaiting = (task: TaskRecord, current: TaskRecord): Cause[] => {
+  if (current.id === task.id) return [];
+  const paused: Cause[] = task.phase === 'paused' ? [{ code: 'queue_paused', queue: task.queue }] : [];
+  const ahead = { taskId: current.id, queue: current.queue };
+  const isMoreUrgent = current.lease === null && task.priority < current.readyPriority;
+  const urgent: Cause[] = isMoreUrgent
+    ? [{ code: 'less_urgent_head', ...ahead, priority: current.readyPriority }]
+    : [];
+  return [...paused, { code: 'behind_in_thread', ...ahead }, ...urgent];
+};
+
+const causesOfHold = async (sql: Sql, thread: ThreadView | null, caller: Caller): Promise<Cause[]> => {
+  if (!thread?.hold) return [];
+  const { reason, until, deadTaskId } = toHoldResponse(
+    thread.hold,
+    await visibleQueueIds(sql, caller, undefined),
+  );
+  return [{ code: 'thread_held', reason, taskId: deadTaskId, until: until ?? undefined }];
+};
+
+const causesOfPin = (thread: ThreadView | null): Cause[] =>
+  thread?.pinned?.phase === 'backoff' ? [{ code: 'blocking_retry', taskId: thread.pinned.id }] : [];
+
+/** The causes for the current member of a thread, or for a task without a thread. */
+const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
+  const taskId = current.id;
+  if (current.lease !== null) {
+    const { workerId, expiresAtMs } = current.lease;
+    return [{ code: 'in_progress', taskId, workerId, until: isoTime(expiresAtMs) }];
+  }
+  const until = isoTime(current.eligibleAtMs ?? current.scheduledAtMs);
+  const causes: Cause[] = [];
+  if (current.phase === 'paused') causes.push({ code: 'queue_paused', taskId, queue: current.queue });
+  if (current.phase === 'backoff') causes.push({ code: 'backoff', taskId, until });
+  if (current.phase === 'scheduled') causes.push({ code: 'not_due', taskId, until });
+  if (current.phase === 'ready') causes.push(...(await causesOfLimits(sql, current)));
+  const requested = await readRequestedTypes(sql, current.queueId);
+  if (requested === 'none') causes.push({ code: 'no_worker_seen', queue: current.queue });
+  else if (requested !== 'all' && !requested.has(current.type))
+    causes.push({ code: 'no_worker_for_type', taskId, queue: current.queue });
+  return causes;
+};
+
+const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => {
+  const queue = await findQueue(sql, ready.queue);
+  if (queue === null || !hasLimits(queue.configuration)) return [];
+  return await (await Allowances.read(sql, queue)).explain(ready);
+};
+
+/**
+ * The event that a limited task waits for: a probe, a slot, else the later of its rates. Null if no limit holds it
+ * back.
+ */
+const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
+  const breaker = causes.find(({ code }) => code === 'breaker_open');
+  if (breaker !== undefined) return { code: 'after_probe', taskId: breaker.taskId, at: breaker.until };
+  const slots = causes.find(({ code }) => code === 'in_progress_limit' || code === 'breaker_ramp');
+  if (slots !== undefined) return { code: 'after_slot', taskId: slots.taskId };
+  const [rate] = causes
+    .filter(({ code }) => code === 'rate_limit')
+    .sort((left, right) => (right.until ?? '').localeCompare(left.until ?? ''));
+  return rate === undefined ? null : { code: 'at_time', taskId: rate.taskId, at: rate.until };
+};
+
+/** Reduces a cause in a queue that the caller may not read to its code. */
+const hideCause = (cause: Cause, current: TaskRecord, caller: Caller): Cause => {
+  const isAboutCurrent = cause.taskId === current.id || cause.queue === current.queue;
+  return isAboutCurrent && !coversQueue(caller, current.queue) ? { code: cause.code, hidden: true } : cause;
+};
+
+const rescheduleIn = async (
+  transaction: TaskTransaction,
+  id: string,
+  { scheduledAt: scheduledAtMs, priority }: RescheduleRequest,
+  audit: AuditContext,
+): Promise<Task> => {
+  const { sql } = transaction;
+  const seen = await findTask(sql, id, audit.caller);
+  if (seen.threadId !== null && seen.threadKey === threadKeyOf(0, seen.threadId))
+    requireSharedThreads(audit.caller);
+  const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
+  const task = locked.tasks.get(id);
+  if (task === undefined && (seen.state === 'ENQUEUED' || seen.state === 'IN_PROGRESS'))
+    throw new TransactionConflict('A task to be rescheduled moved meanwhile.');
+  if (task === undefined || task.lease !== null) {
+    const state = task === undefined ? seen.state : 'IN_PROGRESS';
+    throw new SpoolError(
+      'task_not_enqueued',
+      `Task ${id} is ${state}: only an ENQUEUED task can be rescheduled.`,
+    );
+  }
+  const { attempt, queueId } = task;
+  if (scheduledAtMs !== undefined)
+    await changeTasks(transaction, locked, [{ kind: 'returned', id, scheduledAtMs, attempt }]);
+  if (priority !== undefined)
+    await changePriorities(transaction, [{ task, queue: queueOf(locked, task), priority }]);
+  const { task: changed, texts } = await findWholeTask(sql, id, audit.caller);
+  const requestedOf = (state: Pick<TaskRecord, 'scheduledAtMs' | 'priority'>) => ({
+    ...(scheduledAtMs === undefined ? {} : { scheduledAt: isoTime(state.scheduledAtMs) }),
+    ...(priority === undefined ? {} : { priority: state.priority }),
+  });
+  await markChanged(sql, 'tasks', [queueId]);
+  recordAudit(sql, audit, {
+    target: { type: 'task', id },
+    queue: seen.queue,
+    before: requestedOf(task),
+    after: requestedOf(changed),
+  });
+  return toTaskResponse(changed, texts);
+};
+
+const deleteIn = async (
+  transaction: TaskTransaction,
+  ids: readonly string[],
+  audit: AuditContext,
+): Promise<(DeleteResult | ItemRefusal)[]> => {
+  const { sql } = transaction;
+  const deletable = await lockDeletable(transaction, ids);
+  const queueOfTask = await visibleQueuesOf(sql, deletable, ids, audit.caller);
+  const promotions = await deleteLocked(transaction, deletable, [...queueOfTask.keys()]);
+  recordAuditOfTasks(sql, audit, {
+    ids: [...queueOfTask.keys()],
+    queues: queueOfTask.values(),
+    before: { states: countStates(deletable, queueOfTask.keys()) },
+  });
+  const remaining = new Set(queueOfTask.keys());
+  return ids.map((id): DeleteResult | ItemRefusal => {
+    // The first mention of an id counts: a second one finds no task.
+    if (!remaining.delete(id))
+      return { id, status: 'error', code: 'task_not_found', detail: taskNotFound(id).message };
+    const task = deletable.locked.tasks.get(id);
+    return { id, status: 'ok', ...(task === undefined ? {} : promotedFor(promotions, task, audit.caller)) };
+  });
+};
+
+/** The number of tasks in each state. */
+const countStates = (
+  { locked, dead, finished }: DeletableTasks,
+  ids: Iterable<string>,
+): Partial<Record<TaskState, number>> => {
+  const counts: Partial<Record<TaskState, number>> = {};
+  for (const id of ids) {
+    const live = locked.tasks.get(id);
+    const ended = dead.has(id) ? 'DEAD' : (finished.get(id)?.state ?? 'COMPLETED');
+    const state = live === undefined ? ended : live.lease === null ? 'ENQUEUED' : 'IN_PROGRESS';
+    counts[state] = (counts[state] ?? 0) + 1;
+  }
+  return counts;
+};
+
+/** The tasks that the caller may read, each with the name of its queue. */
+const visibleQueuesOf = async (
+  sql: Sql,
+  { locked, dead, finished }: DeletableTasks,
+  ids: readonly string[],
+  caller: Caller,
+): Promise<Map<string, string>> => {
+  const queueIds = new Map(
+    ids.flatMap((id) => {
+      const task = locked.tasks.get(id) ?? dead.get(id) ?? finished.get(id);
+      return task === undefined ? [] : [[id, task.queueId]];
+    }),
+  );
+  const queues = await readVisibleQueues(sql, queueIds.values(), caller);
+  return new Map(
+    [...queueIds].flatMap(([id, queueId]) => {
+      const queue = queues.get(queueId);
+      return queue === undefined ? [] : [[id, queue.name]];
+    }),
+  );
+};

@@ -1,0 +1,20 @@
+import { Controller } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import { type Call, Serves } from '../../http/serves.js';
+import { ForecastsService } from './forecasts.service.js';
+
+/** The routes that look ahead. */
+@Controller()
+export class ForecastsController {
+  constructor(private readonly forecasts: ForecastsService) {}
+
+  @Serves(routes.getNextTasks)
+  next({ params, query, caller }: Call<typeof routes.getNextTasks>) {
+    return this.forecasts.next(params.queue, query.limit, caller);
+  }
+
+  @Serves(routes.forecast)
+  forecast({ body, caller }: Call<typeof routes.forecast>) {
+    return this.forecasts.forecast(body, caller);
+  }
+}

@@ -1,0 +1,423 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type Forecast,
+  type ForecastRequest,
+  type LaterTask,
+  limits,
+  type NextTasks,
+  type ThreadForecast,
+} from '@spool/contracts';
+import {
+  compareMembers,
+  comparePositions,
+  forecastThread,
+  inheritedPriority,
+  phaseOf,
+  type Proposal,
+  rankOf,
+  type ReadyPosition,
+} from '@spool/thread-engine';
+import { Allowances } from '../../core/claim/allowances.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { toTaskSummaryResponse } from '../../http/task-presenter.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { SpoolError, threadNotFound } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { selectDeadTasks } from '../../store/dead-task-search.js';
+import { findLanes, findParked } from '../../store/lanes.js';
+import { wholeQueue } from '../../store/limit-usage.js';
+import {
+  findVisibleQueue,
+  type QueueRecord,
+  readQueues,
+  threadKeysOf,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import { findNotReady, findReady, firstPosition } from '../../store/ready-index.js';
+import { readClock } from '../../store/sql.js';
+import { searchTasks } from '../../store/task-search.js';
+import { readTask, selectLiveTasks, selectThreadMembers, type TaskRecord } from '../../store/task-views.js';
+import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
+import { hasMemberIn } from '../../store/thread-views.js';
+import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads.js';
+
+const most = limits.lookAheadTasks;
+
+/** Looks ahead in one snapshot. It locks and writes nothing. */
+@Injectable()
+export class ForecastsService {
+  constructor(private readonly database: Database) {}
+
+  /** The tasks that a queue hands out next, and the first that it holds back. Throws `queue_not_found`. */
+  next(queueName: string, limit: number, caller: Caller): Promise<NextTasks> {
+    return this.database.readSnapshot(async (sql) =>
+      readNextTasks(sql, await findVisibleQueue(sql, caller, queueName), limit),
+    );
+  }
+
+  /** The effect that a change would have now. Throws `queue_not_found`, `thread_not_found`, `conflict`. */
+  forecast(request: ForecastRequest, caller: Caller): Promise<Forecast> {
+    return this.database.readSnapshot(async (sql) => {
+      const nowMs = await readClock(sql);
+      const { tasks, threads, complete } = await select(sql, request, caller);
+      const copies = await copyThreads(sql, threads);
+      return {
+        action: request.action,
+        takenAt: isoTime(nowMs),
+        taskIds: idsOf(tasks),
+        complete,
+        threads: copies.map((copy) => playThread(copy, proposalOf(request, copy), nowMs, caller)),
+        queues: [
+          ...(await playLimits(sql, request, caller)),
+          ...(await playPriority(sql, request, tasks, copies)),
+        ],
+      };
+    });
+  }
+}
+
+/** A thread that a request names, with the tasks that it selects there. */
+interface SelectedThread extends Pick<ThreadForecast, 'threadId' | 'queue'> {
+  readonly key: string;
+  readonly tasks: readonly TaskRecord[];
+}
+
+interface Selection {
+  readonly tasks: readonly TaskRecord[];
+  readonly threads: readonly SelectedThread[];
+  readonly complete: boolean;
+}
+
+const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promise<Selection> => {
+  const { action, threadId } = request;
+  if (action === 'limits') return { tasks: [], threads: [], complete: true };
+  const isAboutTasks = ['restart', 'delete', 'reschedule', 'priority'].includes(action);
+  if (!isAboutTasks && threadId !== undefined)
+    return await selectThread(sql, { ...request, threadId }, caller);
+  const { found, isSearched } = await findTasks(sql, request, caller);
+  const tasks = found.slice(0, most);
+  const queues = await readQueues(
+    sql,
+    tasks.map(({ queueId }) => queueId),
+  );
+  // A restart joins the thread that its id names now.
+  const members = tasks.flatMap((task) => {
+    const queue = queues.get(task.queueId);
+    if (task.threadId === null || queue === undefined) return [];
+    const scope = threadScopeOf(queue);
+    return {
+      task,
+      key: threadKeyOf(scope, task.threadId),
+      threadId: task.threadId,
+      queue: scope === 0 ? null : queue.name,
+    };
+  });
+  const threads = [...groupBy(members, ({ key }) => key).values()].flatMap((ofThread) =>
+    ofThread[0] === undefined ? [] : { ...ofThread[0], tasks: ofThread.map(({ task }) => task) },
+  );
+  return { tasks, threads, complete: isSearched && found.length <= most };
+};
+
+/** The tasks that an action applies to. A slow search ends early. */
+const findTasks = async (sql: Sql, request: ForecastRequest, caller: Caller) => {
+  const { action } = request;
+  const {
+    ids = request.ids,
+    queue = request.queue,
+    threadId = request.threadId,
+    ...filters
+  } = request.filter ?? {};
+  const selection = {
+    ...filters,
+    queueIds: await visibleQueueIds(sql, caller, queue),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+    rows: most + 1,
+  };
+  if (action === 'restart') {
+    const { rows, searchedUpTo } = await selectDeadTasks(sql, { ...selection, ids, before: null });
+    return { found: rows, isSearched: searchedUpTo === null };
+  }
+  if (ids === undefined) {
+    const { rows, searchedDownTo } = await searchTasks(sql, {
+      ...selection,
+      state: 'ENQUEUED',
+      belowId: null,
+    });
+    return { found: rows, isSearched: searchedDownTo === null };
+  }
+  const needsEnqueued = action === 'reschedule' || action === 'priority';
+  const found = (await selectLiveTasks(sql, ids)).filter(
+    (task) => coversQueue(caller, task.queue) && (task.lease === null || !needsEnqueued),
+  );
+  return { found, isSearched: true };
+};
+
+/** One thread; for a resolution, with the dead task that holds it. */
+const selectThread = async (
+  sql: Sql,
+  { action, threadId, queue }: ForecastRequest & { readonly threadId: string },
+  caller: Caller,
+): Promise<Selection> => {
+  const scope = await threadScopeNamed(sql, caller, queue);
+  const key = threadKeyOf(scope, threadId);
+  const covered = await visibleQueueIds(sql, caller, undefined);
+  const hold = (await readHolds(sql, [key])).get(key);
+  const coversHold = hold !== undefined && (covered?.includes(hold.queueId) ?? true);
+  if (scope === 0 && !coversHold && !(await hasMemberIn(sql, key, covered))) throw threadNotFound(threadId);
+  const tasks: TaskRecord[] = [];
+  if (action !== 'hold' && action !== 'release') {
+    if (!coversHold || hold.deadTaskId === null)
+      throw new SpoolError('conflict', `No death holds thread "${threadId}".`);
+    const dead = await readTask(sql, hold.deadTaskId);
+    if (dead?.state === 'DEAD') tasks.push(dead);
+    else if (action === 'retry')
+      throw new SpoolError('conflict', `Task ${hold.deadTaskId} is not in the DLQ, so it cannot be retried.`);
+  }
+  return {
+    tasks,
+    threads: [{ key, threadId, queue: scope === 0 ? null : (queue ?? null), tasks }],
+    complete: true,
+  };
+};
+
+/** A selected thread with its current, its selected and its first other members. */
+interface CopiedThread extends SelectedThread {
+  readonly row: ThreadRecord | undefined;
+  readonly hold: HoldRecord | undefined;
+  readonly members: readonly TaskRecord[];
+}
+
+const copyThreads = async (sql: Sql, threads: readonly SelectedThread[]): Promise<CopiedThread[]> => {
+  const keys = threads.map(({ key }) => key);
+  const [rows, holds] = await Promise.all([readThreads(sql, keys), readHolds(sql, keys)]);
+  const current = await selectLiveTasks(
+    sql,
+    [...rows.values()].flatMap(({ currentId }) => currentId ?? []),
+  );
+  return await Promise.all(
+    threads.map(async (thread) => {
+      const { key, tasks } = thread;
+      const first = await selectThreadMembers(sql, {
+        threadKey: key,
+        afterMs: 0,
+        afterId: '0',
+        rows: most + tasks.length,
+      });
+      const live = [...first, ...current, ...tasks].filter(
+        ({ threadKey, state }) => threadKey === key && state !== 'DEAD',
+      );
+      const members = [...new Map(live.map((task) => [task.id, task])).values()];
+      return { ...thread, row: rows.get(key), hold: holds.get(key), members };
+    }),
+  );
+};
+
+const proposalOf = ({ action, scheduledAt }: ForecastRequest, { tasks }: SelectedThread): Proposal => {
+  switch (action) {
+    case 'restart':
+      return { kind: 'restart', tasks, requestedAtMs: scheduledAt ?? null };
+    case 'retry':
+      return { kind: 'restart', tasks, requestedAtMs: null };
+    case 'reschedule':
+      return { kind: 'reschedule', tasks, scheduledAtMs: scheduledAt ?? 0 };
+    case 'delete':
+      return { kind: 'delete', tasks };
+    case 'hold':
+      return { kind: 'hold' };
+    case 'release':
+    case 'skip':
+    case 'drop':
+      return { kind: 'release' };
+    case 'priority':
+    case 'limits':
+      return { kind: 'nothing' };
+  }
+};
+
+const playThread = (
+  { threadId, queue, row, hold, members }: CopiedThread,
+  proposal: Proposal,
+  nowMs: number,
+  caller: Caller,
+): ThreadForecast => {
+  const copy = {
+    members,
+    currentId: row?.currentId ?? null,
+    isInProgress: members.some(({ lease }) => lease !== null),
+    isPinned: row?.isPinned ?? false,
+    isHeld: hold !== undefined,
+    deadTaskId: hold?.deadTaskId ?? null,
+  };
+  const { before, after, isHeld, overtakes } = forecastThread(copy, proposal, nowMs);
+  const hidden = new Set(idsOf(members.filter((member) => !coversQueue(caller, member.queue))));
+  const shown = (ids: readonly string[]): string[] => ids.filter((id) => !hidden.has(id));
+  return {
+    threadId,
+    queue,
+    before: shown(before),
+    after: shown(after),
+    heldBefore: copy.isHeld,
+    heldAfter: isHeld,
+    overtakes: overtakes
+      .map(({ taskId, passes }) => ({ taskId, passes: shown(passes) }))
+      .filter(({ taskId, passes }) => !hidden.has(taskId) && passes.length > 0),
+    omitted: (row?.size ?? 0) - shown(before).length,
+  };
+};
+
+const compareDequeues = async (
+  sql: Sql,
+  before: QueueRecord,
+  after: QueueRecord,
+  changed: readonly TaskRecord[],
+) => ({
+  queue: before.name,
+  before: idsOf((await playDequeue(sql, before, most)).allowed),
+  after: idsOf((await playDequeue(sql, after, most, changed)).allowed),
+});
+
+const playLimits = async (
+  sql: Sql,
+  request: ForecastRequest,
+  caller: Caller,
+): Promise<Forecast['queues']> => {
+  if (request.action !== 'limits') return [];
+  const queue = await findVisibleQueue(sql, caller, request.queue ?? '');
+  const configuration = { ...queue.configuration, limits: request.limits ?? {} };
+  return [
+    await compareDequeues(sql, queue, Object.assign({}, queue, { configuration, hasHadLimits: true }), []),
+  ];
+};
+
+/** A priority moves ready tasks, and the heads that inherit it (R20, R21). */
+const playPriority = async (
+  sql: Sql,
+  { action, priority }: ForecastRequest,
+  tasks: readonly TaskRecord[],
+  copies: readonly CopiedThread[],
+): Promise<Forecast['queues']> => {
+  if (action !== 'priority' || priority === undefined) return [];
+  const ids = new Set(idsOf(tasks));
+  const changed = [...tasks, ...copies.flatMap(({ members }) => members)].map((task) =>
+    ids.has(task.id) ? { ...task, priority } : task,
+  );
+  const threads = groupBy(changed, ({ threadKey }) => threadKey);
+  const queues = await readQueues(
+    sql,
+    tasks.map(({ queueId }) => queueId),
+  );
+  return await Promise.all(
+    [...queues.values()].map((queue) => {
+      const ready = changed.filter(({ queueId, phase }) => queueId === queue.id && phase === 'ready');
+      const lenders = ({ threadKey }: TaskRecord) =>
+        queue.configuration.inheritPriority && threadKey !== null ? (threads.get(threadKey) ?? []) : [];
+      return compareDequeues(
+        sql,
+        queue,
+        queue,
+        ready.map((task) => ({ ...task, readyPriority: inheritedPriority(task, lenders(task)) })),
+      );
+    }),
+  );
+};
+
+/** The first ready tasks of a queue in order: those that a dequeue would get now, and those that it would not. */
+interface ReadyLine {
+  readonly allowed: readonly TaskRecord[];
+  readonly refused: readonly LaterTask[];
+}
+
+/** The main lane of a limited queue may begin with tasks of saturated keys that no claim has parked yet. */
+const unparkedTasks = 1_000;
+
+const positionOf = ({ id, readyPriority, eligibleAtMs }: TaskRecord): ReadyPosition => ({
+  id,
+  rank: rankOf(readyPriority, eligibleAtMs ?? 0),
+});
+
+const toLaterResponse = (task: TaskRecord, why: Pick<LaterTask, 'reason' | 'at'>): LaterTask => ({
+  ...toTaskSummaryResponse(task),
+  ...why,
+});
+
+/** Plays a dequeue of `max` tasks without a lock (R14, R20, L1 to L3). `changed` are ready tasks as a change leaves them. */
+const playDequeue = async (
+  sql: Sql,
+  queue: QueueRecord,
+  max: number,
+  changed: readonly TaskRecord[] = [],
+): Promise<ReadyLine> => {
+  const allowances = await Allowances.read(sql, queue);
+  const stored = await selectLiveTasks(
+    sql,
+    await findFirstReady(sql, queue, allowances, max + limits.lookAheadTasks),
+  );
+  const ready = [...new Map([...stored, ...changed].map((task) => [task.id, task])).values()].sort(
+    (left, right) => comparePositions(positionOf(left), positionOf(right)),
+  );
+  await allowances.load(ready);
+  const allowed = queue.isPaused ? [] : allowances.admit(ready).slice(0, allowances.of(wholeQueue));
+  const refused = ready.filter((task) => !allowed.includes(task)).slice(0, limits.lookAheadTasks);
+  return {
+    allowed: allowed.slice(0, max),
+    refused: refused.map((task) =>
+      toLaterResponse(
+        task,
+        queue.isPaused ? { reason: 'queue_paused', at: null } : allowances.refusalOf(task, allowed),
+      ),
+    ),
+  };
+};
+
+/** The first tasks of the main lane, of all lanes, and of the lanes whose keys allow a task (ADR 37). */
+const findFirstReady = async (
+  sql: Sql,
+  queue: QueueRecord,
+  allowances: Allowances,
+  count: number,
+): Promise<string[]> => {
+  const step = { queueId: queue.id, after: firstPosition, entries: count };
+  if (!queue.hasHadLimits) return idsOf(await findReady(sql, step));
+  const open = [];
+  for await (const lanes of allowances.openLanes(count)) if (open.push(...lanes) >= count) break;
+  const firstOf = async (lanes: Parameters<typeof findParked>[2]) =>
+    (await findParked(sql, queue.id, lanes)).sort(comparePositions).slice(0, count);
+  const found = await Promise.all([
+    findReady(sql, { ...step, entries: count + unparkedTasks }),
+    firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, allowances.of(limitKey)) }))),
+    firstOf((await findLanes(sql, step)).map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
+  ]);
+  return idsOf(found.flat());
+};
+
+/** The tasks that a queue hands out next. The later ones are ready tasks that it holds back, then the others by time. */
+const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise<NextTasks> => {
+  // Read first: a task that comes due meanwhile is found twice, and not lost.
+  const notReady = await selectLiveTasks(sql, await findNotReady(sql, queue.id, limits.lookAheadTasks));
+  const { allowed, refused } = await playDequeue(sql, queue, max);
+  const readyIds = new Set(idsOf([...allowed, ...refused]));
+  const others = notReady
+    .filter(({ id }) => !readyIds.has(id))
+    .sort(compareMembers)
+    .slice(0, limits.lookAheadTasks - refused.length);
+  const holds = await readHolds(
+    sql,
+    others.flatMap(({ threadKey }) => threadKey ?? []),
+  );
+  const whyNot = ({ threadKey, eligibleAtMs, attempt }: TaskRecord): Pick<LaterTask, 'reason' | 'at'> => {
+    const hold = holds.get(threadKey ?? '');
+    if (hold !== undefined) return { reason: 'thread_held', at: isoTimeOrNull(hold.untilMs) };
+    // The task was not ready when it was found, even if its time has come since.
+    const phase = phaseOf({ isQueuePaused: false, eligibleAtMs, attempt, nowMs: -Infinity });
+    if (phase === 'waiting') return { reason: 'behind_in_thread', at: null };
+    return { reason: phase === 'backoff' ? 'backoff' : 'not_due', at: isoTimeOrNull(eligibleAtMs) };
+  };
+  return {
+    items: allowed.map(toTaskSummaryResponse),
+    later: [...refused, ...others.map((task) => toLaterResponse(task, whyNot(task)))],
+  };
+};

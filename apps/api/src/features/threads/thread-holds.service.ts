@@ -1,0 +1,252 @@
+import { Injectable } from '@nestjs/common';
+import type {
+  HeldThreadPage,
+  HeldThreadQuery,
+  HoldRequest,
+  HoldResult,
+  ResolveRequest,
+  ThreadReleaseRequest,
+} from '@spool/contracts';
+import { decideRequestedHold, hasExpired } from '@spool/thread-engine';
+import { deleteDeadTasks } from '../../core/change/delete.js';
+import { lockForRestart, restartDead } from '../../core/change/restart.js';
+import { changeHolds, type HoldChange, type HoldDecision } from '../../core/change/thread-holds.js';
+import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { TransactionConflict } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { toHoldResponse } from '../../http/task-presenter.js';
+import {
+  type AuditContext,
+  type Caller,
+  requireSharedThreads,
+  systemAuditContext,
+} from '../../shared/caller.js';
+import { Cursors, hexValue, timeValue } from '../../shared/cursor.js';
+import { SpoolError, threadNotFound, validationFailed } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { type AuditedAction, recordAudit } from '../../store/audit-log.js';
+import { markChanged } from '../../store/changes.js';
+import {
+  readQueues,
+  threadKeysOf,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import { findExpiredHolds, type HoldRecord, readHolds, selectHolds } from '../../store/thread-holds.js';
+import { findQueueOfMember } from '../../store/thread-views.js';
+import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads.js';
+
+/** A thread as a request names it; `queue` is for a queue with its own threads. */
+interface ThreadName {
+  readonly threadId: string;
+  readonly queue?: string | undefined;
+}
+
+const holdsPerTransaction = 200;
+
+/** Lists, holds and releases threads (R22), and resolves the holds of deaths (R23). */
+@Injectable()
+export class ThreadHoldsService {
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** A page of the holds of queues that the caller covers, oldest first. Throws `queue_not_found`. */
+  list(query: HeldThreadQuery, caller: Caller): Promise<HeldThreadPage> {
+    const page = this.cursors.page('thread-holds', query, [timeValue, hexValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const { holds, total } = await selectHolds(sql, {
+        queueIds: await visibleQueueIds(sql, caller, query.queue),
+        keys: query.threadId === undefined ? null : await threadKeysOf(sql, query.threadId),
+        group: query.group ?? null,
+        after: page.after && { heldAtMs: page.after[0], key: page.after[1] },
+        rows: page.rows,
+      });
+      const threads = await readThreads(
+        sql,
+        holds.map(({ key }) => key),
+      );
+      const scopes = await readQueues(
+        sql,
+        holds.map(({ scopeQueueId }) => scopeQueueId),
+      );
+      const toResponse = (hold: HoldRecord) => ({
+        threadId: hold.threadId,
+        queue: scopes.get(hold.scopeQueueId)?.name ?? null,
+        size: threads.get(hold.key)?.size ?? 0,
+        ...toHoldResponse(hold, null),
+      });
+      return { ...page.of(holds, toResponse, ({ heldAtMs, key }) => [heldAtMs, key]), total };
+    });
+  }
+
+  /** Holds a thread, or replaces its hold. The hold of a death stays as it is. */
+  hold(request: ThreadName & HoldRequest, audit: AuditContext): Promise<HoldResult> {
+    const { reason, until: untilMs = null } = request;
+    return this.change(request, audit, (present, thread, nowMs) => {
+      if (hasExpired({ untilMs }, nowMs)) {
+        const message = `This has passed: it is ${isoTime(nowMs)}. Send a later time, or none.`;
+        throw validationFailed([{ path: '/until', message }]);
+      }
+      const hold = decideRequestedHold(present, { reason, untilMs }, nowMs);
+      return hold === null ? present : { ...thread, ...hold, heldBy: audit.caller.name, group: null };
+    });
+  }
+
+  /** Ends the hold of a thread, if it has one. */
+  release(request: ThreadName & ThreadReleaseRequest, audit: AuditContext): Promise<HoldResult> {
+    return this.change(request, audit, () => null);
+  }
+
+  /** Retries, skips or drops the dead task that holds a thread. Throws `conflict` when none does. */
+  resolve(request: ThreadName & ResolveRequest, audit: AuditContext): Promise<HoldResult> {
+    return this.transactions.run({ kind: 'hold' }, async (transaction) => {
+      const thread = await findThread(transaction.sql, request, audit.caller);
+      const retried = await resolveDeath(transaction, thread, request);
+      const change = { key: thread.key, before: thread.hold, after: null };
+      await recordChanges(transaction.sql, audit, [{ thread, change }], {
+        reason: request.reason ?? null,
+        after: { action: request.action, ...retried },
+      });
+      return { threadId: thread.threadId, queue: thread.scope, hold: null, ...retried };
+    });
+  }
+
+  /** Ends the holds whose time has come by the database's clock. */
+  async releaseExpired(): Promise<void> {
+    for (;;) {
+      const expired = await this.database.read((sql) => findExpiredHolds(sql, holdsPerTransaction));
+      if (expired.length > 0)
+        await this.transactions.run({ kind: 'hold' }, (transaction) => expire(transaction, expired));
+      if (expired.length < holdsPerTransaction) return;
+    }
+  }
+
+  private change(
+    request: ThreadName & ThreadReleaseRequest,
+    audit: AuditContext,
+    decide: HoldDecision<NamedThread>,
+  ): Promise<HoldResult> {
+    return this.transactions.run({ kind: 'hold' }, async (transaction) => {
+      const thread = await findThread(transaction.sql, request, audit.caller);
+      const change = await changeHold(transaction, thread, decide);
+      await recordChanges(transaction.sql, audit, [{ thread, change }], { reason: request.reason ?? null });
+      const hold = change.after && toHoldResponse(change.after, null);
+      return { threadId: thread.threadId, queue: thread.scope, hold };
+    });
+  }
+}
+
+/** A thread that the caller may hold and release, read without a lock. */
+interface NamedThread extends ThreadIdentity {
+  /** The name of the queue whose own thread it is. */
+  readonly scope: string | null;
+  /** The queue under which its hold is listed. */
+  readonly queueId: number;
+  readonly hold: HoldRecord | null;
+}
+
+/** A caller that covers only some queues must cover the thread's hold, or one of its members. */
+const findThread = async (
+  sql: Sql,
+  { threadId, queue }: ThreadName,
+  caller: Caller,
+): Promise<NamedThread> => {
+  const scopeQueueId = await threadScopeNamed(sql, caller, queue);
+  const key = threadKeyOf(scopeQueueId, threadId);
+  const hold = (await readHolds(sql, [key])).get(key) ?? null;
+  const thread = { key, threadId, scopeQueueId, hold };
+  if (scopeQueueId !== 0) return { ...thread, scope: queue ?? null, queueId: scopeQueueId };
+  requireSharedThreads(caller);
+  const covered = await visibleQueueIds(sql, caller, undefined);
+  const ofMember = await findQueueOfMember(sql, key, covered);
+  const queueId = hold?.queueId ?? ofMember ?? 0;
+  if (covered === null || covered.includes(queueId)) return { ...thread, scope: null, queueId };
+  if (ofMember === null) throw threadNotFound(threadId);
+  throw new SpoolError('forbidden', 'The hold of this thread belongs to a queue that you do not cover.');
+};
+
+/** Changes one hold. The transaction starts over if the hold is no longer the one that the caller was checked for. */
+const changeHold = async (
+  transaction: TaskTransaction,
+  thread: NamedThread,
+  decide: HoldDecision<NamedThread>,
+): Promise<HoldChange> => {
+  const [change] = await changeHolds(transaction, [thread], decide);
+  const { queueId, deadTaskId } = change?.before ?? {};
+  if (change === undefined || queueId !== thread.hold?.queueId || deadTaskId !== thread.hold?.deadTaskId)
+    throw new TransactionConflict('The hold of the thread changed meanwhile.');
+  return change;
+};
+
+const resolveDeath = async (
+  transaction: TaskTransaction,
+  thread: NamedThread,
+  { action, deadTaskId: meantId }: ResolveRequest,
+): Promise<Pick<HoldResult, 'newId'>> => {
+  const id = thread.hold?.deadTaskId ?? null;
+  if (id === null)
+    throw new SpoolError(
+      'conflict',
+      `No death holds thread "${thread.threadId}". To end another hold, release the thread.`,
+    );
+  if (meantId !== undefined && meantId !== id)
+    throw new SpoolError(
+      'conflict',
+      `The death of task ${id} holds the thread now: look at that task first.`,
+    );
+  const { dead, queues } = await lockForRestart(transaction.sql, [id]);
+  // A restart ends the hold itself, unless its queue has other threads by now.
+  const returns =
+    action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
+  await changeHold(transaction, thread, (present) => (returns ? present : null));
+  if (action === 'drop') await deleteDeadTasks(transaction, [...dead.values()]);
+  if (action !== 'retry') return {};
+  if (dead.size === 0)
+    throw new SpoolError(
+      'conflict',
+      `Task ${id} is not in the DLQ, so it cannot be retried. Send "skip" to move on.`,
+    );
+  const [restarted] = await restartDead(transaction, [...dead.values()], queues, {
+    requestedAtMs: null,
+    payload: null,
+  });
+  return { newId: restarted?.newId };
+};
+
+const expire = async (transaction: TaskTransaction, seen: readonly HoldRecord[]): Promise<void> => {
+  const changes = await changeHolds(transaction, seen, (present, _thread, nowMs) =>
+    present !== null && hasExpired(present, nowMs) ? null : present,
+  );
+  const ended = changes.flatMap((change) =>
+    change.before !== null && change.after === null ? [{ thread: change.before, change }] : [],
+  );
+  await recordChanges(transaction.sql, systemAuditContext('thread.release'), ended, {
+    reason: 'The hold expired.',
+  });
+};
+
+/** Writes the audit entries, and marks the change for event streams: a hold may change no counter. */
+const recordChanges = async (
+  sql: Sql,
+  audit: AuditContext,
+  changed: readonly { readonly thread: NamedThread | HoldRecord; readonly change: HoldChange }[],
+  details: Pick<AuditedAction, 'reason' | 'after'>,
+): Promise<void> => {
+  const queueIds = changed.map(({ thread }) => thread.queueId);
+  const queues = await readQueues(sql, queueIds);
+  for (const { thread, change } of changed) {
+    recordAudit(sql, audit, {
+      target: { type: 'thread', id: thread.threadId },
+      queue: queues.get(thread.queueId)?.name ?? null,
+      before: change.before && toHoldResponse(change.before, null),
+      after: change.after && toHoldResponse(change.after, null),
+      ...details,
+    });
+  }
+  await markChanged(sql, 'tasks', queueIds);
+};

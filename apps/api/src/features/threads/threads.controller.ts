@@ -1,0 +1,79 @@
+import { Controller } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import { type Call, Serves } from '../../http/serves.js';
+import { ThreadHoldsService } from './thread-holds.service.js';
+import { ThreadsService } from './threads.service.js';
+
+/** The routes of threads. */
+@Controller()
+export class ThreadsController {
+  constructor(
+    private readonly threads: ThreadsService,
+    private readonly holds: ThreadHoldsService,
+  ) {}
+
+  @Serves(routes.listThreads)
+  list({ query, caller }: Call<typeof routes.listThreads>) {
+    return this.threads.list(query, caller);
+  }
+
+  @Serves(routes.getThread)
+  get({ params, query, caller }: Call<typeof routes.getThread>) {
+    return this.threads.get(params.threadId, query.queue, caller);
+  }
+
+  @Serves(routes.listMembers)
+  listMembers({ params, query, caller }: Call<typeof routes.listMembers>) {
+    return this.threads.listMembers({ ...query, ...params }, caller);
+  }
+
+  @Serves(routes.listMembersByQuery)
+  listMembersByQuery({ query, caller }: Call<typeof routes.listMembersByQuery>) {
+    return this.threads.listMembers(query, caller);
+  }
+
+  @Serves(routes.listThreadHistory)
+  listHistory({ params, query, caller }: Call<typeof routes.listThreadHistory>) {
+    return this.threads.listHistory({ ...query, ...params }, caller);
+  }
+
+  @Serves(routes.listThreadHistoryByQuery)
+  listHistoryByQuery({ query, caller }: Call<typeof routes.listThreadHistoryByQuery>) {
+    return this.threads.listHistory(query, caller);
+  }
+
+  @Serves(routes.listThreadHolds)
+  listHolds({ query, caller }: Call<typeof routes.listThreadHolds>) {
+    return this.holds.list(query, caller);
+  }
+
+  @Serves(routes.holdThread)
+  hold({ params, query, body, audit }: Call<typeof routes.holdThread>) {
+    return this.holds.hold({ ...params, ...query, ...body }, audit);
+  }
+
+  @Serves(routes.holdThreadByBody)
+  holdByBody({ query, body, audit }: Call<typeof routes.holdThreadByBody>) {
+    return this.holds.hold({ ...query, ...body }, audit);
+  }
+
+  @Serves(routes.releaseThread)
+  release({ params, query, body, audit }: Call<typeof routes.releaseThread>) {
+    return this.holds.release({ ...params, ...query, ...body }, audit);
+  }
+
+  @Serves(routes.releaseThreadByBody)
+  releaseByBody({ query, body, audit }: Call<typeof routes.releaseThreadByBody>) {
+    return this.holds.release({ ...query, ...body }, audit);
+  }
+
+  @Serves(routes.resolveThread)
+  resolve({ params, query, body, audit }: Call<typeof routes.resolveThread>) {
+    return this.holds.resolve({ ...params, ...query, ...body }, audit);
+  }
+
+  @Serves(routes.resolveThreadByBody)
+  resolveByBody({ query, body, audit }: Call<typeof routes.resolveThreadByBody>) {
+    return this.holds.resolve({ ...query, ...body }, audit);
+  }
+}

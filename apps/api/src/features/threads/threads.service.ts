@@ -1,0 +1,306 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type HistoryByThreadQuery,
+  limits,
+  type MemberByThreadQuery,
+  type Page,
+  type Thread,
+  type ThreadHistory,
+  type ThreadMember,
+  type ThreadQuery,
+  type ThreadRun,
+  type ThreadSummary,
+} from '@spool/contracts';
+import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { Cursors, hexValue, idValue, numberValue, timeValue } from '../../shared/cursor.js';
+import { threadNotFound } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import {
+  listQueues,
+  type QueueRecord,
+  readQueues,
+  threadScopeNamed,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { selectThreadMembers, type TaskRecord } from '../../store/task-views.js';
+import { readOwnBackoff } from '../../store/tasks.js';
+import {
+  latestRun,
+  readOrigins,
+  readReach,
+  readRunning,
+  type RunPosition,
+  selectThreadRuns,
+  type ThreadRunRecord,
+} from '../../store/thread-runs.js';
+import {
+  countDeadOfThread,
+  hasMemberIn,
+  readThread,
+  searchThreads,
+  type ThreadView,
+} from '../../store/thread-views.js';
+import { threadKeyOf } from '../../store/threads.js';
+
+/** Reads threads, their members and their history. */
+@Injectable()
+export class ThreadsService {
+  constructor(
+    private readonly database: Database,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** A page of the threads that have a member in a queue that the caller may read. Throws `queue_not_found`. */
+  list(query: ThreadQuery, caller: Caller): Promise<Page<ThreadSummary>> {
+    const page = this.cursors.page('threads', query, [timeValue, hexValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const { threads, searchedTo } = await searchThreads(sql, {
+        sort: query.sort,
+        threadId: query.threadId ?? null,
+        prefix: query.prefix ?? null,
+        queueIds: await visibleQueueIds(sql, caller, query.queue),
+        after: page.after,
+        rows: page.rows,
+      });
+      const scopes = await readScopes(sql, threads);
+      const queueIds = await visibleQueueIds(sql, caller, undefined);
+      return page.of(
+        threads,
+        (thread) => toThreadSummaryResponse(thread, scopes, caller, queueIds),
+        ({ size, createdAtMs, key }) => [query.sort === 'size' ? size : createdAtMs, key],
+        searchedTo,
+      );
+    });
+  }
+
+  /** A thread with a member that the caller may read. Throws `thread_not_found`, `queue_not_found`. */
+  get(threadId: string, queueName: string | undefined, caller: Caller): Promise<Thread> {
+    return this.database.readSnapshot(async (sql) => {
+      const key = threadKeyOf(await threadScopeNamed(sql, caller, queueName), threadId);
+      const queueIds = await visibleQueueIds(sql, caller, undefined);
+      const thread = await readThread(sql, key);
+      if (thread === null || !(await hasMemberIn(sql, key, queueIds))) throw threadNotFound(threadId);
+      return {
+        ...toThreadSummaryResponse(thread, await readScopes(sql, [thread]), caller, queueIds),
+        next: toNextStepResponse(thread, caller),
+        ...(await forecastFailure(sql, thread.inProgress, caller)),
+        deadCount: await countDeadOfThread(sql, key, queueIds),
+      };
+    });
+  }
+
+  /** A page of a thread's members in running order; the member IN_PROGRESS is where its time places it. Throws `thread_not_found`. */
+  listMembers(query: MemberByThreadQuery, caller: Caller): Promise<Page<ThreadMember>> {
+    const page = this.cursors.page('thread-members', query, [timeValue, idValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const threadKey = threadKeyOf(await threadScopeNamed(sql, caller, query.queue), query.threadId);
+      const queueIds = await visibleQueueIds(sql, caller, undefined);
+      const thread = await readThread(sql, threadKey);
+      const isMissing = thread === null && page.after === null;
+      if (isMissing || !(await hasMemberIn(sql, threadKey, queueIds))) throw threadNotFound(query.threadId);
+      const [afterMs, afterId] = page.after ?? [0, '0'];
+      const byTime = await selectThreadMembers(sql, { threadKey, afterMs, afterId, rows: page.rows + 1 });
+      const pinned = thread?.pinned ?? null;
+      const others = byTime.filter(({ id }) => id !== pinned?.id);
+      return page.of(
+        (pinned !== null && page.after === null ? [pinned, ...others] : others).slice(0, page.rows),
+        (member) => toMemberResponse(member, caller),
+        ({ scheduledAtMs, id }) => (id === pinned?.id ? [0, '0'] : [scheduledAtMs, id]),
+      );
+    });
+  }
+
+  /**
+   * A page of the runs in queues that the caller covers, newest first, as long as their tasks are kept. The history of a
+   * thread that has ended is readable as well. Throws `queue_not_found`.
+   */
+  listHistory(query: HistoryByThreadQuery, caller: Caller): Promise<ThreadHistory> {
+    const page = this.cursors.page('thread-history', query, [
+      timeValue,
+      idValue,
+      numberValue,
+      idValue,
+      numberValue,
+      idValue,
+    ]);
+    return this.database.readSnapshot(async (sql) => {
+      const threadScope = await threadScopeNamed(sql, caller, query.queue);
+      const threadKey = threadKeyOf(threadScope, query.threadId);
+      const queues = await visibleQueuesOfScope(sql, threadScope, caller);
+      const queueIds = [...queues.keys()];
+      const running = page.after === null ? await readRunning(sql, threadKey, queueIds) : null;
+      const [endedAtMs, taskId, attempt] = page.after ?? positionOf(latestRun);
+      const before = { endedAtMs, taskId, attempt };
+      const completions = limits.historyCompletions;
+      const fromMs = query.from ?? 0;
+      const reachMs = await readReach(sql, { queueIds, fromMs, beforeMs: endedAtMs, completions });
+      const { rows } = page;
+      const searched = { threadKey, queueIds, before, fromMs: reachMs ?? fromMs, rows };
+      const ended = await selectThreadRuns(sql, searched);
+      const later =
+        page.after === null ? await readEarliestWaiting(sql, threadKey, queueIds) : turnOf(page.after);
+      const runs = await markOvertakes(sql, running === null ? ended : [running, ...ended], later);
+      const { items, nextCursor } = page.of(
+        runs,
+        (run) => toRunResponse(run, queues),
+        (run) => [...positionOf(run), ...valuesOfTurn(run.earliest)],
+      );
+      if (nextCursor !== null) return { items, nextCursor, lookedBackTo: items.at(-1)?.endedAt ?? null };
+      if (reachMs === null) return { items, nextCursor, lookedBackTo: null };
+      // The search was bounded, so a page that is not full may still not be the last.
+      const cursor = page.cursorAt([reachMs, '0', 0, ...valuesOfTurn(runs.at(-1)?.earliest ?? later)]);
+      return { items, nextCursor: cursor, lookedBackTo: isoTime(reachMs) };
+    });
+  }
+}
+
+/** The queues whose thread ids these threads have, by id; the ids of other threads are the installation's. */
+const readScopes = (sql: Sql, threads: readonly ThreadView[]): Promise<Map<number, QueueRecord>> =>
+  readQueues(
+    sql,
+    threads.map(({ scopeQueueId }) => scopeQueueId).filter((id) => id !== 0),
+  );
+
+const toMemberResponse = (member: TaskRecord, caller: Caller): ThreadMember =>
+  coversQueue(caller, member.queue) ? toTaskSummaryResponse(member) : { hidden: true };
+
+const toThreadSummaryResponse = (
+  thread: ThreadView,
+  scopes: ReadonlyMap<number, QueueRecord>,
+  caller: Caller,
+  queueIds: readonly number[] | null,
+): ThreadSummary => ({
+  threadId: thread.threadId,
+  queue: scopes.get(thread.scopeQueueId)?.name ?? null,
+  size: thread.size,
+  since: isoTime(thread.createdAtMs),
+  inProgress: thread.inProgress === null ? null : toMemberResponse(thread.inProgress, caller),
+  head: thread.head === null ? null : toMemberResponse(thread.head, caller),
+  hold: thread.hold && toHoldResponse(thread.hold, queueIds),
+  ...(thread.pinned && { pinned: true }),
+});
+
+/** The outcome for the task in progress if it fails now (R5, R6), unless the caller may not read it. */
+const forecastFailure = async (
+  sql: Sql,
+  running: TaskRecord | null,
+  caller: Caller,
+): Promise<Pick<Thread, 'ifItFails'>> => {
+  if (running === null || !coversQueue(caller, running.queue)) return {};
+  const queue = (await readQueues(sql, [running.queueId])).get(running.queueId);
+  if (queue === undefined) return {};
+  const { attempt, maxAttempts } = running;
+  const decision = decideFailure({
+    attempt,
+    maxAttempts,
+    backoff: (await readOwnBackoff(sql, running.id)) ?? queue.configuration.backoff,
+    retryable: true,
+    retryAfterMs: null,
+    nowMs: await readClock(sql),
+    // The longest delay that jitter can give.
+    random: 1,
+  });
+  const { onDeath, retryOrder } = queue.configuration;
+  if (decision.outcome === 'dead')
+    return { ifItFails: { outcome: 'dead', ...(onDeath === 'hold' && { holdsThread: true }) } };
+  const retry = { outcome: 'retrying', attempt: attempt + 1, at: isoTime(decision.scheduledAtMs) } as const;
+  return { ifItFails: retryOrder === 'block' ? { ...retry, blocksThread: true } : retry };
+};
+
+/** The queues that the caller covers, of those whose tasks have thread ids of this scope. */
+const visibleQueuesOfScope = async (
+  sql: Sql,
+  threadScope: number,
+  caller: Caller,
+): Promise<ReadonlyMap<number, QueueRecord>> => {
+  const queues = (await listQueues(sql)).filter(
+    (queue) => threadScopeOf(queue) === threadScope && coversQueue(caller, queue.name),
+  );
+  return new Map(queues.map((queue) => [queue.id, queue]));
+};
+
+/** The position after a run; after the running one, every ended run follows. */
+const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number] => {
+  const { endedAtMs, taskId, attempt } = run;
+  return endedAtMs === null ? positionOf(latestRun) : [endedAtMs, taskId, attempt];
+};
+
+const noTask = '0';
+
+/** A cursor carries the earliest arrival of the pages before it, so that marks do not depend on the size of pages. */
+const valuesOfTurn = (turn: Turn | null): [string, number, string] => [
+  turn?.taskId ?? noTask,
+  turn?.attempt ?? 0,
+  turn?.restartedFrom ?? noTask,
+];
+
+const turnOf = ([, , , taskId, attempt, origin]: readonly [
+  number,
+  string,
+  number,
+  string,
+  number,
+  string,
+]): Turn | null =>
+  taskId === noTask ? null : { taskId, attempt, restartedFrom: origin === noTask ? null : origin };
+
+/** The next turn of the earliest arrival among the first members that wait. */
+const readEarliestWaiting = async (
+  sql: Sql,
+  threadKey: string,
+  queueIds: readonly number[],
+): Promise<Turn | null> => {
+  const members = await selectThreadMembers(sql, {
+    threadKey,
+    afterMs: 0,
+    afterId: noTask,
+    rows: limits.lookAheadTasks,
+  });
+  return members
+    .filter(({ lease, queueId }) => lease === null && queueIds.includes(queueId))
+    .map(({ id, attempt, restartedFrom }) => ({ taskId: id, attempt: attempt + 1, restartedFrom }))
+    .reduce<Turn | null>(earliestArrival, null);
+};
+
+interface MarkedRun extends ThreadRunRecord {
+  readonly overtook: Overtake | null;
+  /** The earliest arrival of this run and all after it. */
+  readonly earliest: Turn;
+}
+
+/** Marks the runs, newest first, that passed an earlier arrival. */
+const markOvertakes = async (
+  sql: Sql,
+  runs: readonly ThreadRunRecord[],
+  later: Turn | null,
+): Promise<MarkedRun[]> => {
+  const origins = await readOrigins(
+    sql,
+    runs.map(({ taskId }) => taskId),
+  );
+  let earliest = later;
+  return runs.map((run) => {
+    const turn = { ...run, restartedFrom: origins.get(run.taskId) ?? null };
+    const overtook = overtakeOf(turn, earliest);
+    earliest = earliestArrival(earliest, turn);
+    return { ...run, overtook, earliest };
+  });
+};
+
+const toRunResponse = (run: MarkedRun, queues: ReadonlyMap<number, QueueRecord>): ThreadRun => ({
+  taskId: run.taskId,
+  queue: queues.get(run.queueId)?.name ?? '',
+  attempt: run.attempt,
+  workerId: run.workerId,
+  startedAt: isoTime(run.startedAtMs),
+  endedAt: isoTimeOrNull(run.endedAtMs),
+  outcome: run.outcome,
+  ...(run.error === null ? {} : { error: run.error }),
+  ...(run.overtook === null ? {} : { overtook: run.overtook }),
+});

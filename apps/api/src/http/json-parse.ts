@@ -1,0 +1,157 @@
+import { limits, PreparedJson } from '@spool/contracts';
+import { SpoolError, validationFailed } from '../shared/spool-error.js';
+import { JsonScan } from './json-scan.js';
+
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const byteOrderMark = Buffer.from('\uFEFF');
+
+export const invalidBody = (message: string, path = ''): SpoolError => validationFailed([{ path, message }]);
+
+const decode = (bytes: Buffer, path: string): string => {
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    throw invalidBody('The body is not UTF-8.', path);
+  }
+};
+
+/** The parser's own message repeats a part of the text, which may be a payload, so only the position is used. */
+const positionOf = (error: unknown): string => {
+  const [, position] = error instanceof Error ? (/at position ([0-9]+)/.exec(error.message) ?? []) : [];
+  return position === undefined ? '' : ` (at position ${position})`;
+};
+
+const countMembers = (value: unknown): number => {
+  if (typeof value !== 'object' || value === null) return 0;
+  const children: unknown[] = Array.isArray(value) ? value : Object.values(value);
+  let members = Array.isArray(value) ? 0 : children.length;
+  for (const child of children) if (typeof child === 'object') members += countMembers(child);
+  return members;
+};
+
+/** A part of a body, and the number of members that its text has. */
+interface JsonPart {
+  readonly bytes: Buffer;
+  readonly members: number;
+  readonly path: string;
+}
+
+const parseText = ({ bytes, path }: JsonPart): unknown => {
+  const text = decode(bytes, path);
+  try {
+    const value: unknown = JSON.parse(text);
+    return value;
+  } catch (error) {
+    throw invalidBody(`The body is not valid JSON${positionOf(error)}.`, path);
+  }
+};
+
+/** JSON.parse drops all but the last member of a key, so the members are counted. Throws `validation_failed`. */
+const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void => {
+  if (countMembers(value) === members) return;
+  try {
+    new JsonScan('duplicates').write(bytes);
+  } catch (error) {
+    if (!(error instanceof SpoolError)) throw error;
+    const issues = error.extras.errors ?? [];
+    throw validationFailed(issues.map((issue) => ({ ...issue, path: `${path}${issue.path}` })));
+  }
+  throw invalidBody('A member is here twice: send each member once.', path);
+};
+
+/** The members of a task that hold any JSON value. */
+const jsonMembers = ['payload', 'result', 'progress'] as const;
+
+/** Replaces the JSON values of a task with their texts, so that its values are not kept. */
+const prepare = (task: unknown): unknown => {
+  if (typeof task !== 'object' || task === null || Array.isArray(task)) return task;
+  for (const name of jsonMembers)
+    if (Object.hasOwn(task, name)) Reflect.set(task, name, new PreparedJson(Reflect.get(task, name)));
+  return task;
+};
+
+/** A smaller body is parsed in one go, as one payload of that size would be. */
+const onePartBytes = limits.payloadBytes;
+/** How long a body may keep the event loop at a time. */
+export const turnMs = 10;
+
+/** The bodies that wait to be parsed further. One continues in each turn of the event loop. */
+const waitingTurns: (() => void)[] = [];
+
+const beginTurn = (): void => {
+  waitingTurns.shift()?.();
+  if (waitingTurns.length > 0) setImmediate(beginTurn);
+};
+
+/** Returns to the event loop when the turn has lasted long enough. */
+class Turns {
+  private startedMs = performance.now();
+
+  async next(): Promise<void> {
+    if (performance.now() - this.startedMs < turnMs) return;
+    await new Promise<void>((resolve) => {
+      waitingTurns.push(resolve);
+      if (waitingTurns.length === 1) setImmediate(beginTurn);
+    });
+    this.startedMs = performance.now();
+  }
+}
+
+/** Parses a body or an item of a batch in steps, so that keepalives are not kept waiting. */
+const parseLarge = async (part: JsonPart, turns = new Turns()): Promise<unknown> => {
+  const value = parseText(part);
+  await turns.next();
+  checkMembers(part, value);
+  await turns.next();
+  const prepared = prepare(value);
+  await turns.next();
+  return prepared;
+};
+
+/** The body with the number of each item in its place. */
+const frameOf = (bytes: Buffer, { items, members }: JsonScan): JsonPart => {
+  const parts: Buffer[] = [];
+  let from = 0;
+  let ofItems = 0;
+  for (const [number, item] of items.entries()) {
+    parts.push(bytes.subarray(from, item.start), Buffer.from(String(number)));
+    from = item.end;
+    ofItems += item.members;
+  }
+  parts.push(bytes.subarray(from));
+  return { bytes: Buffer.concat(parts), members: members - ofItems, path: '' };
+};
+
+/** Parses a batch item by item, so that only the values of one item are in memory. */
+const parseBatch = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
+  const turns = new Turns();
+  const body = await parseLarge(frameOf(bytes, scan), turns);
+  const lists: unknown[] = typeof body === 'object' && body !== null ? Object.values(body) : [];
+  for (const list of lists) {
+    if (!Array.isArray(list)) continue;
+    for (const [index, number] of list.entries()) {
+      const item = scan.items[Number(number)];
+      if (item === undefined) throw new Error(`The scan found no item ${String(number)}.`);
+      const { start, end, path, members } = item;
+      list[index] = await parseLarge({ bytes: bytes.subarray(start, end), members, path }, turns);
+    }
+  }
+  return body;
+};
+
+/**
+ * Parses a scanned JSON body; an empty one is undefined. Keys such as `__proto__` become own properties, as with
+ * JSON.parse. Throws `validation_failed` unless the body is JSON in UTF-8 without a byte order mark, and without a member
+ * that is there twice.
+ */
+export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
+  if (bytes.length === 0) return undefined;
+  if (bytes.subarray(0, byteOrderMark.length).equals(byteOrderMark))
+    throw invalidBody('The body starts with a byte order mark: send plain UTF-8.');
+  const part = { bytes, members: scan.members, path: '' };
+  if (bytes.length > onePartBytes)
+    return scan.items.length === 0 ? await parseLarge(part) : await parseBatch(bytes, scan);
+  const value = parseText(part);
+  checkMembers(part, value);
+  return value;
+};

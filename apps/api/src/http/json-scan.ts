@@ -1,0 +1,316 @@
+import { findNumberIssue, limits } from '@spool/contracts';
+import { payloadTooLarge, validationFailed } from '../shared/spool-error.js';
+
+const quote = 0x22;
+const comma = 0x2c;
+const minus = 0x2d;
+const point = 0x2e;
+const zero = 0x30;
+const nine = 0x39;
+const colon = 0x3a;
+const openBracket = 0x5b;
+const backslash = 0x5c;
+const closeBracket = 0x5d;
+const openBrace = 0x7b;
+const closeBrace = 0x7d;
+/** The first letters of true, false and null. */
+const firstLetters: ReadonlySet<number> = new Set([0x74, 0x66, 0x6e]);
+/** The bytes of a number besides its digits and its point. */
+const otherNumberBytes: ReadonlySet<number> = new Set([minus, 0x2b, 0x45, 0x65]);
+
+/** A double keeps any 15 decimal digits, and is identified by 17. */
+const exactCharacters = 15;
+const mostDigits = 17;
+const longestNumber = 1_000;
+const numberForm = /^-?(0|[1-9][0-9]*)(?:\.([0-9]+))?(?:[eE][+-]?[0-9]+)?$/;
+
+/** The digits of a number without zeros at the start and the end; null for a text that is no number in JSON. */
+const digitsOf = (text: string): string | null => {
+  const [, whole, fraction = ''] = numberForm.exec(text) ?? [];
+  return whole === undefined ? null : `${whole}${fraction}`.replace(/^0+/, '').replace(/0+$/, '');
+};
+
+/** Why a number would not come out of the API with all its digits; null when it would. */
+const findLoss = (text: string): string | null => {
+  const value = Number(text);
+  if (String(value) === text && value !== 0) return findNumberIssue(value);
+  if (text.length > longestNumber) return `A number has at most ${longestNumber} characters: send a string.`;
+  const digits = digitsOf(text);
+  // The parser rejects it.
+  if (digits === null) return null;
+  if (value === 0 && digits !== '')
+    return 'This number is too close to 0 for JSON consumers: send it as a string.';
+  const issue = findNumberIssue(value);
+  if (issue !== null || digits === '') return issue;
+  // Consumers with long integers read a whole number digit by digit, so it must come out with the same digits.
+  const kept = /[.eE]/.test(text)
+    ? value.toExponential(Math.min(digits.length, mostDigits) - 1)
+    : String(value);
+  const isKept = digits === digitsOf(kept);
+  return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
+};
+
+/** An item of a batch in the bytes of a body. */
+export interface ItemSpan {
+  readonly start: number;
+  end: number;
+  /** Its JSON Pointer. */
+  readonly path: string;
+  /** The number of members of its objects. */
+  members: number;
+}
+
+/** The body, the list of a batch and its item: the levels around a payload. */
+const levelsAroundPayload = 3;
+const mostLevels = limits.payloadLevels + levelsAroundPayload;
+/** A value takes two bytes at least, so a payload within its limit has no more values than this. */
+const mostValues = limits.payloadBytes / 2 + 1_000;
+/** An exchange has two lists. */
+const mostItems = 2 * limits.batchItems;
+const shownKeyCharacters = 200;
+
+/** A container that the scan is in. */
+interface Level {
+  isArray: boolean;
+  /** The place of the present value in an array. */
+  index: number;
+  /** The bytes of the present key in an object. */
+  keyStart: number;
+  keyEnd: number;
+  /** The keys so far. */
+  keys: Set<string>;
+}
+
+const escapePointer = (segment: string): string => segment.replaceAll('~', '~0').replaceAll('/', '~1');
+
+/**
+ * Scans the bytes of a JSON body as they arrive, before anything is built from them. It bounds the depth and the number
+ * of values, rejects numbers that parsing would change, and finds the items of a batch. Other faults are the parser's.
+ */
+export class JsonScan {
+  /** The items in the lists of a batch. */
+  readonly items: ItemSpan[] = [];
+  /** The number of members of all objects. */
+  members = 0;
+  private readonly chunks: Buffer[] = [];
+  private readonly levels: Level[] = [];
+  private depth = 0;
+  private item: ItemSpan | null = null;
+  /** The JSON Pointer of the list of the present item. */
+  private listPath = '';
+  private itemMembers = 0;
+  private values = 0;
+  private itemValues = 0;
+  /** The bytes before the present chunk. */
+  private offset = 0;
+  private isInString = false;
+  private isEscaped = false;
+  private stringStart = 0;
+  private stringEnd = 0;
+  /** The beginning of a number that continues in the next chunk. */
+  private number = '';
+
+  /** A batch has its items found; `duplicates` rejects a second member of the same key. */
+  constructor(private readonly purpose: 'one' | 'batch' | 'duplicates') {}
+
+  /** Scans the next bytes. Throws `validation_failed`, and `payload_too_large` for too many values. */
+  write(chunk: Buffer): void {
+    this.chunks.push(chunk);
+    let at = 0;
+    while (at < chunk.length) {
+      if (this.isInString) at = this.skipString(chunk, at);
+      else if (this.number !== '') at = this.skipNumber(chunk, at);
+      else at = this.skipToken(chunk, at);
+    }
+    this.offset += chunk.length;
+  }
+
+  /** Ends the body and returns its bytes. Throws `validation_failed`. */
+  end(): Buffer {
+    this.checkNumber(this.number);
+    const [first] = this.chunks;
+    return first !== undefined && this.chunks.length === 1 ? first : Buffer.concat(this.chunks);
+  }
+
+  private skipString(chunk: Buffer, from: number): number {
+    let at = from;
+    if (this.isEscaped) {
+      this.isEscaped = false;
+      at += 1;
+    }
+    for (; at < chunk.length; at += 1) {
+      const byte = chunk[at];
+      if (byte === quote) {
+        this.isInString = false;
+        this.stringEnd = this.offset + at + 1;
+        return at + 1;
+      }
+      if (byte === backslash) at += 1;
+    }
+    this.isEscaped = at > chunk.length;
+    return chunk.length;
+  }
+
+  private skipToken(chunk: Buffer, at: number): number {
+    const byte = chunk[at] ?? 0;
+    switch (byte) {
+      case quote:
+        this.startValue(at);
+        this.isInString = true;
+        this.stringStart = this.offset + at;
+        break;
+      case openBrace:
+      case openBracket:
+        this.startValue(at);
+        this.open(byte === openBracket);
+        break;
+      case closeBrace:
+      case closeBracket:
+        if (this.depth === 2) this.endItem(at);
+        this.depth = Math.max(0, this.depth - 1);
+        break;
+      case comma:
+        if (this.depth === 2) this.endItem(at);
+        this.next();
+        break;
+      case colon:
+        this.endKey();
+        break;
+      default:
+        if (byte === minus || (byte >= zero && byte <= nine)) {
+          this.startValue(at);
+          return this.skipNumber(chunk, at);
+        }
+        if (firstLetters.has(byte)) this.startValue(at);
+    }
+    return at + 1;
+  }
+
+  private skipNumber(chunk: Buffer, from: number): number {
+    let at = from;
+    // A sign before a digit from 1 to 9 needs no look at the text.
+    if (chunk[at] === minus && (chunk[at + 1] ?? 0) > zero && this.number === '') at += 1;
+    let isPlain = this.number === '';
+    for (; at < chunk.length; at += 1) {
+      const byte = chunk[at] ?? 0;
+      if ((byte >= zero && byte <= nine) || byte === point) continue;
+      if (!otherNumberBytes.has(byte)) break;
+      isPlain = false;
+    }
+    if (at < chunk.length && isPlain && at - from <= exactCharacters) return at;
+    // Keeps slightly more than the longest valid number, so that a longer one is detected.
+    const text = this.number + chunk.toString('latin1', from, Math.min(at, from + longestNumber + 1));
+    if (at === chunk.length) this.number = text.slice(0, longestNumber + 1);
+    else {
+      this.checkNumber(text);
+      this.number = '';
+    }
+    return at;
+  }
+
+  private checkNumber(text: string): void {
+    const message = text === '' ? null : findLoss(text);
+    if (message !== null) throw validationFailed([{ path: this.path(), message }]);
+  }
+
+  private startValue(at: number): void {
+    if (this.depth === 2 && this.item === null && this.purpose === 'batch') this.startItem(at);
+    if (this.item === null) this.values += 1;
+    else this.itemValues += 1;
+    if (this.values <= mostValues && this.itemValues <= mostValues) return;
+    const message = `This has more than ${limits.payloadBytes / 2} values: store them elsewhere and send a reference.`;
+    throw payloadTooLarge([{ path: this.path(this.item === null ? 1 : levelsAroundPayload), message }]);
+  }
+
+  private startItem(at: number): void {
+    const list = this.levels[1];
+    if (list?.isArray !== true) return;
+    if (list.index >= limits.batchItems || this.items.length >= mostItems) {
+      const message = `This must have at most ${limits.batchItems} items.`;
+      throw validationFailed([{ path: this.path(1), message }]);
+    }
+    if (list.index === 0) this.listPath = this.path(1);
+    this.item = { start: this.offset + at, end: 0, path: `${this.listPath}/${list.index}`, members: 0 };
+    this.itemMembers = this.members;
+    this.itemValues = 0;
+  }
+
+  private endItem(at: number): void {
+    const { item } = this;
+    if (item === null) return;
+    item.end = this.offset + at;
+    item.members = this.members - this.itemMembers;
+    this.item = null;
+    this.items.push(item);
+    if (item.end - item.start <= limits.itemBodyBytes) return;
+    const message = `An item of a batch may have ${limits.itemBodyBytes / 1_048_576} MiB: store its data elsewhere and send a reference.`;
+    throw payloadTooLarge([{ path: item.path, message }]);
+  }
+
+  private open(isArray: boolean): void {
+    if (this.depth >= mostLevels) {
+      const message = `Nesting may go ${limits.payloadLevels} levels deep: flatten the value.`;
+      throw validationFailed([{ path: this.path(), message }]);
+    }
+    const level = (this.levels[this.depth] ??= {
+      isArray,
+      index: 0,
+      keyStart: 0,
+      keyEnd: 0,
+      keys: new Set(),
+    });
+    level.isArray = isArray;
+    level.index = 0;
+    level.keyStart = 0;
+    level.keyEnd = 0;
+    if (this.purpose === 'duplicates') level.keys = new Set();
+    this.depth += 1;
+  }
+
+  private next(): void {
+    const level = this.levels[this.depth - 1];
+    if (level !== undefined) level.index += 1;
+  }
+
+  private endKey(): void {
+    const level = this.levels[this.depth - 1];
+    if (level === undefined) return;
+    this.members += 1;
+    level.keyStart = this.stringStart;
+    level.keyEnd = this.stringEnd;
+    if (this.purpose !== 'duplicates') return;
+    const key = this.keyOf(level);
+    if (level.keys.has(key)) {
+      const message = `"${key.slice(0, shownKeyCharacters)}" is here twice: send each member once.`;
+      throw validationFailed([{ path: this.path(), message }]);
+    }
+    level.keys.add(key);
+  }
+
+  /** The JSON Pointer of the present value, or of one that it is in. */
+  private path(depth = this.depth): string {
+    const levels = this.levels.slice(0, Math.min(depth, this.depth));
+    return levels
+      .map((level) => {
+        if (level.isArray) return `/${level.index}`;
+        return level.keyEnd === 0 ? '' : `/${escapePointer(this.keyOf(level).slice(0, shownKeyCharacters))}`;
+      })
+      .join('');
+  }
+
+  private keyOf({ keyStart, keyEnd }: Level): string {
+    const parts: Buffer[] = [];
+    let start = 0;
+    for (const chunk of this.chunks) {
+      if (start < keyEnd && start + chunk.length > keyStart)
+        parts.push(chunk.subarray(Math.max(0, keyStart - start), keyEnd - start));
+      start += chunk.length;
+    }
+    const text = Buffer.concat(parts).toString('utf8');
+    try {
+      return String(JSON.parse(text));
+    } catch {
+      return text;
+    }
+  }
+}

@@ -1,0 +1,170 @@
+import type { AuditAction, AuditActor, ChangingRoute, Permission, Role, Route } from '@spool/contracts';
+import { queueNotFound, SpoolError } from './spool-error.js';
+
+/** The caller of a request with its permissions: an API key, or a signed-in operator. */
+export interface Caller {
+  /** `key:<id>`, `operator:<username>` or `system`, as operations and the audit log have it. */
+  readonly name: string;
+  readonly actor: AuditActor;
+  readonly permissions: ReadonlySet<Permission>;
+  /** Queue names in which `*` stands for any characters. */
+  readonly queuePatterns: readonly string[];
+  /** Whether its tasks may be members of threads that span queues, where a task can hold back those of other queues. */
+  readonly sharesThreads: boolean;
+}
+
+/** The service itself, for work that no request asks for. */
+export const systemCaller: Caller = {
+  name: 'system',
+  actor: { type: 'system', id: null, name: 'system' },
+  permissions: new Set(),
+  queuePatterns: ['*'],
+  sharesThreads: true,
+};
+
+/** Matches each part at its first occurrence. A regular expression could try every way to divide the name. */
+const patternMatches = (pattern: string, name: string): boolean => {
+  const [start = '', ...parts] = pattern.split('*');
+  const end = parts.pop();
+  if (end === undefined) return name === pattern;
+  if (name.length < start.length + end.length || !name.startsWith(start) || !name.endsWith(end)) return false;
+  const middle = name.slice(start.length, name.length - end.length);
+  let from = 0;
+  for (const part of parts) {
+    const at = middle.indexOf(part, from);
+    if (at === -1) return false;
+    from = at + part.length;
+  }
+  return true;
+};
+
+/** Whether a caller covers a queue. A queue that it does not cover does not exist for it. */
+export const coversQueue = (caller: Caller, queueName: string): boolean =>
+  coversEveryQueue(caller) || caller.queuePatterns.some((pattern) => patternMatches(pattern, queueName));
+
+/** Whether a caller covers every queue, so that no filter is needed. */
+export const coversEveryQueue = (caller: Caller): boolean => caller.queuePatterns.includes('*');
+
+/** A call that changes something, as the audit log records it: the action, its caller and its request. */
+export interface AuditContext {
+  readonly action: AuditAction;
+  readonly caller: Caller;
+  readonly requestId: string | null;
+  readonly address: string | null;
+  /** Whether the audit log records it. The daily calls of producers and workers are not recorded. */
+  readonly isAudited: boolean;
+  /** Set where the request has an `Idempotency-Key`. */
+  readonly idempotency?: Idempotency;
+}
+
+/** The identity of a request that may be repeated. */
+export interface Idempotency {
+  /** A digest of the caller and its key. */
+  readonly digest: Buffer;
+  /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
+  readonly secret: Buffer;
+}
+
+/** The audit log records every change by an operator, and every call that needs `operate` or `admin`. */
+const isAudited = ({ permission }: ChangingRoute, { actor }: Caller): boolean =>
+  actor.type === 'operator' ||
+  typeof permission === 'string' ||
+  permission.some((one) => one === 'operate' || one === 'admin');
+
+/** The audit context of a caller's request. */
+export const auditContextOf = (
+  route: ChangingRoute,
+  caller: Caller,
+  request: { readonly id: string; readonly address: string },
+): AuditContext => ({
+  action: route.action,
+  caller,
+  requestId: request.id,
+  address: request.address,
+  isAudited: isAudited(route, caller),
+});
+
+/** The audit context of work that the service does by itself. */
+export const systemAuditContext = (action: AuditAction): AuditContext => ({
+  action,
+  caller: systemCaller,
+  requestId: null,
+  address: null,
+  isAudited: true,
+});
+
+const checkPermission = (route: Route, caller: Caller): void => {
+  if (route.permission === 'public' || route.permission === 'signed-in') return;
+  if (route.permission.some((permission) => caller.permissions.has(permission))) return;
+  const needed = route.permission.map((permission) => `"${permission}"`).join(' or ');
+  throw new SpoolError('forbidden', `This needs the permission ${needed}.`);
+};
+
+const queueOf = (params: unknown): string | undefined => {
+  if (typeof params !== 'object' || params === null || !('queue' in params)) return undefined;
+  return typeof params.queue === 'string' ? params.queue : undefined;
+};
+
+/**
+ * Checks that a caller may use a route with these path parameters. Throws `forbidden` with the missing permission, and
+ * `queue_not_found` for a queue that the caller does not cover (`forbidden` for its creation).
+ */
+export const authorize = (route: Route, caller: Caller, params: unknown): void => {
+  checkPermission(route, caller);
+  const queue = queueOf(params);
+  if (queue === undefined || coversQueue(caller, queue)) return;
+  if (route.method !== 'PUT') throw queueNotFound(queue);
+  throw new SpoolError('forbidden', 'You do not cover queues of that name.');
+};
+
+/**
+ * Checks that a caller covers every queue. The management of keys and operators requires it, since the caller could
+ * create one that covers every queue, and so does the audit log. Throws `forbidden`.
+ */
+export const requireEveryQueue = (caller: Caller): void => {
+  if (coversEveryQueue(caller)) return;
+  throw new SpoolError('forbidden', 'This needs an administrator or a key that covers every queue ("*").');
+};
+
+/** Checks that a caller may add or move tasks in threads that span queues. Throws `forbidden`. */
+export const requireSharedThreads = (caller: Caller): void => {
+  if (caller.sharesThreads) return;
+  throw new SpoolError(
+    'forbidden',
+    'This key may not use threads that span queues: leave "threadId" out, use a queue with "threadScope": "queue", ' +
+      'or a key with "sharesThreads".',
+  );
+};
+
+/** The permissions of each role of operators. */
+export const permissionsOfRole: Readonly<Record<Role, readonly Permission[]>> = {
+  viewer: ['read'],
+  operator: ['read', 'operate'],
+  admin: ['enqueue', 'work', 'read', 'operate', 'admin'],
+};
+
+/** An operator as the session stores it. */
+export interface SessionOperator {
+  readonly id: string;
+  readonly username: string;
+  readonly role: Role;
+  readonly queuePatterns: readonly string[];
+}
+
+/** An operator as a caller. */
+export const operatorCaller = ({ id, username, role, queuePatterns }: SessionOperator): Caller => ({
+  name: `operator:${username}`,
+  actor: { type: 'operator', id, name: username },
+  permissions: new Set(permissionsOfRole[role]),
+  queuePatterns,
+  sharesThreads: true,
+});
+
+/** The caller of a sign-in before its credentials are checked. */
+export const unverifiedCaller = (username: string): Caller => ({
+  name: `operator:${username}`,
+  actor: { type: 'operator', id: null, name: username },
+  permissions: new Set(),
+  queuePatterns: [],
+  sharesThreads: false,
+});

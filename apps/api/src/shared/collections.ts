@@ -1,0 +1,61 @@
+/** How many of the first items have a total size within a limit; at least one, where there is one. */
+export const countWithin = <Item>(
+  items: readonly Item[],
+  limit: number,
+  sizeOf: (item: Item) => number,
+): number => {
+  let size = 0;
+  const excess = items.findIndex((item, index) => {
+    size += sizeOf(item);
+    return index > 0 && size > limit;
+  });
+  return excess === -1 ? items.length : excess;
+};
+
+/**
+ * Divides items, in order, into batches whose total size is within a limit; a larger item is a batch of its own. It
+ * reads the items as the batches are taken.
+ */
+export const batchesWithin = function* <Item>(
+  items: Iterable<Item>,
+  limit: number,
+  sizeOf: (item: Item) => number,
+  largestCount = Infinity,
+): Generator<Item[]> {
+  let batch: Item[] = [];
+  let size = 0;
+  for (const item of items) {
+    const added = sizeOf(item);
+    if (batch.length === largestCount || (batch.length > 0 && size + added > limit)) {
+      yield batch;
+      batch = [];
+      size = 0;
+    }
+    batch.push(item);
+    size += added;
+  }
+  if (batch.length > 0) yield batch;
+};
+
+/** The ids of records, in order. */
+export const idsOf = (records: Iterable<{ readonly id: string }>): string[] =>
+  [...records].map(({ id }) => id);
+
+/** Groups items by a key, in the order of first appearance (`Map.groupBy` of later Nodes). */
+export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> => {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+};
+
+/** Items by a key that each has alone. */
+export const indexBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item> => {
+  const index = new Map<Key, Item>();
+  for (const item of items) index.set(keyOf(item), item);
+  return index;
+};

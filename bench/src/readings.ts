@@ -1,0 +1,26 @@
+/** The unit of a figure. */
+export type Unit = 'tasks/s' | 'ms' | 'MB' | 'µs/task' | 'per task';
+
+/** One measured value of one run. */
+export interface Reading {
+  readonly metric: string;
+  readonly unit: Unit;
+  readonly value: number;
+}
+
+/** The value below which a share (0 to 1) of the values lies, by nearest rank. Throws for no values. */
+export const quantile = (values: readonly number[], share: number): number => {
+  const sorted = [...values].sort((left, right) => left - right);
+  const value = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];
+  if (value === undefined) throw new Error('No values, no quantile.');
+  return value;
+};
+
+/** The middle value, or the mean of the middle two. Throws for no values. */
+export const median = (values: readonly number[]): number => {
+  const sorted = [...values].sort((left, right) => left - right);
+  const upper = sorted[Math.floor(sorted.length / 2)];
+  const lower = sorted[Math.ceil(sorted.length / 2) - 1];
+  if (upper === undefined || lower === undefined) throw new Error('No values, no median.');
+  return (lower + upper) / 2;
+};
