@@ -200,7 +200,7 @@ const openWithOwnCookie = async (): Promise<Page> => {
   return page;
 };
 
-describe('a live session (T44)', () => {
+describe('a live session', () => {
   it('changes nothing by GET, on any path of a changing route', async () => {
     const id = await enqueue(stage.client, 'watched', { payload: 1 });
     const page = await openWithOwnCookie();

@@ -247,7 +247,7 @@ describe('the DLQ, task by task', () => {
   );
 });
 
-describe('the DLQ while other operators act (T42)', () => {
+describe('the DLQ while other operators act', () => {
   it('shows the previous page when the only row of the last page disappears', async () => {
     const ids = await makeDeadBatch(stage.client, 'last-page', 101);
     const page = await stage.open('/dlq?view=tasks&queue=last-page');

@@ -33,7 +33,7 @@ const expectOnlyText = async (page: Page): Promise<void> => {
   expect(links.filter((href) => !/^[/#]/.test(href))).toEqual([]);
 };
 
-describe('untrusted text (T41)', () => {
+describe('untrusted text', () => {
   it('is shown as text in lists, details, panels and the palette', async () => {
     const { deadId, runningId } = await fillWithMarkup();
     const page = await stage.open(`/dlq?view=tasks&queue=strange&open=${deadId}`);

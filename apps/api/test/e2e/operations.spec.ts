@@ -51,7 +51,7 @@ const action = (page: Page, name: string) =>
   page.getByRole('main').getByRole('button', { name, exact: true });
 
 describe('an operation', () => {
-  it('T43: restarts all 2,500 tasks of its preview, shows its progress, and leaves the 100 that died later', async () => {
+  it('restarts all 2,500 tasks of its preview, shows its progress, and leaves the 100 that died later', async () => {
     await stage.client.queues.put('all', {});
     const failure = { error: { type: 'HTTP_503', message: 'The receiver answered 503' } };
     await makeDead(calls, 'all', repeat(2_500, { type: 'charge-card' }), failure);

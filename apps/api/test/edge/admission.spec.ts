@@ -166,7 +166,7 @@ describe('A replica whose connections are all in use', () => {
     };
   };
 
-  it('T49: accepts the keepalives of 200 workers, so that no lease lapses', async () => {
+  it('accepts the keepalives of 200 workers, so that no lease lapses', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 600_000 });
     await here.enqueueBatch(queue, repeat(workers));
     const held = await here.dequeue(queue, { max: workers });

@@ -12,7 +12,7 @@ describe('A payload', () => {
   /** A JSON text of so many bytes. */
   const ofBytes = (bytes: number): string => 'x'.repeat(bytes - 2);
 
-  it.each([limits.payloadBytes - 1, limits.payloadBytes])('T31: of %i bytes is stored', async (bytes) => {
+  it.each([limits.payloadBytes - 1, limits.payloadBytes])('of %i bytes is stored', async (bytes) => {
     const queue = await tasks.makeQueue();
     const payload = ofBytes(bytes);
     const { id } = await tasks.enqueue(queue, { payload });
@@ -20,7 +20,7 @@ describe('A payload', () => {
     expect((await tasks.takeOne(queue)).payload === payload).toBe(true);
   });
 
-  it('T31: is measured in bytes of UTF-8, at the limit and beyond', async () => {
+  it('is measured in bytes of UTF-8, at the limit and beyond', async () => {
     const queue = await tasks.makeQueue();
     const atLimit = 'é'.repeat(limits.payloadBytes / 2 - 1);
     const { id } = await tasks.enqueue(queue, { payload: atLimit });
@@ -28,7 +28,7 @@ describe('A payload', () => {
     expect(await refusalOf(queue, { payload: `${atLimit}é` })).toEqual(tooLargeAt('/payload'));
   });
 
-  it('T31: one byte over the limit is refused, alone and in a batch, and nothing is stored', async () => {
+  it('one byte over the limit is refused, alone and in a batch, and nothing is stored', async () => {
     const queue = await tasks.makeQueue();
     const payload = ofBytes(limits.payloadBytes + 1);
     expect(await refusalOf(queue, { payload })).toEqual(tooLargeAt('/payload'));
@@ -62,7 +62,7 @@ describe('A payload', () => {
     ['characters beyond the basic plane', '"😀"'],
     ['40 levels', JSON.stringify(levels(40))],
     ['100 levels', JSON.stringify(levels(100))],
-  ])('T32: of %s is returned unchanged', async (_, text) => {
+  ])('of %s is returned unchanged', async (_, text) => {
     const queue = await tasks.makeQueue();
     const { status, body } = await spool.call<{ id: string }>(
       'POST',
@@ -83,13 +83,13 @@ describe('A payload', () => {
     ['a number that overflows', '{"__proto__":{"n":1e400}}', '/payload/__proto__/n'],
     ['a number alone that overflows', '-1e400', '/payload'],
     ['101 levels', JSON.stringify(levels(101)), `/payload${'/0/in'.repeat(50)}`],
-  ])('T32: with %s is refused with its path', async (_, text, path) => {
+  ])('with %s is refused with its path', async (_, text, path) => {
     const queue = await tasks.makeQueue();
     expect(await refusalOf(queue, `{"payload":${text}}`)).toEqual(invalidAt(path));
     await expectNothingIn(queue);
   });
 
-  it('T32: pollutes nothing that a later request could see', async () => {
+  it('pollutes nothing that a later request could see', async () => {
     const queue = await tasks.makeQueue();
     await spool.call(
       'POST',
@@ -178,7 +178,7 @@ describe('A thread id', () => {
     ['256 bytes', 'x'.repeat(256)],
     ['64 characters of four bytes', '😀'.repeat(64)],
     ['128 characters of two bytes', 'é'.repeat(128)],
-  ])('T29: of %s is rejected, not truncated', async (_, threadId) => {
+  ])('of %s is rejected, not truncated', async (_, threadId) => {
     const queue = await tasks.makeQueue();
     expect(await refusalOf(queue, { payload: 1, threadId })).toEqual(invalidAt('/threadId'));
     await expectNothingIn(queue);
@@ -187,7 +187,7 @@ describe('A thread id', () => {
   it.each([
     ['four-byte characters', `${'😀'.repeat(63)}abc`],
     ['one-byte characters', 'x'.repeat(255)],
-  ])('T29: of exactly 255 bytes in %s works everywhere', async (_, threadId) => {
+  ])('of exactly 255 bytes in %s works everywhere', async (_, threadId) => {
     const queue = await tasks.makeQueue();
     expect(Buffer.byteLength(threadId)).toBe(255);
     const { id } = await tasks.enqueue(queue, { threadId });
@@ -200,7 +200,7 @@ describe('A thread id', () => {
     expect(await tasks.thread(threadId)).toBeNull();
   });
 
-  it('T30: that is absent or null makes no thread: such tasks run in parallel', async () => {
+  it('that is absent or null makes no thread: such tasks run in parallel', async () => {
     const queue = await tasks.makeQueue();
     await tasks.enqueueBatch(queue, [{}, { threadId: null }, {}, { threadId: null }]);
     const taken = await tasks.dequeue(queue, { max: 10 });
@@ -217,13 +217,13 @@ describe('A thread id', () => {
     ['a NUL', 'a\u0000b'],
     ['a control character beyond ASCII', 'a\u0085b'],
     ['half a character', 'a\ud800'],
-  ])('T30: that is %s is refused', async (_, threadId) => {
+  ])('that is %s is refused', async (_, threadId) => {
     const queue = await tasks.makeQueue();
     expect(await refusalOf(queue, { payload: 1, threadId })).toEqual(invalidAt('/threadId'));
     await expectNothingIn(queue);
   });
 
-  it('T30: is compared byte by byte, blanks, case and composition included', async () => {
+  it('is compared byte by byte, blanks, case and composition included', async () => {
     const queue = await tasks.makeQueue();
     const threadIds = [
       '  ',
@@ -249,7 +249,7 @@ describe('A thread id', () => {
 });
 
 describe('A batch', () => {
-  it('T31: of 1,000 tasks is stored and returned in order; one of 1,001 is rejected', async () => {
+  it('of 1,000 tasks is stored and returned in order; one of 1,001 is rejected', async () => {
     const queue = await tasks.makeQueue();
     const given = (count: number) => Array.from({ length: count }, (_, index) => ({ payload: index }));
     expect(await refusalOf(queue, { tasks: given(limits.batchItems + 1) }, 'tasks/batch')).toEqual(
@@ -263,7 +263,7 @@ describe('A batch', () => {
     );
   });
 
-  it('T31: of more bytes than a request may have is refused, and nothing is stored', async () => {
+  it('of more bytes than a request may have is refused, and nothing is stored', async () => {
     const queue = await tasks.makeQueue();
     const payload = 'x'.repeat(limits.payloadBytes - 2);
     const most = Math.floor(limits.requestBodyBytes / limits.payloadBytes);
@@ -277,7 +277,7 @@ describe('A batch', () => {
   });
 
   it.each(['/v1/tasks/delete', '/v1/dead-tasks/delete', '/v1/dead-tasks/restart'])(
-    'T31: POST %s rejects 220,000 ids, and changes nothing',
+    'POST %s rejects 220,000 ids, and changes nothing',
     async (path) => {
       const queue = await tasks.makeQueue();
       const [live, dying] = await tasks.enqueueBatch(queue, [{ scheduledAt: '2100-01-01T00:00:00Z' }, {}]);
@@ -309,7 +309,7 @@ describe('A batch', () => {
       '/tasks/1/backoff/maxMs',
     ],
   ])(
-    'T33: with %s in one task is refused with its index, and nothing is inserted',
+    'with %s in one task is refused with its index, and nothing is inserted',
     async (_, invalid, path) => {
       const queue = await tasks.makeQueue();
       const batch = { tasks: [{ payload: 0, threadId: 'a' }, { payload: 1, ...invalid }, { payload: 2 }] };
@@ -318,7 +318,7 @@ describe('A batch', () => {
     },
   );
 
-  it('T33: with a task without a payload is refused with its index', async () => {
+  it('with a task without a payload is refused with its index', async () => {
     const queue = await tasks.makeQueue();
     const batch = { tasks: [{ payload: null }, { type: 'a' }, [], 'x'] };
     expect(await refusalOf(queue, batch, 'tasks/batch')).toEqual(
@@ -334,7 +334,7 @@ describe('A batch', () => {
     ['POST', 'dequeue', [{ workerId: 'w' }]],
     ['PUT', '', []],
     ['PATCH', '', [{ maxAttempts: 3 }]],
-  ])('T33: %s …/%s with an array and an object exchanged is refused', async (method, path, body) => {
+  ])('%s …/%s with an array and an object exchanged is refused', async (method, path, body) => {
     const queue = await tasks.makeQueue();
     const { status } = await spool.call<Problem>(
       method,
@@ -347,7 +347,7 @@ describe('A batch', () => {
 });
 
 describe('A batch of completions', () => {
-  it('T34: returns one result an item, and valid items advance their threads once', async () => {
+  it('returns one result an item, and valid items advance their threads once', async () => {
     const queue = await tasks.makeQueue();
     const [mineThread, otherThread, deadThread] = [
       freshName('thread'),

@@ -45,7 +45,7 @@ describe('Sweeps on several replicas', () => {
     { outcome: 'retries', maxAttempts: 5, state: 'ENQUEUED' },
     { outcome: 'dies', maxAttempts: 1, state: 'DEAD' },
   ])(
-    'T35: that are slower than their interval expire each of 200 lapsed tasks once: it $outcome',
+    'that are slower than their interval expire each of 200 lapsed tasks once: it $outcome',
     async (given) => {
       const queue = freshName('queue');
       const { maxAttempts, state } = given;
@@ -78,7 +78,7 @@ describe('Sweeps on several replicas', () => {
     },
   );
 
-  it('T36: continue after a sweep that throws', async () => {
+  it('continue after a sweep that throws', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { maxAttempts: 1 });
     const [task] = await calls.enqueueBatch(queue, [{}]);
@@ -100,7 +100,7 @@ describe('Sweeps on several replicas', () => {
     });
   });
 
-  it('T36: process every row except a poisoned one', async () => {
+  it('process every row except a poisoned one', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { maxAttempts: 2, backoff: { type: 'fixed', initialMs: 3_600_000 } });
     const ids = idsOf(await calls.enqueueBatch(queue, manyTasks(60, freshName('thread'))));
@@ -151,7 +151,7 @@ describe('One sweep', () => {
     return taken;
   };
 
-  it('T40: expires ten lapsed tasks behind more than a page of valid leases, which it keeps', async () => {
+  it('expires ten lapsed tasks behind more than a page of valid leases, which it keeps', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { keepaliveTimeoutMs: 86_400_000 });
     for (let batch = 0; batch < 3; batch += 1) await calls.enqueueBatch(queue, manyTasks(700));

@@ -50,7 +50,7 @@ describe('A stop', () => {
   const lapses = 20;
   const lockingThreads = 'SELECT t.thread_key%FOR UPDATE';
 
-  it('T47: commits and responds to each of 50 completions, or does not apply it, during a sweep', async () => {
+  it('commits and responds to each of 50 completions, or does not apply it, during a sweep', async () => {
     const replica = await startProcess();
     await tasks.putQueue('orders', { keepaliveTimeoutMs: 600_000, backoff: { type: 'fixed', initialMs: 0 } });
     const threads = Array.from({ length: completions + lapses }, (_, index) => `thread-${index}`);

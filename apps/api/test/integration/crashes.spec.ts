@@ -30,7 +30,7 @@ const setUpInstallation = () =>
 const deserted = setUpInstallation();
 const crashing = setUpInstallation();
 
-/** The outage of T48 begins before the first test and ends in the last, so that the others run during its wait. */
+/** The outage begins before the first test and ends in the last, so that the others run during its wait. */
 const outage = forAllTests(
   async () => {
     const { server, group } = deserted();
@@ -59,7 +59,7 @@ const outage = forAllTests(
 const readiness = async (): Promise<number> => (await outage().calls.call('GET', '/health/ready')).status;
 
 describe('While the database is down', () => {
-  it('T48: a replica is live, is not ready, and returns 503', async () => {
+  it('a replica is live, is not ready, and returns 503', async () => {
     const { calls, long, waiting } = outage();
     await until('the end of readiness', async () => (await readiness()) === 503);
     expect((await calls.call('GET', '/health/live')).status).toBe(200);
@@ -119,7 +119,7 @@ class RecordingClient {
 }
 
 describe('When replicas and database are killed under load', () => {
-  it('T46: three replicas that restart with waiting dequeues run a thread’s tasks one at a time, and lose no reported result', async () => {
+  it('three replicas that restart with waiting dequeues run a thread’s tasks one at a time, and lose no reported result', async () => {
     const { server, group } = crashing();
     const client = new RecordingClient(group.first);
     const abandoned = await client.enqueueAndTake(['x', 'y', 'z', 'x', 'y', 'z'], 3);
@@ -193,7 +193,7 @@ describe('When the service is killed during an operation', () => {
     return done;
   };
 
-  it('T18: each of 5,000 tasks is restarted once over two kills, and an undo is completed after a third', async () => {
+  it('each of 5,000 tasks is restarted once over two kills, and an undo is completed after a third', async () => {
     const { group } = crashing();
     const operations = (): OperationCalls => new OperationCalls(group.first.call);
     const queue = await group.first.makeQueue();
@@ -253,7 +253,7 @@ describe('When replicas are killed around the times of schedules', () => {
 });
 
 describe('When the database returns after 30 seconds', () => {
-  it('T48: the replica recovers, keeps a long lease and rejects a lapsed one', async () => {
+  it('the replica recovers, keeps a long lease and rejects a lapsed one', async () => {
     const { server, group } = deserted();
     const { calls, long, short, successors, endsAtMs } = outage();
     await pause(Math.max(0, endsAtMs - performance.now()));

@@ -98,7 +98,7 @@ const cutEverywhere = async (
 const cutsOf = (statements: readonly string[], keepsRefusing: boolean): Cut[] =>
   statements.map((_, index) => ({ atStatement: index + 1, side: 'after', keepsRefusing }));
 
-describe.each(operations)('T50: $name, whose connection is cut after any statement,', (operation) => {
+describe.each(operations)('$name, whose connection is cut after any statement,', (operation) => {
   let stage: InterruptionStage;
   let course: Course;
 
@@ -182,7 +182,7 @@ const selectBlocked = `
   WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE 'SELECT t.thread_key%FOR UPDATE'`;
 
 describe('A connection that the database kills', () => {
-  it('T50: while its statement waits for a lock: the work is done once, and the response says so', async () => {
+  it('while its statement waits for a lock: the work is done once, and the response says so', async () => {
     const calls = new TaskCalls(spool.call);
     const { queue, threadId } = await calls.makePair();
     const held = await calls.takeOne(queue);

@@ -113,7 +113,7 @@ describe('With the timeouts of the service', () => {
     expect(await tasks.dequeue(queue, { max: 10 })).toHaveLength(1);
   });
 
-  it.concurrent('T24: a complete on a locked thread fails atomically, and the thread continues unchanged', async () => {
+  it.concurrent('a complete on a locked thread fails atomically, and the thread continues unchanged', async () => {
     const { queue, threadId: stuck, first } = await here.makePair();
     await here.enqueueBatch(queue, [
       ...repeat(2, { threadId: freshName('thread') }),
@@ -270,7 +270,7 @@ describe('A session', () => {
 });
 
 describe('A transaction', () => {
-  it('T24: of a complete is only delayed by a lock on its thread that ends in time', async () => {
+  it('of a complete is only delayed by a lock on its thread that ends in time', async () => {
     const { queue, threadId, second } = await here.makePair();
     const held = await here.takeOne(queue);
     const session = await holdOpen(spool, lockThread, [threadId]);

@@ -28,7 +28,7 @@ describe('Mixed traffic on one queue', () => {
   const via = (number: number): TaskCalls => (number % 2 === 0 ? here : elsewhere);
 
   it(
-    'T23: returns no deadlock to a caller, completes each task once, and needs no repair',
+    'returns no deadlock to a caller, completes each task once, and needs no repair',
     async () => {
       const crowd = new MixedTraffic(await here.makeQueue({ maxAttempts: 1_000, backoff: noBackoff }));
       const clients = [
@@ -94,7 +94,7 @@ const openTransactions = `information_schema.innodb_trx t
 describe('Errors inside transactions', () => {
   const rounds = 40;
 
-  it('T28: 200 of them, of each kind, leave every connection of the pool free and no transaction open', async () => {
+  it('200 of them, of each kind, leave every connection of the pool free and no transaction open', async () => {
     const queue = await here.makeQueue();
     const [first = '', second = ''] = idsOf(await here.enqueueBatch(queue, [{}, {}]));
     const before = await readDeadlocks();
@@ -127,7 +127,7 @@ describe('Errors inside transactions', () => {
 });
 
 describe('The ids of a batch', () => {
-  it('T27: belong to their payloads in request order beside other traffic, with increments of three and one', async () => {
+  it('belong to their payloads in request order beside other traffic, with increments of three and one', async () => {
     const inThrees = await spool.startSibling();
     prepareEveryUse(inThrees.application.app.get(Database), 'SET SESSION auto_increment_increment = 3');
     const queue = await here.makeQueue();
@@ -154,7 +154,7 @@ describe('The ids of a batch', () => {
 });
 
 describe('A transaction that stalls', () => {
-  it('T26: of an enqueue is awaited by a complete, which then promotes the earlier task that it inserted', async () => {
+  it('of an enqueue is awaited by a complete, which then promotes the earlier task that it inserted', async () => {
     const { queue, threadId } = await here.makePair();
     const held = await here.takeOne(queue);
 
@@ -173,7 +173,7 @@ describe('A transaction that stalls', () => {
     expect(idsOf(await here.dequeue(queue, { max: 10 }))).toEqual([earlier?.id]);
   });
 
-  it('T25: of a dequeue hides only its own tasks: other callers claim the next ones in order', async () => {
+  it('of a dequeue hides only its own tasks: other callers claim the next ones in order', async () => {
     const queue = await here.makeQueue();
     const enqueued: string[] = [];
     for (let batch = 0; batch < 10; batch += 1)

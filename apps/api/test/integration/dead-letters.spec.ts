@@ -9,7 +9,7 @@ import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '../support/task
 const { spool, here, elsewhere } = setUpReplicas();
 
 describe('The last attempt of a head', () => {
-  it('T14: leaves the task dead when it fails, and the next call dequeues the next member', async () => {
+  it('leaves the task dead when it fails, and the next call dequeues the next member', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
     const a = await here.enqueue(queue, { threadId, maxAttempts: 1 });
@@ -23,7 +23,7 @@ describe('The last attempt of a head', () => {
     await here.complete(next);
   });
 
-  it('T14: ends a thread that has no other member, and a new one in it is dequeuable', async () => {
+  it('ends a thread that has no other member, and a new one in it is dequeuable', async () => {
     const queue = await here.makeQueue({ maxAttempts: 1 });
     const threadId = freshName('thread');
     await here.enqueue(queue, { threadId });
@@ -35,7 +35,7 @@ describe('The last attempt of a head', () => {
     await here.complete(taken);
   });
 
-  it('T15: fails in a batch with an unknown id: the known tasks die once', async () => {
+  it('fails in a batch with an unknown id: the known tasks die once', async () => {
     const queue = await here.makeQueue({ maxAttempts: 1 });
     await here.enqueueBatch(queue, [
       { threadId: freshName('thread') },
@@ -79,7 +79,7 @@ describe('The error of a failure', () => {
   ];
 
   it.each(errorTexts)(
-    'T19: $what is cleaned and truncated, and the thread advances',
+    '$what is cleaned and truncated, and the thread advances',
     async ({ sent, kept }) => {
       const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: hourMs } });
       const threadId = freshName('thread');
@@ -124,7 +124,7 @@ describe('A dead-letter policy', () => {
     ]);
   };
 
-  it('T17: cannot forward to its own queue, new or not', async () => {
+  it('cannot forward to its own queue, new or not', async () => {
     const newcomer = freshName('queue');
     expectRefused(await put(newcomer, newcomer));
     expect((await here.call('GET', `/v1/queues/${newcomer}`)).status).toBe(404);
@@ -134,7 +134,7 @@ describe('A dead-letter policy', () => {
     expectRefused(await here.call('PATCH', `/v1/queues/${queue}`, patch));
   });
 
-  it('T17: cannot forward to an unknown queue', async () => {
+  it('cannot forward to an unknown queue', async () => {
     expectRefused(await put(freshName('queue'), freshName('queue')));
     expectRefused(await put(await here.makeQueue(), freshName('queue')));
     const { status } = await here.call('PUT', `/v1/queues/${freshName('queue')}`, {
@@ -143,7 +143,7 @@ describe('A dead-letter policy', () => {
     expect(status).toBe(400);
   });
 
-  it('T17: cannot close a cycle of two or of three', async () => {
+  it('cannot close a cycle of two or of three', async () => {
     const [a, b, c] = [await here.makeQueue(), await here.makeQueue(), await here.makeQueue()];
     expect((await put(a, b)).status).toBe(200);
     expectRefused(await put(b, a));
@@ -151,7 +151,7 @@ describe('A dead-letter policy', () => {
     expectRefused(await put(c, a));
   });
 
-  it('T17: cannot close a cycle by two concurrent requests', async () => {
+  it('cannot close a cycle by two concurrent requests', async () => {
     for (let round = 0; round < 10; round += 1) {
       const [a, b] = [await here.makeQueue(), await here.makeQueue()];
       const responses = await Promise.all([put(a, b), put(b, a, elsewhere.call)]);
@@ -162,7 +162,7 @@ describe('A dead-letter policy', () => {
     }
   });
 
-  it('T17: prevents the deletion of its target while it forwards to it', async () => {
+  it('prevents the deletion of its target while it forwards to it', async () => {
     const target = await here.makeQueue();
     const queue = await here.makeQueue({ deadLetter: { mode: 'forward', queue: target } });
     const refused = await here.call<Problem>('DELETE', `/v1/queues/${target}`);
@@ -171,7 +171,7 @@ describe('A dead-letter policy', () => {
     expect((await here.call('DELETE', `/v1/queues/${target}`)).status).toBe(204);
   });
 
-  it('T17: loses no task when its target is deleted concurrently', async () => {
+  it('loses no task when its target is deleted concurrently', async () => {
     for (let round = 0; round < 10; round += 1) {
       const [queue, target] = [await here.makeQueue({ maxAttempts: 1 }), await here.makeQueue()];
       const { id } = await here.enqueue(queue);
@@ -194,7 +194,7 @@ describe('A dead-letter policy', () => {
     }
   });
 
-  it('T17: keeps the dead in their queue when its target was deleted outside Spool', async () => {
+  it('keeps the dead in their queue when its target was deleted outside Spool', async () => {
     const target = await here.makeQueue();
     const queue = await here.makeQueue({ maxAttempts: 1, deadLetter: { mode: 'forward', queue: target } });
     const { id } = await here.enqueue(queue);
@@ -398,7 +398,7 @@ describe('A queue that keeps nothing', () => {
 });
 
 describe('The DLQ', () => {
-  it('T45: responds fast and small with 50 tasks of the maximum size; only a task has its payload', async () => {
+  it('responds fast and small with 50 tasks of the maximum size; only a task has its payload', async () => {
     const queue = await here.makeQueue({ maxAttempts: 1 });
     const largest = 'x'.repeat(limits.payloadBytes - 2);
     const message = 'y'.repeat(limits.errorMessageBytes);

@@ -39,7 +39,7 @@ const makeMixedThread = async (queue: string, threadId: string) => {
 };
 
 describe('A thread whose members and former members are in every state', () => {
-  it('T20: loses only finished and dead tasks to retention, and their counts', async () => {
+  it('loses only finished and dead tasks to retention, and their counts', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
     const { held, finished, dead, live } = await makeMixedThread(queue, threadId);
@@ -62,7 +62,7 @@ describe('A thread whose members and former members are in every state', () => {
     expect(await here.thread(threadId)).toBeNull();
   });
 
-  it('T20: leaves no rows when all are deleted at once, and a new member is dequeuable', async () => {
+  it('leaves no rows when all are deleted at once, and a new member is dequeuable', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
     const { finished, dead, live } = await makeMixedThread(queue, threadId);
@@ -85,7 +85,7 @@ describe('A thread whose members and former members are in every state', () => {
     await untilCounts(queue, {});
   });
 
-  it('T20: names the head after the whole batch as promoted when some are deleted', async () => {
+  it('names the head after the whole batch as promoted when some are deleted', async () => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
     const [a, b, c, d] = idsOf(await here.enqueueBatch(queue, repeat(4, { threadId })));
@@ -100,7 +100,7 @@ describe('A thread whose members and former members are in every state', () => {
 });
 
 describe('A task deleted while a worker holds it', () => {
-  it('T21: frees its thread at once; its worker’s calls are rejected and change nothing', async () => {
+  it('frees its thread at once; its worker’s calls are rejected and change nothing', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 86_400_000 });
     const threadId = freshName('thread');
     const [a = '', b = '', c = ''] = idsOf(
@@ -132,7 +132,7 @@ describe('A task deleted while a worker holds it', () => {
     expect(await here.thread(threadId)).toBeNull();
   });
 
-  it('T22: is neither retried nor dead, and leaves no lease and no history', async () => {
+  it('is neither retried nor dead, and leaves no lease and no history', async () => {
     const queue = await here.makeQueue({ maxAttempts: 5, backoff: noBackoff });
     const threadId = freshName('thread');
     const ids = idsOf(await here.enqueueBatch(queue, [{ threadId }, {}]));

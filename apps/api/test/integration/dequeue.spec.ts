@@ -85,7 +85,7 @@ describe('A dequeue whose caller hangs up', () => {
   it.each([
     { what: 'a thread’s head', isThreaded: true },
     { what: 'a free task', isThreaded: false },
-  ])('T13: before the response leaves $what unchanged', async ({ isThreaded }) => {
+  ])('before the response leaves $what unchanged', async ({ isThreaded }) => {
     const queue = await here.makeQueue();
     const threadId = isThreaded ? freshName('thread') : null;
     const task = await here.enqueue(queue, { threadId });
@@ -107,7 +107,7 @@ describe('A dequeue whose caller hangs up', () => {
     await here.delete([behind.id]);
   });
 
-  it('T13: during the wait claims no later task', async () => {
+  it('during the wait claims no later task', async () => {
     const queue = await here.makeQueue();
     const waiting = { workerId: 'disconnected', waitMs: 20_000 };
     const request = await openRequest(spool, `/v1/queues/${queue}/dequeue`, waiting);
@@ -149,7 +149,7 @@ describe('A waiting dequeue', () => {
     expect(median(delaysMs)).toBeLessThan(300);
   });
 
-  it('T39: responds at the time of a head that is due in three seconds, enqueued before or during the wait', async () => {
+  it('responds at the time of a head that is due in three seconds, enqueued before or during the wait', async () => {
     const [before, during] = [await here.makeQueue(), await here.makeQueue()];
     const early = await elsewhere.enqueue(before, { delayMs: 3_000 });
     const waiting = Promise.all([before, during].map(waitHere));

@@ -124,7 +124,7 @@ describe('A lease', () => {
 });
 
 describe('A lease that lapsed', () => {
-  it('T7: rejects its worker’s calls, while another worker has the task and after', async () => {
+  it('rejects its worker’s calls, while another worker has the task and after', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff });
     const threadId = freshName('thread');
     const { id } = await here.enqueue(queue, { threadId });
@@ -155,7 +155,7 @@ describe('A lease that lapsed', () => {
     await here.delete([later.id]);
   });
 
-  it('T8: frees its thread: the heads of 100 abandoned threads are claimed while the sweep runs', async () => {
+  it('frees its thread: the heads of 100 abandoned threads are claimed while the sweep runs', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff });
     const threads = Array.from({ length: 100 }, () => freshName('thread'));
     const tasks = await here.enqueueBatch(
@@ -180,7 +180,7 @@ describe('A lease that lapsed', () => {
     expect((await here.tasks({ queue, state: 'ENQUEUED', limit: '200' })).length).toBe(100);
   });
 
-  it('T12: counts as an attempt, the last lapse leaves the task dead, and the thread advances', async () => {
+  it('counts as an attempt, the last lapse leaves the task dead, and the thread advances', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff, maxAttempts: 3 });
     const threadId = freshName('thread');
     const { id } = await here.enqueue(queue, { threadId });
@@ -218,7 +218,7 @@ describe('A lease that is kept alive', () => {
     UPDATE leases SET started_at = started_at - INTERVAL 20 SECOND, expires_at = expires_at - INTERVAL 20 SECOND
     WHERE task_id IN (?)`;
 
-  it('T10: does not lapse over six timeouts, is claimed once, and completes', async () => {
+  it('does not lapse over six timeouts, is claimed once, and completes', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff, keepaliveTimeoutMs: 50_000 });
     await here.enqueueBatch(queue, [{ threadId: freshName('thread') }, {}, {}]);
     const held = await here.dequeue(queue, { max: 10 });
@@ -448,7 +448,7 @@ describe('A worker that holds tasks', () => {
 });
 
 describe('A keepalive', () => {
-  it('T11: is rejected after a concurrent complete, 1,000 times', async () => {
+  it('is rejected after a concurrent complete, 1,000 times', async () => {
     const queue = await here.makeQueue();
     for (let round = 0; round < 10; round += 1) {
       const tasks = Array.from({ length: 100 }, (_, place) =>

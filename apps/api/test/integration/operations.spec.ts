@@ -545,7 +545,7 @@ describe('Payloads of the largest size', () => {
 
 // Last, because the check after each test reads every row.
 describe('A large restart', () => {
-  it('T43: restarts 2,500 tasks once while 100 more die, which stay dead', async () => {
+  it('restarts 2,500 tasks once while 100 more die, which stay dead', async () => {
     const { queue, ids: before } = await makeDlq(repeat(2_500));
     await here.enqueueBatch(queue, repeat(100));
     const held = await here.dequeue(queue, { max: 100 });

@@ -86,7 +86,7 @@ const expectRepairs = async (kinds: Record<string, number>): Promise<void> => {
   expect(await reconciliation.pass()).toBe(0);
 };
 
-describe('T9: the reconciliation', () => {
+describe('the reconciliation', () => {
   it('changes nothing in a consistent installation', async () => {
     await enqueueThree();
     await store.enqueue([{}, {}, { thread: 'b' }]);
@@ -260,7 +260,7 @@ describe('T9: the reconciliation', () => {
 
 const rounds = 10;
 
-describe('T9: the walk of the reconciliation', () => {
+describe('the walk of the reconciliation', () => {
   it('finds inconsistencies on every page of every walk', async () => {
     const members = Array.from({ length: 1_100 }, (_, index) => ({ thread: `thread ${index}` }));
     const ids = [...(await store.enqueue(members)), ...(await store.enqueue(members.map(() => ({}))))];

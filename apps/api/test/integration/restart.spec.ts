@@ -70,7 +70,7 @@ describe('R9: A restart', () => {
     await here.delete([newId]);
   });
 
-  it('T16: of a task that has been dead for three days is a new arrival, which no sweep removes', async () => {
+  it('of a task that has been dead for three days is a new arrival, which no sweep removes', async () => {
     const queue = await here.makeQueue({
       maxAttempts: 2,
       backoff: noBackoff,

@@ -20,7 +20,7 @@ const inRunningOrder = async (ids: readonly string[]): Promise<string[]> => {
 };
 
 describe('A thread in single file', () => {
-  it('T1: a dequeue claims one member of a thread with two due members, beside other heads and free tasks', async () => {
+  it('a dequeue claims one member of a thread with two due members, beside other heads and free tasks', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff });
     const [threadId, otherThread] = [freshName('thread'), freshName('thread')];
     const retried = await here.enqueue(queue, { threadId });
@@ -39,7 +39,7 @@ describe('A thread in single file', () => {
     await here.complete(next);
   });
 
-  it('T3: no other member becomes dequeuable while one is IN_PROGRESS', async () => {
+  it('no other member becomes dequeuable while one is IN_PROGRESS', async () => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 500 }, maxAttempts: 2 });
     const threadId = freshName('thread');
     const expectNobody = async (): Promise<void> => {
@@ -94,7 +94,7 @@ const enqueueThree = async (queue: string): Promise<string[]> =>
   );
 
 describe('A failed member', () => {
-  it('T4: runs after its siblings during a backoff of 60 s', async () => {
+  it('runs after its siblings during a backoff of 60 s', async () => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 60_000 } });
     const [a, b, c] = await enqueueThree(queue);
     const [failed] = await here.fail([await here.takeOne(queue)]);
@@ -112,14 +112,14 @@ describe('A failed member', () => {
     await here.delete([a ?? '']);
   });
 
-  it('T4: does not overtake an earlier sibling without a backoff', async () => {
+  it('does not overtake an earlier sibling without a backoff', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff });
     const [a, b, c] = await enqueueThree(queue);
     await here.fail([await here.takeOne(queue)]);
     expect(await workOff(here, queue)).toEqual([b, c, a]);
   });
 
-  it('T4: runs before a later sibling', async () => {
+  it('runs before a later sibling', async () => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 1_000 } });
     const threadId = freshName('thread');
     const [a, b] = await here.enqueueBatch(queue, [
@@ -139,7 +139,7 @@ describe('A failed member', () => {
     await here.complete([back]);
   });
 
-  it('T5: runs after its siblings of the same time after a lapse, in 100 threads', async () => {
+  it('runs after its siblings of the same time after a lapse, in 100 threads', async () => {
     const queue = await here.makeQueue({ backoff: noBackoff });
     const threads = Array.from({ length: 100 }, () => freshName('thread'));
     const tasks = await here.enqueueBatch(
@@ -173,7 +173,7 @@ describe('The last member of a thread', () => {
   };
 
   it.each(['completed', 'deleted'] as const)(
-    'T2: a member enqueued while the only one is %s can be dequeued at once, 250 times',
+    'a member enqueued while the only one is %s can be dequeued at once, 250 times',
     async (ending) => {
       const queue = await here.makeQueue();
       for (let round = 0; round < 5; round += 1) {
@@ -203,7 +203,7 @@ describe('The last member of a thread', () => {
 });
 
 describe('100 threads at once', () => {
-  it('T6: each has its next head dequeuable at the response of complete', async () => {
+  it('each has its next head dequeuable at the response of complete', async () => {
     const turns = 6;
     const queue = await here.makeQueue();
     const threads = Array.from({ length: 100 }, () => freshName('thread'));

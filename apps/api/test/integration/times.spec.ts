@@ -33,7 +33,7 @@ const refused = {
   'an object': {},
 };
 
-describe('T38: times far away', () => {
+describe('times far away', () => {
   /** A queue with a scheduled and a dead task, and a function that sends a time by every route that has one. */
   const makeRoutes = async () => {
     const queue = await here.makeQueue();
@@ -172,7 +172,7 @@ describe('R4: after the clock has stepped back by an hour', () => {
   });
 });
 
-describe('T37: replicas in New York and in UTC over a database at +05:30', () => {
+describe('replicas in New York and in UTC over a database at +05:30', () => {
   let newYork: Replica;
   let utc: Replica;
   let inNewYork: TaskCalls;

@@ -114,7 +114,7 @@ describe('The plan of a statement', () => {
   });
 });
 
-describe.each([0, few, many])('T25: with %d rows in each table', (rows) => {
+describe.each([0, few, many])('with %d rows in each table', (rows) => {
   beforeAll(async () => {
     await store.start();
     await fillTables(store, rows);

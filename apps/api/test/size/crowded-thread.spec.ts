@@ -47,7 +47,7 @@ const measureBeside = async (members: number): Promise<{ free: Timed; own: Timed
   return measured;
 };
 
-it('T52: dequeue and complete stay fast beside and within a thread of 100,000 members', async () => {
+it('dequeue and complete stay fast beside and within a thread of 100,000 members', async () => {
   await measureBeside(few);
   const small = await measureBeside(few + 1);
   const large = await measureBeside(Math.max(few + 2, howMany(crowd)));

@@ -208,7 +208,7 @@ const findSlow = async (call: Call, timed: readonly string[]): Promise<(readonly
   return slow;
 };
 
-it('T54: with 3 million finished and 1 million live tasks every list and the overview respond fast', async () => {
+it('with 3 million finished and 1 million live tasks every list and the overview respond fast', async () => {
   expect(await findSlow(spool.call, looks)).toEqual([]);
 });
 
@@ -231,7 +231,7 @@ it.each(['state:running', 'state:running worker:worker-0', 'state:backoff'])(
   },
 );
 
-it('T54: pruning 1 million of them during load causes no lock timeout', async () => {
+it('pruning 1 million of them during load causes no lock timeout', async () => {
   const before = await completedIn();
   await spool.call('PATCH', `/v1/queues/${queue}`, { retention: { completedMs: dayMs } });
   const times = new CallTimes();

@@ -20,7 +20,7 @@ const drainThreads = async (count: number): Promise<CallTimes> => {
   return times;
 };
 
-it('T51: 200,000 threads of one task: the p95 of dequeue stays flat, and after the drain no thread row is left', async () => {
+it('200,000 threads of one task: the p95 of dequeue stays flat, and after the drain no thread row is left', async () => {
   await drainThreads(howMany(few));
   const smallest = await drainThreads(howMany(few) + 1);
   const largest = await drainThreads(howMany(many));

@@ -34,7 +34,7 @@ const holdSnapshot = async (): Promise<Connection> => {
   return session;
 };
 
-it('T53: while an idle snapshot is held open and 100,000 tasks churn, dequeue stays within its budget, and then recovers', async () => {
+it('while an idle snapshot is held open and 100,000 tasks churn, dequeue stays within its budget, and then recovers', async () => {
   await churn(new CallTimes());
   const before = new CallTimes();
   await churn(before);
