@@ -333,7 +333,7 @@ export const controls: readonly Control[] = [
   {
     name: "a task's own backoff is ignored",
     layers: wrongApi(
-      'core/change/change-tasks.js',
+      'core/change/failure.js',
       'own ?? queue.configuration.backoff',
       'queue.configuration.backoff',
     ),
@@ -366,18 +366,14 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a dequeue that is undone counts as an attempt',
-    layers: wrongApi(
-      'features/leases/dequeue.service.js',
-      '...released\n',
-      '...released,\n                attempt\n',
-    ),
+    layers: wrongApi('core/change/undo-claim.js', '...released\n', '...released,\n                attempt\n'),
     reason: /^(order: .*as attempt|audit)/,
     trouble: 'hang-ups',
   },
   {
     name: 'an exchange that meets a pause answers without settling',
     layers: wrongApi(
-      'features/leases/dequeue.service.js',
+      'features/leases/exchange.service.js',
       'return await this.runOnce(queueName, calls.map((call)=>({\n                    ...call,\n                    claim: null\n                })));',
       "return calls.map(({ items })=>({ settled: items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), tasks: [] }));",
     ),
@@ -394,7 +390,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a result is lost',
     layers: wrongApi(
-      'core/change/change-tasks.js',
+      'core/change/write-endings.js',
       'const isPlain = ({ result, task })=>result === null && task.lease !== null;',
       'const isPlain = ({ task })=>task.lease !== null;',
     ),
@@ -404,7 +400,7 @@ export const controls: readonly Control[] = [
   {
     name: 'the failure that a task died of is not in its history',
     layers: wrongApi(
-      'core/change/change-tasks.js',
+      'core/change/write-endings.js',
       "change.kind === 'retrying' || change.kind === 'dead').filter((change)=>!isForgotten",
       "change.kind === 'retrying').filter((change)=>!isForgotten",
     ),

@@ -267,7 +267,7 @@ describe('queues', () => {
 });
 
 describe('scenarios of failures in other queues', () => {
-  it('T1 of a retried task and a newer member only the head is claimed, beside other heads and free tasks', () => {
+  it('of a retried task and a newer member only the head is claimed, beside other heads and free tasks', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -280,7 +280,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T3 no command makes a second member eligible while the first is in progress', () => {
+  it('no command makes a second member eligible while the first is in progress', () => {
     expectScenario(`
          0 | enqueue T attempts 1    | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -301,7 +301,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T4 after a long backoff the siblings run first', () => {
+  it('after a long backoff the siblings run first', () => {
     expectScenario(`
          0 | enqueue T,T,T           | 1@0, 2@0, 3@0        | T 1@0 2@0 3@0
          0 | dequeue                 | 1#1                  | T [1] 2@0 3@0
@@ -315,7 +315,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T4 with no backoff an earlier sibling still goes first', () => {
+  it('with no backoff an earlier sibling still goes first', () => {
     expectScenario(`
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
          5 | dequeue                 | 1#1              | T [1] 2@0
@@ -324,7 +324,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T4 a retry goes before a sibling that is later', () => {
+  it('a retry goes before a sibling that is later', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | enqueue T at 10000      | 2@10000          | T 1@0 2@10000
@@ -334,7 +334,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T5 after a lapse members with one time run in the order of their ids', () => {
+  it('after a lapse members with one time run in the order of their ids', () => {
     expectScenario(`
          0 | enqueue T,T,T at 0      | 1@0, 2@0, 3@0    | T 1@0 2@0 3@0
          0 | dequeue                 | 1#1              | T [1] 2@0 3@0
@@ -348,7 +348,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T7 the token of a lapsed lease is refused during and after the next lease', () => {
+  it('the token of a lapsed lease is refused during and after the next lease', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -372,7 +372,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T13 an undone dequeue leaves no lease and no attempt', () => {
+  it('an undone dequeue leaves no lease and no attempt', () => {
     expectScenario(`
          0 | enqueue T,T attempts 1  | 1@0, 2@0         | T 1@0 2@0
          5 | dequeue                 | 1#1              | T [1] 2@0
@@ -382,7 +382,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T14 the death of a head promotes the next; the death of the last ends the thread', () => {
+  it('the death of a head promotes the next; the death of the last ends the thread', () => {
     expectScenario(
       `
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
@@ -397,7 +397,7 @@ describe('scenarios of failures in other queues', () => {
     );
   });
 
-  it('T15 an unknown id does not affect the other items, and a repetition changes nothing', () => {
+  it('an unknown id does not affect the other items, and a repetition changes nothing', () => {
     expectScenario(
       `
          0 | enqueue T,U             | 1@0, 2@0         | T 1@0; U 2@0
@@ -409,7 +409,7 @@ describe('scenarios of failures in other queues', () => {
     );
   });
 
-  it('T21 deleting a running task promotes at once, and its worker is refused', () => {
+  it('deleting a running task promotes at once, and its worker is refused', () => {
     expectScenario(`
          0 | enqueue T,T             | 1@0, 2@0         | T 1@0 2@0
          0 | dequeue                 | 1#1              | T [1] 2@0
@@ -422,7 +422,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T22 a deleted task is not retried, not dead and not leased', () => {
+  it('a deleted task is not retried, not dead and not leased', () => {
     expectScenario(`
          0 | enqueue T               | 1@0              | T 1@0
          0 | dequeue                 | 1#1              | T [1]
@@ -432,7 +432,7 @@ describe('scenarios of failures in other queues', () => {
     `);
   });
 
-  it('T34 each item of a batch gets its own result', () => {
+  it('each item of a batch gets its own result', () => {
     expectScenario(`
          0 | enqueue T,T,U,V attempts 1 | 1@0, 2@0, 3@0, 4@0 | T 1@0 2@0; U 3@0; V 4@0
          0 | dequeue 9               | 1#1, 3#2, 4#3    | T [1] 2@0; U [3]; V [4]
@@ -535,7 +535,7 @@ describe('operations', () => {
   });
 });
 
-describe('T12 a worker that crashes on each attempt', () => {
+describe('a worker that crashes on each attempt', () => {
   it('uses up three attempts, each recorded as lapsed, and the thread advances', () => {
     const model = modelWith();
     const table = `

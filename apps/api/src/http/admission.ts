@@ -43,6 +43,7 @@ const settlingRoutes = new Set<Route>([
   routes.failTasks,
   routes.releaseTask,
   routes.releaseTasks,
+  routes.cancelDequeues,
 ]);
 
 /** Whether a request reads a task with `waitMs`. Its query has not been validated yet. */

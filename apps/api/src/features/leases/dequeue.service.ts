@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
 import { RefusedLeases } from '../../core/change/repair.js';
+import { undoClaim } from '../../core/change/undo-claim.js';
 import {
   type ClaimedTask,
   type ClaimRequest,
@@ -11,7 +12,6 @@ import {
 import { LongPollQueues, Waiter } from '../../core/claim/long-poll-queue.js';
 import { TypeFilter } from '../../core/claim/type-search.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { undoClaim } from '../../core/undo-claim.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { WorkersSeen } from '../../store/workers.js';

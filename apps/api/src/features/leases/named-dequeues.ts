@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { limits } from '@spool/contracts';
+import { undoClaim } from '../../core/change/undo-claim.js';
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { undoClaim } from '../../core/undo-claim.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';

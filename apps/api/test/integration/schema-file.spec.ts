@@ -1,0 +1,59 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { expect, it } from '@jest/globals';
+import { groupBy } from '../../src/shared/collections.js';
+import { readRows } from '../support/database-faults.js';
+import { setUpSpool } from '../support/spool.js';
+
+const spool = setUpSpool();
+const file = new URL('../../schema.sql', import.meta.url);
+
+const head = `-- The schema after all migrations, for reading. ARCHITECTURE.md says what each table is for.
+-- Generated: SPOOL_TEST_WRITE_SCHEMA=1 npx jest schema-file`;
+
+const selectColumns = `
+  SELECT table_name AS tableName, column_name AS name, column_type AS type, is_nullable AS nullable,
+    column_default AS fallback, collation_name AS collation, extra AS extra
+  FROM information_schema.columns WHERE table_schema = DATABASE() ORDER BY ordinal_position`;
+const selectIndexes = `
+  SELECT table_name AS tableName, index_name AS name, non_unique AS repeats, column_name AS part, sub_part AS prefix
+  FROM information_schema.statistics WHERE table_schema = DATABASE() ORDER BY seq_in_index`;
+
+type Row = Record<string, string | null>;
+
+/** The two servers differ in the widths of numbers, the quotes of defaults and their usual collation. */
+const columnOf = ({ name, type, nullable, fallback, collation, extra }: Row): string => {
+  const value =
+    fallback === null || fallback === 'NULL' ? null : String(fallback).replace(/^'(.*)'$|^0x$/, '$1');
+  const parts = [
+    `\`${name}\``,
+    String(type)
+      .replace(/int\(\d+\)/, 'int')
+      .toUpperCase(),
+    collation?.startsWith('ascii') === true && 'CHARACTER SET ascii',
+    nullable === 'NO' && 'NOT NULL',
+    value !== null && `DEFAULT ${/^\d+$/.test(value) ? value : `'${value}'`}`,
+    extra === 'auto_increment' && 'AUTO_INCREMENT',
+  ];
+  return parts.filter(Boolean).join(' ');
+};
+
+const indexOf = ([name, parts]: [unknown, Row[]]): string => {
+  const columns = parts.map(({ part, prefix }) => (prefix === null ? part : `${part}(${prefix})`)).join(', ');
+  if (name === 'PRIMARY') return `PRIMARY KEY (${columns})`;
+  return `${Number(parts[0]?.['repeats']) === 0 ? 'UNIQUE ' : ''}KEY ${String(name)} (${columns})`;
+};
+
+const byName = ([left]: [unknown, unknown], [right]: [unknown, unknown]): number =>
+  String(left) < String(right) ? -1 : 1;
+
+it('schema.sql shows the schema that the migrations leave', async () => {
+  const columns = groupBy(await readRows<Row>(spool, selectColumns), ({ tableName }) => tableName);
+  const indexes = groupBy(await readRows<Row>(spool, selectIndexes), ({ tableName }) => tableName);
+  const tables = [...columns].sort(byName).map(([table, ofTable]) => {
+    const keys = [...groupBy(indexes.get(table) ?? [], ({ name }) => name)].sort(byName).map(indexOf);
+    return `CREATE TABLE ${table} (\n  ${[...ofTable.map(columnOf), ...keys].join(',\n  ')}\n);`;
+  });
+  const text = `${[head, ...tables].join('\n\n')}\n`;
+  if (process.env['SPOOL_TEST_WRITE_SCHEMA'] === '1') await writeFile(file, text);
+  expect(await readFile(file, 'utf8')).toBe(text);
+});
