@@ -1,5 +1,5 @@
 /** Where an installation keeps its data, and which database it uses. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { usePrivateDatabase } from '../private-database/private-database.mjs';
 
@@ -35,8 +35,15 @@ export async function openInstallation(installation, options) {
   const environment = { ...installation.environment, SPOOL_DATA_DIR: dataDirectory };
   if (namesDatabase(installation)) return { environment, release: async () => {} };
   // The folder has passwords, and may lie in the repository of an application.
-  if (mkdirSync(dataDirectory, { recursive: true, mode: 0o700 }) !== undefined)
-    writeFileSync(path.join(dataDirectory, '.gitignore'), '*\n');
+  try {
+    if (mkdirSync(dataDirectory, { recursive: true, mode: 0o700 }) !== undefined)
+      writeFileSync(path.join(dataDirectory, '.gitignore'), '*\n');
+    accessSync(dataDirectory, constants.W_OK);
+  } catch (cause) {
+    throw new Error(`Spool cannot write to its data folder; SPOOL_DATA_DIR names another. ${String(cause)}`, {
+      cause,
+    });
+  }
   const { url, release } = await usePrivateDatabase(dataDirectory, options);
   return { environment: { ...environment, DATABASE_URL: url }, release };
 }

@@ -41,14 +41,18 @@ const packageSets = [
 /** `npm start` and the tests share one unpacked server. */
 const unpackedServer = fileURLToPath(new URL('../../.data/database/server', import.meta.url));
 
-/** @param {NodeJS.Platform} platform */
+/**
+ * @param {NodeJS.Platform} platform
+ * @param {ServerKind} [kind]
+ */
 export const installAdvice = (
   platform,
-) => `Spool keeps its tasks in MySQL or MariaDB, and this machine has no server that works. Do one of these:
-  1. install one: ${platform === 'darwin' ? 'brew install mariadb' : 'the package mariadb-server (or mysql-server)'}; Spool starts a private server
+  kind = 'mariadb',
+) => `Spool keeps its tasks in MySQL or MariaDB, and this machine has no suitable server. Do one of these:
+  1. install one: ${platform === 'darwin' ? `brew install ${kind}` : `the package ${kind}-server`}; Spool starts a private server
   2. set DATABASE_URL=mysql://user:password@host:3306/name to a running server
   3. in a clone of Spool, docker compose -f docker/compose.yaml up: MySQL and Spool in containers
-SPOOL_MYSQLD=/path/to/mariadbd names a server in an unusual place.`;
+SPOOL_MYSQLD=/path/to/${kind === 'mysql' ? 'mysqld' : 'mariadbd'} names a server in an unusual place.`;
 
 /**
  * Parses the output of `mysqld --version`. The name of the binary is not reliable: Debian's `mysqld` is a link to
@@ -225,5 +229,5 @@ export async function chooseServer(directory, report) {
       return unpacked;
     }
   }
-  throw new Error([...causes, installAdvice(process.platform)].join('\n'));
+  throw new Error([...causes, installAdvice(process.platform, owner)].join('\n'));
 }

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from 'node:events';
-import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
+import { cp, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
@@ -67,6 +67,20 @@ describe('usePrivateDatabase', () => {
       await second?.release();
     }
     await expect(execute(first?.url ?? '', 'SELECT 1')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+  });
+
+  it('gives the copy of a folder its own server, while the original runs', async () => {
+    const [original, copy] = [path.join(directory, 'original'), path.join(directory, 'copy')];
+    await (await usePrivateDatabase(original, options)).release();
+    await cp(original, copy, { recursive: true });
+    const first = await usePrivateDatabase(original, options);
+    for (const name of ['running.json', 'users'])
+      await cp(path.join(original, 'database', name), path.join(copy, 'database', name), { recursive: true });
+    const second = await usePrivateDatabase(copy, options);
+    await second.release();
+    await expect(execute(second.url, 'SELECT 1')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+    expect(await execute(first.url, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
+    await first.release();
   });
 
   it('runs servers of two folders at once, also of a path too long for a socket, and restarts a killed one', async () => {

@@ -1,6 +1,15 @@
 /** The private database that `npm start` runs when it is given none. Concurrent starts share it. */
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { identifyProcess, isAlive, withExclusiveLock } from '../processes.mjs';
@@ -29,10 +38,10 @@ export async function usePrivateDatabase(dataDirectory, { report, signal }) {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const lock = path.join(directory, 'lock');
   const onWait = () => report('Another start prepares the private database: waiting for it');
-  const join = async () => ({
-    user: addUser(directory),
-    running: await findOrStart(directory, { report }),
-  });
+  const join = async () => {
+    forgetIfCopied(directory);
+    return { user: addUser(directory), running: await findOrStart(directory, { report }) };
+  };
   const { user, running } = await withExclusiveLock(lock, join, { signal, onWait });
   const { port } = running;
   const restart = () => withExclusiveLock(lock, () => findOrStart(directory, { report, port }));
@@ -46,6 +55,21 @@ export async function usePrivateDatabase(dataDirectory, { report, signal }) {
     });
   };
   return { url: databaseUrl(loadCredentials(directory), port), release };
+}
+
+/**
+ * The copy of a folder also has the notes on the server and the users of its original.
+ *
+ * @param {string} directory
+ */
+function forgetIfCopied(directory) {
+  const file = path.join(directory, 'folder-id');
+  const { dev, ino } = statSync(directory, { bigint: true });
+  const id = `${dev}:${ino}`;
+  if (existsSync(file) && readFileSync(file, 'utf8') !== id)
+    for (const name of ['running.json', 'users'])
+      rmSync(path.join(directory, name), { recursive: true, force: true });
+  replaceFile(file, id);
 }
 
 /**

@@ -10,10 +10,14 @@ import { resetAdmin } from './features/access/first-credentials.js';
 const [username = 'admin'] = process.argv.slice(2);
 
 try {
-  const password = await withDatabase(databaseServerOf(readDatabaseConfig(process.env)), (database) =>
-    resetAdmin(database, username),
+  const { password, isNew } = await withDatabase(
+    databaseServerOf(readDatabaseConfig(process.env)),
+    (database) => resetAdmin(database, username),
   );
-  process.stdout.write(`Sign in as "${username}" with the password ${password}\nIts sessions have ended.\n`);
+  const effect = isNew
+    ? 'There was no operator of that name, so it was created.'
+    : 'Its sessions have ended.';
+  process.stdout.write(`Sign in as "${username}" with the password ${password}\n${effect}\n`);
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 2;

@@ -1,4 +1,5 @@
-const shown = (value: unknown): string => (typeof value === 'string' ? `the text "${value}"` : String(value));
+export const shown = (value: unknown): string =>
+  typeof value === 'string' ? `the text "${value}"` : String(value);
 
 /** Returns a duration that may be 0, a fraction or Infinity. Throws a RangeError for anything else. */
 export const duration = (name: string, value: unknown): number => {

@@ -164,6 +164,15 @@ describe('A worker', () => {
     expect(memory.tasks()).toMatchObject([{ result: 200 }]);
   });
 
+  it('logs a value that is no text as JSON', async () => {
+    const { tasks } = await enqueue('talk');
+    const worker = makeWorker((task) => Reflect.apply(task.log.bind(task), task, [{ page: 1 }]));
+    await Promise.all([worker.start(), memory.drain()]);
+    expect((await memory.client.tasks.logs(tasks[0]?.id ?? '')).lines).toMatchObject([
+      { message: '{"page":1}' },
+    ]);
+  });
+
   it('keeps the lines of a log beside one of an unknown level', async () => {
     const { tasks } = await enqueue('talk');
     const worker = makeWorker((task) => {

@@ -412,6 +412,7 @@ const mayBeRounded = (value: number): boolean =>
 
 /** Why a number would not come out of the API as it went in; null for any other number. */
 export const findNumberIssue = (value: number): string | null => {
+  if (Number.isNaN(value)) return 'JSON has no NaN: send null, or a string.';
   if (!Number.isFinite(value)) return 'This number is too large for JSON consumers: send it as a string.';
   if (mayBeRounded(value)) return 'A whole number beyond ±(2^53 − 1) would lose digits: send it as a string.';
   return Object.is(value, -0) ? '-0 would lose its sign: send 0, or a string.' : null;

@@ -36,6 +36,7 @@ const quoteCron = "Put the cron expression in quotes, such as cron: '*/5 * * * *
 
 const syntaxIssueOf = ({ code, message }: YAMLError): string => {
   if (code === 'DUPLICATE_KEY') return 'This key is here twice: write each key once.';
+  if (code === 'NON_STRING_KEY') return 'This key is no text. Quote a value that begins with "{{".';
   if (code === 'TAG_RESOLVE_FAILED') return `${message}. Remove the tag, or quote the value.`;
   return `${message.replace(/\.$/, '')}.`;
 };

@@ -1,5 +1,5 @@
-import { limits, type LeasedTask, type LogLevel, type SettledOutcome, taskType } from '@spool/contracts';
-import { positiveDuration } from '../durations.js';
+import { type LeasedTask, limits, type LogLevel, type SettledOutcome, taskType } from '@spool/contracts';
+import { positiveDuration, shown } from '../durations.js';
 import { childLogger, type Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
 import type { SpoolClientOptions } from '../transport.js';
@@ -259,7 +259,7 @@ const maxTasks = 10_000;
 /** Returns the value of an option. Throws a RangeError unless it is a whole number within the bounds. */
 export const wholeNumber = (name: string, value: number, [min, max]: readonly [number, number]): number => {
   if (Number.isInteger(value) && value >= min && value <= max) return value;
-  throw new RangeError(`"${name}" is a whole number from ${min} to ${max}, not ${value}.`);
+  throw new RangeError(`"${name}" is a whole number from ${min} to ${max}, not ${shown(value)}.`);
 };
 
 /** `timeoutMs`, `middleware` and `logger` of a worker are not those of its client. */

@@ -19,6 +19,18 @@ const gatherMs = 500;
 /** The settlement of a task waits for its last lines, but not for long. */
 const sendTimeoutMs = 5_000;
 
+/** JavaScript can log any value, and a log line must never fail its task. */
+const textOf = (message: unknown): string => {
+  if (typeof message === 'string') return message;
+  try {
+    return message instanceof Object && !(message instanceof Error)
+      ? JSON.stringify(message) || ''
+      : String(message);
+  } catch {
+    return 'A value that cannot be written as text.';
+  }
+};
+
 /** Sends the lines of one run to the log of its task, in order. Lines that cannot be sent are dropped. */
 class RunLog {
   readonly #lines: NewLogLine[] = [];
@@ -32,11 +44,11 @@ class RunLog {
   ) {}
 
   /** Adds a line. No more is held than Spool would keep. */
-  add(message: string, level: LogLevel = 'info'): void {
+  add(message: unknown, level: LogLevel = 'info'): void {
     if (this.#isClosed) return;
     // Spool would refuse all lines of the call for one unknown level.
     this.#lines.push({
-      message: message.slice(0, limits.logLineBytes),
+      message: textOf(message).slice(0, limits.logLineBytes),
       level: logLevel.safeParse(level).data ?? 'info',
     });
     if (this.#lines.length > limits.logLines) this.#lines.shift();

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { chmod, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
-import path from 'node:path';
 import { Inject, Injectable } from '@nestjs/common';
 import { permission, username as usernameSchema } from '@spool/contracts';
 import type { Logger } from 'pino';
@@ -8,17 +7,6 @@ import { z } from 'zod';
 import { type Config, CONFIG, ConfigError, serviceUrl } from '../../config/config.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { LOGGER } from '../../telemetry/logger.js';
-import { findApiKey, insertApiKey } from '../../store/api-keys.js';
-import { recordAudit } from '../../store/audit-log.js';
-import {
-  findOperator,
-  hasOperators,
-  insertOperator,
-  storePassword,
-  storeRights,
-} from '../../store/operators.js';
-import { deleteSessionsOf } from '../../store/sessions.js';
 import { systemAuditContext } from '../../shared/caller.js';
 import {
   generateApiKey,
@@ -29,6 +17,18 @@ import {
   secretMatches,
   writeApiKey,
 } from '../../shared/credentials.js';
+import { findApiKey, insertApiKey } from '../../store/api-keys.js';
+import { recordAudit } from '../../store/audit-log.js';
+import {
+  findOperator,
+  hasOperators,
+  insertOperator,
+  storePassword,
+  storeRights,
+} from '../../store/operators.js';
+import { deleteSessionsOf } from '../../store/sessions.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import path from 'node:path';
 
 /** The first operator and the first API key, which are printed once and stored in a file. */
 export interface FirstCredentials {
@@ -209,10 +209,14 @@ const makeAdministrator = async (sql: Sql, username: string, passwordHash: strin
  * random password, ends its sessions, and returns the password. The audit log records it. Throws a ConfigError for an
  * operator of OpenID Connect, and for an invalid name.
  */
-export const resetAdmin = async (database: Database, username: string): Promise<string> => {
+export const resetAdmin = async (
+  database: Database,
+  username: string,
+): Promise<{ password: string; isNew: boolean }> => {
   const password = generatePassword();
   const passwordHash = await hashPassword(password);
-  await database.write(async (sql) => {
+  return await database.write(async (sql) => {
+    const isNew = (await findOperator(sql, username)) === null;
     const id = await makeAdministrator(sql, username, passwordHash);
     await deleteSessionsOf(sql, username);
     recordAudit(sql, systemAuditContext('operator.update'), {
@@ -226,6 +230,6 @@ export const resetAdmin = async (database: Database, username: string): Promise<
         passwordChanged: true,
       },
     });
+    return { password, isNew };
   });
-  return password;
 };
