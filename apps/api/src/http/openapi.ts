@@ -182,6 +182,7 @@ const requestHeaders = {
     schema: text,
     description: 'Kept as the id of the request, if it is a plain one of up to 64 characters.',
   },
+  'Spool-Dequeue-Id': { schema: text, description: 'A random id by which the call can be cancelled.' },
   'Idempotency-Key': {
     schema: { ...text, pattern: idempotencyKeyForm.source },
     description: 'For 24 hours, a repetition with this key has no effect and gets the first response.',
@@ -246,6 +247,7 @@ const parametersOf = (name: string, route: Route, schemas: SchemaComponents): Se
     });
   });
   const headers = namesWhere({
+    'Spool-Dequeue-Id': route === routes.dequeue || route === routes.exchange,
     'Idempotency-Key': route.takesIdempotencyKey,
     'If-Match': isVersionedWrite(route),
     'If-None-Match': isConditionalRead(route) || isVersionedWrite(route),
