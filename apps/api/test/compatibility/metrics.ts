@@ -4,7 +4,7 @@ export type Metrics = Readonly<Record<string, { readonly type: string; readonly 
 /** The names of labels, by metric. */
 type Labels = ReadonlyMap<string, readonly string[]>;
 
-/** Reads the labels from the tables of docs/metrics.md. */
+/** Reads the labels from the tables of the page of metrics. */
 export const documentedLabels = (markdown: string): Labels =>
   new Map(
     [...markdown.matchAll(/^\| `(spool_\w+)` *\|[^|]*\|([^|]*)\|/gm)].map(([, name = '', labels = '']) => [

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -128,7 +129,11 @@ const record = async (checkout: string, name: string, database: StoredDatabase, 
     const help = async (words: readonly string[]): Promise<string> =>
       (await promisify(execFile)(process.execPath, [inCheckout('apps/cli/bin/spool.js'), ...words, '--help']))
         .stdout;
-    const labels = documentedLabels(await readFile(inCheckout('docs/metrics.md'), 'utf8'));
+    // The checkouts of 0.1.0 have no docs/reference.
+    const [metricsPage, settingsPage] = existsSync(inCheckout('docs/reference'))
+      ? ['docs/reference/metrics-and-traces.md', 'docs/reference/settings.md']
+      : ['docs/metrics.md', 'docs/operations.md'];
+    const labels = documentedLabels(await readFile(inCheckout(metricsPage), 'utf8'));
     const migrations = (tables['migrations'] ?? []).map((row) => String(row['name']));
     return writeRelease({
       name,
@@ -137,7 +142,7 @@ const record = async (checkout: string, name: string, database: StoredDatabase, 
       interfaces: {
         limits: contracts.limits,
         commands: await readCommands(help),
-        settings: parseSettings(await readFile(inCheckout('docs/operations.md'), 'utf8')),
+        settings: parseSettings(await readFile(inCheckout(settingsPage), 'utf8')),
         metrics: parseMetrics(await bodyOf(call, 'GET', '/metrics'), labels),
       },
       openApi,
