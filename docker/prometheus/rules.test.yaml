@@ -19,7 +19,7 @@ tests:
             exp_annotations:
               summary: Prometheus has no replica of Spool to scrape
               description: No replica runs, or the job that scrapes them is not named spool. No other alert can fire.
-              runbook: docs/runbooks.md#a-replica-will-not-start
+              runbook: docs/running/runbooks.md#a-replica-will-not-start
 
   - name: a breaker alerts when it stays open, and its workers are not blamed
     interval: 1m
@@ -39,7 +39,7 @@ tests:
             exp_annotations:
               summary: The breaker of the queue away is open
               description: The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.
-              runbook: docs/runbooks.md#a-breaker-is-open
+              runbook: docs/running/runbooks.md#a-breaker-is-open
 
   - name: a queue with workers is left alone, one without is not, nor is a paused one blamed
     interval: 1m
@@ -74,7 +74,7 @@ tests:
             exp_annotations:
               summary: The queue manned is at its limit
               description: Its limit holds tasks back for more than five minutes. More workers do not help.
-              runbook: docs/runbooks.md#a-queue-is-at-its-limit
+              runbook: docs/running/runbooks.md#a-queue-is-at-its-limit
       - { alertname: SpoolSchedulesLate, eval_time: 7m, exp_alerts: [] }
       - alertname: SpoolSchedulesLate
         eval_time: 8m
@@ -83,7 +83,7 @@ tests:
             exp_annotations:
               summary: Schedules are late
               description: 3 schedules have a time that came more than ten seconds ago and has not been acted on. The log names a schedule that cannot be run.
-              runbook: docs/runbooks.md#schedules-are-late
+              runbook: docs/running/runbooks.md#schedules-are-late
       - { alertname: SpoolQueueWithoutWorkers, eval_time: 4m, exp_alerts: [] }
       - alertname: SpoolQueueWithoutWorkers
         eval_time: 6m
@@ -92,7 +92,7 @@ tests:
             exp_annotations:
               summary: Nobody works on the queue alone
               description: 7 tasks are ready, and no worker has requested any for five minutes. Start workers, or find out why running ones do not reach Spool.
-              runbook: docs/runbooks.md#a-queue-has-no-workers
+              runbook: docs/running/runbooks.md#a-queue-has-no-workers
       - { alertname: SpoolTypeWithoutWorker, eval_time: 4m, exp_alerts: [] }
       - alertname: SpoolTypeWithoutWorker
         eval_time: 6m
@@ -101,7 +101,7 @@ tests:
             exp_annotations:
               summary: Tasks of the queue manned have a type that no worker takes
               description: 3 ready tasks have types that no worker asks for; GET /v1/queues/manned lists them. Start workers with handlers for these types.
-              runbook: docs/runbooks.md#a-queue-has-no-workers
+              runbook: docs/running/runbooks.md#a-queue-has-no-workers
       - { alertname: SpoolTasksWaitLong, eval_time: 15m, exp_alerts: [] }
       - alertname: SpoolTasksWaitLong
         eval_time: 17m
@@ -110,7 +110,7 @@ tests:
             exp_annotations:
               summary: Tasks of the queue manned wait long
               description: The oldest ready task has been due for 17m 0s although workers ask for tasks. Start more workers, or find what slows them.
-              runbook: docs/runbooks.md#a-queue-has-no-workers
+              runbook: docs/running/runbooks.md#a-queue-has-no-workers
 
   - name: lapsing leases, failing jobs, repairs and refused leases fire
     interval: 1m
@@ -130,7 +130,7 @@ tests:
             exp_annotations:
               summary: Workers of the queue mail lose their tasks
               description: '30 leases lapsed within ten minutes: workers crash, are stopped without time to end, or cannot send keepalives.'
-              runbook: docs/runbooks.md#leases-lapse
+              runbook: docs/running/runbooks.md#leases-lapse
       - alertname: SpoolJobFails
         eval_time: 15m
         exp_alerts:
@@ -138,7 +138,7 @@ tests:
             exp_annotations:
               summary: The job expire-leases fails on a
               description: It failed 10 times within ten minutes. The log has a line for each, with the error of the database.
-              runbook: docs/runbooks.md#the-database-is-down-or-full
+              runbook: docs/running/runbooks.md#the-database-is-down-or-full
       - { alertname: SpoolRepairs, eval_time: 4m, exp_alerts: [] }
       - alertname: SpoolRepairs
         eval_time: 10m
@@ -147,7 +147,7 @@ tests:
             exp_annotations:
               summary: Rows contradicted each other and were repaired (wrong_head)
               description: Somebody changed rows by hand, or Spool has a fault. The log names each repaired row; keep it, and find out who writes to the database.
-              runbook: docs/runbooks.md#repairs-or-refused-leases-are-not-0
+              runbook: docs/running/runbooks.md#repairs-or-refused-leases-are-not-0
       - { alertname: SpoolRefusedLeases, eval_time: 4m, exp_alerts: [] }
       - alertname: SpoolRefusedLeases
         eval_time: 10m
@@ -156,7 +156,7 @@ tests:
             exp_annotations:
               summary: The database refused a second lease of a thread
               description: 'Nothing ran twice, but something offered a thread that was held: hands in the database, or a fault of Spool. The log names the queue; keep it.'
-              runbook: docs/runbooks.md#repairs-or-refused-leases-are-not-0
+              runbook: docs/running/runbooks.md#repairs-or-refused-leases-are-not-0
 
   - name: a stopped replica, one without a database, one without connections, and guessed passwords
     interval: 1m
@@ -186,7 +186,7 @@ tests:
             exp_annotations:
               summary: The replica b does not respond
               description: Prometheus has not reached it for a minute. Look whether its process runs, and at the end of its log.
-              runbook: docs/runbooks.md#a-replica-will-not-start
+              runbook: docs/running/runbooks.md#a-replica-will-not-start
       - alertname: SpoolDatabaseGone
         eval_time: 5m
         exp_alerts:
@@ -194,7 +194,7 @@ tests:
             exp_annotations:
               summary: The replica a cannot use its database
               description: It returns 503 for every call. Look at the database server, its disk, and the network between them.
-              runbook: docs/runbooks.md#the-database-is-down-or-full
+              runbook: docs/running/runbooks.md#the-database-is-down-or-full
       - alertname: SpoolConnectionsExhausted
         eval_time: 7m
         exp_alerts:
@@ -202,7 +202,7 @@ tests:
             exp_annotations:
               summary: Every database connection of a is in use
               description: For minutes there were always calls that waited for a connection of the pool main. If the database is not slow, raise SPOOL_DATABASE_POOL_SIZE or add a replica.
-              runbook: docs/runbooks.md#the-database-is-slow
+              runbook: docs/running/runbooks.md#the-database-is-slow
       - alertname: SpoolSignInsRefused
         eval_time: 12m
         exp_alerts:
@@ -210,4 +210,4 @@ tests:
             exp_annotations:
               summary: Many sign-ins are refused
               description: '30 within ten minutes: someone guesses passwords, or a program has an old one. The audit log has the usernames and addresses.'
-              runbook: docs/runbooks.md#a-password-or-a-key-is-lost-or-leaked
+              runbook: docs/running/runbooks.md#a-password-or-a-key-is-lost-or-leaked

@@ -1,4 +1,4 @@
-# The alerts of an installation. `runbook` names the section of docs/runbooks.md with the steps.
+# The alerts of an installation. `runbook` names the section of docs/running/runbooks.md with the steps.
 groups:
   - name: spool-queues
     rules:
@@ -13,7 +13,7 @@ groups:
         annotations:
           summary: 'Nobody works on the queue {{ $labels.queue }}'
           description: '{{ $value }} tasks are ready, and no worker has requested any for five minutes. Start workers, or find out why running ones do not reach Spool.'
-          runbook: docs/runbooks.md#a-queue-has-no-workers
+          runbook: docs/running/runbooks.md#a-queue-has-no-workers
 
       - alert: SpoolTasksWaitLong
         expr: |
@@ -26,7 +26,7 @@ groups:
         annotations:
           summary: 'Tasks of the queue {{ $labels.queue }} wait long'
           description: 'The oldest ready task has been due for {{ $value | humanizeDuration }} although workers ask for tasks. Start more workers, or find what slows them.'
-          runbook: docs/runbooks.md#a-queue-has-no-workers
+          runbook: docs/running/runbooks.md#a-queue-has-no-workers
 
       - alert: SpoolTypeWithoutWorker
         expr: max by (queue) (spool_queue_unhandled_tasks) > 0
@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: 'Tasks of the queue {{ $labels.queue }} have a type that no worker takes'
           description: '{{ $value }} ready tasks have types that no worker asks for; GET /v1/queues/{{ $labels.queue }} lists them. Start workers with handlers for these types.'
-          runbook: docs/runbooks.md#a-queue-has-no-workers
+          runbook: docs/running/runbooks.md#a-queue-has-no-workers
 
       - alert: SpoolThreadHeldUp
         expr: max by (queue) (spool_queue_held_thread_age_seconds) > 900
@@ -44,7 +44,7 @@ groups:
         annotations:
           summary: 'A thread in the queue {{ $labels.queue }} is held up'
           description: 'Tasks wait behind one that has run for {{ $value | humanizeDuration }}. Find it among the tasks in progress, longest first, and ask its worker what it does.'
-          runbook: docs/runbooks.md#a-thread-is-held-up
+          runbook: docs/running/runbooks.md#a-thread-is-held-up
 
       - alert: SpoolQueueAtItsLimit
         expr: |
@@ -60,7 +60,7 @@ groups:
         annotations:
           summary: 'The queue {{ $labels.queue }} is at its limit'
           description: 'Its limit holds tasks back for more than five minutes. More workers do not help.'
-          runbook: docs/runbooks.md#a-queue-is-at-its-limit
+          runbook: docs/running/runbooks.md#a-queue-is-at-its-limit
 
       - alert: SpoolBreakerOpen
         expr: max by (queue) (spool_queue_breaker_open) > 0
@@ -69,7 +69,7 @@ groups:
         annotations:
           summary: 'The breaker of the queue {{ $labels.queue }} is open'
           description: 'The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.'
-          runbook: docs/runbooks.md#a-breaker-is-open
+          runbook: docs/running/runbooks.md#a-breaker-is-open
 
       - alert: SpoolSchedulesLate
         expr: max(spool_schedules_late) > 0
@@ -78,7 +78,7 @@ groups:
         annotations:
           summary: 'Schedules are late'
           description: '{{ $value }} schedules have a time that came more than ten seconds ago and has not been acted on. The log names a schedule that cannot be run.'
-          runbook: docs/runbooks.md#schedules-are-late
+          runbook: docs/running/runbooks.md#schedules-are-late
 
       - alert: SpoolDeadTasksRise
         expr: |
@@ -90,7 +90,7 @@ groups:
         annotations:
           summary: 'Tasks of the queue {{ $labels.queue }} die'
           description: '{{ $value | humanize }} tasks died within ten minutes, more than one in twenty attempts. Open the DLQ by error: most died of the same. Correct that, then restart them.'
-          runbook: docs/runbooks.md#dead-tasks-rise
+          runbook: docs/running/runbooks.md#dead-tasks-rise
 
       - alert: SpoolLeasesLapse
         expr: sum by (queue) (increase(spool_lease_lapses_total[10m])) > 10
@@ -99,7 +99,7 @@ groups:
         annotations:
           summary: 'Workers of the queue {{ $labels.queue }} lose their tasks'
           description: '{{ $value | humanize }} leases lapsed within ten minutes: workers crash, are stopped without time to end, or cannot send keepalives.'
-          runbook: docs/runbooks.md#leases-lapse
+          runbook: docs/running/runbooks.md#leases-lapse
 
   - name: spool-service
     rules:
@@ -110,7 +110,7 @@ groups:
         annotations:
           summary: 'The replica {{ $labels.instance }} does not respond'
           description: 'Prometheus has not reached it for a minute. Look whether its process runs, and at the end of its log.'
-          runbook: docs/runbooks.md#a-replica-will-not-start
+          runbook: docs/running/runbooks.md#a-replica-will-not-start
 
       # Service discovery removes the target of a pod that is gone, and its series `up` with it.
       - alert: SpoolNoReplica
@@ -120,7 +120,7 @@ groups:
         annotations:
           summary: 'Prometheus has no replica of Spool to scrape'
           description: 'No replica runs, or the job that scrapes them is not named spool. No other alert can fire.'
-          runbook: docs/runbooks.md#a-replica-will-not-start
+          runbook: docs/running/runbooks.md#a-replica-will-not-start
 
       - alert: SpoolDatabaseGone
         expr: spool_database_reachable == 0
@@ -129,7 +129,7 @@ groups:
         annotations:
           summary: 'The replica {{ $labels.instance }} cannot use its database'
           description: 'It returns 503 for every call. Look at the database server, its disk, and the network between them.'
-          runbook: docs/runbooks.md#the-database-is-down-or-full
+          runbook: docs/running/runbooks.md#the-database-is-down-or-full
 
       - alert: SpoolDatabaseSlow
         expr: |
@@ -141,7 +141,7 @@ groups:
         annotations:
           summary: 'The database is slow for {{ $labels.instance }}'
           description: 'One transaction in ten takes longer than {{ $value | humanizeDuration }}. Look at the load and the disk of the database server, at long transactions, and at its buffer pool.'
-          runbook: docs/runbooks.md#the-database-is-slow
+          runbook: docs/running/runbooks.md#the-database-is-slow
 
       - alert: SpoolConnectionsExhausted
         expr: min_over_time(spool_database_connections_waited_for[2m]) > 0
@@ -150,7 +150,7 @@ groups:
         annotations:
           summary: 'Every database connection of {{ $labels.instance }} is in use'
           description: 'For minutes there were always calls that waited for a connection of the pool {{ $labels.pool }}. If the database is not slow, raise SPOOL_DATABASE_POOL_SIZE or add a replica.'
-          runbook: docs/runbooks.md#the-database-is-slow
+          runbook: docs/running/runbooks.md#the-database-is-slow
 
       - alert: SpoolJobFails
         expr: sum by (instance, name) (increase(spool_job_failures_total[10m])) > 3
@@ -159,7 +159,7 @@ groups:
         annotations:
           summary: 'The job {{ $labels.name }} fails on {{ $labels.instance }}'
           description: 'It failed {{ $value | humanize }} times within ten minutes. The log has a line for each, with the error of the database.'
-          runbook: docs/runbooks.md#the-database-is-down-or-full
+          runbook: docs/running/runbooks.md#the-database-is-down-or-full
 
       - alert: SpoolRepairs
         expr: sum by (kind) (increase(spool_reconciliation_repairs_total[15m])) > 0
@@ -167,7 +167,7 @@ groups:
         annotations:
           summary: 'Rows contradicted each other and were repaired ({{ $labels.kind }})'
           description: 'Somebody changed rows by hand, or Spool has a fault. The log names each repaired row; keep it, and find out who writes to the database.'
-          runbook: docs/runbooks.md#repairs-or-refused-leases-are-not-0
+          runbook: docs/running/runbooks.md#repairs-or-refused-leases-are-not-0
 
       - alert: SpoolRefusedLeases
         expr: sum(increase(spool_refused_leases_total[15m])) > 0
@@ -175,7 +175,7 @@ groups:
         annotations:
           summary: 'The database refused a second lease of a thread'
           description: 'Nothing ran twice, but something offered a thread that was held: hands in the database, or a fault of Spool. The log names the queue; keep it.'
-          runbook: docs/runbooks.md#repairs-or-refused-leases-are-not-0
+          runbook: docs/running/runbooks.md#repairs-or-refused-leases-are-not-0
 
       - alert: SpoolSignInsRefused
         expr: |
@@ -184,4 +184,4 @@ groups:
         annotations:
           summary: 'Many sign-ins are refused'
           description: '{{ $value | humanize }} within ten minutes: someone guesses passwords, or a program has an old one. The audit log has the usernames and addresses.'
-          runbook: docs/runbooks.md#a-password-or-a-key-is-lost-or-leaked
+          runbook: docs/running/runbooks.md#a-password-or-a-key-is-lost-or-leaked

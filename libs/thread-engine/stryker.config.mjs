@@ -1,6 +1,12 @@
 import jestConfig from '../../jest.config.mjs';
 
-/** Mutation tests of the engine: `npm run mutate`. MUTATIONS.md explains the surviving mutants. */
+/**
+ * Mutation tests of the engine: `npm run mutate`. They take too long for `npm test`. Each mutant meets the specs and the
+ * short search of test/mutation-check.ts. These mutants have no effect, and so survive:
+ * - `<` as `<=` in `compareTaskIds`, since equal ids return earlier;
+ * - in thread.ts, dropped checks that tell an arrival from a member, since an arrival has no id that could match;
+ * - the swapped arrival in `compareReferences`, since the stable sort leaves it behind the member.
+ */
 const [unit] = jestConfig.projects;
 // Jest's own configuration stays behind: its many projects would be run too.
 const needed = ['libs', 'package.json'];

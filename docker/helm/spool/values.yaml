@@ -9,7 +9,7 @@ imagePullSecrets: []
 
 replicas: 3
 
-# A secret of yours, there before the chart is installed. Its entries become settings (docs/operations.md): DATABASE_URL;
+# A secret of yours, there before the chart is installed. Its entries become settings (docs/reference/settings.md): DATABASE_URL;
 # for the first start SPOOL_ADMIN_PASSWORD and SPOOL_API_KEY, or both are random and printed in the log of one pod.
 # A value below overrides the secret when it is set. An empty or null one leaves the setting to the secret.
 existingSecret: spool
@@ -26,7 +26,7 @@ terminationGracePeriodSeconds: null
 
 databasePoolSize: null
 
-# TLS to the database (docs/operations.md): off, required, verify-ca or verify-identity. The secret is one of yours: ca.pem
+# TLS to the database (docs/running/databases-and-scale.md): off, required, verify-ca or verify-identity. The secret is one of yours: ca.pem
 # in it is the authority of the database's certificate; with clientCertificate, client.pem and client.key are Spool's own.
 databaseTls:
   mode: ''

@@ -83,7 +83,7 @@ const desyncTimeoutMs = 30_000;
 const selectState = "SHOW STATUS LIKE 'wsrep_local_state_comment'";
 const addressOf = (port: number): string => `127.0.0.1:${port}`;
 
-/** The settings that docs/galera.md requires, and small buffers. */
+/** The settings that docs/running/databases-and-scale.md requires, and small buffers. */
 const settings = [
   '--binlog-format=ROW',
   '--default-storage-engine=InnoDB',

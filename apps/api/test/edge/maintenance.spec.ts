@@ -50,7 +50,7 @@ const runClient = async (
   }
 };
 
-/** Dumps a database under load, as in docs/operations.md. */
+/** Dumps a database under load, as in docs/running/upgrade-and-back-up.md. */
 const dumpDatabase = (databaseUrl: string, file: string): Promise<void> =>
   runClient('mariadb-dump', ['--single-transaction', '--quick', ...connectionOptions(databaseUrl)], {
     path: file,
@@ -205,7 +205,7 @@ describe('A dump taken under load and read into another server', () => {
     () => DatabaseServer.start(),
     (server) => server.close(),
   );
-  /** The value in docs/operations.md. */
+  /** The value in docs/running/upgrade-and-back-up.md. */
   const moveOn = 1_000_000_000_000n;
   // A download would block the load.
   beforeAll(() => findProgram({ name: 'mariadb-dump', packages }));
