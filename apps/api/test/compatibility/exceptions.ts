@@ -12,7 +12,13 @@ const exceptions: readonly Exception[] = [
   {
     releases: ['1949d6b'],
     guard: 'openApi',
-    matches: / body: 16777216 bytes became (65536|2097152|4194304)$/,
+    matches: /^POST \/v1\/dead-tasks\/restart body: 16777216 bytes became 2097152$/,
+    reason: 'A restart carries at most one payload, and takes the largest.',
+  },
+  {
+    releases: ['1949d6b'],
+    guard: 'openApi',
+    matches: /^(?!POST \/v1\/dead-tasks\/restart ).* body: 16777216 bytes became (65536|2097152|4194304)$/,
     reason:
       'The release had one limit for all routes. A route takes its largest valid body, with room for escapes.',
   },
