@@ -54,7 +54,7 @@ export class SpoolProblem extends Error implements ProblemDescription {
   readonly retryAfterMs: number | null;
   readonly taskId: string | null;
 
-  constructor(description: ProblemDescription) {
+  constructor(description: Omit<ProblemDescription, 'taskId'> & Partial<Pick<ProblemDescription, 'taskId'>>) {
     super(description.detail);
     this.code = description.code;
     this.status = description.status;
@@ -63,7 +63,7 @@ export class SpoolProblem extends Error implements ProblemDescription {
     this.requestId = description.requestId;
     this.errors = description.errors;
     this.retryAfterMs = description.retryAfterMs;
-    this.taskId = description.taskId;
+    this.taskId = description.taskId ?? null;
   }
 }
 

@@ -8,8 +8,19 @@ import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transp
 /** A replica that drains responds to a waiting read at once. */
 const betweenWaitsMs = 100;
 
+type TaskRequest = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'>;
+type NullableMember = 'type' | 'threadId' | 'limitKey';
+type WithoutNull<Value> = Value extends readonly unknown[] | Date
+  ? Value
+  : Value extends object
+    ? { [Name in keyof Value]: WithoutNull<Exclude<Value[Name], null>> }
+    : Value;
+
+/** REST also takes null for a member that is not set. Programs read tasks of this type too, and expect none. */
+type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequest, NullableMember>>;
+
 /** A task to enqueue. */
-export type NewTask<Payload = unknown> = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'> & {
+export type NewTask<Payload = unknown> = TaskMembers & {
   readonly payload: Payload & NoInfer<Serializable<Payload>>;
 };
 

@@ -68,24 +68,10 @@ const exceptions: readonly Exception[] = [
     reason: 'The column holds 65,535 bytes, so the release could not store a result of its limit.',
   },
   {
-    releases: ['1949d6b'],
-    guard: 'declarations',
-    matches: /^@spool\/client\.SpoolProblem\(0\) requires taskId$/,
-    reason: 'A program that constructs a SpoolProblem itself runs, but must add taskId to compile.',
-  },
-  {
     releases: ['465b791'],
     guard: 'commands',
     matches: /^spool -V is removed$/,
     reason: 'The help omits -V. It still prints the version, which the test of commands checks.',
-  },
-  {
-    releases: ['465b791'],
-    guard: 'declarations',
-    matches:
-      /^@spool\/client(\.defineJobs\(\)\.task\(\)|\/outbox\.Outbox\(\)\.refused\(\)\[\]\.task)\.[\w.]+ has another type$/,
-    reason:
-      'Both return a NewTask as the program gave it. Its optional members accept null, so their type has null here too.',
   },
 ];
 

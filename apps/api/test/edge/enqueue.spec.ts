@@ -308,15 +308,12 @@ describe('A batch', () => {
       { backoff: { initialMs: 10, maxMs: 5 } },
       '/tasks/1/backoff/maxMs',
     ],
-  ])(
-    'with %s in one task is refused with its index, and nothing is inserted',
-    async (_, invalid, path) => {
-      const queue = await tasks.makeQueue();
-      const batch = { tasks: [{ payload: 0, threadId: 'a' }, { payload: 1, ...invalid }, { payload: 2 }] };
-      expect(await refusalOf(queue, batch, 'tasks/batch')).toEqual(invalidAt(path));
-      await expectNothingIn(queue);
-    },
-  );
+  ])('with %s in one task is refused with its index, and nothing is inserted', async (_, invalid, path) => {
+    const queue = await tasks.makeQueue();
+    const batch = { tasks: [{ payload: 0, threadId: 'a' }, { payload: 1, ...invalid }, { payload: 2 }] };
+    expect(await refusalOf(queue, batch, 'tasks/batch')).toEqual(invalidAt(path));
+    await expectNothingIn(queue);
+  });
 
   it('with a task without a payload is refused with its index', async () => {
     const queue = await tasks.makeQueue();

@@ -78,38 +78,35 @@ describe('The error of a failure', () => {
     { what: 'quotes and backslashes', sent: `\\' " ' \\" \n\t;--`, kept: `\\' " ' \\" \n\t;--` },
   ];
 
-  it.each(errorTexts)(
-    '$what is cleaned and truncated, and the thread advances',
-    async ({ sent, kept }) => {
-      const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: hourMs } });
-      const threadId = freshName('thread');
-      const [retrying, dying, last] = await here.enqueueBatch(queue, [
-        { threadId },
-        { threadId },
-        { threadId },
-      ]);
-      const error = { message: sent, type: sent, stack: sent };
-      const retried = await here.fail([await here.takeOne(queue)], { error });
-      expect(retried).toMatchObject([{ outcome: 'retrying', promoted: dying?.id }]);
-      const died = await here.fail([await here.takeOne(queue)], { error, retryable: false });
-      expect(died).toMatchObject([{ outcome: 'dead', promoted: last?.id }]);
-      const taken = await here.dequeue(queue);
-      expect(idsOf(taken)).toEqual([last?.id]);
+  it.each(errorTexts)('$what is cleaned and truncated, and the thread advances', async ({ sent, kept }) => {
+    const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: hourMs } });
+    const threadId = freshName('thread');
+    const [retrying, dying, last] = await here.enqueueBatch(queue, [
+      { threadId },
+      { threadId },
+      { threadId },
+    ]);
+    const error = { message: sent, type: sent, stack: sent };
+    const retried = await here.fail([await here.takeOne(queue)], { error });
+    expect(retried).toMatchObject([{ outcome: 'retrying', promoted: dying?.id }]);
+    const died = await here.fail([await here.takeOne(queue)], { error, retryable: false });
+    expect(died).toMatchObject([{ outcome: 'dead', promoted: last?.id }]);
+    const taken = await here.dequeue(queue);
+    expect(idsOf(taken)).toEqual([last?.id]);
 
-      const shortKept = [...kept].slice(0, 200).join('');
-      const type = shortKept === '' ? null : shortKept;
-      for (const task of [retrying, dying]) {
-        const { error: shown, history } = await here.task(task?.id ?? '');
-        expect(shown).toEqual({ type, message: kept });
-        expect(history[0]?.error).toMatchObject({ type, message: kept });
-        const stackBytes = Buffer.byteLength(history[0]?.error?.stack ?? '');
-        expect(stackBytes).toBeLessThanOrEqual(32_768);
-        expect(stackBytes).toBeGreaterThanOrEqual(Buffer.byteLength(kept));
-      }
-      await here.complete(taken);
-      await here.delete([retrying?.id ?? '']);
-    },
-  );
+    const shortKept = [...kept].slice(0, 200).join('');
+    const type = shortKept === '' ? null : shortKept;
+    for (const task of [retrying, dying]) {
+      const { error: shown, history } = await here.task(task?.id ?? '');
+      expect(shown).toEqual({ type, message: kept });
+      expect(history[0]?.error).toMatchObject({ type, message: kept });
+      const stackBytes = Buffer.byteLength(history[0]?.error?.stack ?? '');
+      expect(stackBytes).toBeLessThanOrEqual(32_768);
+      expect(stackBytes).toBeGreaterThanOrEqual(Buffer.byteLength(kept));
+    }
+    await here.complete(taken);
+    await here.delete([retrying?.id ?? '']);
+  });
 });
 
 describe('A dead-letter policy', () => {
