@@ -10,7 +10,7 @@ import { readSchema, type Schema } from './database/server/schema.js';
  * not, and 2 when the command failed.
  */
 const exitCodes = { matches: 0, differs: 1, failed: 2 } as const;
-const usage = 'Usage: node apps/api/dist/migrate.js status | up | down [--dry-run]';
+const usage = 'Usage: spool migrate status | up | down [--dry-run]';
 
 /** The migrations whose tables hold all data are not reverted. */
 const irreversibleMigrations = 2;
@@ -25,7 +25,7 @@ const printSchema = ({ applied, missing, newer, isTooNew }: Schema): void => {
   for (const name of missing) print(`missing  ${name}`);
   for (const name of newer) print(`newer    ${name}`);
   if (isTooNew) print('The schema is too new for this version: run a newer one.');
-  else if (missing.length > 0) print('Bring it up to date with: migrate.js up');
+  else if (missing.length > 0) print('Bring it up to date with: spool migrate up');
   else
     print(
       newer.length === 0

@@ -65,8 +65,7 @@ const adviceByNumber: ReadonlyMap<number, string> = new Map([
     (number) => [number, 'grant the user of DATABASE_URL all privileges on its database'] as const,
   ),
   ...[1054, 1146].map(
-    (number) =>
-      [number, 'its schema is not that of this version, run node apps/api/dist/migrate.js status'] as const,
+    (number) => [number, 'its schema is not that of this version, run spool migrate status'] as const,
   ),
   [1038, 'raise its sort_buffer_size'],
   [1153, 'raise its max_allowed_packet'],

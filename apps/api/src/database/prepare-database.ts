@@ -90,7 +90,7 @@ const requireCurrent = ({ missing }: Schema): void => {
   if (missing.length === 0) return;
   throw new ConfigError(
     `The database lacks migrations (${missing.join(', ')}), and SPOOL_MIGRATIONS is "manual": ` +
-      'run node apps/api/dist/migrate.js up.',
+      'run spool migrate up.',
   );
 };
 

@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
+import { fileURLToPath } from 'node:url';
 import path from 'node:path';
-import { repository } from './releases.js';
 
 /** The declarations of the packages, without comments and private members. */
 export interface Declarations {
@@ -103,3 +103,6 @@ export const declarationBreaks = async (released: Declarations, current: Declara
     await rm(folder, { recursive: true, force: true });
   }
 };
+
+/** The folder of this checkout. */
+export const repository = fileURLToPath(new URL('../../../..', import.meta.url));

@@ -5,11 +5,11 @@ import { readTracingSettings } from '../../src/config/tracing-settings.js';
 import { commandLine } from '../support/command-line.js';
 import { setUpSpool } from '../support/spool.js';
 import { commandBreaks, readCommands } from './commands.js';
-import { declarationBreaks, readDeclarations } from './declarations.js';
+import { declarationBreaks, readDeclarations, repository } from './declarations.js';
 import { unexpected } from './exceptions.js';
 import { metricBreaks, parseMetrics } from './metrics.js';
 import { openApiBreaks } from './openapi.js';
-import { readReleases, repository } from './releases.js';
+import { readReleases } from './releases.js';
 import { bodyOf } from './scenario.js';
 import { parseSettings, settingBreaks } from './settings.js';
 

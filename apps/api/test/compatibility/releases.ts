@@ -1,5 +1,4 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Commands } from './commands.js';
@@ -8,6 +7,7 @@ import type { Metrics } from './metrics.js';
 import type { OpenApi } from './openapi.js';
 import type { Secrets } from './scenario.js';
 import type { Settings } from './settings.js';
+import path from 'node:path';
 
 /** The recording of a release. It is written once, by `tools/record-release.mjs`. */
 export interface Release {
@@ -29,9 +29,6 @@ export interface Release {
   readonly openApi: OpenApi;
   readonly declarations: Declarations;
 }
-
-/** The folder of this checkout. */
-export const repository = fileURLToPath(new URL('../../../..', import.meta.url));
 
 const folder = fileURLToPath(new URL('releases', import.meta.url));
 

@@ -131,10 +131,10 @@ describe('The program migrate', () => {
   it('lists and runs the missing migrations, before which no replica with SPOOL_MIGRATIONS=manual starts', async () => {
     const start = () =>
       createApplication({ ...spool.config, databaseUrl: database().url, migrations: 'manual' });
-    const behind = [...marked('missing'), 'Bring it up to date with: migrate.js up'];
+    const behind = [...marked('missing'), 'Bring it up to date with: spool migrate up'];
     expect(await migrate('status')).toEqual({ code: 1, lines: behind });
     expect(await migrate('up', '--dry-run')).toEqual({ code: 1, lines: [...marked('would run'), ...behind] });
-    await expect(start()).rejects.toThrow('run node apps/api/dist/migrate.js up');
+    await expect(start()).rejects.toThrow('run spool migrate up');
 
     expect(await migrate('up')).toEqual({ code: 0, lines: [...marked('applied'), 'The schema is current.'] });
     const replica = await start();
