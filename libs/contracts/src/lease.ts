@@ -17,7 +17,7 @@ import {
   wholeNumber,
   workerId,
 } from './scalars.js';
-import { itemRefusal, resultsOf, scheduledBy, taskParams } from './task.js';
+import { itemRefusal, resultsOf, shownAttributes, taskParams } from './task.js';
 
 const typesToDequeue = z
   .array(taskType.nullable())
@@ -49,15 +49,12 @@ export const leasedTask = z.object({
   payload: z.unknown(),
   attempt: z.int(),
   maxAttempts: z.int(),
-  priority: z.int(),
-  limitKey: z.string().optional(),
-  tags: z.array(z.string()).optional(),
+  ...shownAttributes,
   scheduledAt: timestampOut,
   enqueuedAt: timestampOut,
   leaseToken,
   leaseExpiresAt: timestampOut,
   traceparent: z.string().optional(),
-  schedule: scheduledBy.optional(),
 });
 export type LeasedTask = z.infer<typeof leasedTask>;
 

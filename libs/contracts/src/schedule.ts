@@ -3,14 +3,11 @@ import { backoff } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
   jsonText,
-  limitKey,
   limits,
   orUnset,
   pageOf,
   paging,
-  priority,
   queueName,
-  tags,
   taskId,
   taskType,
   threadId,
@@ -18,7 +15,7 @@ import {
   timestampOut,
   wholeNumber,
 } from './scalars.js';
-import { taskState } from './task.js';
+import { givenAttributes, taskState } from './task.js';
 
 /** A schedule's name, unique in the installation. */
 export const scheduleName = z
@@ -90,11 +87,7 @@ export const scheduledTask = z.strictObject({
   payload: jsonText(limits.payloadBytes, 'payload'),
   type: taskType.nullable().default(null),
   threadId: threadId.nullable().default(null),
-  priority: orUnset(priority),
-  limitKey: limitKey.nullable().optional(),
-  tags: orUnset(tags),
-  maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
-  backoff: orUnset(backoff),
+  ...givenAttributes,
 });
 
 /** The behaviour of a schedule when a time comes while the task of an earlier run is live (R17). */

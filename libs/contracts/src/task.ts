@@ -71,6 +71,23 @@ export type DeadLetterRecord = z.infer<typeof deadLetterRecord>;
 export const scheduledBy = z.object({ name: z.string(), dueAt: timestampOut });
 export type ScheduledBy = z.infer<typeof scheduledBy>;
 
+/** What a producer or a schedule may give a task, besides its payload, type, thread and time. */
+export const givenAttributes = {
+  priority: orUnset(priority),
+  limitKey: limitKey.nullable().optional(),
+  tags: orUnset(tags),
+  maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
+  backoff: orUnset(backoff),
+};
+
+/** What every response with a task shows of its attributes, to workers too. */
+export const shownAttributes = {
+  priority: z.int(),
+  limitKey: z.string().optional(),
+  tags: z.array(z.string()).optional(),
+  schedule: scheduledBy.optional(),
+};
+
 /** A task without its payload, as lists return it. */
 export const taskSummary = z.object({
   id: taskId,
@@ -85,9 +102,7 @@ export const taskSummary = z.object({
     .int()
     .optional()
     .meta({ description: 'The attempts that a breaker has added to `maxAttempts` (B5).' }),
-  priority: z.int(),
-  limitKey: z.string().optional(),
-  tags: z.array(z.string()).optional(),
+  ...shownAttributes,
   scheduledAt: timestampOut,
   enqueuedAt: timestampOut,
   finishedAt: timestampOut.optional(),
@@ -105,7 +120,6 @@ export const taskSummary = z.object({
   restartedAs: taskId.optional(),
   forwardedAs: taskId.optional(),
   deadLetter: deadLetterRecord.optional(),
-  schedule: scheduledBy.optional(),
 });
 export type TaskSummary = z.infer<typeof taskSummary>;
 
@@ -159,11 +173,7 @@ export const newTask = z
     threadId: threadId.nullable().optional(),
     scheduledAt: orUnset(timestampIn),
     delayMs: orUnset(delayMs),
-    priority: orUnset(priority),
-    limitKey: limitKey.nullable().optional(),
-    tags: orUnset(tags),
-    maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
-    backoff: orUnset(backoff),
+    ...givenAttributes,
     dedupKey: orUnset(dedupKey),
     dedupMatch: orUnset(dedupMatch),
     dedupMode: orUnset(dedupMode),

@@ -5,6 +5,7 @@ import type {
   LeasedTask,
   NextStep,
   ScheduledBy,
+  shownAttributes,
   TaskAttempt,
   TaskSummary,
   ThreadHold,
@@ -40,8 +41,16 @@ const toLeaseResponse = (lease: NonNullable<TaskRecord['lease']>): NonNullable<T
   ...optional('progress', lease.progress === null ? null : new RedactedJson(lease.progress)),
 });
 
+/** Every member is required, so that a forgotten one is a type error. */
+type ShownAttributes = { [Name in keyof typeof shownAttributes]: TaskSummary[Name] };
+
 /** The attributes that every response with a task shows. The JSON writer leaves out those that are undefined. */
-export const toAttributesResponse = ({ priority, limitKey, tags, schedule }: TaskAttributes) => ({
+export const toAttributesResponse = ({
+  priority,
+  limitKey,
+  tags,
+  schedule,
+}: TaskAttributes): ShownAttributes => ({
   priority,
   limitKey: limitKey ?? undefined,
   tags: parseTags(tags) ?? undefined,

@@ -1,4 +1,4 @@
-/** The optional fields that a task keeps from its enqueue on. A new one is added to the type, and the compiler leads on. */
+/** The optional fields that a task keeps from its enqueue on. A field of the type that the table lacks is a type error. */
 import { defaultPriority, type NewTask } from '@spool/contracts';
 import { textOrNull } from './sql.js';
 import { storedTags } from './task-tags.js';
