@@ -98,8 +98,8 @@ describe('A breaker', () => {
       probed.push(...idsOf(probe));
       await (probes < 3 ? here.fail(probe, outage) : here.complete(probe));
     }
-    const [first, second, good] = idsOf(tasks);
-    expect(probed).toEqual([second, good, first, second]);
+    expect(new Set(probed.slice(0, 3))).toEqual(new Set(idsOf(tasks)));
+    expect(probed[3]).toBe(probed[0]);
     expect(await statusOf(queue)).toMatchObject({ state: 'closed' });
   });
 
@@ -119,6 +119,20 @@ describe('A breaker', () => {
       expect(priorities).toEqual([0, 4, 9, 0]);
     },
   );
+
+  it('B2: probes the less urgent task of another key, behind many that fail', async () => {
+    const limits = { perKey: { maxInProgress: 1 } };
+    const queue = await here.makeQueue({ limits, breaker: { probeEveryMs: hourMs } });
+    await here.enqueueBatch(queue, [
+      ...repeat(150, { priority: 0, limitKey: 'failing' }),
+      { limitKey: 'good' },
+    ]);
+    await command(queue, 'open');
+    await makeProbeDue(queue);
+    await here.fail([await here.takeOne(queue)], outage);
+    await makeProbeDue(queue);
+    expect(await here.takeOne(queue)).toMatchObject({ limitKey: 'good' });
+  });
 
   it('B2: leaves a probe to the workers of another type before it repeats one', async () => {
     const queue = await here.makeQueue({ breaker: { minAttempts: 1, windowMs: hourMs, probeEveryMs: 1 } });

@@ -1,6 +1,13 @@
 /** Finds the task that an open breaker hands out (B2). No task, priority or type that always fails gets every probe. */
 import { limits } from '@spool/contracts';
-import { chooseProbe, type OpenBreaker, probeCandidates, rankOf, wasProbed } from '@spool/thread-engine';
+import {
+  chooseProbe,
+  comparePositions,
+  type OpenBreaker,
+  probeCandidates,
+  rankOf,
+  wasProbed,
+} from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { findLanes } from '../../store/lanes.js';
 import {
@@ -60,8 +67,11 @@ const lockLessUrgent = async (
       ? await findReady(sql, { ...from, entries })
       : (await findReadyOfTypes(sql, { ...from, entries: entriesSearchedForTypes }, types.list, entries))
           .found;
-  const first = ready.find(({ id }) => !wasProbed(breaker, id));
-  const tasks = await lockReady(sql, queue.id, first === undefined ? [] : [first.id]);
+  // Of the parked tasks, only the first of each lane is looked at.
+  const lanes = await findLanes(sql, { ...from, entries });
+  const [first] = [...ready, ...lanes].filter(({ id }) => !wasProbed(breaker, id)).sort(comparePositions);
+  const locked = await lockReady(sql, queue.id, first === undefined ? [] : [first.id]);
+  const tasks = locked.filter(({ type }) => types?.list.includes(type) ?? true);
   await allowances.load(tasks);
   return allowances.admit(tasks);
 };
