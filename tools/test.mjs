@@ -37,6 +37,8 @@ const allParts = [...usualParts, 'package', 'size'];
 const partsOnServers = ['integration', 'edge', 'e2e', 'package', 'size'];
 /** The kind of the server makes no difference to the HTTP edge, the worker and the console. */
 const partsOnOneServer = ['edge', 'e2e', 'package'];
+/** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
+const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -75,6 +77,7 @@ async function runTests({ parts, patterns, deployments }, context) {
   const onServers = partsOnServers.filter((part) => parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
+      .filter(({ kind }) => part !== 'integration' || (integrationServer ?? kind) === kind)
       .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
@@ -117,6 +120,7 @@ async function test(options) {
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);
   const required = (process.env['SPOOL_TEST_REQUIRED_SERVERS'] ?? '').split(',').filter(Boolean);
+  if (integrationServer !== undefined) required.push(integrationServer);
   const absent = required.filter((kind) => needsServers && !found.some((server) => server.kind === kind));
   if (absent.length > 0) throw new Error(`A required server is missing: ${absent.join(', ')}.`);
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
@@ -137,6 +141,8 @@ async function test(options) {
     const results = [...checked, ...tests.parts, ...proved];
     if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}\n${formatFailures(tests.files)}`);
     if (needsServers) report(`\n${describeCoverage(servers)}`);
+    if (parts.has('integration') && integrationServer !== undefined)
+      report(`The integration tests ran on ${integrationServer} only.`);
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);

@@ -71,7 +71,7 @@ CREATE TABLE counters (
   `waiting` BIGINT NOT NULL,
   `dead` BIGINT NOT NULL,
   `completed` BIGINT NOT NULL,
-  `touched_at` DATETIME(6) NOT NULL DEFAULT 'current_timestamp(6)',
+  `touched_at` DATETIME(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6),
   PRIMARY KEY (queue_id, slot)
 );
 

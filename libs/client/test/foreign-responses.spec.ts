@@ -60,7 +60,7 @@ describe('A response', () => {
 describe('A body over the limit of its route', () => {
   it('is refused without a request', async () => {
     const sent = server.requests.length;
-    await expect(client.tasks.enqueue('orders', { payload: 'ü'.repeat(600_000) })).rejects.toMatchObject({
+    await expect(client.tasks.enqueue('orders', { payload: 'ü'.repeat(1_100_000) })).rejects.toMatchObject({
       code: 'payload_too_large',
       status: 413,
     });

@@ -20,6 +20,9 @@ const selectIndexes = `
 
 type Row = Record<string, string | null>;
 
+const defaultOf = (value: string): string =>
+  /^(\d+|current_timestamp\(\d\))$/i.test(value) ? value.toUpperCase() : `'${value}'`;
+
 /** The two servers differ in the widths of numbers, the quotes of defaults and their usual collation. */
 const columnOf = ({ name, type, nullable, fallback, collation, extra }: Row): string => {
   const value =
@@ -31,7 +34,7 @@ const columnOf = ({ name, type, nullable, fallback, collation, extra }: Row): st
       .toUpperCase(),
     collation?.startsWith('ascii') === true && 'CHARACTER SET ascii',
     nullable === 'NO' && 'NOT NULL',
-    value !== null && `DEFAULT ${/^\d+$/.test(value) ? value : `'${value}'`}`,
+    value !== null && `DEFAULT ${defaultOf(value)}`,
     extra === 'auto_increment' && 'AUTO_INCREMENT',
   ];
   return parts.filter(Boolean).join(' ');
