@@ -144,7 +144,7 @@ const startWorker = (client: SpoolClient, consumer: Consumer, errors: unknown[])
 
 const repository = new URL('../../../', import.meta.url);
 const apiProgram = fileURLToPath(new URL('apps/api/dist/main.js', repository));
-const endWithParent = new URL('tools/end-with-parent.mjs', repository).href;
+const endWithParent = new URL('tools/launcher/end-with-parent.mjs', repository).href;
 const readyText = 'Spool is ready at ';
 
 /** A replica of the API in a process of its own. */
