@@ -1,4 +1,5 @@
 import { addAbortSignal } from 'node:stream';
+import type { NewTask } from '@spool/client';
 import { isObject, issueMessage, newTask, type NewTaskInput } from '@spool/contracts';
 import { parseJson } from '../input/json.js';
 import { decode, findTextIssue, lineAt, openFile } from '../input/text.js';
@@ -157,7 +158,7 @@ export interface ItemFormat {
 /** A valid task. */
 export interface ValidTask {
   readonly number: number;
-  readonly task: NewTaskInput;
+  readonly task: NewTask;
   /** Its size in a request. */
   readonly bytes: number;
   /** Whether its dedup key comes from an option, and nothing names a `dedupMatch`. */
@@ -212,8 +213,8 @@ export const parseTask = ({ number, text, line }: InputItem, format: ItemFormat)
     const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
     return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is no task.'}`);
   }
-  // The schema has validated it.
-  const task = given as NewTaskInput;
+  // The schema has validated it. The service takes a null that is left as a member that is not set.
+  const task = given as NewTask;
   const hasKeyOfOption =
     typeof task.dedupKey === 'string' && !('dedupKey' in own) && task.dedupMatch === undefined;
   return { number, task, bytes: Buffer.byteLength(JSON.stringify(task)), hasKeyOfOption };

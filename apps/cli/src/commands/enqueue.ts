@@ -1,4 +1,4 @@
-import { SpoolProblem } from '@spool/client';
+import { SpoolProblem, type NewTask } from '@spool/client';
 import { dedupMatch, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
@@ -176,7 +176,7 @@ class BulkEnqueue {
     }
   }
 
-  #call(tasks: NewTaskInput[]) {
+  #call(tasks: NewTask[]) {
     return whenAllowed(this.context, () => {
       this.#isSending = true;
       return this.context.client.tasks

@@ -12,6 +12,13 @@ import type { Watchdog } from './watchdog.js';
 /** The exit code with which a command declares a failure final: EX_DATAERR of sysexits.h. */
 export const finalFailureCode = 65;
 
+/**
+ * The shell waits for an empty line, which comes once the watchdog knows it. A worker that is killed before that
+ * leaves no command behind.
+ */
+const gate =
+  process.platform === 'win32' ? { script: '', opener: '' } : { script: 'read -r _ || exit; ', opener: '\n' };
+
 /** Less than the half second that a handler has after its signal. */
 const killAfterMs = 400;
 const lookEveryMs = 25;
@@ -104,13 +111,17 @@ export class ShellCommands {
 
   async #run(task: WorkerTask): Promise<unknown> {
     this.watchdog.start();
-    const child = spawn(this.command, { shell: true, detached: true, env: environmentOf(task) });
+    const child = spawn(gate.script + this.command, {
+      shell: true,
+      detached: true,
+      env: environmentOf(task),
+    });
     if (child.pid === undefined) throw ((await once(child, 'error')) as [Error])[0];
     const processes = new CommandProcesses(child.pid);
     this.watchdog.watch(child.pid);
     this.#running.set(task, processes);
     // A command need not read its input.
-    child.stdin.on('error', () => undefined).end(`${JSON.stringify(task.payload)}\n`);
+    child.stdin.on('error', () => undefined).end(`${gate.opener}${JSON.stringify(task.payload)}\n`);
     try {
       const ended = Promise.all([
         readResult(child.stdout, task),
