@@ -17,7 +17,7 @@ import {
   wholeNumber,
   workerId,
 } from './scalars.js';
-import { itemRefusal, resultsOf, shownAttributes, taskParams } from './task.js';
+import { itemRefusal, possiblyRun, resultsOf, shownAttributes, taskParams } from './task.js';
 
 const typesToDequeue = z
   .array(taskType.nullable())
@@ -37,11 +37,17 @@ export const dequeueRequest = z.strictObject({
   workerId,
   keepaliveTimeoutMs: orUnset(keepaliveTimeoutMs),
   types: orUnset(typesToDequeue),
+  lookahead: orUnset(
+    wholeNumber(0, limits.lookahead).meta({
+      description:
+        'The max number of members to reserve behind each task, if its queue allows that (A2). Default 0.',
+    }),
+  ),
 });
 export type DequeueRequest = z.output<typeof dequeueRequest>;
 
-/** A task that is leased to a worker. */
-export const leasedTask = z.object({
+/** A member that a lease reserves behind its task. It has the token of that lease (A1). */
+export const reservedTask = z.object({
   id: taskId,
   queue: queueName,
   threadId: z.string().nullable(),
@@ -55,6 +61,15 @@ export const leasedTask = z.object({
   leaseToken,
   leaseExpiresAt: timestampOut,
   traceparent: z.string().optional(),
+});
+
+/** A task that is leased to a worker. */
+export const leasedTask = z.object({
+  ...reservedTask.shape,
+  possiblyRun,
+  reservation: z.array(reservedTask).optional().meta({
+    description: 'The members that are reserved behind it, in order (A2). Absent if there are none.',
+  }),
 });
 export type LeasedTask = z.infer<typeof leasedTask>;
 
@@ -106,6 +121,18 @@ export type FailItem = z.output<typeof failItem>;
 export const releaseItem = z.strictObject({ ...leased, ...releaseFields });
 export type ReleaseItem = z.output<typeof releaseItem>;
 
+/** Names the member that a worker is running, which becomes IN_PROGRESS (A3). */
+export const runningItem = z.strictObject({
+  ...leased,
+  handBack: orDefault(
+    z
+      .boolean()
+      .meta({ description: 'Whether the worker hands back the members behind it. It must not start them.' }),
+    false,
+  ),
+});
+export type RunningItem = z.output<typeof runningItem>;
+
 const batchOf = <Item extends z.ZodType>(item: Item) =>
   z.strictObject({ items: z.array(item).min(1).max(limits.batchItems) });
 
@@ -128,6 +155,15 @@ const promoted = { promoted: taskId.optional() };
 /** A prolonged lease. */
 export const keepaliveResult = z.object({ ...ok, leaseExpiresAt: timestampOut });
 export type KeepaliveResult = z.infer<typeof keepaliveResult>;
+/** The member in progress, and what is left of its reservation. */
+export const runningResult = z.object({
+  ...ok,
+  leaseExpiresAt: timestampOut,
+  reservedIds: z
+    .array(taskId)
+    .meta({ description: 'The members that the worker may start next, in order (A4).' }),
+});
+export type RunningResult = z.infer<typeof runningResult>;
 /** A completed task. */
 export const completeResult = z.object({ ...ok, ...promoted });
 export type CompleteResult = z.infer<typeof completeResult>;
@@ -181,14 +217,19 @@ export const exchangeRequest = z
   .strictObject({
     complete: orDefault(z.array(completeItem).max(limits.batchItems), []),
     fail: orDefault(z.array(failItem).max(limits.batchItems), []),
+    running: orDefault(z.array(runningItem).max(limits.batchItems), []),
     dequeue: orUnset(dequeueRequest),
   })
   .refine(({ complete, fail }) => complete.length + fail.length <= limits.batchItems, {
     message: `An exchange settles at most ${limits.batchItems} tasks: send the rest in the next.`,
   })
-  .refine(({ complete, fail, dequeue }) => complete.length + fail.length > 0 || dequeue !== undefined, {
-    message: 'An exchange settles or dequeues something: send "complete", "fail" or "dequeue".',
-  })
+  .refine(
+    ({ complete, fail, running, dequeue }) =>
+      complete.length + fail.length + running.length > 0 || dequeue !== undefined,
+    {
+      message: 'An exchange settles or dequeues something: send "complete", "fail" or "dequeue".',
+    },
+  )
   .meta({ minProperties: 1 });
 export type ExchangeRequest = z.output<typeof exchangeRequest>;
 
@@ -196,6 +237,10 @@ export type ExchangeRequest = z.output<typeof exchangeRequest>;
 export const exchangeResponse = z.object({
   complete: z.array(z.union([completeResult, itemRefusal])),
   fail: z.array(z.union([failResult, itemRefusal])),
+  running: z
+    .array(z.union([runningResult, itemRefusal]))
+    .optional()
+    .meta({ description: 'Absent if the request named no member.' }),
   tasks: z.array(leasedTask),
 });
 

@@ -107,6 +107,9 @@ export const queueConfiguration = z.strictObject({
   limits: queueLimits.prefault({}),
   breaker: queueBreaker.nullable().default(null),
   inheritPriority: z.boolean().default(false),
+  lookahead: wholeNumber(0, limits.lookahead)
+    .default(0)
+    .meta({ description: 'The max number of members that a lease reserves behind its task (A2).' }),
   threadScope: z.enum(['installation', 'queue']).default('installation'),
   description: z.string().max(limits.descriptionCharacters).default(''),
 });
@@ -128,6 +131,7 @@ export const queuePatch = z
     limits: z.record(z.string(), z.unknown()).nullable().optional(),
     breaker: z.record(z.string(), z.unknown()).nullable().optional(),
     inheritPriority: z.unknown(),
+    lookahead: z.unknown(),
     threadScope: z.unknown(),
     description: z.unknown(),
   })

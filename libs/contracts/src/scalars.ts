@@ -21,6 +21,9 @@ export const limits = {
   batchItems: 1_000,
   dequeueTasks: 500,
   dequeueTypes: 200,
+  lookahead: 250,
+  /** The reserved members of all tasks of one response. */
+  reservedMembers: 1_000,
   waitMs: 30_000,
   /** How long waiting reads find an awaited task after its end, whatever its queue retains. */
   awaitedEndingMs: 60_000,

@@ -88,6 +88,12 @@ export const shownAttributes = {
   schedule: scheduledBy.optional(),
 };
 
+/** The mark of A6. */
+export const possiblyRun = z
+  .boolean()
+  .optional()
+  .meta({ description: 'True if a worker that crashed may have run it, without an attempt (A6).' });
+
 /** A task without its payload, as lists return it. */
 export const taskSummary = z.object({
   id: taskId,
@@ -96,6 +102,11 @@ export const taskSummary = z.object({
   type: z.string().nullable(),
   state: taskState,
   phase: taskPhase.nullable(),
+  reserved: z
+    .boolean()
+    .optional()
+    .meta({ description: 'True while the lease of its thread reserves it (A1).' }),
+  possiblyRun,
   attempt: z.int(),
   maxAttempts: z.int(),
   refundedAttempts: z

@@ -78,12 +78,13 @@ export const rateFreeAtMs = ({ rate }: Limit, { bucket }: Usage, nowMs: number):
 export const freeSlots = ({ maxInProgress = Infinity }: Limit, { inProgress }: Usage): number =>
   Math.max(0, maxInProgress - inProgress);
 
+/** How many tasks a limit's rate lets a dequeue hand out now (L2); Infinity without a rate. */
+export const freeTokens = ({ rate }: Limit, { bucket }: Usage, nowMs: number): number =>
+  rate === undefined ? Infinity : tokensOf(rate, bucket, nowMs);
+
 /** How many tasks a limit lets start now (L1, L2). */
 export const allowanceOf = (limit: Limit, usage: Usage, nowMs: number): number =>
-  Math.min(
-    freeSlots(limit, usage),
-    limit.rate === undefined ? Infinity : tokensOf(limit.rate, usage.bucket, nowMs),
-  );
+  Math.min(freeSlots(limit, usage), freeTokens(limit, usage, nowMs));
 
 /** Of tasks in the order of their queue, those that their keys allow. A saturated key holds up no other (L3). */
 export const admitByKey = <Task extends { readonly limitKey: string | null }>(

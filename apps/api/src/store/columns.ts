@@ -66,14 +66,18 @@ export const NumberedColumn = <Name extends string>(
 };
 
 /** Text that holds JSON; `parse` checks it, unless it was checked when it was stored. */
-export const JsonColumn = (
+export const JsonColumn = <Value>(
   name: string,
   parse: (json: unknown) => unknown = (json) => json,
+  toStored: (value: Value) => unknown = (value) => value,
 ): PropertyDecorator =>
   Column({
     name,
     type: 'text',
-    transformer: transformer((text: string) => parse(JSON.parse(text)), JSON.stringify),
+    transformer: transformer(
+      (text: string) => parse(JSON.parse(text)),
+      (value: Value) => JSON.stringify(toStored(value)),
+    ),
   });
 
 /**

@@ -11,9 +11,20 @@ import { threadKeyOf, type ThreadScope } from './threads.js';
 /** A configuration of an earlier version lacks the settings that came later. */
 const withLaterSettings = (stored: unknown): unknown =>
   Object.assign(
-    { limits: {}, breaker: null, inheritPriority: false, retryOrder: 'compete', onDeath: 'advance' },
+    {
+      limits: {},
+      breaker: null,
+      inheritPriority: false,
+      retryOrder: 'compete',
+      onDeath: 'advance',
+      lookahead: 0,
+    },
     stored,
   );
+
+/** A replica of an older release refuses to patch a configuration with a setting that it does not know. */
+const withoutUnusedSettings = ({ lookahead, ...others }: QueueConfiguration): object =>
+  lookahead === 0 ? others : { ...others, lookahead };
 
 /** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
@@ -25,7 +36,7 @@ export class QueueRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
   /** The contract checked it when it was stored. */
-  @JsonColumn('configuration', withLaterSettings)
+  @JsonColumn('configuration', withLaterSettings, withoutUnusedSettings)
   declare readonly configuration: QueueConfiguration;
   /** Whether it has limits or ever had: tasks stay parked when a limit is removed. */
   @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;

@@ -1,0 +1,140 @@
+import type { Member } from './ordering.js';
+import { referTo, type ThreadPlan } from './thread.js';
+
+/** A reservation ends this long after its dequeue (A2). */
+export const reservationMs = 1_000;
+
+/** What decides whether a member is reserved. */
+export interface ReservableMember extends Member {
+  readonly queueId: number;
+  readonly limitKey: string | null;
+  readonly type: string | null;
+  readonly attempt: number;
+  readonly isPossiblyRun: boolean;
+}
+
+const prefixWhile = <Item>(items: readonly Item[], holds: (item: Item, place: number) => boolean): Item[] => {
+  const end = items.findIndex((item, place) => !holds(item, place));
+  return end === -1 ? [...items] : items.slice(0, end);
+};
+
+/** The max number of members behind each of the tasks of a response, which share `total` (A2). */
+export const reservationSize = (
+  lookahead: { readonly ofQueue: number; readonly ofRequest: number },
+  { tasks, total }: { readonly tasks: number; readonly total: number },
+): number => Math.min(lookahead.ofQueue, lookahead.ofRequest, Math.floor(total / Math.max(1, tasks)));
+
+/** The terms of a dequeue for the members behind one task. */
+export interface ReservationTerms {
+  readonly max: number;
+  readonly nowMs: number;
+  /** Undefined for every type. */
+  readonly types?: { has(type: string | null): boolean } | undefined;
+}
+
+/** The members that the lease of a task reserves, of the others of its thread in their order (A2, A6). */
+export const decideReservation = <Other extends ReservableMember>(
+  task: Pick<ReservableMember, 'queueId' | 'limitKey' | 'isPossiblyRun'>,
+  others: readonly Other[],
+  { max, nowMs, types }: ReservationTerms,
+): Other[] =>
+  prefixWhile(
+    task.isPossiblyRun ? [] : others,
+    (member, place) =>
+      place < max &&
+      member.scheduledAtMs <= nowMs &&
+      member.queueId === task.queueId &&
+      member.limitKey === task.limitKey &&
+      types?.has(member.type) !== false &&
+      member.attempt === 0 &&
+      !member.isPossiblyRun,
+  );
+
+/** The members that a lease was given behind its task, and has neither settled nor handed back. */
+export interface Reservation {
+  readonly ids: readonly string[];
+  readonly untilMs: number;
+}
+
+/** The state of a lease's thread and queue. */
+export interface ReservationState {
+  readonly nowMs: number;
+  readonly queueId: number;
+  /** The thread is held, or its queue is paused, has an open breaker or no lookahead. */
+  readonly isStopped: boolean;
+  /** The first members besides the one in progress, in order. */
+  readonly others: readonly Pick<ReservableMember, 'id' | 'scheduledAtMs' | 'queueId'>[];
+}
+
+/** The members of a reservation that its worker may still start (A5). */
+export const standingIds = (
+  { ids, untilMs }: Reservation,
+  { nowMs, queueId, isStopped, others }: ReservationState,
+): string[] =>
+  prefixWhile(isStopped || nowMs >= untilMs ? [] : ids, (id, place) => {
+    const other = others[place];
+    return other?.id === id && other.queueId === queueId && other.scheduledAtMs <= nowMs;
+  });
+
+/** An item of a report. */
+export interface ReportItem {
+  readonly kind: 'complete' | 'fail' | 'release' | 'running';
+  readonly id: string;
+}
+
+/** The members of a lease in order: the task in progress, then those of its reservation. */
+export interface LeaseLine {
+  readonly ids: readonly string[];
+  /** Those that have left the thread. */
+  readonly goneIds: ReadonlySet<string>;
+  /** Those that were moved to another queue. They can be settled, but cannot take the lease with them. */
+  readonly movedIds: ReadonlySet<string>;
+}
+
+/** What a report does to its lease. */
+export type ReportDecision =
+  | { readonly kind: 'out_of_order'; readonly id: string; readonly expectedId: string | null }
+  | { readonly kind: 'running_is_gone'; readonly id: string }
+  | {
+      readonly kind: 'accepted';
+      readonly settledIds: readonly string[];
+      /** The line after the report: empty where the lease ends. */
+      readonly ids: readonly string[];
+    };
+
+/** Decides a report (A3). An item for a task outside the line, or a second one that settles a task, decides nothing. */
+export const decideReport = (
+  { ids, goneIds, movedIds }: LeaseLine,
+  items: readonly ReportItem[],
+): ReportDecision => {
+  const live = ids.filter((id) => !goneIds.has(id));
+  const liveIds = new Set(live);
+  const gone = items.find(({ kind, id }) => kind === 'running' && (!liveIds.has(id) || movedIds.has(id)));
+  if (gone !== undefined) return { kind: 'running_is_gone', id: gone.id };
+  const settledIds = new Set<string>();
+  let last: ReportItem | null = null;
+  for (const item of items) {
+    const { kind, id } = item;
+    if (!liveIds.has(id) || (kind !== 'running' && settledIds.has(id))) continue;
+    const expectedId: string | null =
+      last === null || last.kind === 'complete' ? (live[settledIds.size] ?? null) : null;
+    if (id !== expectedId) return { kind: 'out_of_order', id, expectedId };
+    if (kind !== 'running') settledIds.add(id);
+    last = item;
+  }
+  const rest = last?.kind === 'running' ? ids.slice(ids.indexOf(last.id)) : [];
+  return { kind: 'accepted', settledIds: [...settledIds], ids: last === null ? ids : rest };
+};
+
+/** The plan of a thread whose lease passes to a reserved member, after so many members have completed (A3). */
+export const decideAdvance = (size: number, completed: number, running: Member): ThreadPlan => ({
+  size: size - completed,
+  current: referTo(running),
+  promoted: null,
+  demotedId: null,
+  isPinned: false,
+});
+
+/** The tasks that a lapse marks as possibly run. Where there are any, it costs no attempt (A6). */
+export const possiblyRunIds = (taskId: string, reservation: Reservation | null): string[] =>
+  reservation === null || reservation.ids.length === 0 ? [] : [taskId, ...reservation.ids];
