@@ -274,6 +274,8 @@ CREATE TABLE leases (
   `limit_key` VARBINARY(255),
   `timeout_ms` INT UNSIGNED,
   `dequeue_digest` BINARY(8),
+  `reserved_ids` TEXT CHARACTER SET ascii,
+  `reserved_at` DATETIME(3),
   PRIMARY KEY (slot),
   KEY leases_by_expiry (expires_at),
   KEY leases_by_queue (queue_id, limit_key),
@@ -571,6 +573,7 @@ CREATE TABLE tasks (
   `tags` TEXT,
   `refunded_attempts` SMALLINT UNSIGNED NOT NULL DEFAULT 0,
   `awaited` TINYINT NOT NULL DEFAULT 0,
+  `possibly_run` TINYINT NOT NULL DEFAULT 0,
   PRIMARY KEY (id),
   KEY tasks_line (thread_key, scheduled_at, id),
   KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)

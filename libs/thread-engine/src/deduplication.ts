@@ -58,6 +58,8 @@ export const deduplicate = (
 export interface ReplacedTask {
   readonly attempt: number;
   readonly scheduledAtMs: number;
+  /** Whether it is reserved or possibly run, which counts as started (A1, A6). */
+  readonly mayHaveRun?: boolean;
 }
 
 /**
@@ -65,6 +67,6 @@ export interface ReplacedTask {
  * waits for a retry: its work may be half done, so the later task is a new one.
  */
 export const decideReplacement = (
-  { attempt, scheduledAtMs }: ReplacedTask,
+  { attempt, scheduledAtMs, mayHaveRun = false }: ReplacedTask,
   debouncedToMs: number | null,
-): number | null => (attempt > 0 ? null : (debouncedToMs ?? scheduledAtMs));
+): number | null => (attempt > 0 || mayHaveRun ? null : (debouncedToMs ?? scheduledAtMs));

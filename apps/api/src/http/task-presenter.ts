@@ -66,6 +66,8 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   type: task.type,
   state: task.state,
   phase: task.phase,
+  ...optional('reserved', task.isReserved || null),
+  ...optional('possiblyRun', task.isPossiblyRun || null),
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
   scheduledAt: isoTime(task.scheduledAtMs),
@@ -181,12 +183,12 @@ const validTraceparentOf = ({ traceparent }: TaskAttributes): string | undefined
   traceparent !== null && readTraceparent(traceparent) !== null ? traceparent : undefined;
 
 /** A claimed task for its worker. Only an operator who claims by hand gets the payload redacted. */
-export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }: Caller): LeasedTask => ({
+export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, caller: Caller): LeasedTask => ({
   id: task.id,
   queue,
   threadId: task.threadId,
   type: task.type,
-  payload: actor.type === 'operator' ? new RedactedJson(task.payload) : new RawJson(task.payload),
+  payload: caller.actor.type === 'operator' ? new RedactedJson(task.payload) : new RawJson(task.payload),
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
   scheduledAt: isoTime(task.scheduledAtMs),
@@ -194,6 +196,8 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, { actor }
   leaseToken: task.leaseToken,
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
   traceparent: validTraceparentOf(task.attributes),
+  possiblyRun: task.isPossiblyRun || undefined,
+  reservation: task.reservation?.map((member) => toLeasedTaskResponse(queue, member, caller)),
   ...toAttributesResponse(task.attributes),
 });
 

@@ -68,7 +68,7 @@ export const NumberedColumn = <Name extends string>(
 /** Text that holds JSON; `parse` checks it, unless it was checked when it was stored. */
 export const JsonColumn = <Value>(
   name: string,
-  parse: (json: unknown) => unknown = (json) => json,
+  parse: (json: unknown) => Value = (json) => json as Value,
   toStored: (value: Value) => unknown = (value) => value,
 ): PropertyDecorator =>
   Column({

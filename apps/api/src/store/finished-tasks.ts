@@ -47,15 +47,20 @@ const finishedColumns = {
 } as const;
 const ownColumns =
   'state, finished_at, result, worker_id, started_at, settled_token, successor_id, error_type, error_message';
+/** The row of a reserved member that completes has not counted its attempt (A3). */
+const carriedWithAttempt = carriedColumns
+  .map((name) => (name === 'attempt' ? 'GREATEST(t.attempt, 1)' : `t.${name}`))
+  .join(', ');
 const copyLiveToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns})
-  SELECT t.id, ${carriedFrom('t')}, j.state, j.ended, j.result, j.worker, j.started, j.token, j.successor,
+  SELECT t.id, ${carriedWithAttempt}, j.state, j.ended, j.result, j.worker, j.started, j.token, j.successor,
     j.error_type, j.error_message
   FROM ${rowTable(finishedColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 /** A task that completed without a result: its lease has all that is kept. */
 const copyCompletedToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, worker_id, started_at, settled_token)
-  SELECT t.id, ${carriedFrom('t')}, ${finishedState.COMPLETED}, ?, l.worker_id, l.started_at, l.token
+  SELECT t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, l.worker_id,
+    IF(l.task_id = t.id, l.started_at, ?), l.token
   FROM tasks t FORCE INDEX (PRIMARY) STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY)
     ON l.slot = ${leaseKeyOfTask('t')}
   WHERE t.id IN (?)`;
@@ -116,7 +121,9 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
 
 /** Inserts leased tasks that completed without a result. */
 export const insertCompletedWithoutResult = (sql: Sql, ids: readonly string[], nowMs: number): void => {
-  if (ids.length > 0) sql.defer(copyCompletedToFinished, [new Date(nowMs), idValues(ids)]);
+  if (ids.length === 0) return;
+  const now = sqlTime(nowMs);
+  sql.defer(copyCompletedToFinished, [now, now, idValues(ids)]);
 };
 
 /** Inserts tasks that completed or were forwarded; the payload never leaves the database. */

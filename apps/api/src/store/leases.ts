@@ -1,3 +1,4 @@
+import { type Reservation, reservationMs } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { indexBy } from '../shared/collections.js';
@@ -44,6 +45,10 @@ export interface NewLease {
   readonly limitKey: string | null;
   /** In hex; undefined where the dequeue has no id. */
   readonly dequeueDigest: string | undefined;
+  /** The time of its dequeue. A lease that passes to a reserved member starts again. */
+  readonly dequeuedAtMs: number;
+  /** Null where it has no members behind its task. */
+  readonly reservation: Reservation | null;
 }
 
 /** A worker's exclusive right to run a task, until it lapses. */
@@ -68,10 +73,12 @@ interface LeaseRow {
   started_at: Date;
   expires_at: Date;
   timeout_ms: number | null;
+  reserved_ids: string | null;
+  reserved_at: Date | null;
 }
 
 const columns =
-  'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at, l.timeout_ms';
+  'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at, l.timeout_ms, l.reserved_ids, l.reserved_at';
 const selectByKey = `SELECT ${columns} FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot IN (?)`;
 const lockByKey = `${selectByKey} FOR UPDATE`;
 const deleteByKey = deletionByKey('leases', 'slot');
@@ -79,8 +86,15 @@ const extendByKey = `
   UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', expires: 'DATETIME(3)', progress: 'TEXT CHARACTER SET utf8mb4' })} j
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
   SET l.expires_at = j.expires, l.heard_at = NOW(3), l.progress = COALESCE(j.progress, l.progress)`;
-const insertRows =
-  'INSERT INTO leases (slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key, dequeue_digest) VALUES ?';
+const passByKey = `
+  UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', task: 'BIGINT', started: 'DATETIME(3)', expires: 'DATETIME(3)', reserved: 'TEXT CHARACTER SET ascii', keeps: 'INT' })} j
+  STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
+  SET l.task_id = j.task, l.started_at = j.started, l.expires_at = j.expires, l.heard_at = NOW(3),
+    l.reserved_ids = j.reserved, l.progress = IF(j.keeps, l.progress, NULL)`;
+const insertedColumns =
+  'slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key, dequeue_digest';
+const insertRows = `INSERT INTO leases (${insertedColumns}) VALUES ?`;
+const insertReservingRows = `INSERT INTO leases (${insertedColumns}, reserved_ids, reserved_at) VALUES ?`;
 const selectLapsed = `
   SELECT l.task_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
@@ -95,6 +109,11 @@ const leaseOf = (row: LeaseRow): Lease => ({
   startedAtMs: row.started_at.getTime(),
   expiresAtMs: row.expires_at.getTime(),
   timeoutMs: row.timeout_ms,
+  dequeuedAtMs: (row.reserved_at ?? row.started_at).getTime(),
+  reservation:
+    row.reserved_ids === null || row.reserved_at === null
+      ? null
+      : { ids: row.reserved_ids.split(','), untilMs: row.reserved_at.getTime() + reservationMs },
 });
 
 const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> => indexBy(rows.map(leaseOf), ({ key }) => key);
@@ -116,7 +135,7 @@ export const insertLeases = async (
   leases: readonly NewLease[],
 ): Promise<() => Promise<Map<string, Lease>>> => {
   const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
-  const rows = sorted.map((lease) => [
+  const rows = sorted.map((lease): unknown[] => [
     new HexBytes(lease.key),
     lease.taskId,
     lease.queueId,
@@ -127,7 +146,11 @@ export const insertLeases = async (
     lease.limitKey,
     lease.dequeueDigest === undefined ? null : new HexBytes(lease.dequeueDigest),
   ]);
-  const tokens = await insertGeneratingAtEnd(sql, insertRows, rows);
+  const isReserving = sorted.some(({ reservation }) => reservation !== null);
+  if (isReserving)
+    for (const [index, { reservation, dequeuedAtMs }] of sorted.entries())
+      rows[index]?.push(reservation?.ids.join() ?? null, sqlTime(dequeuedAtMs));
+  const tokens = await insertGeneratingAtEnd(sql, isReserving ? insertReservingRows : insertRows, rows);
   return async () => {
     const generated = await tokens();
     const inserted = sorted.map((lease, index) => ({ token: generated[index] ?? '', ...lease }));
@@ -136,18 +159,21 @@ export const insertLeases = async (
 };
 
 const selectByToken = `
-  SELECT l.token, l.task_id AS id, q.name AS queue FROM leases l FORCE INDEX (leases_by_token)
+  SELECT l.token, l.task_id, l.reserved_ids, q.name AS queue FROM leases l FORCE INDEX (leases_by_token)
   STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = l.queue_id WHERE l.token IN (?)`;
 
-/** The task and the queue of each current token, without a lock. */
+/** The task with the members behind it, and the queue, of each current token; without a lock. */
 export const readLeasedTasks = async (
   sql: Sql,
   tokens: readonly string[],
-): Promise<Map<string, { readonly id: string; readonly queue: string }>> => {
-  const rows = await sql.rows<{ token: string; id: string; queue: string }>(selectByToken, [
-    idValues(tokens),
-  ]);
-  return new Map(rows.map((row) => [row.token, row]));
+): Promise<Map<string, { readonly ids: readonly string[]; readonly queue: string }>> => {
+  const rows = await sql.rows<LeaseRow & { queue: string }>(selectByToken, [idValues(tokens)]);
+  return new Map(
+    rows.map((row) => [
+      row.token,
+      { ids: [row.task_id, ...(row.reserved_ids?.split(',') ?? [])], queue: row.queue },
+    ]),
+  );
 };
 
 const selectByDequeue = `
@@ -179,6 +205,28 @@ export const extendLeases = async (sql: Sql, extensions: readonly LeaseExtension
     .map(({ key, expiresAtMs, progress }) => ({ hex: key, expires: sqlTime(expiresAtMs), progress }));
   await deferRows(sql, extendByKey, rows);
 };
+
+/** Writes leases after a report that named a running member (A3). */
+export const passLeases = async (
+  sql: Sql,
+  leases: readonly (Lease & { readonly keepsProgress: boolean })[],
+): Promise<void> => {
+  const rows = leases
+    .toSorted((left, right) => (left.key < right.key ? -1 : 1))
+    .map((lease) => ({
+      hex: lease.key,
+      task: lease.taskId,
+      started: sqlTime(lease.startedAtMs),
+      expires: sqlTime(lease.expiresAtMs),
+      reserved: lease.reservation?.ids.join(),
+      keeps: lease.keepsProgress ? 1 : 0,
+    }));
+  await deferRows(sql, passByKey, rows);
+};
+
+/** Whether a lease was given a member behind its task, which its worker may have started. */
+export const hasReserved = (lease: Lease | undefined, id: string): boolean =>
+  lease?.reservation?.ids.includes(id) === true;
 
 /** Deletes leases. */
 export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {

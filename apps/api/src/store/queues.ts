@@ -9,7 +9,7 @@ import { readClock } from './sql.js';
 import { threadKeyOf, type ThreadScope } from './threads.js';
 
 /** A configuration of an earlier version lacks the settings that came later. */
-const withLaterSettings = (stored: unknown): unknown =>
+const withLaterSettings = (stored: unknown): QueueConfiguration =>
   Object.assign(
     {
       limits: {},
@@ -19,7 +19,7 @@ const withLaterSettings = (stored: unknown): unknown =>
       onDeath: 'advance',
       lookahead: 0,
     },
-    stored,
+    stored as QueueConfiguration,
   );
 
 /** A replica of an older release refuses to patch a configuration with a setting that it does not know. */

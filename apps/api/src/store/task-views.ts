@@ -3,7 +3,8 @@ import { type Phase, phaseOf } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { readLatestErrors } from './failed-attempts.js';
 import { finishedStateOf } from './finished-tasks.js';
-import { leaseKeyOfTask } from './leases.js';
+import { leaseKeyOfTask, readLeases } from './leases.js';
+import { readStandingIds } from './reservations.js';
 import { hexOrNull, idValues, msOrNull, textOrNull } from './sql.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 
@@ -17,6 +18,8 @@ export interface TaskRecord extends TaskAttributes {
   readonly type: string | null;
   readonly state: TaskState;
   readonly phase: Phase | null;
+  readonly isReserved: boolean;
+  readonly isPossiblyRun: boolean;
   readonly attempt: number;
   readonly maxAttempts: number;
   readonly refundedAttempts: number;
@@ -68,6 +71,9 @@ export interface TaskViewRow {
   now: Date;
   ready_priority?: number;
   ready_at?: Date | null;
+  possibly_run?: number;
+  /** Whether the lease of its thread has members behind its task. */
+  may_be_reserved?: number | string | null;
   lease_worker?: Buffer | null;
   lease_started_at?: Date | null;
   lease_heard_at?: Date | null;
@@ -85,7 +91,8 @@ export interface TaskViewRow {
 
 const ownColumns: Readonly<Record<TaskTable, string>> = {
   tasks: `t.ready_at, l.worker_id AS lease_worker, l.started_at AS lease_started_at, l.expires_at AS lease_expires_at,
-    COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority`,
+    COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority,
+    t.possibly_run, (SELECT r.reserved_ids IS NOT NULL FROM leases r WHERE r.slot = t.thread_key) AS may_be_reserved`,
   dead_tasks: 't.died_at AS ended_at, t.error_type, t.error_message, t.error_group',
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
     t.started_at, t.successor_id`,
@@ -143,7 +150,7 @@ const completionOf = (row: TaskViewRow): TaskRecord['completion'] =>
     ? { workerId: row.worker_id.toString('utf8'), startedAtMs: row.started_at.getTime() }
     : null;
 
-const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecord => {
+const toRecord = (row: TaskViewRow, latestError: TaskRecord['error'], isReserved: boolean): TaskRecord => {
   const state = stateOf(row);
   const message = row.error_message ?? null;
   const attributes = attributesOfRow(row);
@@ -156,6 +163,8 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error']): TaskRecor
     type: textOrNull(row.type),
     state,
     phase: state === 'ENQUEUED' ? phaseOfRow(row) : null,
+    isReserved,
+    isPossiblyRun: row.possibly_run === 1,
     attempt: row.attempt,
     maxAttempts: row.max_attempts,
     refundedAttempts: row.refunded_attempts,
@@ -180,7 +189,12 @@ export const toRecords = async (sql: Sql, rows: readonly TaskViewRow[]): Promise
     sql,
     retried.map(({ id }) => id),
   );
-  return rows.map((row) => toRecord(row, errors.get(row.id) ?? null));
+  const reservingKeys = rows.flatMap((row) =>
+    Number(row.may_be_reserved) === 1 ? (hexOrNull(row.thread_key) ?? []) : [],
+  );
+  const standing = await readStandingIds(sql, [...(await readLeases(sql, reservingKeys)).values()]);
+  const reservedIds = new Set([...standing.values()].flat());
+  return rows.map((row) => toRecord(row, errors.get(row.id) ?? null, reservedIds.has(row.id)));
 };
 
 const readFrom = async (sql: Sql, table: TaskTable, id: string): Promise<TaskRecord | null> => {

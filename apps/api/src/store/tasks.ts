@@ -58,6 +58,8 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly payloadBytes: number;
   /** Whether a read waits for its outcome. */
   readonly isAwaited: boolean;
+  /** Whether a lease lapsed while it was reserved, or reserved others (A6). */
+  readonly isPossiblyRun: boolean;
   /** The priority with which it competes: its own, or one that it has inherited (R21). */
   readonly readyPriority: number;
 }
@@ -83,6 +85,7 @@ export interface LiveTaskRow {
   ready_at: Date | null;
   payload_bytes: number;
   awaited: number;
+  possibly_run: number;
   ready_priority: number;
 }
 
@@ -90,7 +93,7 @@ const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
-  `t.ready_at, t.payload_bytes, t.ready_priority, ${attributesFrom('t')}`;
+  `t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT ${liveColumns} ${byId} FOR UPDATE`;
@@ -128,6 +131,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   eligibleAtMs: msOrNull(row.ready_at),
   payloadBytes: row.payload_bytes,
   isAwaited: row.awaited === 1,
+  isPossiblyRun: row.possibly_run === 1,
   readyPriority: row.ready_priority,
   ...attributesOfRow(row),
 });

@@ -1,4 +1,10 @@
-import { decideDeathHold, decideReturn, type ReturnCause, type ThreadChange } from '@spool/thread-engine';
+import {
+  decideAdvance,
+  decideDeathHold,
+  decideReturn,
+  type ReturnCause,
+  type ThreadChange,
+} from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { insertCancelled } from '../../store/finished-tasks.js';
@@ -6,7 +12,7 @@ import { deleteLeases } from '../../store/leases.js';
 import { type HoldRecord, storeHolds } from '../../store/thread-holds.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { planThreads, type ThreadBatch } from '../transaction/thread-plans.js';
+import { planThreads, type ThreadBatch, type ThreadPlans } from '../transaction/thread-plans.js';
 import {
   type Change,
   changeOf,
@@ -37,13 +43,16 @@ export const changeTasks = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   outcomes: readonly Outcome[],
-  { newHolds = [], claimPromoted }: ChangeOptions = {},
+  { newHolds = [], advances, claimPromoted }: ChangeOptions = {},
 ): Promise<Promotions> => {
   if (outcomes.length === 0) return new Map();
   const changes = outcomes.map((outcome) => changeOf(locked, outcome));
   const holds = [...newHolds, ...holdsOfDeaths(locked, changes)];
   storeHolds(transaction.sql, holds);
-  const threadPlans = await planThreads(transaction.sql, batchesOf(locked, changes, holds), locked);
+  const batches = batchesOf(locked, changes, holds);
+  const threadPlans = await (advances === undefined
+    ? planThreads(transaction.sql, batches, locked)
+    : planWithAdvances(transaction, locked, batches, advances));
   const work: Work = { transaction, locked, changes, threadPlans, claimPromoted };
   countChanges(work);
   await insertDeaths(work);
@@ -55,13 +64,32 @@ export const changeTasks = async (
   insertFailures(work);
   deleteLeases(
     transaction.sql,
-    changes.flatMap(({ task }) => task.lease?.key ?? []),
+    changes.flatMap(({ task: { lease } }) =>
+      lease === null || advances?.has(lease.key) === true ? [] : lease.key,
+    ),
   );
   const promotions = await writeThreads(work);
   noteLimits(work);
   recordStats(work);
   recordSteps(work);
   return promotions;
+};
+
+/** A thread whose lease passes on holds no election (A3). */
+const planWithAdvances = async (
+  { sql }: TaskTransaction,
+  locked: LockedTasks,
+  batches: readonly ThreadBatch[],
+  advances: ReadonlyMap<string, LockedTask>,
+): Promise<ThreadPlans> => {
+  const electing = batches.filter(({ thread }) => !advances.has(thread.key));
+  const elected = await planThreads(sql, electing, locked);
+  const plans = new Map(elected.plans);
+  for (const { thread, changes } of batches) {
+    const running = advances.get(thread.key);
+    if (running !== undefined) plans.set(thread.key, decideAdvance(thread.size, changes.length, running));
+  }
+  return { plans, members: elected.members };
 };
 
 /** Elects the heads of all locked threads after their holds have changed (R22). Their current members are locked too. */

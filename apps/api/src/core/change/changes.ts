@@ -15,6 +15,8 @@ export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 export interface ChangeOptions {
   /** These threads are held instead of moving on. */
   readonly newHolds?: readonly HoldRecord[];
+  /** The reserved members that take over the leases of their threads, by thread key. The others of these threads complete. */
+  readonly advances?: ReadonlyMap<string, LockedTask>;
   /** Chooses the ids of promoted members that the caller leases in this transaction. They never become eligible. */
   readonly claimPromoted?: ((promotions: Promotions) => ReadonlySet<string>) | undefined;
 }

@@ -29,8 +29,8 @@ export const noteLimits = ({ transaction: { ready, lanes }, changes }: Work): vo
 export const recordStats = ({ transaction: { stats }, locked, changes }: Work): void => {
   for (const change of changes) {
     if (change.kind === 'returned' || change.kind === 'deleted') continue;
-    const { queueId, lease } = change.task;
-    if (lease !== null) stats.addDuration(queueId, 'run', locked.nowMs - lease.startedAtMs);
+    const { queueId, lease, sharedRunMs } = change.task;
+    if (lease !== null) stats.addDuration(queueId, 'run', sharedRunMs ?? locked.nowMs - lease.startedAtMs);
     stats.add(queueId, change.kind === 'completed' ? 'completed' : 'failed');
     if (change.kind === 'dead') stats.add(queueId, 'died');
     if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');

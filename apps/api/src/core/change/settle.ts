@@ -24,13 +24,7 @@ import { readFinished } from '../../store/finished-tasks.js';
 import type { Lease } from '../../store/leases.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
 import { type AttemptEnd, countInBreakers } from '../claim/breakers.js';
-import {
-  type Failure,
-  loadLockedTasks,
-  type LockedTask,
-  type LockedTasks,
-  type Outcome,
-} from '../transaction/locked-tasks.js';
+import type { Failure, LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
 import { type ChangeOptions, keepsTask } from './changes.js';
@@ -49,21 +43,9 @@ export type SettleResult =
   | { readonly refusal: ItemRefusal };
 
 /**
- * Settles items: locks their tasks, checks the tokens, decides the outcomes and applies them (R5, R6, R11, R12). The
- * first item on a task counts; a later one gets the result that then applies to its token. Returns the result of each
- * item, by position.
+ * Settles locked tasks: checks the tokens, decides the outcomes and applies them (R5, R6, R11, R12). The first item on a
+ * task counts; a later one gets the result that then applies to its token. Returns the result of each item, by position.
  */
-export const settle = async (
-  transaction: TaskTransaction,
-  items: readonly SettleItem[],
-): Promise<SettleResult[]> =>
-  await settleLocked(
-    transaction,
-    await loadLockedTasks(transaction, idsOf(items), { areLeased: true }),
-    items,
-  );
-
-/** The same for tasks that are locked. */
 export const settleLocked = async (
   transaction: TaskTransaction,
   locked: LockedTasks,

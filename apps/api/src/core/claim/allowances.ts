@@ -5,6 +5,7 @@ import {
   breakerAllowance,
   type Bucket,
   freeSlots,
+  freeTokens,
   type Limit,
   nextProbeAtMs,
   type OpenBreaker,
@@ -120,19 +121,21 @@ export class Allowances {
     return firstMs === Infinity ? undefined : firstMs - this.nowMs;
   }
 
+  /** Whether the claimed tasks can reserve members: they are no probes, and the queue's rate has tokens left (A7). */
+  get mayReserve(): boolean {
+    return this.breakerNow?.breaker.state !== 'open' && this.tokensOf(wholeQueue) > 0;
+  }
+
+  /** Of reserved members in order, those that the rates allow. Takes their tokens; they need no slots (A7). */
+  spendOnReserved<Member extends Keyed>(members: readonly Member[], atMs: number): Member[] {
+    const admitted = admitByKey(members, (key) => this.tokensOf(key)).slice(0, this.tokensOf(wholeQueue));
+    this.spendTokens(admitted, atMs);
+    return admitted;
+  }
+
   /** Takes the tokens or the probe for tasks whose leases start at a time. Their slots are the leases themselves (L5). */
   spend(tasks: readonly (Keyed & ReadyPosition)[], startedAtMs: number): void {
-    const spenders = groupBy(
-      tasks.flatMap(({ limitKey }) => (limitKey === null ? [wholeQueue] : [wholeQueue, limitKey])),
-      (key) => key,
-    );
-    const buckets = [...spenders].flatMap(([limitKey, { length }]) => {
-      const { rate } = this.limitOf(limitKey);
-      return rate === undefined
-        ? []
-        : [{ limitKey, ...takeTokens(rate, this.usageOf(limitKey).bucket, length, startedAtMs) }];
-    });
-    storeBuckets(this.sql, this.queue.id, buckets);
+    this.spendTokens(tasks, startedAtMs);
     const breaker = this.breakerNow?.breaker;
     const [probe] = tasks;
     if (breaker?.state !== 'open' || probe === undefined) return;
@@ -186,6 +189,25 @@ export class Allowances {
         .sort((left, right) => right.inProgress - left.inProgress)
         .slice(0, limits.namedInUse),
     };
+  }
+
+  private spendTokens(tasks: readonly Keyed[], atMs: number): void {
+    const spenders = groupBy(
+      tasks.flatMap(({ limitKey }) => (limitKey === null ? [wholeQueue] : [wholeQueue, limitKey])),
+      (key) => key,
+    );
+    const buckets = [...spenders].flatMap(([limitKey, { length }]) => {
+      const { rate } = this.limitOf(limitKey);
+      return rate === undefined
+        ? []
+        : [{ limitKey, ...takeTokens(rate, this.usageOf(limitKey).bucket, length, atMs) }];
+    });
+    for (const bucket of buckets) this.buckets.set(bucket.limitKey, bucket);
+    storeBuckets(this.sql, this.queue.id, buckets);
+  }
+
+  private tokensOf(key: string): number {
+    return freeTokens(this.limitOf(key), this.usageOf(key), this.nowMs);
   }
 
   /** The caller reads in one snapshot, so a limit without a free slot has holders. */

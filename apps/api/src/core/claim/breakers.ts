@@ -61,7 +61,7 @@ const countInBreaker = async (
   const ended = ends.map(({ task, failure }) => ({
     task,
     failure,
-    startedAtMs: task.lease?.startedAtMs ?? nowMs,
+    startedAtMs: task.lease?.dequeuedAtMs ?? nowMs,
     maxAttempts: task.maxAttempts,
   }));
   const { breaker: after, refunded } = decideBreaker(policy, before, ended, nowMs);

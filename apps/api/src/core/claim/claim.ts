@@ -1,4 +1,4 @@
-import { leaseExpiryMs } from '@spool/thread-engine';
+import { leaseExpiryMs, reservationMs } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
@@ -6,11 +6,13 @@ import { recordAuditOfTasks } from '../../store/audit-log.js';
 import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases.js';
 import { findQueue, type QueueNow, type QueueRecord } from '../../store/queues.js';
 import { markClaimed, type ReadyTask } from '../../store/ready-index.js';
+import type { ReservedMember } from '../../store/reservations.js';
 import type { TaskAttributes } from '../../store/task-attributes.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { lockWithinLimits } from './limited-claim.js';
 import { type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
+import { noReservations, type Reservations, reserveMembers } from './reserve.js';
 import type { TypeFilter } from './type-search.js';
 
 /** A caller's request for tasks of a queue. */
@@ -21,6 +23,8 @@ export interface ClaimRequest {
   readonly keepaliveTimeoutMs: number | null;
   /** Set where the caller takes only tasks of some types. */
   readonly types?: TypeFilter;
+  /** Set where the caller asks for reserved members. */
+  readonly lookahead?: number;
   /** Set where the caller gave its call an id. */
   readonly dequeueDigest?: string;
   /** Set where the audit log records the claim: it records operators, but no workers with keys. */
@@ -34,6 +38,7 @@ type ShownToWorker =
   | 'payload'
   | 'attempt'
   | 'maxAttempts'
+  | 'isPossiblyRun'
   | 'scheduledAtMs'
   | 'enqueuedAtMs';
 
@@ -42,6 +47,8 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly attributes: TaskAttributes;
   readonly leaseToken: string;
   readonly leaseExpiresAtMs: number;
+  /** Undefined where it has no reserved members. */
+  readonly reservation: readonly ClaimedTask[] | undefined;
 }
 
 /** The tasks of each request of a claim, by position. */
@@ -100,7 +107,7 @@ export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimReq
 export const claimLocked = async (
   transaction: TaskTransaction,
   seen: QueueRecord,
-  { tasks, queueNow, ...next }: LockedReady,
+  { tasks, queueNow, allowances, ...next }: LockedReady,
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
   const { cache } = transaction;
@@ -113,24 +120,43 @@ export const claimLocked = async (
     throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
   if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
   if (queueNow.queue.isPaused) throw new QueuePausedMeanwhile(queueNow.queue);
-  return await leaseTasks(transaction, queueNow, tasks, requests);
+  const shares = shareOut(tasks, requests);
+  const reservations =
+    queueNow.queue.configuration.lookahead === 0
+      ? noReservations
+      : await reserveMembers(
+          transaction.sql,
+          queueNow,
+          requests.map(({ lookahead, types }, index) => ({ tasks: shares[index] ?? [], lookahead, types })),
+          allowances,
+        );
+  return await leaseTasks(transaction, queueNow, { tasks, shares, reservations }, requests);
 };
+
+/** Locked tasks, those of each request by position, and the members behind them. */
+interface Chosen {
+  readonly tasks: readonly ReadyTask[];
+  readonly shares: readonly (readonly ReadyTask[])[];
+  readonly reservations: Reservations;
+}
 
 /** Gives locked tasks to the requests, each with a lease. */
 const leaseTasks = async (
   transaction: TaskTransaction,
   queueNow: QueueNow,
-  tasks: readonly ReadyTask[],
+  { tasks, shares, reservations }: Chosen,
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
   const { sql, cache } = transaction;
   const { queue } = queueNow;
-  const shares = shareOut(tasks, requests);
-  const leases = requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow));
+  const leases = requests.flatMap((request, index) =>
+    leasesOf(request, shares[index] ?? [], queueNow, reservations),
+  );
   // The successors of an exchange were never eligible: their promotion has counted the attempt.
   markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
   const leasesByTask = await insertLeases(sql, leases);
   cache.noteLocations(tasks);
+  for (const members of reservations.values()) cache.noteLocations(members);
   for (const [index, { audit, workerId }] of requests.entries()) {
     if (audit === undefined) continue;
     const ids = idsOf(shares[index] ?? []);
@@ -139,7 +165,9 @@ const leaseTasks = async (
   recordClaims(transaction, queueNow, tasks);
   const sharesOf = async (): Promise<ClaimShares> => {
     const inserted = await leasesByTask();
-    return shares.map((share) => share.map((task) => claimedOf(task, inserted.get(task.id))));
+    return shares.map((share) =>
+      share.map((task) => claimedOf(task, inserted.get(task.id), reservations.get(task.threadKey))),
+    );
   };
   return { queue, shares: sharesOf, isUnfinished: false };
 };
@@ -156,7 +184,11 @@ const recordClaims = (
   }
 };
 
-const claimedOf = (task: ReadyTask, lease: Lease | undefined): ClaimedTask => {
+const claimedOf = (
+  task: ReservedMember,
+  lease: Lease | undefined,
+  reserved?: readonly ReservedMember[],
+): ClaimedTask => {
   if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
   return {
     id: task.id,
@@ -165,11 +197,13 @@ const claimedOf = (task: ReadyTask, lease: Lease | undefined): ClaimedTask => {
     payload: task.payload,
     attempt: task.attempt + 1,
     maxAttempts: task.maxAttempts,
+    isPossiblyRun: task.isPossiblyRun,
     scheduledAtMs: task.scheduledAtMs,
     enqueuedAtMs: task.enqueuedAtMs,
     attributes: task,
     leaseToken: lease.token,
     leaseExpiresAtMs: lease.expiresAtMs,
+    reservation: reserved?.map((member) => claimedOf(member, lease)),
   };
 };
 
@@ -202,6 +236,7 @@ const leasesOf = (
   { keepaliveTimeoutMs, workerId, dequeueDigest }: ClaimRequest,
   tasks: readonly ReadyTask[],
   { queue: { id: queueId, configuration }, nowMs }: QueueNow,
+  reservations: Reservations,
 ): NewLease[] => {
   const timeoutMs = keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs;
   const expiresAtMs = leaseExpiryMs({
@@ -210,6 +245,8 @@ const leasesOf = (
     extendMs: timeoutMs,
     maxRunMs: configuration.maxRunMs,
   });
+  const reservationOf = (members: readonly ReservedMember[] | undefined): NewLease['reservation'] =>
+    members === undefined ? null : { ids: idsOf(members), untilMs: nowMs + reservationMs };
   return tasks.map(({ id, threadKey, limitKey }) => ({
     key: leaseKeyOf(id, threadKey),
     taskId: id,
@@ -220,6 +257,8 @@ const leasesOf = (
     timeoutMs,
     limitKey,
     dequeueDigest,
+    dequeuedAtMs: nowMs,
+    reservation: reservationOf(reservations.get(threadKey)),
   }));
 };
 

@@ -5,7 +5,13 @@ import type { QueueRecord } from '../../store/queues.js';
 import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../../store/ready-index.js';
 import { lockSuccessors, type Successor } from '../../store/threads.js';
 import type { Promotions } from '../change/changes.js';
-import { settle, type SettleItem, settleLocked, type SettleResult } from '../change/settle.js';
+import {
+  applyLockedReports,
+  applyReports,
+  idsOfReports,
+  type ReportResults,
+  type Reports,
+} from '../change/report.js';
 import {
   type LocatedTasks,
   locateLeased,
@@ -23,20 +29,20 @@ import { fittingResponse, type LockedReady, lockInMainLane, type ReadySelection 
 export const exchangeTasks = async (
   transaction: TaskTransaction,
   queueName: string,
-  items: readonly SettleItem[],
+  reports: Reports,
   requests: readonly ClaimRequest[],
-): Promise<{ readonly results: SettleResult[]; readonly claim: Claim }> => {
+): Promise<{ readonly results: ReportResults; readonly claim: Claim }> => {
   const seen = transaction.cache.queueNamed(queueName);
-  const onlyCompletes = items.every(({ kind }) => kind === 'complete');
+  const onlyCompletes = reports.items.every(({ kind }) => kind === 'complete');
   if (seen === undefined || !claimsByPosition(seen) || !onlyCompletes || requests.length === 0) {
-    const results = await settle(transaction, items);
+    const results = await applyReports(transaction, reports);
     return { results, claim: await claimTasks(transaction, queueName, requests) };
   }
-  const located = await locateLeased(transaction, idsOf(items));
+  const located = await locateLeased(transaction, idsOfReports(reports));
   const complete = located.locations.some(({ threadKey }) => threadKey !== null)
     ? completeMembers
     : completeFree;
-  const { results, ready } = await complete(transaction, located, items, readySelectionOf(seen, requests));
+  const { results, ready } = await complete(transaction, located, reports, readySelectionOf(seen, requests));
   return { results, claim: await claimLocked(transaction, seen, ready, requests) };
 };
 
@@ -48,23 +54,23 @@ const claimsByPosition = ({ isPaused, hasHadLimits, configuration }: QueueRecord
 type Completion = (
   transaction: TaskTransaction,
   located: LocatedTasks,
-  items: readonly SettleItem[],
+  reports: Reports,
   selection: ReadySelection,
-) => Promise<{ readonly results: SettleResult[]; readonly ready: LockedReady }>;
+) => Promise<{ readonly results: ReportResults; readonly ready: LockedReady }>;
 
 /** The end of a free task makes no other ready, so the claim need not wait for it. */
-const completeFree: Completion = async (transaction, located, items, selection) => {
+const completeFree: Completion = async (transaction, located, reports, selection) => {
   const [locked, ready] = await Promise.all([
     lockLocated(transaction, located),
     lockInMainLane(transaction, selection),
   ]);
   // A corrupt task can be both leased and ready, and a claim does not skip the locks of its own transaction.
   const tasks = ready.tasks.filter(({ id }) => (locked.tasks.get(id)?.lease ?? null) === null);
-  return { results: await settleLocked(transaction, locked, items), ready: { ...ready, tasks } };
+  return { results: await applyLockedReports(transaction, locked, reports), ready: { ...ready, tasks } };
 };
 
 /** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
-const completeMembers: Completion = async (transaction, located, items, selection) => {
+const completeMembers: Completion = async (transaction, located, reports, selection) => {
   const step = { queueId: selection.queue.id, after: firstPosition, entries: selection.wanted };
   const [locked, firstReady] = await Promise.all([
     lockLocated(transaction, located, lockSuccessors),
@@ -72,12 +78,12 @@ const completeMembers: Completion = async (transaction, located, items, selectio
   ]);
   const queue = locked.queues.get(selection.queue.id);
   if (queue?.name !== selection.queue.name || !claimsByPosition(queue)) {
-    const results = await settleLocked(transaction, locked, items);
+    const results = await applyLockedReports(transaction, locked, reports);
     return { results, ready: await lockInMainLane(transaction, selection) };
   }
   let claimables: readonly Claimable[] = firstReady;
   let successors: readonly ReadyTask[] = [];
-  const results = await settleLocked(transaction, locked, items, {
+  const results = await applyLockedReports(transaction, locked, reports, {
     claimPromoted: (promotions) => {
       claimables = [...firstReady, ...claimablesOf(promotions, locked, selection)].sort(comparePositions);
       successors = fittingResponse(claimables.slice(0, selection.wanted)).filter(isWhole);

@@ -42,6 +42,7 @@ export const lockWithinLimits = async (
     queueNow,
     isUnfinished: tasks === null,
     retryInMs: retryInMs ?? allowances.retryInMs,
+    allowances,
   };
 };
 

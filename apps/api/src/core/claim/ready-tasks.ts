@@ -13,6 +13,7 @@ import {
   type ReadyTask,
 } from '../../store/ready-index.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { Allowances } from './allowances.js';
 import { exactTasks, type TypeFilter, type TypeWalk } from './type-search.js';
 
 const smallestPage = 20;
@@ -35,6 +36,8 @@ export interface LockedReady {
   readonly isUnfinished: boolean;
   /** The time until a rate allows a task that it holds back now (L6). */
   readonly retryInMs?: number | undefined;
+  /** Set where the queue has limits. */
+  readonly allowances?: Allowances;
 }
 
 /** Locks the first ready tasks of a queue's main lane, as many as are wanted and fit into a response. */

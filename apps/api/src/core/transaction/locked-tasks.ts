@@ -31,6 +31,7 @@ export const lockOrder = [
   'operations',
   'schedules',
   'queues',
+  'schema_floor',
   'dedup_keys',
   'dead_tasks',
   'threads',
@@ -90,6 +91,8 @@ export type Outcome =
 /** A live task with the lease that holds it, if one does. */
 export interface LockedTask extends LiveTask {
   readonly lease: Lease | null;
+  /** Its even share of the time of the members that were reported together (A3). */
+  readonly sharedRunMs?: number;
 }
 
 /** Everything that a decision about some live tasks depends on, locked and then read. */

@@ -34,6 +34,7 @@ import { CreateIdempotencyKeys1764753002000 } from './1764753002000-create-idemp
 import { KeepTimeoutsOfLeases1764760000000 } from './1764760000000-keep-timeouts-of-leases.js';
 import { KeepIdTokens1764760001000 } from './1764760001000-keep-id-tokens.js';
 import { KeepDequeuesOfLeases1764760002000 } from './1764760002000-keep-dequeues-of-leases.js';
+import { ReserveMembers1764770000000 } from './1764770000000-reserve-members.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -75,4 +76,5 @@ export const migrations: readonly Migration[] = [
   KeepTimeoutsOfLeases1764760000000,
   KeepIdTokens1764760001000,
   KeepDequeuesOfLeases1764760002000,
+  ReserveMembers1764770000000,
 ];

@@ -87,12 +87,13 @@ export class DequeueService {
 }
 
 export const claimRequestOf = (
-  { max, workerId, keepaliveTimeoutMs, types }: DequeueRequest,
+  { max, workerId, keepaliveTimeoutMs, types, lookahead }: DequeueRequest,
   { audit, dequeueDigest }: Claimant,
 ): ClaimRequest => ({
   max,
   workerId,
   keepaliveTimeoutMs: keepaliveTimeoutMs ?? null,
+  ...(lookahead === undefined ? {} : { lookahead }),
   ...(types === undefined ? {} : { types: new TypeFilter(types) }),
   ...(dequeueDigest === undefined ? {} : { dequeueDigest }),
   ...(audit.isAudited ? { audit } : {}),

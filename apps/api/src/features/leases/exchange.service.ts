@@ -1,7 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
+import type {
+  CompleteResult,
+  ExchangeRequest,
+  FailResult,
+  ItemRefusal,
+  RunningResult,
+} from '@spool/contracts';
 import { RefusedLeases } from '../../core/change/repair.js';
-import type { SettleItem, SettleResult } from '../../core/change/settle.js';
+import type { ReportResults, Reports } from '../../core/change/report.js';
 import { undoClaim } from '../../core/change/undo-claim.js';
 import { type ClaimedTask, type ClaimRequest, QueuePausedMeanwhile } from '../../core/claim/claim.js';
 import { exchangeTasks } from '../../core/claim/exchange.js';
@@ -16,17 +22,17 @@ import { completeItems, completeResultOf, failItems, failResultOf } from './sett
 export interface Exchanged {
   readonly complete: readonly (CompleteResult | ItemRefusal)[];
   readonly fail: readonly (FailResult | ItemRefusal)[];
+  /** Undefined where the call named no member. */
+  readonly running: readonly (RunningResult | ItemRefusal)[] | undefined;
   readonly tasks: readonly ClaimedTask[];
 }
 
-interface ExchangeCall {
-  readonly items: readonly SettleItem[];
+interface ExchangeCall extends Reports {
   /** Null for a call that only settles. */
   readonly claim: ClaimRequest | null;
 }
 
-interface ExchangeResult {
-  readonly settled: readonly SettleResult[];
+interface ExchangeResult extends ReportResults {
   readonly tasks: readonly ClaimedTask[];
 }
 
@@ -51,7 +57,7 @@ export class ExchangeService {
   ) {
     this.batchers = new KeyedCallBatchers((key, calls) => this.run(queueNameOf(key), calls), {
       ...taskBatches,
-      sizeOf: ({ items, claim }) => items.length + (claim?.max ?? 0),
+      sizeOf: ({ items, running, claim }) => items.length + running.length + (claim?.max ?? 0),
     });
   }
 
@@ -59,22 +65,24 @@ export class ExchangeService {
   async exchange(queueName: string, request: ExchangeRequest, claimant: Claimant): Promise<Exchanged> {
     const { audit, disconnected } = claimant;
     const items = [...completeItems(request.complete, audit), ...failItems(request.fail, audit)];
+    const named = request.running.map((item) => ({ kind: 'running', audit, ...item }) as const);
     const wanted = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, claimant);
     const claim = wanted !== null && this.dequeues.mayRetakeSlots(queueName, wanted) ? wanted : null;
-    const { settled, tasks } =
-      items.length === 0
-        ? { settled: [], tasks: [] }
-        : await this.batchers.submit(batchKeyOf(queueName, claim), { items, claim });
+    const { settled, running, tasks } =
+      items.length + named.length === 0
+        ? { settled: [], running: [], tasks: [] }
+        : await this.batchers.submit(batchKeyOf(queueName, claim), { items, running: named, claim });
     const completed = request.complete.length;
     const exchanged = {
       complete: settled.slice(0, completed).map(completeResultOf),
       fail: settled.slice(completed).map(failResultOf),
+      running: named.length === 0 ? undefined : running,
     };
     if (disconnected.aborted && tasks.length > 0) {
       await undoClaim(this.transactions, tasks);
       return { ...exchanged, tasks: [] };
     }
-    const hasSettled = settled.some(({ refusal }) => refusal === null);
+    const hasSettled = settled.some(({ refusal }) => refusal === null) || named.length > 0;
     if (request.dequeue === undefined || hasSettled || tasks.length > 0) return { ...exchanged, tasks };
     return { ...exchanged, tasks: await this.dequeues.dequeue(queueName, request.dequeue, claimant) };
   }
@@ -92,22 +100,30 @@ export class ExchangeService {
   }
 
   private async runOnce(queueName: string, calls: readonly ExchangeCall[]): Promise<ExchangeResult[]> {
-    const items = calls.flatMap((call) => call.items);
+    const reports = {
+      items: calls.flatMap(({ items }) => items),
+      running: calls.flatMap(({ running }) => running),
+    };
     const requests = calls.flatMap(({ claim }) => claim ?? []);
     const purpose = { kind: 'exchange', callers: calls.length, isTriedApart: true } as const;
     const { results, claim: claimed } = await this.transactions.run(purpose, async (transaction) => {
-      const exchanged = await exchangeTasks(transaction, queueName, items, requests);
+      const exchanged = await exchangeTasks(transaction, queueName, reports, requests);
       if (exchanged.claim.queue === null) throw queueNotFound(queueName);
       return exchanged;
     });
     if (claimed.queue !== null) this.workers.note(claimed.queue.id, requests);
     const settled = divideByCall(
       calls.map((call) => call.items),
-      results,
+      results.settled,
+    );
+    const running = divideByCall(
+      calls.map((call) => call.running),
+      results.running,
     );
     const shares = [...(await claimed.shares())];
     return calls.map(({ claim }, index) => ({
       settled: settled[index] ?? [],
+      running: running[index] ?? [],
       tasks: claim === null ? [] : (shares.shift() ?? []),
     }));
   }

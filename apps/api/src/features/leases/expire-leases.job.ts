@@ -1,15 +1,22 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { decideRelease, possiblyRunIds } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../../config/config.js';
 import { changeTasks } from '../../core/change/change-tasks.js';
 import { failedOutcome } from '../../core/change/failure.js';
 import { countInBreakers } from '../../core/claim/breakers.js';
 import type { Job } from '../../core/job-scheduler.js';
-import { type Failure, loadLockedTasks } from '../../core/transaction/locked-tasks.js';
+import {
+  type Failure,
+  loadLockedTasks,
+  type LockedTask,
+  type Outcome,
+} from '../../core/transaction/locked-tasks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import { findLapsed, type LapsedLease } from '../../store/leases.js';
+import { markPossiblyRun } from '../../store/reservations.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 const leasesPerTransaction = 500;
@@ -23,6 +30,8 @@ const lapse: Failure = {
   stack: null,
   lapsed: true,
 };
+
+const suspectsOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
 
 /** Turns leases whose keepalive timeout has passed into failed attempts (R7), the longest lapsed first. */
 @Injectable()
@@ -86,17 +95,26 @@ export class ExpireLeases implements Job {
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,
       );
+      const failed = lapsed.filter((task) => suspectsOf(task).length === 0);
+      const spared = lapsed.filter((task) => suspectsOf(task).length > 0);
       const refunded = await countInBreakers(transaction, locked, () =>
-        lapsed.map((task) => ({ task, failure: { type: lapse.type, retryable: true } })),
+        failed.map((task) => ({ task, failure: { type: lapse.type, retryable: true } })),
       );
-      const outcomes = lapsed.map((task) =>
+      const outcomes = failed.map((task) =>
         failedOutcome(locked, refunded.get(task.id) ?? task, {
           failure: lapse,
           retryable: true,
           retryAfterMs: null,
         }),
       );
-      await changeTasks(transaction, locked, outcomes);
+      const returns = spared.map((task): Outcome => ({
+        kind: 'returned',
+        id: task.id,
+        ...decideRelease({ ...task, delayMs: null, nowMs: locked.nowMs }),
+      }));
+      markPossiblyRun(transaction.sql, spared.flatMap(suspectsOf));
+      for (const { queueId } of spared) transaction.stats.add(queueId, 'lapsed');
+      await changeTasks(transaction, locked, [...outcomes, ...returns]);
       return lapsed;
     });
     for (const { id, queueId, attempt, lease } of expired)

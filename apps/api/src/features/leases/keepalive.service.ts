@@ -9,7 +9,13 @@ import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { extendLeases, type LeaseExtension, leaseKeyOf, lockLeases } from '../../store/leases.js';
+import {
+  extendLeases,
+  hasReserved,
+  type LeaseExtension,
+  leaseKeyOf,
+  lockLeases,
+} from '../../store/leases.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
 import { locateTasks } from '../../store/tasks.js';
@@ -61,6 +67,8 @@ const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<R
   const extensions = new Map<string, LeaseExtension>();
   const results = presented.map((item): Result => {
     const check = checkToken(item.state, item.leaseToken);
+    if (check.kind === 'lease_lost' && locked.reservedTokens.get(item.id) === item.leaseToken)
+      return notRunning(item.id);
     if (check.kind !== 'current') return refusalOf(item.id, check);
     const extension = extensionOf(item, locked);
     // A second item on a lease keeps the progress that the first reported, unless it reports its own.
@@ -82,7 +90,16 @@ const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<R
   return divided;
 };
 
+const notRunning = (id: string): ItemRefusal => ({
+  id,
+  status: 'error',
+  code: 'conflict',
+  detail: 'This task is reserved, not in progress: name it as "running" in an exchange first (A3).',
+});
+
 interface LockedHolders {
+  /** The token of the lease that reserves a task, by the task's id. */
+  readonly reservedTokens: ReadonlyMap<string, string>;
   readonly holders: ReadonlyMap<string, LeaseHolder>;
   readonly queues: ReadonlyMap<number, QueueRecord>;
   readonly nowMs: number;
@@ -102,14 +119,16 @@ const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHold
     readClock(sql),
   ]);
   const holders = new Map<string, LeaseHolder>();
+  const reservedTokens = new Map<string, string>();
   for (const { id, queueId, threadKey } of locations) {
-    const lease = leases.get(leaseKeyOf(id, threadKey)) ?? null;
+    const lease = leases.get(leaseKeyOf(id, threadKey));
+    if (lease !== undefined && hasReserved(lease, id)) reservedTokens.set(id, lease.token);
     holders.set(id, { queueId, lease: lease?.taskId === id ? lease : null });
   }
   const unheld = [...holders].flatMap(([id, { lease }]) => (lease === null ? [id] : []));
   const live = new Set(idsOf(await locateTasks(sql, unheld)));
   for (const id of unheld) if (!live.has(id)) holders.delete(id);
-  return { holders, queues, nowMs };
+  return { holders, reservedTokens, queues, nowMs };
 };
 
 const extensionOf = (item: KeepaliveItem, { holders, queues, nowMs }: LockedHolders): LeaseExtension => {

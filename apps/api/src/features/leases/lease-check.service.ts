@@ -34,7 +34,7 @@ export class LeaseCheckService {
     return calls.map(({ items, caller }) => {
       const lost = items.filter(({ id, leaseToken }) => {
         const task = leased.get(leaseToken);
-        return task?.id !== id || !coversQueue(caller, task.queue);
+        return task?.ids.includes(id) !== true || !coversQueue(caller, task.queue);
       });
       return idsOf(lost);
     });

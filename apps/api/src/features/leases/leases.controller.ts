@@ -114,8 +114,13 @@ export class ClaimController implements OnApplicationShutdown {
     const exchanged = await this.claim(call, (claimant) =>
       this.exchanges.exchange(params.queue, body, claimant),
     );
-    const { complete, fail, tasks } = exchanged;
-    return { complete, fail, tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)) };
+    const { complete, fail, running, tasks } = exchanged;
+    return {
+      complete,
+      fail,
+      running,
+      tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)),
+    };
   }
 
   @Serves(routes.cancelDequeues)

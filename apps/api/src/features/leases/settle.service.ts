@@ -8,7 +8,8 @@ import type {
   ReleaseItem,
   ReleaseResult,
 } from '@spool/contracts';
-import { settle, type SettleItem, type SettleResult } from '../../core/change/settle.js';
+import { applyReports } from '../../core/change/report.js';
+import type { SettleItem, SettleResult } from '../../core/change/settle.js';
 import { CallBatcher, divideByCall, taskBatches } from '../../core/transaction/call-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
@@ -54,8 +55,10 @@ export class SettleService {
     this.batcher = new CallBatcher(
       async (calls) => {
         const purpose = { kind: 'settle', callers: calls.length, isTriedApart: true } as const;
-        const results = await transactions.run(purpose, (transaction) => settle(transaction, calls.flat()));
-        return divideByCall(calls, results);
+        const { settled } = await transactions.run(purpose, (transaction) =>
+          applyReports(transaction, { items: calls.flat(), running: [] }),
+        );
+        return divideByCall(calls, settled);
       },
       { ...taskBatches, sizeOf: (items) => items.length },
     );

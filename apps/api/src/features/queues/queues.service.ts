@@ -42,6 +42,7 @@ import {
   storeConfiguration,
   storePaused,
 } from '../../store/queues.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
 import { findScheduleOfQueue } from '../../store/schedules.js';
 import { deleteHoldsOfScope } from '../../store/thread-holds.js';
 import { readUnhandledTypes } from '../../store/workers.js';
@@ -264,6 +265,11 @@ const insertQueue = async (sql: Sql, name: string, configuration: QueueConfigura
       throw new TransactionConflict('The queue was created meanwhile.');
     throw error;
   }
+  raiseFloorFor(sql, configuration);
+};
+
+const raiseFloorFor = (sql: Sql, { lookahead }: QueueConfiguration): void => {
+  if (lookahead > 0) requireReplicasWith(sql, 'lookahead');
 };
 
 /** Throws `conflict` when live tasks would lose their threads. */
@@ -281,6 +287,7 @@ const replaceConfiguration = async (
   }
   if (changesScope) await deleteHoldsOfScope(sql, current.id);
   await storeConfiguration(sql, current, configuration);
+  raiseFloorFor(sql, configuration);
   if (hasBreaker(current) !== (configuration.breaker !== null)) removeBreaker(sql, current.id);
 };
 

@@ -14,6 +14,7 @@ import type { TaskTransaction } from '../../core/transaction/task-transactions.j
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { lockDedupKeys, openDedupWindows } from '../../store/dedup-keys.js';
+import { hasReserved } from '../../store/leases.js';
 import type { QueueRecord } from '../../store/queues.js';
 import type { TaskInsert } from '../../store/task-inserts.js';
 import { updatePayloads } from '../../store/tasks.js';
@@ -139,11 +140,19 @@ const replaceWaiting = async (
   return replaced;
 };
 
-const replacementOf = ({ tasks, nowMs }: LockedTasks, id: string, task: NewTask): StoredTask | null => {
+const replacementOf = (
+  { tasks, leases, nowMs }: LockedTasks,
+  id: string,
+  task: NewTask,
+): StoredTask | null => {
   const live = tasks.get(id);
   if (live === undefined) return null;
   const requestedAtMs = task.scheduledAt ?? nowMs + (task.delayMs ?? 0);
-  const scheduledAtMs = decideReplacement(live, task.dedupMode === 'debounce' ? requestedAtMs : null);
+  const mayHaveRun = live.isPossiblyRun || hasReserved(leases.get(live.threadKey ?? ''), id);
+  const scheduledAtMs = decideReplacement(
+    { mayHaveRun, ...live },
+    task.dedupMode === 'debounce' ? requestedAtMs : null,
+  );
   if (scheduledAtMs === null) return null;
   requireSameWork(task, live, id);
   return { id, task, scheduledAtMs, enqueuedAtMs: nowMs };

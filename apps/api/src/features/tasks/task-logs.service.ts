@@ -11,6 +11,7 @@ import { type AuditContext, type Caller, coversQueue } from '../../shared/caller
 import { taskNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { hasReserved } from '../../store/leases.js';
 import { readTaskLog, storeTaskLog } from '../../store/task-logs.js';
 import { readTask } from '../../store/task-views.js';
 
@@ -49,17 +50,21 @@ export class TaskLogsService {
     return this.transactions.run({ kind: 'other' }, async (transaction) => {
       const { sql } = transaction;
       const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
-      for (const { state } of await withTokenStates(sql, locked.tasks, locked.queues, [
+      const task = locked.tasks.get(id);
+      const lease = locked.leases.get(task?.threadKey ?? '') ?? null;
+      // A reserved member may be running before a report names it (A3).
+      const isReserved = task !== undefined && hasReserved(lease ?? undefined, id);
+      const holders = isReserved ? new Map([[id, { queueId: task.queueId, lease }]]) : locked.tasks;
+      for (const { state } of await withTokenStates(sql, holders, locked.queues, [
         { id, leaseToken, audit },
       ])) {
         const check = checkToken(state, leaseToken);
         if (check.kind !== 'current') throw errorOfRefusal(refusalOf(id, check));
       }
-      const task = locked.tasks.get(id);
       if (task === undefined) throw new Error(`Task ${id} is held but was not locked.`);
       const added = lines.map(({ level, message }) => ({
         at: isoTime(locked.nowMs),
-        attempt: task.attempt,
+        attempt: task.attempt + (isReserved ? 1 : 0),
         level,
         message: cleanText(message, limits.logLineBytes),
       }));

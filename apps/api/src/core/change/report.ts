@@ -1,0 +1,166 @@
+import type { ItemRefusal, RunningResult } from '@spool/contracts';
+import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
+import { idsOf } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
+import { type Lease, passLeases } from '../../store/leases.js';
+import { markClaimed } from '../../store/ready-index.js';
+import { readStandingIds } from '../../store/reservations.js';
+import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { ChangeOptions } from './changes.js';
+import { type NamedMember, orderReports, type OrderedReports, type ReportedLease } from './report-order.js';
+import { refusalOf, type SettleItem, settleLocked, type SettleResult, withTokenStates } from './settle.js';
+
+/** What workers report: the tasks that they settle, and the members that they are running (A3). */
+export interface Reports {
+  readonly items: readonly SettleItem[];
+  readonly running: readonly NamedMember[];
+}
+
+/** The result of each item, by position. */
+export interface ReportResults {
+  readonly settled: readonly SettleResult[];
+  readonly running: readonly (RunningResult | ItemRefusal)[];
+}
+
+export const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items), ...idsOf(running)];
+
+/** Locks the tasks of reports, settles them, and passes each lease to the member that its worker is running. */
+export const applyReports = async (transaction: TaskTransaction, reports: Reports): Promise<ReportResults> =>
+  await applyLockedReports(
+    transaction,
+    await loadLockedTasks(transaction, idsOfReports(reports), { areLeased: true }),
+    reports,
+  );
+
+/** The same for tasks that are locked. */
+export const applyLockedReports = async (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  { items, running }: Reports,
+  options?: ChangeOptions,
+): Promise<ReportResults> => {
+  if (running.length === 0 && !hasReservation(locked))
+    return { settled: await settleLocked(transaction, locked, items, options), running: [] };
+  const ordered = await orderReports(transaction.sql, locked, [...items, ...running]);
+  const refusals = await refuseRunning(transaction, locked, running, ordered);
+  const accepted = items.filter((item) => !ordered.conflicts.has(item));
+  beginMembers(transaction, locked, ordered.leases, accepted);
+  const advances = advancesOf(locked, ordered.leases);
+  const results = await settleLocked(transaction, locked, accepted, { advances, ...options });
+  const confirmations = await confirmLeases(transaction, locked, ordered.leases);
+  const resultOf = new Map(accepted.map((item, place) => [item, results[place]]));
+  return {
+    settled: items.map((item) => resultOf.get(item) ?? { refusal: required(ordered.conflicts.get(item)) }),
+    running: running.map((item) => required(confirmations.get(item) ?? refusals.get(item))),
+  };
+};
+
+const required = <Result>(result: Result | undefined): Result => {
+  if (result === undefined) throw new Error('An item of a report has no result.');
+  return result;
+};
+
+const hasReservation = ({ leases }: LockedTasks): boolean => {
+  for (const { reservation } of leases.values()) if (reservation !== null) return true;
+  return false;
+};
+
+const refuseRunning = async (
+  { sql }: TaskTransaction,
+  { tasks, queues }: LockedTasks,
+  running: readonly NamedMember[],
+  { leases, conflicts }: OrderedReports,
+): Promise<Map<NamedMember, ItemRefusal>> => {
+  const accepted = new Set(leases.flatMap(({ named }) => named));
+  const refused = running.filter((item) => !accepted.has(item));
+  const presented = await withTokenStates(sql, tasks, queues, refused);
+  return new Map(
+    refused.map((item, place) => {
+      const check = checkToken(required(presented[place]).state, item.leaseToken);
+      // A token that was current has lost its lease to an earlier call of this transaction.
+      const failed = check.kind === 'current' ? ({ kind: 'lease_lost' } as const) : check;
+      return [item, conflicts.get(item) ?? refusalOf(item.id, failed)];
+    }),
+  );
+};
+
+/** Begins the attempts of the reserved members that were reported. It changes the locked tasks into leased ones. */
+const beginMembers = (
+  { sql, counters, stats }: TaskTransaction,
+  { tasks, nowMs }: LockedTasks,
+  leases: readonly ReportedLease[],
+  items: readonly SettleItem[],
+): void => {
+  // The record of a completion counts its attempt, which saves the update of a row that is deleted next.
+  const unfinishedIds = new Set(idsOf(items.filter(({ kind }) => kind !== 'complete')));
+  const countedIds: string[] = [];
+  for (const { lease, ids, settledIds } of leases) {
+    if (settledIds.length === 0) continue;
+    const [runningId] = ids;
+    const sharedRunMs = Math.round((nowMs - lease.startedAtMs) / settledIds.length);
+    for (const id of runningId === undefined ? settledIds : [...settledIds, runningId]) {
+      const task = Object.assign(required(tasks.get(id)), { sharedRunMs });
+      if (id === lease.taskId) continue;
+      Object.assign(task, { attempt: task.attempt + 1, lease: { ...lease, taskId: id, startedAtMs: nowMs } });
+      if (id === runningId || unfinishedIds.has(id)) countedIds.push(id);
+      counters.add(task.queueId, 'waiting', -1);
+      counters.add(task.queueId, 'inProgress', 1);
+      stats.addDuration(task.queueId, 'wait', nowMs - task.scheduledAtMs);
+    }
+  }
+  markClaimed(sql, countedIds);
+};
+
+const advancesOf = ({ tasks }: LockedTasks, leases: readonly ReportedLease[]): Map<string, LockedTask> =>
+  new Map(
+    leases.flatMap(({ lease, ids: [id] }) =>
+      id === undefined || id === lease.taskId ? [] : [[lease.key, required(tasks.get(id))] as const],
+    ),
+  );
+
+/** Writes the leases that go on, and tells their workers which members they may still start. */
+const confirmLeases = async (
+  { sql }: TaskTransaction,
+  locked: LockedTasks,
+  leases: readonly ReportedLease[],
+): Promise<Map<NamedMember, RunningResult>> => {
+  const confirmed = leases
+    .filter(({ named }) => named.length > 0)
+    .map((reported) => ({ ...reported, after: leaseAfter(locked, reported) }));
+  const lasting = confirmed.filter(({ ids }) => ids.length > 0);
+  await passLeases(
+    sql,
+    lasting.map(({ lease, after }) => ({ ...after, keepsProgress: after.taskId === lease.taskId })),
+  );
+  const standing = await readStandingIds(
+    sql,
+    lasting.map(({ after }) => after).filter(({ reservation }) => (reservation?.untilMs ?? 0) > locked.nowMs),
+  );
+  return new Map(
+    confirmed.flatMap(({ named, after: { key, taskId, expiresAtMs } }) =>
+      named.map((item) => {
+        const reservedIds = (item.id === taskId ? standing.get(key) : undefined) ?? [];
+        return [
+          item,
+          { id: item.id, status: 'ok', leaseExpiresAt: isoTime(expiresAtMs), reservedIds },
+        ] as const;
+      }),
+    ),
+  );
+};
+
+const leaseAfter = ({ queues, nowMs }: LockedTasks, { lease, ids }: ReportedLease): Lease => {
+  const [taskId = lease.taskId, ...behind] = ids;
+  const { keepaliveTimeoutMs, maxRunMs } = required(queues.get(lease.queueId)).configuration;
+  const startedAtMs = taskId === lease.taskId ? lease.startedAtMs : nowMs;
+  const extendMs = lease.timeoutMs ?? keepaliveTimeoutMs;
+  return {
+    ...lease,
+    taskId,
+    startedAtMs,
+    expiresAtMs: leaseExpiryMs({ startedAtMs, nowMs, extendMs, maxRunMs }),
+    reservation:
+      lease.reservation === null || behind.length === 0 ? null : { ...lease.reservation, ids: behind },
+  };
+};

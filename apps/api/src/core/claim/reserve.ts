@@ -1,0 +1,116 @@
+import { limits } from '@spool/contracts';
+import { decideReservation, reservationSize, type ReservationTerms } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import type { QueueNow } from '../../store/queues.js';
+import { envelopeBytes, type ReadyTask } from '../../store/ready-index.js';
+import {
+  findOthers,
+  lockToReserve,
+  type OtherMember,
+  type ReservedMember,
+} from '../../store/reservations.js';
+import { readThreads } from '../../store/threads.js';
+import type { Allowances } from './allowances.js';
+import type { TypeFilter } from './type-search.js';
+
+/** The tasks that one request gets, and what it asks for behind them. */
+export interface ReservingShare {
+  readonly tasks: readonly ReadyTask[];
+  readonly lookahead: number | undefined;
+  readonly types: TypeFilter | undefined;
+}
+
+/** The reserved members by the key of their thread. */
+export type Reservations = ReadonlyMap<string | null, readonly ReservedMember[]>;
+
+export const noReservations: Reservations = new Map();
+
+interface Wish {
+  readonly task: ReadyTask;
+  readonly threadKey: string;
+  readonly terms: ReservationTerms;
+}
+
+/**
+ * Reserves members behind claimed tasks (A2, A7). Like the claim it locks no thread and waits for no row. It locks the
+ * members, so that a replacement of one sees the lease.
+ */
+export const reserveMembers = async (
+  sql: Sql,
+  queueNow: QueueNow,
+  shares: readonly ReservingShare[],
+  allowances: Allowances | undefined,
+): Promise<Reservations> => {
+  const wishes = shares.flatMap((share) => wishesOf(share, queueNow));
+  if (wishes.length === 0 || allowances?.mayReserve === false) return noReservations;
+  const found = await findReservable(sql, wishes);
+  const claimed = shares.flatMap(({ tasks }) => tasks);
+  const locked = await lockToReserve(sql, idsOf(fittingBeside(claimed, found.flat())));
+  const members = wishes.flatMap(({ task, terms }, place) =>
+    decideReservation(task, unchangedOf(found[place] ?? [], locked), terms),
+  );
+  return groupBy(
+    allowances?.spendOnReserved(members, queueNow.nowMs) ?? members,
+    ({ threadKey }) => threadKey,
+  );
+};
+
+const wishesOf = ({ tasks, lookahead = 0, types }: ReservingShare, { queue, nowMs }: QueueNow): Wish[] => {
+  const members = tasks.flatMap((task) =>
+    task.threadKey === null || task.isPossiblyRun ? [] : [{ task, threadKey: task.threadKey }],
+  );
+  const max = reservationSize(
+    { ofQueue: queue.configuration.lookahead, ofRequest: lookahead },
+    { tasks: members.length, total: limits.reservedMembers },
+  );
+  return max === 0 ? [] : members.map((member) => ({ terms: { max, nowMs, types }, ...member }));
+};
+
+/** Only a pinned task has members with earlier times, so only its thread is read from the start. */
+const findReservable = async (sql: Sql, wishes: readonly Wish[]): Promise<OtherMember[][]> => {
+  const behind = wishes.map(({ task, threadKey, terms }) => ({
+    threadKey,
+    runningId: task.id,
+    fromMs: task.scheduledAtMs,
+    limit: terms.max,
+  }));
+  const [others, threads] = await Promise.all([
+    findOthers(sql, behind),
+    readThreads(
+      sql,
+      wishes.map(({ threadKey }) => threadKey),
+    ),
+  ]);
+  const pinned = behind.filter(({ threadKey }) => threads.get(threadKey)?.isPinned === true);
+  const ofPinned = await findOthers(
+    sql,
+    pinned.map((search) => ({ ...search, fromMs: null })),
+  );
+  const byThread = new Map(pinned.map(({ threadKey }, place) => [threadKey, ofPinned[place]]));
+  return wishes.map(({ task, threadKey, terms }, place) =>
+    decideReservation(task, byThread.get(threadKey) ?? others[place] ?? [], terms),
+  );
+};
+
+const fittingBeside = (claimed: readonly ReadyTask[], members: readonly OtherMember[]): OtherMember[] => {
+  let bytes = claimed.reduce((sum, { payloadBytes }) => sum + payloadBytes + envelopeBytes, 0);
+  return members.filter(({ payloadBytes }) => {
+    bytes += payloadBytes + envelopeBytes;
+    return bytes <= limits.responseBytes;
+  });
+};
+
+/** The members as they are under their locks, up to the first that was not locked or has changed its place or size. */
+const unchangedOf = (
+  found: readonly OtherMember[],
+  locked: ReadonlyMap<string, ReservedMember>,
+): ReservedMember[] => {
+  const members: ReservedMember[] = [];
+  for (const { id, scheduledAtMs, payloadBytes } of found) {
+    const member = locked.get(id);
+    if (member?.scheduledAtMs !== scheduledAtMs || member.payloadBytes !== payloadBytes) break;
+    members.push(member);
+  }
+  return members;
+};

@@ -1,0 +1,31 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const columns = [
+  ['leases', 'reserved_ids', 'TEXT CHARACTER SET ascii NULL'],
+  ['leases', 'reserved_at', 'DATETIME(3) NULL'],
+  ['tasks', 'possibly_run', 'TINYINT NOT NULL DEFAULT 0'],
+] as const;
+
+const removeSetting = `
+  UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.lookahead')
+  WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.lookahead')`;
+const lowerFloor = 'UPDATE schema_floor SET floor = 1764630000000 WHERE floor = 1764770000000';
+
+/** The columns of lookahead. The floor rises only with the first queue that uses it. */
+export class ReserveMembers1764770000000 implements MigrationInterface {
+  readonly name = 'ReserveMembers1764770000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    for (const [table, column, type] of columns)
+      if (!(await runner.hasColumn(table, column)))
+        await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} ${type}`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    await runner.query(removeSetting);
+    for (const [table, column] of columns)
+      if (await runner.hasColumn(table, column))
+        await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
+    await runner.query(lowerFloor);
+  }
+}

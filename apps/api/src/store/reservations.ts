@@ -1,0 +1,143 @@
+import { compareMembers, type ReservableMember, standingIds } from '@spool/thread-engine';
+import type { Sql } from '../database/pipelined-session.js';
+import { HexBytes } from '../database/statement-text.js';
+import { groupBy, indexBy } from '../shared/collections.js';
+import { sqlTime } from '../shared/time.js';
+import { readBreakers } from './breakers.js';
+import type { Lease } from './leases.js';
+import { readQueuesNow } from './queues.js';
+import { idValues, selectEach, textOrNull } from './sql.js';
+import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
+import { readThreads } from './threads.js';
+
+/** The first `limit` members of a thread besides the one in progress. */
+export interface OthersSearch {
+  readonly threadKey: string;
+  readonly runningId: string;
+  /** The running member's time, where it is known to be the first: the read then passes no deleted entries. */
+  readonly fromMs: number | null;
+  readonly limit: number;
+}
+
+/** A member behind the task of a lease, without its payload. */
+export interface OtherMember extends ReservableMember {
+  readonly payloadBytes: number;
+}
+
+interface OtherRow {
+  place: number | string;
+  id: string;
+  scheduled_at: Date;
+  queue_id: number;
+  limit_key: Buffer | null;
+  type: Buffer | null;
+  attempt: number;
+  possibly_run: number;
+  payload_bytes: number;
+}
+
+const selectOthers = `
+  (SELECT ? AS place, id, scheduled_at, queue_id, limit_key, type, attempt, possibly_run, payload_bytes
+    FROM tasks FORCE INDEX (tasks_line)
+    WHERE thread_key = ? AND (scheduled_at > ? OR scheduled_at = ? AND id > ?) AND id <> ?
+    ORDER BY thread_key, scheduled_at, id LIMIT ?)`;
+const earliestTime = '1000-01-01';
+
+const otherOf = (row: OtherRow): OtherMember => ({
+  id: row.id,
+  scheduledAtMs: row.scheduled_at.getTime(),
+  queueId: row.queue_id,
+  limitKey: textOrNull(row.limit_key),
+  type: textOrNull(row.type),
+  attempt: row.attempt,
+  isPossiblyRun: row.possibly_run === 1,
+  payloadBytes: row.payload_bytes,
+});
+
+/** The members of each search in their order, by position; without a lock. */
+export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): Promise<OtherMember[][]> => {
+  const rows = await selectEach<OtherRow>(
+    sql,
+    selectOthers,
+    searches.map(({ threadKey, runningId, fromMs, limit }, place) => {
+      const from = fromMs === null ? earliestTime : sqlTime(fromMs);
+      const id = BigInt(runningId);
+      return [place, new HexBytes(threadKey), from, from, id, id, limit];
+    }),
+  );
+  const byPlace = groupBy(rows, ({ place }) => Number(place));
+  // A union promises no order.
+  return searches.map((_, place) => (byPlace.get(place) ?? []).map(otherOf).sort(compareMembers));
+};
+
+/** A member that a claim has locked in order to reserve it. */
+export interface ReservedMember extends LiveTask {
+  readonly enqueuedAtMs: number;
+  readonly payload: string;
+}
+
+const lockById = `
+  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  WHERE t.id IN (?) FOR UPDATE SKIP LOCKED`;
+
+/** Locks those of these members that no other transaction is changing, and reads them whole. */
+export const lockToReserve = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, ReservedMember>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<LiveTaskRow & { enqueued_at: Date; payload: string }>(lockById, [
+    idValues(ids),
+  ]);
+  const members = rows.map((row) =>
+    Object.assign(liveTaskOf(row), { enqueuedAtMs: row.enqueued_at.getTime(), payload: row.payload }),
+  );
+  return indexBy(members, ({ id }) => id);
+};
+
+const markById = 'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1 WHERE t.id IN (?)';
+
+/** Marks members of locked threads (A6). */
+export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
+};
+
+/**
+ * The members that each lease still reserves, by its key. No command writes to a lease: what a command leaves of a
+ * reservation is found here, from the thread and its queue as they are (A5).
+ */
+export const readStandingIds = async (sql: Sql, leases: readonly Lease[]): Promise<Map<string, string[]>> => {
+  const reserving = leases.flatMap(({ reservation, ...lease }) =>
+    reservation === null ? [] : [{ reservation, ...lease }],
+  );
+  if (reserving.length === 0) return new Map();
+  const searches = reserving.map(({ key, taskId, reservation }) => ({
+    threadKey: key,
+    runningId: taskId,
+    fromMs: null,
+    limit: reservation.ids.length,
+  }));
+  const [others, threads, { queues, nowMs }] = await Promise.all([
+    findOthers(sql, searches),
+    readThreads(
+      sql,
+      reserving.map(({ key }) => key),
+    ),
+    readQueuesNow(
+      sql,
+      reserving.map(({ queueId }) => queueId),
+    ),
+  ]);
+  const breakers = await readBreakers(sql, [...queues.values()]);
+  return new Map(
+    reserving.map(({ key, queueId, reservation }, place) => {
+      const queue = queues.get(queueId);
+      const isStopped =
+        threads.get(key)?.isHeld !== false ||
+        queue?.isPaused !== false ||
+        queue.configuration.lookahead === 0 ||
+        breakers.get(queueId)?.breaker.state === 'open';
+      return [key, standingIds(reservation, { nowMs, queueId, isStopped, others: others[place] ?? [] })];
+    }),
+  );
+};

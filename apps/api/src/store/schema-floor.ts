@@ -1,0 +1,10 @@
+import type { Sql } from '../database/pipelined-session.js';
+
+/** The migration from which replicas know each feature. Older ones would break its rules. */
+const floors = { lookahead: 1_764_770_000_000 } as const;
+
+const raiseFloor = 'UPDATE schema_floor SET floor = ? WHERE id = 1 AND floor < ?';
+
+/** Keeps the replicas that do not know a feature from serving (ADR 29). */
+export const requireReplicasWith = (sql: Sql, feature: keyof typeof floors): void =>
+  sql.defer(raiseFloor, [floors[feature], floors[feature]]);
