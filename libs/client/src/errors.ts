@@ -134,12 +134,17 @@ export const parsedJson = (text: string): unknown => {
   }
 };
 
+/** The part of a `Response` that the client reads beside the body. */
+export interface ResponseHead extends Pick<Response, 'ok' | 'status' | 'statusText' | 'redirected' | 'url'> {
+  readonly headers: { get(lowerCaseName: string): string | null };
+}
+
 /** Without the query, which may hold a secret of a sign-in. */
-const redirectOf = ({ redirected, url }: Response): string =>
+const redirectOf = ({ redirected, url }: ResponseHead): string =>
   redirected ? ` after a redirect to ${url.replace(/[?#].*/s, '')}` : '';
 
 /** The error for a response that is not Spool's to the call. The effect of the call is unknown. */
-export const unexpectedAnswer = (response: Response): SpoolProblem => {
+export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
   const { ok, status, statusText, headers } = response;
   const received = `The server responded with ${status}${redirectOf(response)}`;
   return new SpoolProblem({
@@ -174,7 +179,7 @@ export const localProblem = (code: ProblemCode, title: string, detail: string): 
   });
 
 /** The error to throw for an error response of Spool, or of a proxy before it. */
-export const problemFrom = (response: Response, text: string): SpoolProblem => {
+export const problemFrom = (response: ResponseHead, text: string): SpoolProblem => {
   const parsed = problemOfAnyCode.safeParse(parsedJson(text));
   if (!parsed.success) return unexpectedAnswer(response);
   const { status, title, requestId, errors = [], taskId = null } = parsed.data;

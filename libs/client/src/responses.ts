@@ -1,6 +1,6 @@
 import { routes, type Route } from '@spool/contracts';
 import { z } from 'zod';
-import { parsedJson, problemFrom, unexpectedAnswer } from './errors.js';
+import { parsedJson, problemFrom, unexpectedAnswer, type ResponseHead } from './errors.js';
 import { isRecord } from './json.js';
 
 /**
@@ -97,7 +97,7 @@ const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
 };
 
 /** The result of a call. Throws a SpoolProblem for a refusal, and for a response that is not Spool's to this call. */
-export const resultOf = (asked: Asked, response: Response, text: string): unknown => {
+export const resultOf = (asked: Asked, response: ResponseHead, text: string): unknown => {
   if (!response.ok) throw problemFrom(response, text);
   if (response.status === 204 && 204 in asked.route.responses) return undefined;
   const value = parsedJson(text);

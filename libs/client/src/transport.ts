@@ -1,13 +1,11 @@
 import { bodyBytesOf, utf8Bytes, type HttpMethod, type Page, type Route } from '@spool/contracts';
 import type { z } from 'zod';
-import {
-  localProblem,
-  problemFrom,
-  SpoolConnectionError,
-  SpoolTimeoutError,
-  unexpectedAnswer,
-} from './errors.js';
-import { fromDigits, positiveDuration, startTimer } from './durations.js';
+import { localProblem, problemFrom, SpoolConnectionError, unexpectedAnswer } from './errors.js';
+import { Deadline } from './deadline.js';
+import { fromDigits, positiveDuration } from './durations.js';
+import { isNodeFetch } from './http/dispatcher.js';
+import { sendOnNode } from './http/node.js';
+import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
 import { assertSerializableBody, type Input } from './json.js';
 import { silentLogger, type Logger } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
@@ -81,7 +79,7 @@ export interface SpoolClientOptions {
   readonly url: string;
   /** Sent as a bearer token. Without it, calls carry the browser's session cookie. */
   readonly apiKey?: string | undefined;
-  /** Replaces the platform's `fetch`. */
+  /** Sends every request. Without it the client uses the global `fetch`, or on Node the connections under it. */
   readonly fetch?: typeof fetch;
   /** The timeout of a call with all its retries, in milliseconds; default 30,000. A long poll's wait is added to it. */
   readonly timeoutMs?: number;
@@ -113,8 +111,6 @@ interface UntypedRequest {
   readonly query?: QueryParameters;
   readonly body?: unknown;
 }
-
-type AbortableInit = RequestInit & { readonly signal: AbortSignal };
 
 /** Whether URL parsers resolve a path segment away, even when it is percent-encoded. */
 export const isDotSegment = (segment: string): boolean => segment === '.' || segment === '..';
@@ -160,43 +156,10 @@ async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Pro
   }
 }
 
-/** The end of a call: at its timeout, or when the caller's signal fires. */
-class Deadline {
-  readonly #controller = new AbortController();
-  readonly #endsAtMs: number;
-  readonly #cancelTimer: () => void;
-  readonly #callerSignal: AbortSignal | undefined;
-  readonly #abort = (): void => this.#controller.abort(this.#callerSignal?.reason);
-
-  constructor(timeoutMs: number, callerSignal: AbortSignal | undefined) {
-    this.#callerSignal = callerSignal;
-    this.#endsAtMs = performance.now() + timeoutMs;
-    this.#cancelTimer = startTimer(timeoutMs, () => this.#controller.abort(new SpoolTimeoutError(timeoutMs)));
-    if (callerSignal?.aborted === true) this.#abort();
-    callerSignal?.addEventListener('abort', this.#abort, { once: true });
-  }
-
-  /** Fires with a SpoolTimeoutError, or with the reason of the caller's signal. */
-  get signal(): AbortSignal {
-    return this.#controller.signal;
-  }
-
-  /** Whether a delay ends before the call does. */
-  hasTimeFor(delayMs: number): boolean {
-    return performance.now() + delayMs < this.#endsAtMs;
-  }
-
-  /** Removes the timer and the listener on the caller's signal. */
-  clear(): void {
-    this.#cancelTimer();
-    this.#callerSignal?.removeEventListener('abort', this.#abort);
-  }
-}
-
 const defaultTimeoutMs = 30_000;
 
 /** Rejects with the signal's reason after an abort, and else with a SpoolConnectionError. */
-const connected = async <Value>(signal: AbortSignal | undefined, work: () => Promise<Value>) => {
+const connected = async <Value>(signal: AbortSignal | Deadline | undefined, work: () => Promise<Value>) => {
   try {
     return await work();
   } catch (cause) {
@@ -213,6 +176,7 @@ export class Transport {
   readonly #url: string;
   readonly #apiKey: string | undefined;
   readonly #fetch: typeof fetch;
+  readonly #sendRequest: Send;
   readonly #timeoutMs: number;
   readonly #retry: RetryPolicy;
   readonly #generatesKeys: boolean;
@@ -224,6 +188,9 @@ export class Transport {
     this.#url = options.url.replace(/\/+$/, '');
     this.#apiKey = options.apiKey;
     this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
+    const viaFetch = sendWithFetch(this.#fetch);
+    this.#sendRequest =
+      options.fetch === undefined && isNodeFetch(globalThis.fetch) ? sendOnNode(viaFetch) : viaFetch;
     this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
@@ -273,10 +240,10 @@ export class Transport {
       positiveDuration('timeoutMs', options.timeoutMs ?? this.#timeoutMs),
       options.signal,
     );
-    const { signal } = deadline;
-    const init: AbortableInit = { ...this.#init(route, sent.headers, body !== null), body, signal };
+    const headers = this.#withDefaults(sent.headers, body !== null);
+    const request = { method: route.method, url: call.url, headers, body };
     try {
-      return await this.#withRetries(() => this.#send(asked, call.url, init), sent, deadline);
+      return await this.#withRetries(() => this.#send(asked, request, deadline), sent, deadline);
     } finally {
       deadline.clear();
     }
@@ -284,8 +251,10 @@ export class Transport {
 
   /** Makes a call with a streamed response and yields its text; rejects as {@link call} does. */
   async *stream(route: Route, options: Omit<CallOptions, 'timeoutMs'> = {}): AsyncGenerator<string, void> {
-    const init = {
-      ...this.#init(route, { ...this.#headers, ...options.headers }, false),
+    const init: RequestInit = {
+      method: route.method,
+      credentials: 'same-origin',
+      headers: this.#withDefaults({ ...this.#headers, ...options.headers }, false),
       signal: options.signal ?? null,
     };
     const response = await connected(options.signal, () =>
@@ -311,16 +280,12 @@ export class Transport {
     }
   }
 
-  #init({ method }: Route, headers: Call['headers'], hasBody: boolean): RequestInit {
+  #withDefaults(headers: Call['headers'], hasBody: boolean): Call['headers'] {
     return {
-      method,
-      credentials: 'same-origin',
-      headers: {
-        accept: 'application/json',
-        ...(this.#apiKey === undefined ? {} : { authorization: `Bearer ${this.#apiKey}` }),
-        ...(hasBody ? { 'content-type': 'application/json' } : {}),
-        ...headers,
-      },
+      accept: 'application/json',
+      ...(this.#apiKey === undefined ? {} : { authorization: `Bearer ${this.#apiKey}` }),
+      ...(hasBody ? { 'content-type': 'application/json' } : {}),
+      ...headers,
     };
   }
 
@@ -329,7 +294,7 @@ export class Transport {
       try {
         return await send();
       } catch (error) {
-        if (deadline.signal.aborted) throw error;
+        if (deadline.aborted) throw error;
         const delayMs = this.#retry(call, failures, error);
         if (delayMs === null || !deadline.hasTimeFor(delayMs)) throw error;
         this.#logger.warn({ err: error, route: call.route.path, failures, delayMs }, 'The call is retried.');
@@ -339,11 +304,8 @@ export class Transport {
     }
   }
 
-  async #send(asked: Asked, address: string, init: AbortableInit): Promise<unknown> {
-    const { response, text } = await connected(init.signal, async () => {
-      const received = await this.#fetch(address, init);
-      return { response: received, text: await received.text() };
-    });
-    return resultOf(asked, response, text);
+  async #send(asked: Asked, request: HttpRequest, deadline: Deadline): Promise<unknown> {
+    const { head, text } = await connected(deadline, () => this.#sendRequest(request, deadline));
+    return resultOf(asked, head, text);
   }
 }

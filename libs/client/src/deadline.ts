@@ -1,0 +1,50 @@
+import { startTimer } from './durations.js';
+import { SpoolTimeoutError } from './errors.js';
+
+/** The end of a call: at its timeout, or when the caller's signal fires. */
+export class Deadline {
+  /** Ends the request under way. It stands in for a listener, so that most calls need no AbortSignal. */
+  onAbort: ((reason: unknown) => void) | undefined;
+  #controller: AbortController | undefined;
+  readonly #endsAtMs: number;
+  readonly #cancelTimer: () => void;
+  readonly #callerSignal: AbortSignal | undefined;
+  readonly #follow = (): void => this.#abort(this.#callerSignal?.reason);
+
+  constructor(timeoutMs: number, callerSignal: AbortSignal | undefined) {
+    this.#callerSignal = callerSignal;
+    this.#endsAtMs = performance.now() + timeoutMs;
+    this.#cancelTimer = startTimer(timeoutMs, () => this.#abort(new SpoolTimeoutError(timeoutMs)));
+    if (callerSignal?.aborted === true) this.#follow();
+    callerSignal?.addEventListener('abort', this.#follow, { once: true });
+  }
+
+  /** Fires with a SpoolTimeoutError, or with the reason of the caller's signal. */
+  get signal(): AbortSignal {
+    return (this.#controller ??= new AbortController()).signal;
+  }
+
+  get aborted(): boolean {
+    return this.#controller?.signal.aborted === true;
+  }
+
+  get reason(): unknown {
+    return this.#controller?.signal.reason as unknown;
+  }
+
+  /** Whether a delay ends before the call does. */
+  hasTimeFor(delayMs: number): boolean {
+    return performance.now() + delayMs < this.#endsAtMs;
+  }
+
+  /** Removes the timer and the listener on the caller's signal. */
+  clear(): void {
+    this.#cancelTimer();
+    this.#callerSignal?.removeEventListener('abort', this.#follow);
+  }
+
+  #abort(reason: unknown): void {
+    (this.#controller ??= new AbortController()).abort(reason);
+    this.onAbort?.(this.reason);
+  }
+}

@@ -1,0 +1,152 @@
+import type { Deadline } from '../deadline.js';
+
+type ResponseHeaders = Readonly<Record<string, string | string[] | undefined>>;
+
+/** A response as it was on the wire. */
+export interface RawResponse {
+  readonly status: number;
+  readonly statusText: string;
+  readonly header: (lowerCaseName: string) => string | null;
+  readonly chunks: Uint8Array[];
+}
+
+interface DispatchOptions {
+  readonly origin: string;
+  readonly path: string;
+  readonly method: string;
+  /** Names and values in turn. */
+  readonly headers: string[];
+  readonly body: string | null;
+}
+
+/** The pool of connections under Node's `fetch`, which is undici's. */
+export interface Dispatcher {
+  dispatch(options: DispatchOptions, handler: object): unknown;
+}
+
+const globals = globalThis as Readonly<Record<symbol, Dispatcher | undefined>>;
+const firstKey = Symbol.for('undici.globalDispatcher.1');
+/** Undici 8 keeps its dispatcher here, and a wrapper of it under the first key. */
+const secondKey = Symbol.for('undici.globalDispatcher.2');
+
+/** Wrappers copy the name and the properties of `fetch`, but not its source. */
+export const isNodeFetch = (candidate: unknown): boolean =>
+  typeof candidate === 'function' &&
+  typeof process === 'object' &&
+  typeof process.getBuiltinModule === 'function' &&
+  Function.prototype.toString.call(candidate).includes('internal/deps/undici/undici');
+
+const isUnconfiguredAgent = (dispatcher: Dispatcher): boolean => {
+  if (dispatcher.constructor.name !== 'Agent') return false;
+  // `compose` returns a proxy that differs only in this method.
+  if (dispatcher.dispatch !== (Object.getPrototypeOf(dispatcher) as Dispatcher).dispatch) return false;
+  const key = Object.getOwnPropertySymbols(dispatcher).find(({ description }) => description === 'options');
+  if (key === undefined) return false;
+  const options = Reflect.get(dispatcher, key) as object;
+  return Object.values(options).every((value) => value === undefined || value === Number.POSITIVE_INFINITY);
+};
+
+let checked: { readonly dispatcher: Dispatcher; readonly isDefault: boolean } | undefined;
+
+/** The global dispatcher, unless it is a proxy's, a mock or configured in any other way. */
+export const defaultDispatcher = (): Dispatcher | undefined => {
+  // Node loads undici, which installs the dispatcher, at the first use of one of its classes.
+  if (globals[firstKey] === undefined) Reflect.get(globalThis, 'Headers');
+  const first = globals[firstKey];
+  const dispatcher = first?.constructor.name === 'Dispatcher1Wrapper' ? globals[secondKey] : first;
+  if (dispatcher === undefined) return undefined;
+  if (checked?.dispatcher !== dispatcher)
+    checked = { dispatcher, isDefault: isUnconfiguredAgent(dispatcher) };
+  return checked.isDefault ? dispatcher : undefined;
+};
+
+/** The errors of `fetch` before and after the head of a response. Programs read their causes. */
+export const fetchFailed = (cause: unknown): TypeError => new TypeError('fetch failed', { cause });
+export const terminated = (cause: unknown): TypeError => new TypeError('terminated', { cause });
+
+const headerIn = (raw: readonly Buffer[], name: string): string | null => {
+  let value: string | null = null;
+  for (let index = 0; index < raw.length; index += 2) {
+    if (raw[index]?.length !== name.length || raw[index]?.toString('latin1').toLowerCase() !== name) continue;
+    const text = raw[index + 1]?.toString('latin1') ?? '';
+    value = value === null ? text : `${value}, ${text}`;
+  }
+  return value;
+};
+
+/** Collects one response. It has the callbacks of undici 6, and below them those of later versions. */
+class Handler {
+  #response: RawResponse | undefined;
+  #abortRequest: ((reason: unknown) => void) | undefined;
+
+  constructor(
+    private readonly deadline: Deadline,
+    private readonly resolve: (response: RawResponse) => void,
+    private readonly reject: (error: unknown) => void,
+  ) {
+    deadline.onAbort = (reason) => {
+      reject(reason);
+      this.#abortRequest?.(reason);
+    };
+  }
+
+  onConnect(abort: (reason: unknown) => void): void {
+    if (this.deadline.aborted) abort(this.deadline.reason);
+    else this.#abortRequest = abort;
+  }
+
+  onHeaders(status: number, raw: Buffer[], _resume: unknown, statusText: string): boolean {
+    if (status >= 200)
+      this.#response = { status, statusText, header: (name) => headerIn(raw, name), chunks: [] };
+    return true;
+  }
+
+  onData(chunk: Uint8Array): boolean {
+    this.#response?.chunks.push(chunk);
+    return true;
+  }
+
+  onComplete(): void {
+    this.#abortRequest = undefined;
+    if (this.#response === undefined) this.onError(new Error('The response has no final status.'));
+    else this.resolve(this.#response);
+  }
+
+  onError(cause: unknown): void {
+    this.#abortRequest = undefined;
+    this.reject(this.#response === undefined ? fetchFailed(cause) : terminated(cause));
+  }
+
+  onRequestStart(controller: { abort(reason: unknown): void }): void {
+    this.onConnect((reason) => controller.abort(reason));
+  }
+
+  onResponseStart(_controller: unknown, status: number, headers: ResponseHeaders, statusText = ''): void {
+    const header = (name: string): string | null => {
+      const value = headers[name] ?? null;
+      return Array.isArray(value) ? value.join(', ') : value;
+    };
+    if (status >= 200) this.#response = { status, statusText, header, chunks: [] };
+  }
+
+  onResponseData(_controller: unknown, chunk: Uint8Array): void {
+    this.onData(chunk);
+  }
+
+  onResponseEnd(): void {
+    this.onComplete();
+  }
+
+  onResponseError(_controller: unknown, cause: unknown): void {
+    this.onError(cause);
+  }
+}
+
+export const dispatch = (
+  dispatcher: Dispatcher,
+  options: DispatchOptions,
+  deadline: Deadline,
+): Promise<RawResponse> =>
+  new Promise((resolve, reject) => {
+    dispatcher.dispatch(options, new Handler(deadline, resolve, reject));
+  });
