@@ -1,10 +1,19 @@
-import { dequeueIdHeader, limits, type LeasedTask, type routes } from '@spool/contracts';
+import {
+  dequeueIdHeader,
+  limits,
+  type ItemRefusal,
+  type LeasedTask,
+  type routes,
+  type RunningResult,
+} from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
-import { jitteredDelayMs } from '../retry.js';
+import { hadNoEffect, jitteredDelayMs } from '../retry.js';
 import type { BodyOf } from '../transport.js';
 import { mayHaveLeased, type Cancels } from './cancels.js';
 import { HeldTask, leaseEndAfterWaitMs, type HeldTasks, type Leases } from './leases.js';
+import { refusesLookahead, type DequeueSize, type Lookahead } from './lookahead.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
+import { maxRequestBytes, type Report, type Reservations } from './reservations.js';
 import type { Startup } from './startup.js';
 
 /** A maintenance page may ask for hours, while finished work waits. */
@@ -53,6 +62,8 @@ export class Backoff {
 export interface PendingResult {
   readonly bytes: number;
   readonly isSentAlone: boolean;
+  /** The number of members, if it is the report of a reservation. */
+  readonly members?: number;
 }
 
 /** The state that decides the next request of a worker. */
@@ -80,17 +91,19 @@ type NextRequest =
   | { readonly kind: 'none' };
 
 /** The worker prepares one request while the service processes another. */
-const maxSettling = 2;
+export const maxSettling = 2;
 const maxResults = 500;
-const maxBytes = limits.requestBodyBytes / 4;
 
 /** How many of the first results fit into one request. */
-const resultsThatFit = (pending: readonly PendingResult[]): number => {
+export const resultsThatFit = (pending: readonly PendingResult[]): number => {
   let bytes = 0;
+  let items = 0;
   let count = 0;
   for (const result of pending) {
     bytes += result.bytes;
-    const fits = count < maxResults && bytes <= maxBytes && !result.isSentAlone;
+    items += result.members ?? 1;
+    const fits =
+      count < maxResults && items <= limits.batchItems && bytes <= maxRequestBytes && !result.isSentAlone;
     if (count > 0 && !fits) break;
     count += 1;
     if (result.isSentAlone) break;
@@ -105,12 +118,11 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   const max = isStopping ? 0 : Math.min(free, limits.dequeueTasks);
   if (pending.length > 0) {
     if (settling >= maxSettling) return { kind: 'none' };
+    const count = resultsThatFit(pending);
+    // A response can bring more members than a request settles, and their reports must not pile up.
+    const isBehind = pending.slice(count).reduce((sum, { members = 0 }) => sum + members, 0) >= maxResults;
     // A request that was refused may be refused again, and must not keep the worker from dequeueing.
-    return {
-      kind: 'settle',
-      count: resultsThatFit(pending),
-      max: pending[0]?.isSentAlone === true ? 0 : max,
-    };
+    return { kind: 'settle', count, max: pending[0]?.isSentAlone === true || isBehind ? 0 : max };
   }
   return max > 0 && !isPolling ? { kind: 'poll', max } : { kind: 'none' };
 };
@@ -147,9 +159,7 @@ const sortBatch = (batch: readonly HeldTask[]): SortedBatch => {
 };
 
 /** The result of one settled task. */
-type SettleResult =
-  | { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' }
-  | { readonly status: 'error'; readonly outcome?: 'completed' | 'retrying' | 'dead' | undefined };
+type SettleResult = { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' } | ItemRefusal;
 
 /** Whether the request itself is invalid, so that sending it again would fail too. */
 const isInvalidRequest = (error: unknown): boolean =>
@@ -158,11 +168,17 @@ const isInvalidRequest = (error: unknown): boolean =>
 /** The statuses with which a gateway refuses a request for its size or its content. */
 const contentStatuses: ReadonlySet<number> = new Set([400, 403, 413]);
 
+const isRefusedForContent = (error: unknown): boolean =>
+  error instanceof SpoolProblem && contentStatuses.has(error.status);
+
 /** The dependencies of {@link Exchanges}. */
 export interface ExchangeParts {
   readonly settings: WorkerSettings;
   readonly held: HeldTasks;
   readonly leases: Leases;
+  readonly reservations: Reservations;
+  readonly lookahead: Lookahead;
+  readonly averageRunMs: () => number | null;
   readonly events: WorkerEmitter;
   readonly backoff: Backoff;
   readonly cancels: Cancels;
@@ -179,6 +195,8 @@ export class Exchanges {
   requested = 0;
   /** The number of settling requests in flight. */
   settling = 0;
+  /** The number of requests in flight whose reports keep their leases. */
+  reporting = 0;
   /** Whether the last dequeue returned no task. */
   isQueueEmpty = false;
   /** The poll in flight, and the time within which its leases end. */
@@ -214,8 +232,10 @@ export class Exchanges {
     this.#ending.abort(new Error('The worker has ended.'));
   }
 
-  /** Waits for up to `max` tasks. */
-  async poll(max: number, keepaliveTimeoutMs: number): Promise<void> {
+  /** Waits for up to `free` tasks. */
+  async poll(free: number, keepaliveTimeoutMs: number): Promise<void> {
+    const size = this.#sizeOf(free);
+    const { max } = size;
     const { settings, events, backoff, startup } = this.parts;
     const { client, queue, workerId } = settings;
     const waitMs = startup.isPending ? 0 : settings.waitMs;
@@ -225,9 +245,11 @@ export class Exchanges {
     this.requested += max;
     const sentAtMs = performance.now();
     try {
-      const request = { max, waitMs, workerId, keepaliveTimeoutMs, ...this.#types };
+      const request = { waitMs, workerId, keepaliveTimeoutMs, ...this.#types };
       const options = { signal: this.#polling.signal, headers: { [dequeueIdHeader]: dequeueId } };
-      const { tasks } = await client.tasks.dequeue(queue, request, options).catch((error: unknown) => {
+      const { tasks } = await this.#ask(size, (asked) =>
+        client.tasks.dequeue(queue, { ...asked, ...request }, options),
+      ).catch((error: unknown) => {
         // A stop has cancelled the poll already.
         if (!this.parts.isStopping() && mayHaveLeased(error)) this.parts.cancels.add(dequeueId, withinMs);
         throw error;
@@ -239,9 +261,10 @@ export class Exchanges {
       if (tasks.length === 0 && durationMs < waitMs / 2 && !this.parts.isStopping())
         backoff.recordFailure(null);
       else backoff.recordSuccess();
+      this.parts.lookahead.noteTasks(tasks, null);
       // The dequeue of the start does not wait, so it does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
-        this.#take(tasks, leaseEndAfterWaitMs({ sentAtMs, respondedAtMs }, keepaliveTimeoutMs));
+        this.#take(tasks, sentAtMs, leaseEndAfterWaitMs({ sentAtMs, respondedAtMs }, keepaliveTimeoutMs));
       events.measure({ name: 'poll', asked: max, taken: tasks.length, durationMs });
     } catch (error) {
       if (!this.#polling.signal.aborted && !startup.failsWith(error)) this.#recordFailure(error, 'taking');
@@ -252,15 +275,21 @@ export class Exchanges {
     }
   }
 
-  /** Sends the settlements of tasks, and dequeues up to `max` tasks in the same round trip. */
-  async settle(batch: readonly HeldTask[], max: number, keepaliveTimeoutMs: number): Promise<void> {
-    for (const held of batch) this.parts.held.move(held, 'sending');
-    const sorted = sortBatch(batch);
+  /** Sends settlements and the reports that end leases, and dequeues up to `free` tasks in the same round trip. */
+  async settle(
+    batch: readonly HeldTask[],
+    reports: readonly Report[],
+    free: number,
+    keepaliveTimeoutMs: number,
+  ): Promise<void> {
+    const sorted = this.#startSending(batch, reports);
+    const size = this.#sizeOf(free);
+    const { max } = size;
     this.settling += 1;
     this.requested += max;
     try {
       await Promise.all([
-        this.#exchange(sorted, max, keepaliveTimeoutMs),
+        this.#exchange(sorted, reports, size, keepaliveTimeoutMs),
         this.#release(sorted.release, keepaliveTimeoutMs),
       ]);
     } finally {
@@ -270,38 +299,138 @@ export class Exchanges {
     }
   }
 
-  async #exchange({ complete, fail }: SortedBatch, max: number, keepaliveTimeoutMs: number): Promise<void> {
+  /** Sends reports that name running members. A dequeue beside them would use up the time that their results give (A4). */
+  async report(reports: readonly Report[], keepaliveTimeoutMs: number): Promise<void> {
+    this.reporting += 1;
+    try {
+      await this.#exchange(this.#startSending([], reports), reports, { max: 0 }, keepaliveTimeoutMs);
+    } finally {
+      this.reporting -= 1;
+      this.parts.onEnd();
+    }
+  }
+
+  #sizeOf(free: number): DequeueSize {
+    return this.parts.lookahead.sizeOf(free, this.parts.averageRunMs(), performance.now());
+  }
+
+  /** Makes a call that dequeues, and repeats it without lookahead for a service that does not know the field. */
+  #ask<Response>(size: DequeueSize, call: (size: DequeueSize) => Promise<Response>): Promise<Response> {
+    return call(size).catch((error: unknown) => {
+      if (size.lookahead === undefined || !refusesLookahead(error)) throw error;
+      this.parts.lookahead.noteRefusal(performance.now());
+      return call({ max: size.max });
+    });
+  }
+
+  #startSending(batch: readonly HeldTask[], reports: readonly Report[]): SortedBatch {
+    const all = [...batch, ...reports.flatMap(({ settled }) => settled)];
+    for (const held of all) this.parts.held.move(held, 'sending');
+    for (const { reservation } of reports) reservation.isReporting = true;
+    return sortBatch(all);
+  }
+
+  async #exchange(
+    { complete, fail }: SortedBatch,
+    reports: readonly Report[],
+    size: DequeueSize,
+    keepaliveTimeoutMs: number,
+  ): Promise<void> {
+    const { max } = size;
     const sent = [...complete, ...fail].map(({ held }) => held);
-    if (sent.length === 0 && max === 0) return;
-    const { workerId } = this.parts.settings;
+    const running = reports.flatMap(({ running: member, handBack }) =>
+      member === null ? [] : { id: member.task.id, leaseToken: member.task.leaseToken, handBack },
+    );
+    if (sent.length + running.length === 0 && max === 0) return;
     const request: ExchangeBody = {
       complete: complete.map(({ item }) => item),
       fail: fail.map(({ item }) => item),
-      ...(max === 0 ? {} : { dequeue: { max, workerId, keepaliveTimeoutMs, ...this.#types } }),
+      ...(running.length === 0 ? {} : { running }),
     };
     const sentAtMs = performance.now();
     try {
-      const response = await this.#sendExchange(request, keepaliveTimeoutMs);
+      const response = await this.#sendExchange(request, size, keepaliveTimeoutMs);
       this.parts.backoff.recordSuccess();
-      for (const [index, { held }] of complete.entries()) this.#apply(held, response.complete[index]);
+      for (const [index, { held }] of complete.entries()) {
+        const result = response.complete[index];
+        // A report whose running member is gone has changed nothing (A3).
+        if (running.length > 0 && result?.status === 'error' && result.code === 'conflict') this.#keep(held);
+        else this.#apply(held, result);
+      }
       for (const [index, { held }] of fail.entries()) this.#apply(held, response.fail[index]);
+      if (running.length > 0)
+        this.#applyRunning(reports, response.running ?? [], sentAtMs, keepaliveTimeoutMs);
+      this.parts.lookahead.noteTasks(response.tasks, performance.now() - sentAtMs);
       // Counted from the request, the leases never end later than by Spool's clock.
-      if (max > 0) this.#take(response.tasks, sentAtMs + keepaliveTimeoutMs);
+      if (max > 0) this.#take(response.tasks, sentAtMs, sentAtMs + keepaliveTimeoutMs);
       const durationMs = performance.now() - sentAtMs;
       const counts = { settled: sent.length, asked: max, taken: response.tasks.length };
       this.parts.events.measure({ name: 'exchange', ...counts, durationMs });
     } catch (error) {
+      this.#reportAgain(reports, error, keepaliveTimeoutMs);
       this.#sendAgain(sent, error);
+    } finally {
+      for (const { reservation } of reports) reservation.isReporting = false;
     }
   }
 
-  #sendExchange(request: ExchangeBody, keepaliveTimeoutMs: number) {
-    const { client, queue } = this.parts.settings;
+  #applyRunning(
+    reports: readonly Report[],
+    results: readonly (RunningResult | ItemRefusal)[],
+    sentAtMs: number,
+    keepaliveTimeoutMs: number,
+  ): void {
+    const { held, leases, lookahead, reservations } = this.parts;
+    const nowMs = performance.now();
+    let isLate = false;
+    for (const [index, { reservation, running, handBack }] of reports.entries()) {
+      const result = results[index];
+      if (running === null) continue;
+      if (result?.status !== 'ok' || result.id !== running.task.id) {
+        reservation.refuse(running);
+        // The result of its settlement decides about a member that has finished.
+        if (running.stage === 'running') leases.lose(running, 'refused');
+        continue;
+      }
+      if (!reservation.confirm(result, sentAtMs, sentAtMs + keepaliveTimeoutMs, nowMs)) isLate = true;
+      if (!handBack || (reservation.current ?? running) !== running) continue;
+      reservations.dissolve(reservation, running);
+      if (running.stage === 'finished') held.move(running, 'settled');
+      else if (running.progress !== null) void leases.sendProgress();
+    }
+    if (isLate) lookahead.noteLateResult(nowMs);
+  }
+
+  /** Ends the reservations of a failed request. Their reports are repeated, with the members that finish until then. */
+  #reportAgain(reports: readonly Report[], error: unknown, keepaliveTimeoutMs: number): void {
+    for (const { reservation, running, isSentAlone } of reports) {
+      reservation.close();
+      if (isRefusedForContent(error)) reservation.isSentAlone = true;
+      for (const member of reservation.members) {
+        // No member can be settled without those before it.
+        if (isSentAlone && isInvalidRequest(error)) this.parts.leases.lose(member, 'refused');
+        else if (running !== null && !hadNoEffect(error))
+          member.mayLastUntilMs = performance.now() + keepaliveTimeoutMs;
+      }
+    }
+  }
+
+  /** Keeps a settlement for a later request, while its lease lasts. */
+  #keep(held: HeldTask): void {
+    this.parts.held.move(held, held.reservation === null ? 'settled' : 'finished');
+    this.parts.leases.watchUntil(held.leaseEndsAtMs);
+  }
+
+  #sendExchange(request: ExchangeBody, size: DequeueSize, keepaliveTimeoutMs: number) {
+    const { client, queue, workerId } = this.parts.settings;
     const options = this.#callOptions(keepaliveTimeoutMs);
-    if (request.dequeue === undefined) return client.tasks.exchange(queue, request, options);
+    if (size.max === 0) return client.tasks.exchange(queue, request, options);
     const dequeueId = globalThis.crypto.randomUUID();
     const headers = { [dequeueIdHeader]: dequeueId };
-    return client.tasks.exchange(queue, request, { headers, ...options }).catch((error: unknown) => {
+    return this.#ask(size, (asked) => {
+      const dequeue = { ...asked, workerId, keepaliveTimeoutMs, ...this.#types };
+      return client.tasks.exchange(queue, { dequeue, ...request }, { headers, ...options });
+    }).catch((error: unknown) => {
       if (mayHaveLeased(error)) this.parts.cancels.add(dequeueId, keepaliveTimeoutMs);
       throw error;
     });
@@ -324,16 +453,21 @@ export class Exchanges {
     return { signal: this.#ending.signal, timeoutMs: Math.ceil(keepaliveTimeoutMs / 2) };
   }
 
-  #take(tasks: readonly LeasedTask[], leaseEndsAtMs: number): void {
+  /** A long poll counts from its sending too: its response may have waited for a blocked event loop (A4). */
+  #take(tasks: readonly LeasedTask[], sentAtMs: number, leaseEndsAtMs: number): void {
     this.isQueueEmpty = tasks.length === 0;
     if (tasks.length === 0) return;
-    const taken = tasks.map((task) => new HeldTask(task, leaseEndsAtMs));
+    const taken = tasks.map((leased) => {
+      if (leased.reservation === undefined) return new HeldTask(leased, leaseEndsAtMs);
+      const { reservation: reserved, ...task } = leased;
+      return Object.assign(new HeldTask(task, leaseEndsAtMs), { reserved, askedAtMs: sentAtMs });
+    });
     for (const held of taken) {
       held.isTakenAtStop = this.parts.isStopping();
       this.parts.held.add(held);
     }
     this.parts.leases.watchUntil(leaseEndsAtMs);
-    this.parts.events.emit('taken', { tasks });
+    this.parts.events.emit('taken', { tasks: taken.map(({ task }) => task) });
     this.parts.onTaken(taken);
   }
 
@@ -354,10 +488,10 @@ export class Exchanges {
     if (this.#ending.signal.aborted) return;
     const isInvalid = isInvalidRequest(error);
     for (const held of sent) {
-      if (error instanceof SpoolProblem && contentStatuses.has(error.status)) held.isSentAlone = true;
-      this.parts.held.move(held, 'settled');
-      if (isInvalid && sent.length === 1) this.parts.leases.lose(held, 'refused');
-      else this.parts.leases.watchUntil(held.leaseEndsAtMs);
+      if (isRefusedForContent(error)) held.isSentAlone = true;
+      this.#keep(held);
+      if (isInvalid && sent.length === 1 && held.reservation === null)
+        this.parts.leases.lose(held, 'refused');
     }
     this.#recordFailure(error, 'settling');
   }
@@ -417,7 +551,9 @@ export class LimitedTypes {
   }
 
   #heldOf(type: string): number {
-    const { held } = this.parts;
-    return [...held.in('waiting'), ...held.in('running')].filter(({ task }) => task.type === type).length;
+    const { held, reservations } = this.parts;
+    const tasks = [...held.in('waiting'), ...held.in('running')].map(({ task }) => task);
+    return [...tasks, ...reservations.paused.map(({ next }) => next)].filter((task) => task?.type === type)
+      .length;
   }
 }

@@ -16,9 +16,21 @@ export type Settlement =
 
 /**
  * The stage of a held task: `waiting` for a free slot, `running`, `settled` but not sent, `sending` its settlement, or
- * `done`.
+ * `done`. A member of a reservation is `finished` instead of `settled`: only a report may send its settlement.
  */
-export type LeaseStage = 'waiting' | 'running' | 'settled' | 'sending' | 'done';
+export type LeaseStage = 'waiting' | 'running' | 'settled' | 'finished' | 'sending' | 'done';
+
+/** A lease with several members, as their runs see it. */
+export interface SharedLease {
+  /** The member that starts next. */
+  readonly next: LeasedTask | undefined;
+  /** The next member, which the caller must start at once; null if none may start. */
+  begin(nowMs: number): HeldTask | null;
+  /** The run of the current member has ended. */
+  finish(): void;
+  /** Starts no further member. */
+  close(): void;
+}
 
 /** A task that the worker holds. */
 export class HeldTask {
@@ -40,6 +52,12 @@ export class HeldTask {
   onCancel: (() => void) | null = null;
   /** Whether its handler has read the signal, and so can react to a lost lease. */
   isSignalUsed = false;
+  /** The members behind it, until it begins. */
+  reserved: LeasedTask[] = [];
+  /** When the request was sent whose response listed them. */
+  askedAtMs = 0;
+  /** Set while it shares its lease with other members. Reports then extend the lease, and keepalives leave it out. */
+  reservation: SharedLease | null = null;
   readonly #controller = new AbortController();
 
   constructor(
@@ -69,6 +87,7 @@ export class HeldTasks {
     waiting: new Set(),
     running: new Set(),
     settled: new Set(),
+    finished: new Set(),
     sending: new Set(),
   };
 
@@ -77,9 +96,10 @@ export class HeldTasks {
     return this.#byStage[stage];
   }
 
-  /** Adds a waiting task. */
-  add(held: HeldTask): void {
-    this.#byStage.waiting.add(held);
+  /** Adds a task, which waits unless it starts at once. */
+  add(held: HeldTask, stage: 'waiting' | 'running' = 'waiting'): void {
+    held.stage = stage;
+    this.#byStage[stage].add(held);
   }
 
   /** Moves a task to the end of a stage; a task that is done stays done. */
@@ -168,6 +188,7 @@ export class Leases {
   lose(held: HeldTask, loss: LeaseLoss): void {
     if (held.isLost || held.stage === 'done') return;
     held.isLost = true;
+    held.reservation?.close();
     this.events.emit('leaseLost', { task: held.task, loss });
     held.cancel(new LeaseLostError(loss));
     // A run keeps its slot until it returns.
@@ -200,7 +221,7 @@ export class Leases {
       // The response decides about a settlement that is being sent.
       if (held.stage === 'sending') continue;
       // A run must end when its lease may have, but a settlement is worth sending while its lease may last.
-      const endsAtMs = Math.max(held.leaseEndsAtMs, held.stage === 'settled' ? held.mayLastUntilMs : 0);
+      const endsAtMs = Math.max(held.leaseEndsAtMs, held.settlement === null ? 0 : held.mayLastUntilMs);
       if (endsAtMs <= nowMs) this.lose(held, 'lapsed');
       else this.watchUntil(endsAtMs);
     }
@@ -213,7 +234,7 @@ export class Leases {
 
   async #checkAll(): Promise<void> {
     const watched = [...this.held.in('running')].filter(
-      (held) => held.isSignalUsed && held.cancelReason === null,
+      (held) => held.isSignalUsed && held.cancelReason === null && held.reservation === null,
     );
     // The keepalives report an outage, and find every loss that a failed check misses.
     await Promise.allSettled(inBatches(watched).map((batch) => this.#check(batch)));
@@ -232,7 +253,10 @@ export class Leases {
   #withProgress(): HeldTask[] {
     return this.held
       .leased()
-      .filter(({ stage, progress }) => stage === 'running' && progress !== null)
+      .filter(
+        ({ stage, progress, reservation }) =>
+          stage === 'running' && progress !== null && reservation === null,
+      )
       .slice(0, limits.batchItems);
   }
 
@@ -244,7 +268,7 @@ export class Leases {
   }
 
   async #extendAll(): Promise<void> {
-    const batches = inBatches(this.held.leased());
+    const batches = inBatches(this.held.leased().filter(({ reservation }) => reservation === null));
     const succeeded = await Promise.all(batches.map((batch) => this.#extend(batch)));
     this.#scheduleKeepalive(succeeded.includes(false));
     void this.sendProgress();
@@ -289,6 +313,8 @@ export class Leases {
       held.leaseEndsAtMs = endsAtMs;
       return true;
     }
+    // Its reservation has begun in the meantime, and the lease may be with a later member.
+    if (held.reservation !== null) return false;
     // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.
     if (held.stage !== 'sending' && (held.stage !== 'settled' || result?.outcome === undefined))
       this.lose(held, 'refused');

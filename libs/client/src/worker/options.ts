@@ -6,7 +6,7 @@ import type { SpoolClientOptions } from '../transport.js';
 import { errorOf, failureOf, type LeaseLoss } from './errors.js';
 
 /** A task as its handler sees it. */
-export interface WorkerTask<Payload = unknown> extends LeasedTask {
+export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reservation'> {
   readonly payload: Payload;
   /** The worker's logger, with the id, type, thread and attempt of this task. Silent if the worker has none. */
   readonly logger: Logger;
@@ -71,6 +71,11 @@ export interface WorkerBehaviour {
   readonly concurrency?: number;
   /** The number of further tasks it may hold, if they would begin within 100 ms; default `concurrency`. */
   readonly prefetch?: number;
+  /**
+   * The max number of members to reserve behind a task, 0 to 250, where the queue has `lookahead`; default 250. The worker
+   * asks for fewer, or none, as its handlers get slower.
+   */
+  readonly lookahead?: number;
   /** The time limit of handlers without their own, in milliseconds; default none. */
   readonly timeoutMs?: number;
   /**
@@ -108,7 +113,7 @@ export type WorkerActivity =
 
 /** The events of a worker by name. */
 export interface WorkerEvents {
-  /** Tasks were dequeued. */
+  /** Tasks were dequeued. A reserved member is taken when it starts. */
   readonly taken: { readonly tasks: readonly LeasedTask[] };
   /** A handler returned; its result is sent next. */
   readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
@@ -239,6 +244,7 @@ export interface WorkerSettings {
   readonly workerId: string;
   readonly concurrency: number;
   readonly prefetch: number;
+  readonly lookahead: number;
   readonly waitMs: number;
   /** Null for the queue's setting. */
   readonly keepaliveTimeoutMs: number | null;
@@ -323,6 +329,7 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
     workerId: options.workerId ?? `worker-${process.pid}-${globalThis.crypto.randomUUID().slice(0, 8)}`,
     concurrency: wholeNumber('concurrency', concurrency, [1, maxTasks]),
     prefetch: wholeNumber('prefetch', options.prefetch ?? concurrency, [0, maxTasks]),
+    lookahead: wholeNumber('lookahead', options.lookahead ?? limits.lookahead, [0, limits.lookahead]),
     waitMs: wholeNumber('waitMs', waitMs, [minWaitMs, limits.waitMs]),
     keepaliveTimeoutMs:
       keepaliveTimeoutMs === undefined

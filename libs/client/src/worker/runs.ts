@@ -11,8 +11,9 @@ import {
   RetryAfterError,
   WorkerStoppedError,
 } from './errors.js';
-import type { HeldTask, HeldTasks, Settlement } from './leases.js';
+import type { HeldTask, HeldTasks, Settlement, SharedLease } from './leases.js';
 import { taskLogger, type WorkerEmitter, type WorkerSettings, type WorkerTask } from './options.js';
+import type { Reservations } from './reservations.js';
 import { storedProgressOf, storedResultOf } from './stored-values.js';
 
 const gatherMs = 500;
@@ -193,6 +194,8 @@ const workerTaskOf = (
 };
 
 const weightOfLatestRun = 0.1;
+/** Members whose handlers resolve at once follow each other for this long. Then timers and responses get their turn. */
+const sliceMs = 5;
 
 const endingNames = { complete: 'completed', fail: 'failed', release: 'released' } as const;
 
@@ -200,6 +203,7 @@ const endingNames = { complete: 'completed', fail: 'failed', release: 'released'
 interface RunParts {
   readonly settings: WorkerSettings;
   readonly held: HeldTasks;
+  readonly reservations: Reservations;
   readonly events: WorkerEmitter;
   readonly onProgress: () => void;
   readonly onReturn: () => void;
@@ -236,6 +240,7 @@ export class Runs {
   overdue = 0;
   /** The handlers that have not returned, of each type with a concurrency of its own. */
   readonly #runningByType = new Map<string, number>();
+  #sliceEndsAtMs = 0;
 
   constructor(private readonly parts: RunParts) {}
 
@@ -246,8 +251,10 @@ export class Runs {
 
   /** Starts waiting tasks while there are free slots, but none whose exclusion key an abandoned run occupies. */
   start(): void {
-    const { held, settings, onEnd } = this.parts;
-    let free = settings.concurrency - held.in('running').size - this.overdue;
+    const { held, reservations, settings, onEnd } = this.parts;
+    this.#sliceEndsAtMs = performance.now() + sliceMs;
+    for (const reservation of reservations.paused) this.#startMember(reservation);
+    let free = settings.concurrency - held.in('running').size - reservations.paused.length - this.overdue;
     for (const next of held.in('waiting')) {
       if (free <= 0) return;
       if (occupiedKeys.size > 0 && occupiedKeys.has(exclusionKeyOf(next.task))) {
@@ -257,8 +264,24 @@ export class Runs {
       if (this.#isTypeFull(next.task)) continue;
       free -= 1;
       held.move(next, 'running');
+      if (next.reserved.length > 0) reservations.open(next);
       void this.#run(next);
     }
+  }
+
+  /** Starts the next member in the slot of its reservation; returns whether it did. */
+  #startMember(reservation: SharedLease): boolean {
+    const { held, events } = this.parts;
+    const { next } = reservation;
+    if (next === undefined) return false;
+    if (this.#isTypeFull(next) || (occupiedKeys.size > 0 && occupiedKeys.has(exclusionKeyOf(next))))
+      reservation.close();
+    const member = reservation.begin(performance.now());
+    if (member === null) return false;
+    held.add(member, 'running');
+    events.emit('taken', { tasks: [member.task] });
+    void this.#run(member);
+    return true;
   }
 
   async #run(held: HeldTask): Promise<void> {
@@ -269,6 +292,9 @@ export class Runs {
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatestRun;
     this.#settle(held, ending, durationMs);
     this.parts.onReturn();
+    const { reservation } = held;
+    reservation?.finish();
+    if (reservation !== null && performance.now() < this.#sliceEndsAtMs) this.#startMember(reservation);
     this.parts.onEnd();
   }
 
@@ -323,7 +349,8 @@ export class Runs {
     const { task, cancelReason } = held;
     const settlement = settlementOf(ending, cancelReason);
     held.settlement = settlement;
-    tasks.move(held, settlement === null ? 'done' : 'settled');
+    const unsent = held.reservation === null ? 'settled' : 'finished';
+    tasks.move(held, settlement === null ? 'done' : unsent);
     const name = settlement === null ? 'lost' : endingNames[settlement.kind];
     events.measure({ name: 'run', type: task.type, ending: name, durationMs });
     if (settlement?.kind === 'complete') {

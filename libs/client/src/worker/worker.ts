@@ -2,8 +2,18 @@ import { duration, startTimer } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
 import { Cancels } from './cancels.js';
 import { WorkerStoppedError } from './errors.js';
-import { Backoff, Exchanges, LimitedTypes, nextRequest, type ExchangeParts } from './exchanges.js';
+import {
+  Backoff,
+  Exchanges,
+  LimitedTypes,
+  maxSettling,
+  nextRequest,
+  resultsThatFit,
+  type PendingResult,
+  type ExchangeParts,
+} from './exchanges.js';
 import { HeldTasks, Leases, type HeldTask } from './leases.js';
+import { Lookahead } from './lookahead.js';
 import {
   logEvents,
   WorkerEmitter,
@@ -14,6 +24,7 @@ import {
   type WorkerSettings,
 } from './options.js';
 import { prefetchCount, WaitLimit } from './prefetch.js';
+import { Reservations, type Report } from './reservations.js';
 import { abortGraceMs, release, Runs } from './runs.js';
 import { Startup } from './startup.js';
 
@@ -40,6 +51,12 @@ const lastSettlementsMs = 5_000;
 const pollEndMs = 2_000;
 const defaultKeepaliveTimeoutMs = 30_000;
 
+const pendingOf = ({ bytes, isSentAlone, settled }: Report): PendingResult => ({
+  bytes,
+  isSentAlone,
+  members: settled.length,
+});
+
 /**
  * Dequeues tasks and runs handlers on them, until it is stopped. During an outage of Spool it keeps its results and
  * sends them afterwards, while the leases last.
@@ -56,6 +73,8 @@ export class Worker {
       this.#schedule();
     },
   );
+  readonly #reservations = new Reservations(() => this.#schedule());
+  readonly #lookahead: Lookahead;
   readonly #leases: Leases;
   readonly #cancels: Cancels;
   readonly #exchanges: Exchanges;
@@ -77,17 +96,22 @@ export class Worker {
     const events = new WorkerEmitter(settings.onMetric);
     if (settings.logger !== null) logEvents(events, settings.logger);
     const held = this.#held;
+    const reservations = this.#reservations;
     const schedule = (): void => this.#schedule();
     const leases = new Leases(settings, held, events, schedule);
     this.#settings = settings;
     this.#events = events;
     this.#leases = leases;
+    this.#lookahead = new Lookahead(settings.lookahead);
     this.#cancels = new Cancels(settings);
     this.#startup = new Startup(settings.waitForQueue, () => void this.stop());
     const parts: ExchangeParts = {
       settings,
       held,
       leases,
+      reservations,
+      lookahead: this.#lookahead,
+      averageRunMs: () => (this.#waitLimit.isStalled ? null : this.#runs.averageMs),
       events,
       backoff: this.#backoff,
       cancels: this.#cancels,
@@ -100,7 +124,7 @@ export class Worker {
     this.#limitedTypes = new LimitedTypes(parts);
     const onProgress = (): void => void leases.sendProgress();
     const onReturn = (): void => this.#waitLimit.noteEndOfRun();
-    this.#runs = new Runs({ settings, held, events, onProgress, onReturn, onEnd: schedule });
+    this.#runs = new Runs({ settings, held, reservations, events, onProgress, onReturn, onEnd: schedule });
   }
 
   /** Its name in Spool. */
@@ -110,8 +134,9 @@ export class Worker {
 
   /** The number of tasks that it holds now. */
   get counts(): WorkerCounts {
-    const size = (stage: 'waiting' | 'running' | 'settled' | 'sending') => this.#held.in(stage).size;
-    const unsettled = size('settled') + size('sending');
+    const size = (stage: 'waiting' | 'running' | 'settled' | 'finished' | 'sending') =>
+      this.#held.in(stage).size;
+    const unsettled = size('settled') + size('finished') + size('sending');
     return { waiting: size('waiting'), running: size('running'), unsettled, overdue: this.#runs.overdue };
   }
 
@@ -151,6 +176,7 @@ export class Worker {
     const stoppedAtMs = performance.now();
     this.#startup.end();
     this.#waitLimit.stop();
+    this.#reservations.close();
     // The last settlements must not wait for the end of a long delay.
     this.#backoff.stop();
     this.#backoff.recordSuccess();
@@ -171,6 +197,7 @@ export class Worker {
     for (const cancel of timers) cancel();
     this.#exchanges.end();
     this.#leases.stop();
+    this.#reservations.stop();
     this.#backoff.stop();
   }
 
@@ -259,21 +286,37 @@ export class Worker {
   /** The number of tasks that may be running or waiting, beside those of limited types. */
   get #capacity(): number {
     const { concurrency, prefetch, types } = this.#settings;
-    const averageMs = this.#waitLimit.isStalled ? null : this.#runs.averageMs;
+    const runMs = this.#waitLimit.isStalled ? null : this.#runs.averageMs;
+    const averageMs = runMs === null ? null : runMs * (1 + this.#lookahead.reservedPerTask);
     return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, averageMs);
   }
 
   /** Sends the next request; returns false if there is none. */
   #sendNext(keepaliveTimeoutMs: number): boolean {
-    const { requested, settling, isPolling } = this.#exchanges;
+    const { requested, settling, reporting, isPolling } = this.#exchanges;
+    const reports = this.#reservations.due(this.#runs.averageMs ?? 0, (member) =>
+      this.#leases.lose(member, 'refused'),
+    );
+    const naming = reports.filter(({ running }) => running !== null);
+    if (naming.length > 0 && reporting < maxSettling) {
+      void this.#exchanges.report(naming.slice(0, resultsThatFit(naming.map(pendingOf))), keepaliveTimeoutMs);
+      return true;
+    }
+    const ending = reports.filter(({ running }) => running === null);
     const settled = [...this.#held.in('settled')];
     // Refused settlements keep their slots, so a worker whose results do not arrive runs no further tasks.
-    const refused = [...settled, ...this.#held.in('sending')].filter(({ isSentAlone }) => isSentAlone).length;
+    const refused = [...settled, ...this.#held.in('finished'), ...this.#held.in('sending')].filter(
+      ({ isSentAlone }) => isSentAlone,
+    ).length;
+    const busy = this.#held.in('running').size + this.#reservations.paused.length + this.#runs.overdue;
     const next = nextRequest({
       capacity: this.#capacity + this.#limitedTypes.held,
-      held: this.#held.in('waiting').size + this.#held.in('running').size + this.#runs.overdue + refused,
+      held: this.#held.in('waiting').size + busy + refused,
       requested,
-      pending: settled.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
+      pending: [
+        ...settled.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
+        ...ending.map(pendingOf),
+      ],
       settling,
       isPolling,
       isStopping: this.#stopping !== null,
@@ -285,7 +328,12 @@ export class Worker {
         void this.#exchanges.poll(next.max, keepaliveTimeoutMs);
         return true;
       case 'settle':
-        void this.#exchanges.settle(settled.slice(0, next.count), next.max, keepaliveTimeoutMs);
+        void this.#exchanges.settle(
+          settled.slice(0, next.count),
+          ending.slice(0, Math.max(0, next.count - settled.length)),
+          next.max,
+          keepaliveTimeoutMs,
+        );
         return true;
     }
   }
@@ -299,6 +347,6 @@ export class Worker {
 
   #endIfEmpty(): void {
     if (this.#onEmpty === null || !this.#held.isEmpty) return;
-    if (this.#exchanges.settling === 0 && !this.#isPolling) this.#onEmpty();
+    if (this.#exchanges.settling + this.#exchanges.reporting === 0 && !this.#isPolling) this.#onEmpty();
   }
 }

@@ -1,0 +1,225 @@
+import { limits, type LeasedTask, type RunningResult } from '@spool/contracts';
+import { HeldTask, type SharedLease } from './leases.js';
+import { freshMs } from './lookahead.js';
+
+/** The max size of the settlements in one request. Their sizes count characters, which take up to three bytes. */
+export const maxRequestBytes = limits.requestBodyBytes / 4;
+
+/** The items of one call for one lease (A3). */
+export interface Report {
+  readonly reservation: Reservation;
+  readonly settled: readonly HeldTask[];
+  /** Null where the report ends the lease. */
+  readonly running: HeldTask | null;
+  readonly handBack: boolean;
+  readonly bytes: number;
+  readonly isSentAlone: boolean;
+}
+
+const maxLateResults = 2;
+
+const bytesOf = (members: readonly HeldTask[]): number =>
+  members.reduce((sum, { settlement }) => sum + (settlement?.bytes ?? 0), 0);
+
+/**
+ * A lease whose task has begun, with the members behind it. It decides which member may start (A4), and what to report.
+ * Only a member that has begun is named as running: the name of another would start it whatever a command has said (A5).
+ */
+export class Reservation implements SharedLease {
+  /** The member whose handler runs. */
+  current: HeldTask | null;
+  isReporting = false;
+  /** Whether each request carries one of its settlements, after one with more was refused. */
+  isSentAlone = false;
+  /** The members that have begun, and whose settlements Spool has not confirmed. */
+  #begun: HeldTask[];
+  #last: HeldTask;
+  #lastStartMs: number;
+  /** The members that may still start, the next one last. */
+  #ahead: LeasedTask[];
+  /** When the last request was sent whose response listed them. */
+  #confirmedAtMs: number;
+  #lateResults = 0;
+  /** The members that Spool has refused as running. They may still be settled. */
+  readonly #refused = new Set<HeldTask>();
+
+  constructor(first: HeldTask, nowMs: number) {
+    this.current = first;
+    this.#begun = [first];
+    this.#last = first;
+    this.#lastStartMs = nowMs;
+    this.#ahead = first.reserved.splice(0).reverse();
+    this.#confirmedAtMs = first.askedAtMs;
+    first.reservation = this;
+  }
+
+  /** The members that have begun, and are neither settled nor lost. */
+  get members(): readonly HeldTask[] {
+    if (this.#begun.some(({ isLost, stage }) => isLost || stage === 'done'))
+      this.#begun = this.#begun.filter(({ isLost, stage }) => !isLost && stage !== 'done');
+    return this.#begun;
+  }
+
+  get next(): LeasedTask | undefined {
+    return this.#ahead.at(-1);
+  }
+
+  /** Whether it keeps its slot between two members. */
+  get isPaused(): boolean {
+    return this.current === null && this.#ahead.length > 0;
+  }
+
+  /** Whether no member runs, and none will. */
+  get hasEnded(): boolean {
+    return this.current === null && this.#ahead.length === 0;
+  }
+
+  close(): void {
+    this.#ahead = [];
+  }
+
+  begin(nowMs: number): HeldTask | null {
+    const task = nowMs - this.#confirmedAtMs < freshMs ? this.#ahead.pop() : undefined;
+    if (task === undefined) return null;
+    const member = new HeldTask(task, this.#last.leaseEndsAtMs);
+    member.reservation = this;
+    this.#begun.push(member);
+    this.current = member;
+    this.#last = member;
+    this.#lastStartMs = nowMs;
+    return member;
+  }
+
+  finish(): void {
+    if (this.#last.settlement?.kind !== 'complete' || this.#last.cancelReason !== null) this.close();
+    this.current = null;
+  }
+
+  /** When its next report is due. Members that will all start in time need none until their end. */
+  dueAtMs(averageRunMs: number): number {
+    if (this.isReporting) return Number.POSITIVE_INFINITY;
+    if (this.hasEnded) return Number.NEGATIVE_INFINITY;
+    const staleAtMs = this.#confirmedAtMs + freshMs;
+    const endsInTime = this.#lastStartMs + this.#ahead.length * averageRunMs < staleAtMs;
+    return endsInTime ? staleAtMs : staleAtMs - freshMs / 2;
+  }
+
+  /** The report to send now; null if there is nothing to say. A member that has become slow closes the reservation. */
+  report(nowMs: number): Report | null {
+    if (this.current !== null && nowMs - this.#lastStartMs >= freshMs) this.close();
+    const { members, isSentAlone } = this;
+    const fitting = this.#fitting(members);
+    const canBeNamed = (member: HeldTask): boolean => !this.#refused.has(member);
+    // Between two members the lease stays with the one that has finished: its settlement waits for the next report.
+    const running =
+      members.slice(fitting).find(canBeNamed) ?? (this.hasEnded ? null : members.findLast(canBeNamed));
+    if (running === undefined) return null;
+    const settled =
+      running === null
+        ? members.filter(({ settlement }) => settlement?.kind !== 'release')
+        : members.slice(0, members.indexOf(running));
+    if (running === null && settled.length === 0) return null;
+    const handBack = this.#ahead.length === 0 && running === members.at(-1);
+    return { reservation: this, settled, running, handBack, bytes: bytesOf(settled), isSentAlone };
+  }
+
+  /** Applies the result of the member that a report named. Returns false if it is too late to start a member. */
+  confirm({ reservedIds }: RunningResult, sentAtMs: number, leaseEndsAtMs: number, nowMs: number): boolean {
+    for (const member of this.#begun) member.leaseEndsAtMs = leaseEndsAtMs;
+    const standing = new Set(reservedIds);
+    this.#ahead.splice(0, this.#ahead.findLastIndex(({ id }) => !standing.has(id)) + 1);
+    this.#confirmedAtMs = sentAtMs;
+    const isLate = this.#ahead.length > 0 && nowMs - sentAtMs >= freshMs;
+    this.#lateResults = isLate ? this.#lateResults + 1 : 0;
+    if (this.#lateResults >= maxLateResults) this.close();
+    return !isLate;
+  }
+
+  /** Spool has refused a member as running. */
+  refuse(member: HeldTask): void {
+    this.#refused.add(member);
+    this.close();
+  }
+
+  /** How many of the first members one exchange can settle. It takes no release. */
+  #fitting(members: readonly HeldTask[]): number {
+    let bytes = 0;
+    const end = members.findIndex(({ settlement }, place) => {
+      if (settlement === null || settlement.kind === 'release') return true;
+      bytes += settlement.bytes;
+      return place > 0 && (this.isSentAlone || bytes > maxRequestBytes);
+    });
+    return end === -1 ? members.length : end;
+  }
+}
+
+/** The reservations of a worker, until their last reports. */
+export class Reservations {
+  readonly #all = new Set<Reservation>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timerAtMs = Number.POSITIVE_INFINITY;
+
+  /** `onDue` is called when a report becomes due. */
+  constructor(private readonly onDue: () => void) {}
+
+  /** Those that keep their slots between two members. */
+  get paused(): Reservation[] {
+    return this.#all.size === 0 ? [] : [...this.#all].filter(({ isPaused }) => isPaused);
+  }
+
+  /** Takes a task that begins, and has members behind it. */
+  open(first: HeldTask): void {
+    this.#all.add(new Reservation(first, performance.now()));
+  }
+
+  /** Turns a member in progress with nothing before or behind it into a task as any other. */
+  dissolve(reservation: Reservation, member: HeldTask): void {
+    this.#all.delete(reservation);
+    member.reservation = null;
+  }
+
+  /** Starts no further member of any. */
+  close(): void {
+    for (const reservation of this.#all) reservation.close();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  /** The reports that are due. `onUnreported` gets the members that no report can carry. */
+  due(averageRunMs: number, onUnreported: (member: HeldTask) => void): Report[] {
+    if (this.#all.size === 0) return [];
+    const nowMs = performance.now();
+    const reports: Report[] = [];
+    let nextAtMs = Number.POSITIVE_INFINITY;
+    for (const reservation of this.#all) {
+      const dueAtMs = reservation.dueAtMs(averageRunMs);
+      if (dueAtMs > nowMs) {
+        nextAtMs = Math.min(nextAtMs, dueAtMs);
+        continue;
+      }
+      const report = reservation.report(nowMs);
+      if (report !== null) reports.push(report);
+      else if (reservation.hasEnded) {
+        for (const member of reservation.members) onUnreported(member);
+        this.#all.delete(reservation);
+      }
+    }
+    this.#wakeAt(nextAtMs, nowMs);
+    return reports;
+  }
+
+  #wakeAt(atMs: number, nowMs: number): void {
+    if (atMs >= this.#timerAtMs) return;
+    clearTimeout(this.#timer);
+    this.#timerAtMs = atMs;
+    this.#timer = setTimeout(
+      () => {
+        this.#timerAtMs = Number.POSITIVE_INFINITY;
+        this.onDue();
+      },
+      Math.ceil(atMs - nowMs),
+    );
+  }
+}
