@@ -11,6 +11,8 @@ import {
   type NewLogLines,
   type ReleaseItem,
   type ReleaseResult,
+  type RunningItem,
+  type RunningResult,
 } from '@spool/contracts';
 import {
   allowanceOf,
@@ -19,12 +21,17 @@ import {
   decideDeadRoute,
   decideFailure,
   decideRelease,
+  decideReservation,
   decideReturn,
   leaseExpiryMs,
+  possiblyRunIds,
   rankOf,
+  reservationMs,
+  reservationSize,
   takeTokens,
   type Limit,
 } from '@spool/thread-engine';
+import { decideReports } from './reports.js';
 import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
 import { Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
@@ -70,15 +77,19 @@ const expiryMsOf = (
 
 type NamedRequest = DequeueRequest & Pick<LeaseRecord, 'dequeueId'>;
 
+const countInRates = ({ nowMs }: Store, task: TaskRecord, count: number): void => {
+  const { buckets } = task.queue;
+  for (const [key, { rate }] of limitsOf(task))
+    if (rate !== undefined) buckets.set(key, takeTokens(rate, buckets.get(key) ?? null, count, nowMs));
+};
+
 const claim = (
   store: Store,
   task: TaskRecord,
   { workerId, keepaliveTimeoutMs, dequeueId }: NamedRequest,
-): LeasedTask => {
+): Held => {
   const { nowMs } = store;
-  const { buckets } = task.queue;
-  for (const [key, { rate }] of limitsOf(task))
-    if (rate !== undefined) buckets.set(key, takeTokens(rate, buckets.get(key) ?? null, 1, nowMs));
+  countInRates(store, task, 1);
   const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
   task.lease = {
     token: store.nextId(),
@@ -88,11 +99,42 @@ const claim = (
     expiresAtMs,
     durationMs: keepaliveTimeoutMs,
     dequeueId,
+    reservation: null,
   };
   task.state = 'IN_PROGRESS';
   task.attempt += 1;
   task.eligibleAtMs = null;
-  return toLeased(task, task.lease);
+  return { task, lease: task.lease };
+};
+
+const reservable = (task: TaskRecord) => ({
+  ...task,
+  queueId: task.queue.id,
+  limitKey: task.fields.limitKey ?? null,
+  type: task.fields.type ?? null,
+});
+
+/** Reserves members behind one of so many tasks of a response (A2, A7). */
+const reserve = (store: Store, { task, lease }: Held, request: DequeueRequest, tasks: number): LeasedTask => {
+  const { nowMs } = store;
+  const { configuration, buckets } = task.queue;
+  const lookahead = { ofQueue: configuration.lookahead, ofRequest: request.lookahead ?? 0 };
+  const tokens = [...limitsOf(task)].map(([key, { rate }]) =>
+    rate === undefined
+      ? Infinity
+      : allowanceOf({ rate }, { inProgress: 0, bucket: buckets.get(key) ?? null }, nowMs),
+  );
+  const max = Math.min(reservationSize(lookahead, { tasks, total: limits.reservedMembers }), ...tokens);
+  const terms = { max, nowMs, types: request.types && new Set(request.types) };
+  const members =
+    max === 0 ? [] : decideReservation(reservable(task), store.othersOf(task).map(reservable), terms);
+  if (members.length === 0) return toLeased(task, lease);
+  countInRates(store, task, members.length);
+  lease.reservation = { ids: members.map(({ id }) => id), untilMs: nowMs + reservationMs };
+  return {
+    ...toLeased(task, lease),
+    reservation: members.map((member) => toLeased({ ...member, attempt: 1 }, lease)),
+  };
 };
 
 const dequeue = async (
@@ -101,7 +143,8 @@ const dequeue = async (
   request: NamedRequest,
   signal: AbortSignal | null,
 ) => {
-  const claimed: LeasedTask[] = [];
+  const claimed: Held[] = [];
+  let leased: LeasedTask[] = [];
   const claimReady = (): boolean => {
     if (request.dequeueId !== null && queue.cancelledDequeues.has(request.dequeueId)) return true;
     for (const task of readyTasks(store, queue)) {
@@ -109,10 +152,11 @@ const dequeue = async (
         claimed.push(claim(store, task, request));
       if (claimed.length === request.max) break;
     }
+    leased = claimed.map((held) => reserve(store, held, request, claimed.length));
     return claimed.length > 0;
   };
   await store.until(claimReady, request.waitMs, signal);
-  return claimed;
+  return leased;
 };
 
 interface Held {
@@ -124,6 +168,8 @@ interface Held {
 const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'leaseToken'>): Held => {
   const task = store.task(id);
   const { lease } = task;
+  if (store.reserverOf(task)?.lease.token === leaseToken)
+    throw new Refusal('conflict', `Task ${id} is reserved: name it as "running" first.`);
   const settledOutcome = task.outcomeByToken.get(leaseToken) ?? null;
   const check = checkToken({ exists: true, currentToken: lease?.token ?? null, settledOutcome }, leaseToken);
   if (check.kind === 'current' && lease !== null) return { task, lease };
@@ -210,8 +256,12 @@ const failAttempt = (
 const fail = (store: Store, item: FailItem): FailResult =>
   failAttempt(store, heldBy(store, item), item, 'failed');
 
-/** Fails the attempt of a lease that has lapsed (R7). */
+/** Fails the attempt of a lease that has lapsed (R7), unless members were reserved behind it (A6). */
 export const lapse = (store: Store, held: Held): void => {
+  const { task, lease } = held;
+  const suspects = possiblyRunIds(task.id, lease.reservation).flatMap((id) => store.find(id) ?? []);
+  for (const suspect of suspects) suspect.isPossiblyRun = true;
+  if (suspects.length > 0) return void release(store, { id: task.id, leaseToken: lease.token });
   const error = {
     type: 'KEEPALIVE_LAPSED',
     message: 'The keepalive timeout passed without a word from the worker.',
@@ -256,10 +306,24 @@ const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
   return { id: task.id, status: 'ok', leaseExpiresAt: isoTime(lease.expiresAtMs) };
 };
 
+const name = (store: Store, { handBack, ...item }: RunningItem): RunningResult => {
+  const extended = keepalive(store, item);
+  const { task, lease } = heldBy(store, item);
+  if (handBack) lease.reservation = null;
+  return { ...extended, reservedIds: store.reservedIds(task) };
+};
+
 const appendLog = (store: Store, id: string, { leaseToken, lines }: NewLogLines): undefined => {
-  const { log, attempt } = heldBy(store, { id, leaseToken }).task;
+  const task = store.task(id);
+  const isReserved = store.reserverOf(task)?.lease.token === leaseToken;
+  const { log, attempt } = isReserved ? { ...task, attempt: 1 } : heldBy(store, { id, leaseToken }).task;
   log.lines.push(...lines.map((line) => ({ at: isoTime(store.nowMs), attempt, ...line })));
   log.dropped += log.lines.splice(0, log.lines.length - limits.logLines).length;
+};
+
+const tokenOf = (store: Store, id: string): string | undefined => {
+  const task = store.find(id);
+  return task && (task.lease ?? store.reserverOf(task)?.lease)?.token;
 };
 
 /** The routes of tasks for workers. */
@@ -268,15 +332,28 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
     items: readonly Item[],
     act: (store: Store, item: Item) => Result,
   ) => items.map((item) => toItemResult(item.id, () => act(store, item)));
+  const reportAll = <Item extends Pick<CompleteItem, 'id' | 'leaseToken'>, Result>(
+    kind: 'complete' | 'fail' | 'release',
+    items: readonly Item[],
+    act: (store: Store, item: Item) => Result,
+  ) => ({
+    results: each(items, decideReports(store, { [kind]: items })(act)),
+  });
   return {
     dequeue: async ({ params, body, signal, dequeueId }) => ({
       tasks: await dequeue(store, store.queue(params.queue), { dequeueId, ...body }, signal),
     }),
     exchange: async ({ params, body, signal, dequeueId }) => {
       const queue = store.queue(params.queue);
-      const settled = { complete: each(body.complete, complete), fail: each(body.fail, fail) };
+      const reported = decideReports(store, body);
+      const settled = {
+        complete: each(body.complete, reported(complete)),
+        fail: each(body.fail, reported(fail)),
+        running: body.running.length === 0 ? undefined : each(body.running, reported(name)),
+      };
       if (body.dequeue === undefined) return { ...settled, tasks: [] };
-      const waitMs = body.complete.length + body.fail.length > 0 ? 0 : body.dequeue.waitMs;
+      const waitMs =
+        body.complete.length + body.fail.length + body.running.length > 0 ? 0 : body.dequeue.waitMs;
       return {
         ...settled,
         tasks: await dequeue(store, queue, { ...body.dequeue, waitMs, dequeueId }, signal),
@@ -286,17 +363,15 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
       releasedIds: cancelDequeues(store, store.queue(params.queue), body.dequeueIds),
     }),
     completeTask: ({ params, body }) => complete(store, { ...params, ...body }),
-    completeTasks: ({ body }) => ({ results: each(body.items, complete) }),
+    completeTasks: ({ body }) => reportAll('complete', body.items, complete),
     failTask: ({ params, body }) => fail(store, { ...params, ...body }),
-    failTasks: ({ body }) => ({ results: each(body.items, fail) }),
+    failTasks: ({ body }) => reportAll('fail', body.items, fail),
     releaseTask: ({ params, body }) => release(store, { ...params, ...body }),
-    releaseTasks: ({ body }) => ({ results: each(body.items, release) }),
+    releaseTasks: ({ body }) => reportAll('release', body.items, release),
     keepaliveTask: ({ params, body }) => keepalive(store, { ...params, ...body }),
     keepaliveTasks: ({ body }) => ({ results: each(body.items, keepalive) }),
     checkLeases: ({ body }) => ({
-      lost: body.items.flatMap(({ id, leaseToken }) =>
-        store.find(id)?.lease?.token === leaseToken ? [] : id,
-      ),
+      lost: body.items.flatMap(({ id, leaseToken }) => (tokenOf(store, id) === leaseToken ? [] : id)),
     }),
     appendTaskLog: ({ params, body }) => appendLog(store, params.id, body),
   };

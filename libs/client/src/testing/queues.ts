@@ -24,6 +24,7 @@ const supportedOptions: readonly (keyof QueueConfiguration)[] = [
   'retryOrder',
   'onDeath',
   'limits',
+  'lookahead',
   'threadScope',
   'description',
 ];
@@ -52,6 +53,7 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
   checkConfiguration(store, name, configuration);
   const { nowMs } = store;
   const queue: QueueRecord = store.queues.get(name) ?? {
+    id: store.queues.size,
     name,
     configuration,
     version: 0,

@@ -26,7 +26,8 @@ export const lastErrorOf = ({ history }: TaskRecord) => {
 };
 
 /** A task in a list. */
-export const toSummary = ({ nowMs }: Store, task: TaskRecord): TaskSummary => {
+export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
+  const { nowMs } = store;
   const { state, lease, end } = task;
   return {
     ...basicsOf(task),
@@ -34,6 +35,8 @@ export const toSummary = ({ nowMs }: Store, task: TaskRecord): TaskSummary => {
     state,
     phase:
       state === 'ENQUEUED' ? phaseOf({ ...task, isQueuePaused: task.queue.pause !== null, nowMs }) : null,
+    reserved: store.reserverOf(task) === null ? undefined : true,
+    possiblyRun: task.isPossiblyRun ? true : undefined,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
     error: task.history.at(-1)?.error && lastErrorOf(task),
     lease:
@@ -76,6 +79,7 @@ export const toLeased = (task: TaskRecord, lease: LeaseRecord): LeasedTask => ({
   ...basicsOf(task),
   payload: parsed(task.fields.payload),
   traceparent: task.fields.traceparent,
+  possiblyRun: task.isPossiblyRun ? true : undefined,
   leaseToken: lease.token,
   leaseExpiresAt: isoTime(lease.expiresAtMs),
 });

@@ -15,6 +15,8 @@ import {
   decideThread,
   type Bucket,
   type KnownTask,
+  type Reservation,
+  standingIds,
   type SettledOutcome,
   type ThreadChange,
 } from '@spool/thread-engine';
@@ -23,6 +25,7 @@ import { Refusal } from './router.js';
 
 /** A queue with the state of its keys and rates. */
 export interface QueueRecord {
+  readonly id: number;
   readonly name: string;
   readonly createdAtMs: number;
   readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
@@ -58,6 +61,8 @@ export interface LeaseRecord {
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;
+  /** The members behind its task that it was given. */
+  reservation: Reservation | null;
 }
 
 /** A task in any state. */
@@ -77,6 +82,7 @@ export interface TaskRecord {
   /** Null while it runs, or waits in its thread. */
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
+  isPossiblyRun: boolean;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
 }
@@ -166,6 +172,33 @@ export class Store {
   delete(task: TaskRecord): { promoted?: string } {
     this.tasks.delete(task.id);
     return isLive(task.state) ? this.move(task, { kind: 'leaves', id: task.id }) : {};
+  }
+
+  /** The other members of a task's thread, in order. */
+  othersOf(task: TaskRecord): TaskRecord[] {
+    return [...(task.thread?.members ?? [])].filter((member) => member !== task).sort(compareMembers);
+  }
+
+  /** The members that the worker of a task in progress may still start (A5). */
+  reservedIds(task: TaskRecord): string[] {
+    const { lease, queue, thread } = task;
+    if (lease === null || lease.reservation === null) return [];
+    return standingIds(lease.reservation, {
+      nowMs: this.nowMs,
+      queueId: queue.id,
+      isStopped: thread?.hold !== null || queue.pause !== null || queue.configuration.lookahead === 0,
+      others: this.othersOf(task).map(({ id, scheduledAtMs, queue: { id: queueId } }) => ({
+        id,
+        scheduledAtMs,
+        queueId,
+      })),
+    });
+  }
+
+  /** The lease that was given a member behind its task, with that task. */
+  reserverOf({ id, thread }: TaskRecord): { task: TaskRecord; lease: LeaseRecord } | null {
+    const task = thread?.current;
+    return task?.lease?.reservation?.ids.includes(id) === true ? { task, lease: task.lease } : null;
   }
 
   /** Lets the waiting calls check their conditions. */

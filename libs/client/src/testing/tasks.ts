@@ -78,6 +78,7 @@ export const insert = (
     scheduledAtMs,
     eligibleAtMs: null,
     lease: null,
+    isPossiblyRun: false,
     end: null,
     history: [],
     log: { lines: [], dropped: 0 },
@@ -110,7 +111,8 @@ const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
     throw new Refusal('conflict', '"dedupMode" needs a "dedupWindowMs" above 0.');
   const task = store.find(queue.dedupKeys.get(fields.dedupKey ?? '')?.taskId ?? '');
   const debouncedToMs = fields.dedupMode === 'debounce' ? requestedAtMsOf(fields, store.nowMs) : null;
-  const scheduledAt = task === undefined ? null : decideReplacement(task, debouncedToMs);
+  const mayHaveStarted = task === undefined || task.isPossiblyRun || store.reserverOf(task) !== null;
+  const scheduledAt = mayHaveStarted ? null : decideReplacement(task, debouncedToMs);
   if (task === undefined || scheduledAt === null) return null;
   const workOf = ({ type, threadId }: NewTask) => JSON.stringify([type, threadId]);
   if (workOf(fields) === workOf(task.fields)) return { task, scheduledAt };
