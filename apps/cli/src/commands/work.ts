@@ -113,6 +113,7 @@ export const addWork = (program: Program): void => {
     .description('Run a shell command for each task, until Ctrl-C')
     .requiredOption('--exec <command>', 'the shell command')
     .option('--concurrency <number>', 'commands at once', wholeNumberArgument, 1)
+    .option('--lookahead <number>', 'max members to reserve behind a task; 0 for none', wholeNumberArgument)
     .option('--timeout <duration>', 'end a command after this time', durationArgument)
     .addOption(new Option('--once', 'stop after one task').conflicts('concurrency'))
     .option('--until-empty', 'stop when no task is ready')

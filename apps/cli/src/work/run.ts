@@ -15,6 +15,7 @@ export interface DequeueOptions {
 interface RunOptions extends DequeueOptions {
   readonly exec: string;
   readonly concurrency: number;
+  readonly lookahead?: number;
   readonly timeout?: number;
   readonly once?: true;
   readonly untilEmpty?: true;
@@ -90,7 +91,7 @@ class WorkRun {
   }
 
   #makeWorker(): Worker {
-    const { type: types, concurrency, timeout, worker, untilEmpty } = this.options;
+    const { type: types, concurrency, lookahead, timeout, worker, untilEmpty } = this.options;
     if (timeout === 0) throw usageError('--timeout is longer than 0. Leave it out for no limit.');
     const { handle } = this.#commands;
     try {
@@ -102,11 +103,12 @@ class WorkRun {
         handlers: types === undefined ? handle : Object.fromEntries(types.map((type) => [type, handle])),
         onMetric: (metric) => this.#measure(metric),
         ...(untilEmpty === true ? { waitMs: untilEmptyWaitMs } : {}),
+        ...(lookahead === undefined ? {} : { lookahead }),
         ...(timeout === undefined ? {} : { timeoutMs: timeout }),
         ...(worker === undefined ? {} : { workerId: worker }),
       });
     } catch (error) {
-      throw usageError(messageOf(error).replace('"concurrency"', '--concurrency'));
+      throw usageError(messageOf(error).replace(/"(concurrency|lookahead)"/, '--$1'));
     }
   }
 
