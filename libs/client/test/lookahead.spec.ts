@@ -287,7 +287,7 @@ describe('A reservation of a Spool in memory', () => {
   it('ends where a rate has no more tokens', async () => {
     await memory.client.queues.put('orders', {
       lookahead: 100,
-      limits: { rate: { tasks: 2, perMs: 60_000 } },
+      limits: { rate: { tasks: 2, burst: 2, perMs: 60_000 } },
     });
     await enqueue(5);
     expect((await dequeue()).task.reservation).toHaveLength(1);
