@@ -133,7 +133,8 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
     const runs = runsOf(
       available,
       ({ rounds }) => options.rounds ?? Math.max(1, rounds[options.form]),
-      ({ size }) => size[options.form] * options.size,
+      ({ size, fastSides = [] }, side) =>
+        size[fastSides.includes(side) ? 'full' : options.form] * options.size,
     );
     const results = await measureRuns(runs, servers, signal);
     if (signal.aborted) return 1;

@@ -15,6 +15,8 @@ export interface PlannedWorkload {
   readonly sides: readonly SideName[];
   /** Further sides of the full form. */
   readonly moreSides?: readonly SideName[];
+  /** Sides that get the full size in both forms: they would finish a smaller one before they are warm. */
+  readonly fastSides?: readonly SideName[];
   /** A form without a round leaves the workload out. */
   readonly rounds: Readonly<Record<Form, number>>;
   /** A factor on the numbers of tasks and on durations. */
@@ -22,13 +24,14 @@ export interface PlannedWorkload {
 }
 
 const spool: readonly SideName[] = ['spool-mariadb', 'spool-mysql'];
+const lookahead: readonly SideName[] = ['spool-lookahead-mariadb', 'spool-lookahead-mysql'];
 const floor: readonly SideName[] = ['plain-sql-mariadb', 'plain-sql-mysql'];
 
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
   {
     workload: 'W1',
-    sides: [...spool, 'groupmq-fsync'],
+    sides: [...spool, ...lookahead, 'groupmq-fsync'],
     moreSides: [...floor, 'groupmq', 'pg-boss', 'graphile-worker'],
     rounds: { short: 2, full: 5 },
     size: { short: 0.4, full: 1 },
@@ -42,7 +45,8 @@ export const plan: readonly PlannedWorkload[] = [
   },
   {
     workload: 'W3',
-    sides: [...spool, 'groupmq-fsync', 'pg-boss'],
+    sides: [...spool, ...lookahead, 'groupmq-fsync', 'pg-boss'],
+    fastSides: [...lookahead, 'groupmq-fsync', 'groupmq'],
     moreSides: [...floor, 'groupmq', 'graphile-worker'],
     rounds: { short: 2, full: 5 },
     size: { short: 0.1, full: 1 },
@@ -64,6 +68,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'W9', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
   { workload: 'W10', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
   { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 1, full: 1 } },
+  { workload: 'W12', sides: lookahead, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */
@@ -73,14 +78,14 @@ export type PlannedRun = Omit<Job, 'endpoint'>;
 export const runsOf = (
   planned: readonly PlannedWorkload[],
   roundsOf: (workload: PlannedWorkload) => number,
-  sizeOf: (workload: PlannedWorkload) => number,
+  sizeOf: (workload: PlannedWorkload, side: SideName) => number,
 ): PlannedRun[] =>
   planned.flatMap((one) =>
     Array.from({ length: roundsOf(one) }).flatMap(() =>
       one.sides.map((side) => ({
         workload: one.workload,
         side,
-        size: sizeOf(one) * sides[side].taskShare,
+        size: sizeOf(one, side) * sides[side].taskShare,
       })),
     ),
   );

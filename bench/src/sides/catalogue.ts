@@ -15,6 +15,8 @@ interface SideDescription {
   readonly taskShare: number;
   /** The package of a peer. */
   readonly packageName?: string;
+  /** The `lookahead` of Spool's queue. */
+  readonly lookahead?: number;
 }
 
 const redis = { server: 'redis', isDurable: false, taskShare: 1 } as const;
@@ -26,6 +28,16 @@ const postgresql = { server: 'postgresql', isDurable: true } as const;
 const descriptions = {
   'spool-mariadb': { title: 'Spool on MariaDB', ...mariadb },
   'spool-mysql': { title: 'Spool on MySQL', ...mysql },
+  'spool-lookahead-mariadb': {
+    title: 'Spool on MariaDB, lookahead 100 (shares commits)',
+    ...mariadb,
+    lookahead: 100,
+  },
+  'spool-lookahead-mysql': {
+    title: 'Spool on MySQL, lookahead 100 (shares commits)',
+    ...mysql,
+    lookahead: 100,
+  },
   'plain-sql-mariadb': { title: 'plain SQL on MariaDB', ...mariadb },
   'plain-sql-mysql': { title: 'plain SQL on MySQL', ...mysql },
   'groupmq-fsync': { title: 'groupmq, fsync always', ...redisFsync, packageName: 'groupmq' },
@@ -51,15 +63,17 @@ export const sides: Readonly<Record<SideName, SideDescription>> = descriptions;
 export const isSideName = (text: string): text is SideName => Object.hasOwn(sides, text);
 
 /** Opens Spool. */
-export const openSpool = async (endpoint: Endpoint): Promise<SpoolSide> =>
-  (await import('./spool-side.js')).SpoolSide.open(endpoint);
+export const openSpool = async (name: SideName, endpoint: Endpoint): Promise<SpoolSide> =>
+  (await import('./spool-side.js')).SpoolSide.open(endpoint, sides[name].lookahead ?? 0);
 
 /** Opens a side; loads the packages of that side only. */
 export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side> => {
   switch (name) {
     case 'spool-mariadb':
     case 'spool-mysql':
-      return openSpool(endpoint);
+    case 'spool-lookahead-mariadb':
+    case 'spool-lookahead-mysql':
+      return openSpool(name, endpoint);
     case 'plain-sql-mariadb':
     case 'plain-sql-mysql':
       return (await import('./plain-sql-side.js')).PlainSqlSide.open(endpoint.url);

@@ -32,11 +32,11 @@ export class SpoolSide implements Side {
     this.balanced = [client];
   }
 
-  /** Starts the API on an empty database and creates the queue with the default configuration. */
-  static async open(endpoint: Endpoint): Promise<SpoolSide> {
+  /** Starts the API on an empty database and creates the queue with the default configuration, but for `lookahead`. */
+  static async open(endpoint: Endpoint, lookahead: number): Promise<SpoolSide> {
     const api = await ApiProcess.start(endpoint);
     const client = new SpoolClient({ url: api.url, apiKey: api.apiKey });
-    await client.queues.put(queue, { backoff: { type: 'fixed', initialMs: retryAfterMs } });
+    await client.queues.put(queue, { lookahead, backoff: { type: 'fixed', initialMs: retryAfterMs } });
     return new SpoolSide(endpoint, api, client);
   }
 

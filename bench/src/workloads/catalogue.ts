@@ -3,6 +3,7 @@ import type { Endpoint, Side } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { hour, idle, mixed } from './latency.js';
+import { threadMemory } from './memory.js';
 import {
   failures,
   freeTasks,
@@ -33,8 +34,7 @@ const runnable = <Needed extends Side>(
 });
 
 const onAnySide = (workload: Workload) => runnable(workload, openSide);
-const onSpool = (workload: Workload<SpoolSide>) =>
-  runnable(workload, (_name, endpoint) => openSpool(endpoint));
+const onSpool = (workload: Workload<SpoolSide>) => runnable(workload, openSpool);
 
 /** Every workload, in the order of the report. */
 export const workloads = {
@@ -52,6 +52,7 @@ export const workloads = {
   W9: onSpool(saturatedKey),
   W10: onSpool(replicas),
   W11: onSpool(lapses),
+  W12: onSpool(threadMemory),
 };
 
 /** The name of a workload. */
