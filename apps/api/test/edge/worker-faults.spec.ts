@@ -78,13 +78,14 @@ const recordingHandler = ({ below, oneOf }: Choices) => {
 };
 
 describe('Workers behind a faulty gateway, which stop at any moment,', () => {
-  it.each(seeds)(
-    'count only attempts that ran, drop no finished work and never overlap (seed %p)',
-    async (seed) => {
+  it.each(seeds.map((seed) => ({ seed, lookahead: seed % 2 === 0 ? 5 : 0 })))(
+    'count only attempts that ran, drop no finished work and never overlap (seed $seed, lookahead $lookahead)',
+    async ({ seed, lookahead }) => {
       const choices = choicesOf(seed);
       const { below, oneOf } = choices;
       const direct = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
       const { name: queue } = await direct.queues.put(freshName('queue'), {
+        lookahead,
         maxAttempts: 100,
         keepaliveTimeoutMs: 600_000,
       });
@@ -107,10 +108,9 @@ describe('Workers behind a faulty gateway, which stop at any moment,', () => {
       const stops: Promise<void>[] = [];
       for (let step = 0; step < 30; step += 1) {
         const threadId = oneOf([null, `${queue}-a`, `${queue}-b`]);
-        ids.push(
-          (await direct.tasks.enqueue(queue, { type: oneOf(['plain', 'limited']), threadId, payload: step }))
-            .id,
-        );
+        const task = { type: oneOf(['plain', 'limited']), threadId, payload: step };
+        const burst = Array.from({ length: 1 + below(lookahead + 1) }, () => task);
+        ids.push(...(await direct.tasks.enqueueBatch(queue, burst)).tasks.map(({ id }) => id));
         await pause(below(15));
         if (below(3) === 0) {
           const stopped = workers.splice(below(2), 1, startWorker());
