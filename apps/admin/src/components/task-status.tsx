@@ -1,4 +1,4 @@
-import type { TaskPhase, TaskState } from '@spool/contracts';
+import type { TaskPhase, TaskState, TaskSummary } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import './task-status.css';
 
@@ -18,6 +18,8 @@ interface StatefulTask {
   readonly state: TaskState;
   readonly phase: TaskPhase | null;
 }
+
+type MarkedTask = StatefulTask & Pick<TaskSummary, 'reserved' | 'possiblyRun'>;
 
 /** Returns the status of a task. */
 export const statusOf = ({ state, phase }: StatefulTask): TaskStatus =>
@@ -68,3 +70,12 @@ export const StatusBadge = ({ status, label = status }: StatusBadgeProps) => (
     {label}
   </span>
 );
+
+/** The status of a task, with the marks of lookahead (A1, A6). */
+export const TaskBadge = ({ task }: { readonly task: MarkedTask }) => {
+  const status = statusOf(task);
+  if (task.reserved === true) return <StatusBadge status={status} label="reserved" />;
+  return (
+    <StatusBadge status={status} label={task.possiblyRun === true ? `${status}, possibly run` : status} />
+  );
+};

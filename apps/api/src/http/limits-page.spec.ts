@@ -46,6 +46,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'body of an enqueue, complete, restart or schedule': ['taskBodyBytes'],
   'any other body': ['smallBodyBytes'],
   dequeue: ['dequeueTasks', 'dequeueTypes', 'responseBytes'],
+  '`lookahead`, reserved members of a response': ['lookahead', 'reservedMembers'],
   '`waitMs`': ['waitMs'],
   '`Idempotency-Key`': ['idempotencyKeyCharacters', 'idempotencyKeyMs'],
   '`X-Request-Id` (replaced)': ['requestIdCharacters'],

@@ -93,6 +93,8 @@ export const pruneWorkers = async (sql: Sql, limit: number): Promise<number> =>
 export class WorkersSeen {
   private readonly calls = new Map<string, WorkerCall>();
 
+  private lastFlush: Promise<unknown> = Promise.resolve();
+
   constructor(private readonly database: Database) {}
 
   /** Notes that workers dequeued from a queue. */
@@ -105,8 +107,14 @@ export class WorkersSeen {
       });
   }
 
-  /** Stores the noted calls. */
-  async flush(): Promise<void> {
+  /** Stores the noted calls. It resolves when those that an earlier flush took are stored too. */
+  flush(): Promise<void> {
+    const flushed = this.lastFlush.then(() => this.store());
+    this.lastFlush = flushed.catch(() => null);
+    return flushed;
+  }
+
+  private async store(): Promise<void> {
     const calls = [...this.calls.values()];
     this.calls.clear();
     if (calls.length > 0) await this.database.write((sql) => recordCalls(sql, calls));

@@ -139,6 +139,7 @@ interface QueueOptions {
   readonly threadScope?: string;
   readonly description?: string;
   readonly inheritPriority?: boolean;
+  readonly lookahead?: number;
   readonly maxInProgress?: number | 'none';
   readonly rate?: Rate | 'none';
   readonly keyMaxInProgress?: number | 'none';
@@ -192,6 +193,7 @@ const withQueueOptions = (command: Command): Command =>
     )
     .option('--inherit-priority', 'a head takes the most urgent priority of its thread')
     .option('--no-inherit-priority', 'a head keeps its own priority')
+    .option('--lookahead <number>', 'the members that a lease reserves behind its task', wholeNumberArgument)
     .option('--max-in-progress <number>', 'the tasks that run at once; none removes the limit', slotsArgument)
     .option('--rate <rate>', 'such as 100/1m, or 100/1m+20 with a burst; none removes it', rateArgument)
     .option('--key-max-in-progress <number>', 'as --max-in-progress, for each limit key', slotsArgument)
@@ -248,6 +250,7 @@ const configurationOf = (file: Settings, options: QueueOptions): QueuePatch => {
     retryOrder: options.retryOrder,
     onDeath: options.onDeath,
     inheritPriority: options.inheritPriority,
+    lookahead: options.lookahead,
     limits: limitsOf(file['limits'], options),
     threadScope: options.threadScope,
     description: options.description,
@@ -360,6 +363,7 @@ const showQueue = async (
     ['retry order', queue.retryOrder],
     ['on death', queue.onDeath],
     ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
+    ['lookahead', queue.lookahead],
     ['limit', describeLimit(queue.limits)],
     ['limit of a key', describeLimit(queue.limits.perKey)],
     ['breaker', describeBreaker(queue)],

@@ -37,7 +37,11 @@ export const taskColumns: readonly Column<TaskSummary>[] = [
   { title: 'QUEUE', value: ({ queue }) => queue },
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
-  { title: 'STATE', value: ({ state, phase }) => (phase === null ? state : `${state} ${phase}`) },
+  {
+    title: 'STATE',
+    value: ({ state, phase, reserved }) =>
+      phase === null ? state : `${state} ${reserved === true ? 'reserved' : phase}`,
+  },
   { title: 'TRIES', value: ({ attempt, maxAttempts }) => `${attempt}/${maxAttempts}` },
   { title: 'SCHEDULED', value: ({ scheduledAt }) => formatTime(scheduledAt) },
   { title: 'ERROR', value: ({ error }) => error && (error.type ?? error.message) },
@@ -62,6 +66,8 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['thread', task.threadId],
     ['type', task.type],
     ['state', task.phase === null ? task.state : `${task.state}, ${task.phase}`],
+    ['reserved', task.reserved === true ? 'yes' : undefined],
+    ['possibly run', task.possiblyRun === true ? 'yes' : undefined],
     ['attempts', `${task.attempt} of ${task.maxAttempts}`],
     ['priority', task.priority],
     ['limit key', task.limitKey],

@@ -97,6 +97,7 @@ export const configurationForm = z
     retryOrder: choice,
     onDeath: choice,
     inheritPriority: flag,
+    lookahead: number,
     breaker,
     limits: limit.extend({
       perKey: limit.transform((given) =>
@@ -138,6 +139,7 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   retryOrder: configuration.retryOrder,
   onDeath: configuration.onDeath,
   inheritPriority: String(configuration.inheritPriority),
+  lookahead: String(configuration.lookahead),
   limits: { ...limitValuesOf(configuration.limits), perKey: limitValuesOf(configuration.limits.perKey) },
   breaker: {
     ...breakerValuesOf(configuration.breaker ?? queueBreaker.parse({})),

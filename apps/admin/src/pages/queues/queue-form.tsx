@@ -178,6 +178,11 @@ const ConfigurationFields = () => {
           description="Among the ready tasks"
           data={headPriorities}
         />
+        <TextField
+          name="lookahead"
+          label="Lookahead"
+          description="Members that a lease reserves; 0 for none"
+        />
       </FieldGroup>
       <LimitFields title="Limits of the queue" path="limits" />
       <LimitFields title="Limits of each key" path="limits.perKey" />

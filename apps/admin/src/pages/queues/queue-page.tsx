@@ -263,6 +263,7 @@ const Configuration = ({ queue }: QueueProps) => (
         'A death': queue.onDeath === 'hold' ? 'holds its thread' : 'lets its thread go on',
         'Scope of thread ids': queue.threadScope === 'queue' ? 'this queue' : 'the whole installation',
         'Priority of a head': queue.inheritPriority ? 'the most urgent of its thread' : 'its own',
+        Lookahead: queue.lookahead === 0 ? 'none' : `up to ${queue.lookahead} behind a task`,
         Changed: <RelativeTime at={queue.updatedAt} />,
       }}
     />

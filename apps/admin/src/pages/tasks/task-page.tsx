@@ -12,7 +12,7 @@ import { QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/link
 import { Facts, Page, Section, SidePanel } from '../../components/page.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
-import { StatusBadge, statusOf } from '../../components/task-status.js';
+import { TaskBadge } from '../../components/task-status.js';
 import { ErrorText, IsolatedText, UntrustedBlock, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime, useNow } from '../../components/time.js';
 import { formatCurl, formatPreciseDuration } from '../../format.js';
@@ -319,7 +319,7 @@ export const TaskPanel = ({ id, label, onClose, ...view }: TaskPanelProps) => {
           Task <TaskLink id={id} />
         </>
       }
-      aside={query.data !== undefined && <StatusBadge status={statusOf(query.data)} />}
+      aside={query.data !== undefined && <TaskBadge task={query.data} />}
       onClose={onClose}
     >
       <QueryResult query={query}>
@@ -362,7 +362,7 @@ export const TaskPage = () => {
       aside={
         query.data !== undefined && (
           <>
-            <StatusBadge status={statusOf(query.data)} />
+            <TaskBadge task={query.data} />
             <TaskActions task={query.data} onDeleted={() => void navigate({ to: '/tasks' })} />
           </>
         )

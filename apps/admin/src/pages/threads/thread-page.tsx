@@ -14,7 +14,7 @@ import { HiddenTask, QueueLink, TaskLink, visibleTask } from '../../components/l
 import { Page, PageActions, Section } from '../../components/page.js';
 import { describeError, PartUnknown, QueryResult } from '../../components/query-result.js';
 import { RestartRowButton, TakeBackAction } from '../../components/task-actions.js';
-import { StatusBadge, statusOf } from '../../components/task-status.js';
+import { StatusBadge, TaskBadge } from '../../components/task-status.js';
 import { UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { RelativeTime, useNow, useZone, zoneName } from '../../components/time.js';
@@ -59,7 +59,7 @@ const columns: readonly Column<ThreadTaskRow>[] = [
   {
     name: 'State',
     width: 110,
-    cell: (row) => row.kind !== 'hidden' && <StatusBadge status={statusOf(row.task)} />,
+    cell: (row) => row.kind !== 'hidden' && <TaskBadge task={row.task} />,
   },
   {
     name: 'Queue',
@@ -284,7 +284,7 @@ const HeadSection = ({ thread, members }: ThreadProps & Pick<HeadReasonProps, 'm
       {head !== null && (
         <>
           <p className="state-line">
-            <TaskLink id={head.id} /> <StatusBadge status={statusOf(head)} />
+            <TaskLink id={head.id} /> <TaskBadge task={head} />
           </p>
           {thread.pinned && thread.inProgress === null ? (
             <p className="state-line">It is retried in front: nobody passes it.</p>
