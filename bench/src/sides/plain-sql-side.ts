@@ -79,7 +79,7 @@ export class PlainSqlSide implements Side {
     );
     const requests = max === 0 ? [] : [{ max, workerId, keepaliveTimeoutMs: null }];
     const { claim } = await this.transactions.run({ kind: 'exchange' }, (transaction) =>
-      exchangeTasks(transaction, queueName, items, requests),
+      exchangeTasks(transaction, queueName, { items, running: [] }, requests),
     );
     return (await claim.shares()).flat();
   }
