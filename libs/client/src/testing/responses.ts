@@ -29,13 +29,14 @@ export const lastErrorOf = ({ history }: TaskRecord) => {
 export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
   const { nowMs } = store;
   const { state, lease, end } = task;
+  const reserver = store.reserverOf(task);
   return {
     ...basicsOf(task),
     ...task.links,
     state,
     phase:
       state === 'ENQUEUED' ? phaseOf({ ...task, isQueuePaused: task.queue.pause !== null, nowMs }) : null,
-    reserved: store.reserverOf(task) === null ? undefined : true,
+    reserved: reserver !== null && store.reservedIds(reserver.task).includes(task.id) ? true : undefined,
     possiblyRun: task.isPossiblyRun ? true : undefined,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
     error: task.history.at(-1)?.error && lastErrorOf(task),
