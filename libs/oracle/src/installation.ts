@@ -25,6 +25,8 @@ export interface Queue {
   /** The most tasks in progress (L1, L3). Rates leave the service a choice: `timing.ts` judges them. */
   limits: { maxInProgress?: number; perKey?: { maxInProgress: number } };
   inheritPriority: boolean;
+  /** The max number of members that a lease reserves (A2). */
+  lookahead: number;
   /** With 0 no key is deduplicated. */
   dedupWindowMs: number;
   /** How long tasks are kept after their end; with 0 not at all. */
@@ -51,6 +53,8 @@ export interface Lease {
   timeoutMs: number;
   /** The progress that its worker last reported; undefined for none. */
   progress?: unknown;
+  /** The members that it was given behind its task, gone or not; undefined for none. It is replaced, never changed. */
+  reservation?: { readonly ids: readonly number[]; readonly untilMs: number };
 }
 
 /** The outcome of a worker's complete or fail. */
@@ -77,6 +81,8 @@ export interface Task {
   eligibleAtMs: number;
   /** Set while it stays in front of its thread (R23, R24). */
   isPinned?: true;
+  /** Set once a lease has lapsed that had it and other members (A6). */
+  isPossiblyRun?: true;
   attempt: number;
   maxAttempts: number;
   /** Its own backoff; null for the one that its queue has at the time of the failure. */
@@ -138,6 +144,7 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     onDeath: 'advance',
     limits: {},
     inheritPriority: false,
+    lookahead: 0,
     threadScope: 'installation',
     dedupWindowMs: 600_000,
     retention: { completedMs: 86_400_000, deadMs: 30 * 86_400_000 },

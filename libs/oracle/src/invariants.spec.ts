@@ -21,6 +21,8 @@ const free: LiveTask = {
   token: null,
   leaseExpiresAtMs: null,
   eligibleAtMs: 10,
+  reservedIds: [],
+  isPossiblyRun: false,
 };
 const head: LiveTask = { ...free, thread: '/T' };
 const waiting: LiveTask = { ...head, id: 2, scheduledAtMs: 20, eligibleAtMs: null };

@@ -22,6 +22,9 @@ export interface LiveTask {
   leaseExpiresAtMs: number | null;
   /** The time from which a dequeue may claim it, which orders its queue; null unless it is eligible (R2). */
   eligibleAtMs: number | null;
+  /** The members that its lease was given behind it, gone or not. */
+  reservedIds: readonly number[];
+  isPossiblyRun: boolean;
 }
 
 /** A thread with members. The current member is the IN_PROGRESS one, else the head. */
@@ -59,6 +62,8 @@ function observeLive(installation: Installation): LiveTask[] {
     token: task.lease?.token ?? null,
     leaseExpiresAtMs: task.lease?.expiresAtMs ?? null,
     eligibleAtMs: isEligible(installation, task) ? task.eligibleAtMs : null,
+    reservedIds: task.lease?.reservation?.ids ?? [],
+    isPossiblyRun: task.isPossiblyRun === true,
   }));
 }
 
@@ -202,6 +207,20 @@ const replacementsAreUnique: StateRule = (seen) => {
   });
 };
 
+const reservedMembersWait: StateRule = (seen) =>
+  seen.live.flatMap((task) => {
+    if (task.reservedIds.length === 0) return [];
+    if (task.token === null) return [`A1: task ${task.id} reserves members without a lease`];
+    if (task.isPossiblyRun) return [`A6: task ${task.id} is possibly run and reserves members`];
+    return seen.live
+      .filter(({ id }) => task.reservedIds.includes(id))
+      .flatMap(({ id, thread, state, attempt, isPossiblyRun }) => {
+        if (thread !== task.thread || state !== 'ENQUEUED')
+          return [`A1: reserved task ${id} is no waiting member`];
+        return attempt > 0 || isPossiblyRun ? [`A2: reserved task ${id} may have run before`] : [];
+      });
+  });
+
 const stateRules: readonly StateRule[] = [
   singleFlight,
   onlyTheHeadIsEligible,
@@ -213,6 +232,7 @@ const stateRules: readonly StateRule[] = [
   leasesBelongToRunningTasks,
   tasksAreInOnePlace,
   replacementsAreUnique,
+  reservedMembersWait,
 ];
 
 /** The violated rules of a state, as messages. */
@@ -295,6 +315,38 @@ const restartsAreNewArrivals: StepRule = ({ command, results, nowMs, after }) =>
   });
 };
 
+const onlyTheNextAreReserved: StepRule = ({ results, nowMs, after }) =>
+  results.flatMap((result) => {
+    if (result.status !== 'ok' || result.reservedIds === undefined) return [];
+    const thread = byId(after.live, result.id)?.thread;
+    const next = after.live
+      .filter((task) => task.thread === thread && task.id !== result.id && task.scheduledAtMs <= nowMs)
+      .sort((left, right) => (isBefore(left, right) ? -1 : 1));
+    return result.reservedIds
+      .filter((id, place) => next[place]?.id !== id)
+      .map((id) => `A5: task ${id} is reserved, and is not the next due member`);
+  });
+
+const neighboursKeepTheirAttempts: StepRule = ({ before, command, results, after }) =>
+  before.live
+    .filter(({ id, attempt }) => (byId(after.live, id)?.attempt ?? attempt) !== attempt)
+    .filter(({ id }) => !results.some((result) => result.id === id && result.status === 'ok'))
+    .map(({ id }) => `A3: ${command.kind} of other tasks changed the attempt of task ${id}`);
+
+const sharedLapsesAreFree: StepRule = ({ before, command, results, after }) => {
+  if (command.kind !== 'lapse') return [];
+  return before.live
+    .filter(({ id, reservedIds }) => reservedIds.length > 0 && byId(results, id) !== undefined)
+    .flatMap(({ id, attempt, scheduledAtMs, reservedIds }) => {
+      const later = byId(after.live, id);
+      if (later?.attempt !== attempt - 1 || later.scheduledAtMs !== scheduledAtMs)
+        return [`A6: the lapse of a reservation cost task ${id} an attempt or its place`];
+      return [id, ...reservedIds]
+        .filter((member) => byId(after.live, member)?.isPossiblyRun === false)
+        .map((member) => `A6: task ${member} is not marked as possibly run`);
+    });
+};
+
 const stepRules: readonly StepRule[] = [
   dequeuesTakeReadyTasks,
   tokensGrow,
@@ -303,6 +355,9 @@ const stepRules: readonly StepRule[] = [
   noTaskIsLost,
   endedTasksStayEnded,
   restartsAreNewArrivals,
+  onlyTheNextAreReserved,
+  neighboursKeepTheirAttempts,
+  sharedLapsesAreFree,
 ];
 
 /** The rules that a step violated, as messages. */

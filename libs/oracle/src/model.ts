@@ -14,6 +14,15 @@ import {
   type Settlement,
   type Task,
 } from './installation.js';
+import {
+  type HeldTask,
+  holderOf,
+  isInOrder,
+  lineOf,
+  passLease,
+  reserve,
+  standingMembers,
+} from './reservation.js';
 
 /** A task as a producer sends it. Without `scheduledAtMs` it is scheduled at its arrival (R4). */
 export interface NewTask {
@@ -53,6 +62,16 @@ interface Extension extends LeaseProof {
   progress?: unknown;
 }
 
+/** A task that its worker hands back. */
+type Release = LeaseProof & { delayMs?: number };
+
+/** An item of a report (A3). */
+export type ReportItem =
+  | ({ verb: 'complete' } & Completion)
+  | ({ verb: 'fail' } & Failure)
+  | ({ verb: 'release' } & Release)
+  | ({ verb: 'running'; handBack?: boolean } & LeaseProof);
+
 /** A worker's request for tasks; with `types` it takes only tasks of these, null for tasks without a type. */
 interface Dequeue {
   queue: string;
@@ -60,19 +79,21 @@ interface Dequeue {
   workerId: string;
   keepaliveTimeoutMs?: number;
   types?: readonly (string | null)[];
+  lookahead?: number;
 }
 
 /**
  * A command to an installation. `lapse` ends the leases whose time has passed, `prune` deletes the tasks whose
  * retention has ended. `delete-dead` and `revert` are what operations do besides restarts: they delete tasks of the
- * DLQ, and undo restarts by their new ids.
+ * DLQ, and undo restarts by their new ids. `report` is the settling part of an exchange.
  */
 export type Command =
   | { kind: 'enqueue'; tasks: readonly NewTask[] }
   | ({ kind: 'dequeue' } & Dequeue)
   | { kind: 'complete'; items: readonly Completion[] }
   | { kind: 'fail'; items: readonly Failure[] }
-  | { kind: 'release'; items: readonly (LeaseProof & { delayMs?: number })[] }
+  | { kind: 'release'; items: readonly Release[] }
+  | { kind: 'report'; items: readonly ReportItem[] }
   | { kind: 'undo'; items: readonly LeaseProof[] }
   | { kind: 'keepalive'; items: readonly Extension[] }
   | { kind: 'lapse' }
@@ -96,6 +117,8 @@ export interface Accepted {
   scheduledAtMs?: number;
   newId?: number;
   promoted?: number;
+  /** The members that the worker may start next (A2, A5). */
+  reservedIds?: readonly number[];
   /** Set if an earlier task of the same `dedupKey` stands for the item. */
   deduplicated?: true;
 }
@@ -104,7 +127,13 @@ export interface Accepted {
 interface Refused {
   id: number;
   status: 'error';
-  code: 'task_not_found' | 'lease_lost' | 'already_settled' | 'already_restarted' | 'task_not_enqueued';
+  code:
+    | 'task_not_found'
+    | 'lease_lost'
+    | 'already_settled'
+    | 'already_restarted'
+    | 'task_not_enqueued'
+    | 'conflict';
   outcome?: Settlement['outcome'];
   newId?: number;
 }
@@ -123,13 +152,31 @@ export function perform(installation: Installation, command: Command, nowMs: num
     case 'dequeue':
       return dequeue(installation, command, nowMs);
     case 'complete':
-      return complete(installation, command.items, nowMs);
+      return report(
+        installation,
+        command.items.map((item) => ({ ...item, verb: 'complete' })),
+        nowMs,
+      );
     case 'fail':
-      return fail(installation, command.items, nowMs);
+      return report(
+        installation,
+        command.items.map((item) => ({ ...item, verb: 'fail' })),
+        nowMs,
+      );
     case 'release':
-      return release(installation, command.items, nowMs);
+      return report(
+        installation,
+        command.items.map((item) => ({ ...item, verb: 'release' })),
+        nowMs,
+      );
     case 'undo':
-      return undo(installation, command.items, nowMs);
+      return report(
+        installation,
+        command.items.map(({ id, token }) => ({ id, token, verb: 'release' })),
+        nowMs,
+      );
+    case 'report':
+      return report(installation, command.items, nowMs);
     case 'keepalive':
       return keepalive(installation, command.items, nowMs);
     case 'lapse':
@@ -203,7 +250,7 @@ function applyItems<Item extends { id: number }>(
     const thread = installation.tasks.find((task) => task.id === result.id)?.thread ?? null;
     if (result.status === 'error' || thread === null || !promotedIn.has(thread)) return result;
     const head = headOf(installation, thread);
-    return head === undefined ? result : { promoted: head.id, ...result };
+    return head === undefined || head.id === result.id ? result : { promoted: head.id, ...result };
   });
 }
 
@@ -397,12 +444,6 @@ function prune(installation: Installation, nowMs: number): ItemResult[] {
     });
 }
 
-/** A task and its current lease. */
-interface HeldTask {
-  task: Task;
-  lease: Lease;
-}
-
 function expiry(queue: Queue, startedAtMs: number, wantedMs: number): number {
   return queue.maxRunMs === 0 ? wantedMs : Math.min(wantedMs, startedAtMs + queue.maxRunMs);
 }
@@ -413,29 +454,36 @@ function claim(
   task: Task,
   worker: { workerId: string; keepaliveTimeoutMs?: number },
   nowMs: number,
-): ItemResult {
+): HeldTask {
   const queue = queueNamed(installation, task.queue);
   const token = installation.nextToken;
   installation.nextToken += 1;
   const timeoutMs = worker.keepaliveTimeoutMs ?? queue.keepaliveTimeoutMs;
   const expiresAtMs = expiry(queue, nowMs, nowMs + timeoutMs);
+  const lease = { token, workerId: worker.workerId, startedAtMs: nowMs, expiresAtMs, timeoutMs };
   applyChange(installation, nowMs, () => {
     task.state = 'IN_PROGRESS';
     task.attempt += 1;
-    task.lease = { token, workerId: worker.workerId, startedAtMs: nowMs, expiresAtMs, timeoutMs };
+    task.lease = lease;
   });
-  return { id: task.id, status: 'ok', token, attempt: task.attempt, leaseExpiresAtMs: expiresAtMs };
+  return { task, lease };
 }
 
 /** Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types and saturated keys. */
 function dequeue(installation: Installation, request: Dequeue, nowMs: number): ItemResult[] {
   const { queue, max, types } = request;
-  const claimed: ItemResult[] = [];
+  const claimed: HeldTask[] = [];
   for (const task of readyTasks(installation, queue, nowMs)) {
     const isWanted = claimed.length < max && (types === undefined || types.includes(task.type));
     if (isWanted && hasSlot(installation, task)) claimed.push(claim(installation, task, request, nowMs));
   }
-  return claimed;
+  const threads = claimed.filter(({ task }) => task.thread !== null).length;
+  return claimed.map(({ task, lease }): ItemResult => {
+    const { token, expiresAtMs: leaseExpiresAtMs } = lease;
+    const result: Accepted = { id: task.id, status: 'ok', token, attempt: task.attempt, leaseExpiresAtMs };
+    const reservedIds = reserve(installation, { task, lease }, request, threads);
+    return reservedIds.length === 0 ? result : { ...result, reservedIds };
+  });
 }
 
 /** R12: the held task if the token is current, else the refusal. */
@@ -447,43 +495,79 @@ function proveLease(installation: Installation, proof: LeaseProof): HeldTask | R
   if (settlement !== undefined) {
     return { id: proof.id, status: 'error', code: 'already_settled', outcome: settlement.outcome };
   }
-  return { id: proof.id, status: 'error', code: 'lease_lost' };
+  const holder = holderOf(installation, proof.token);
+  const isReserved = holder !== undefined && lineOf(installation, holder).includes(task);
+  return { id: proof.id, status: 'error', code: isReserved ? 'conflict' : 'lease_lost' };
 }
 
-/** Ends each proved lease by `end`, item by item, so that the second of two equal items is refused. */
-function endLeases<Item extends LeaseProof>(
-  installation: Installation,
-  items: readonly Item[],
-  nowMs: number,
-  end: (held: HeldTask, item: Item) => Partial<Accepted>,
-): ItemResult[] {
+/** Applies the reports of a call (A3) item by item, so that the second of two equal items is refused. */
+function report(installation: Installation, items: readonly ReportItem[], nowMs: number): ItemResult[] {
+  const turns = new Map<ReportItem, { lease: Lease; member: Task } | 'conflict'>();
+  for (const token of new Set(items.map((item) => item.token))) {
+    const holder = holderOf(installation, token);
+    if (holder === undefined) continue;
+    const line = lineOf(installation, holder);
+    const own = items.filter((item) => item.token === token);
+    const isAccepted = isInOrder(line, own);
+    for (const item of own) {
+      const member = line.find(({ id }) => id === item.id);
+      if (member === undefined) continue;
+      if (!isAccepted) turns.set(item, 'conflict');
+      else if (member !== holder.task && own.find(({ id }) => id === item.id) === item)
+        turns.set(item, { lease: holder.lease, member });
+    }
+  }
   return applyItems(installation, items, nowMs, (item) => {
+    const turn = turns.get(item);
+    if (turn === 'conflict') return { id: item.id, status: 'error', code: turn };
+    if (turn !== undefined) passLease(turn.lease, turn.member, nowMs);
     const held = proveLease(installation, item);
     if ('status' in held) return held;
-    held.task.lease = null;
-    return { id: item.id, status: 'ok', ...end(held, item) };
+    if (item.verb !== 'running') held.task.lease = null;
+    return { id: item.id, status: 'ok', ...applyItem(installation, held, item, nowMs) };
   });
 }
 
-/** Releases tasks: ENQUEUED at their old time or now + delay. The dequeue is not counted (R11). */
-function release(
+function applyItem(
   installation: Installation,
-  items: readonly (LeaseProof & { delayMs?: number })[],
+  held: HeldTask,
+  item: ReportItem,
   nowMs: number,
-): ItemResult[] {
-  return endLeases(installation, items, nowMs, ({ task }, { delayMs }) => {
-    task.state = 'ENQUEUED';
-    task.attempt -= 1;
-    if (blocksThread(installation, task)) task.isPinned = true;
-    if (delayMs !== undefined) task.scheduledAtMs = nowMs + delayMs;
-    return { scheduledAtMs: task.scheduledAtMs };
-  });
+): Partial<Accepted> {
+  const { task, lease } = held;
+  switch (item.verb) {
+    case 'complete':
+      complete(installation, held, item, nowMs);
+      return {};
+    case 'fail': {
+      const result = failAttempt(installation, task, item, nowMs);
+      task.settlements = [...task.settlements, { token: lease.token, outcome: result.outcome }];
+      return result;
+    }
+    case 'release':
+      return release(
+        installation,
+        task,
+        item.delayMs === undefined ? task.scheduledAtMs : nowMs + item.delayMs,
+      );
+    case 'running':
+      if (item.handBack === true) delete lease.reservation;
+      lease.expiresAtMs = expiry(
+        queueNamed(installation, task.queue),
+        lease.startedAtMs,
+        nowMs + lease.timeoutMs,
+      );
+      return { leaseExpiresAtMs: lease.expiresAtMs, reservedIds: standingMembers(installation, held, nowMs) };
+  }
 }
 
-/** Undoes a dequeue whose response was never written. */
-function undo(installation: Installation, items: readonly LeaseProof[], nowMs: number): ItemResult[] {
-  const withoutDelay = items.map(({ id, token }) => ({ id, token }));
-  return release(installation, withoutDelay, nowMs);
+/** Makes a task ENQUEUED again. Its dequeue is not counted (R11). */
+function release(installation: Installation, task: Task, scheduledAtMs: number): { scheduledAtMs: number } {
+  task.state = 'ENQUEUED';
+  task.attempt -= 1;
+  if (blocksThread(installation, task)) task.isPinned = true;
+  task.scheduledAtMs = scheduledAtMs;
+  return { scheduledAtMs };
 }
 
 /** Extends leases to now + `extendMs` (default: the timeout of their dequeue), at most to `maxRunMs` after their start. */
@@ -561,37 +645,37 @@ function failAttempt(
   return { outcome: 'retrying', scheduledAtMs: task.scheduledAtMs };
 }
 
-/** Completes tasks, which advances their threads. */
-function complete(installation: Installation, items: readonly Completion[], nowMs: number): ItemResult[] {
-  return endLeases(installation, items, nowMs, ({ task, lease }, { result }) => {
-    const { completedMs } = queueNamed(installation, task.queue).retention;
-    task.state = completedMs === 0 ? 'DISCARDED' : 'COMPLETED';
-    task.endedAtMs = nowMs;
-    task.retainedFromMs = nowMs;
-    if (result !== undefined) task.result = result;
-    task.settlements = [...task.settlements, { token: lease.token, outcome: 'completed' }];
-    return {};
-  });
+function complete(
+  installation: Installation,
+  { task, lease }: HeldTask,
+  { result }: Completion,
+  nowMs: number,
+): void {
+  const { completedMs } = queueNamed(installation, task.queue).retention;
+  task.state = completedMs === 0 ? 'DISCARDED' : 'COMPLETED';
+  task.endedAtMs = nowMs;
+  task.retainedFromMs = nowMs;
+  if (result !== undefined) task.result = result;
+  task.settlements = [...task.settlements, { token: lease.token, outcome: 'completed' }];
 }
 
-/** Records failed attempts (R5, R6). */
-function fail(installation: Installation, items: readonly Failure[], nowMs: number): ItemResult[] {
-  return endLeases(installation, items, nowMs, ({ task, lease }, failure) => {
-    const result = failAttempt(installation, task, failure, nowMs);
-    task.settlements = [...task.settlements, { token: lease.token, outcome: result.outcome }];
-    return result;
-  });
-}
-
-/** R7: every lease whose time has passed counts as a failed attempt, in the order of expiry. */
+/** R7, A6: ends every lease whose time has passed, in the order of expiry. One without a reservation has failed. */
 function lapse(installation: Installation, nowMs: number): ItemResult[] {
   const lapsed = installation.tasks
-    .flatMap(({ id, lease }) => (lease !== null && lease.expiresAtMs <= nowMs ? [{ id, lease }] : []))
+    .flatMap((task) => {
+      const { id, lease } = task;
+      return lease !== null && lease.expiresAtMs <= nowMs ? [{ id, task, lease }] : [];
+    })
     .sort((left, right) => left.lease.expiresAtMs - right.lease.expiresAtMs || left.id - right.id);
-  const failures = lapsed.map(({ id, lease }) => ({ id, token: lease.token, errorType: 'KEEPALIVE_LAPSED' }));
-  return endLeases(installation, failures, nowMs, ({ task }, failure) =>
-    failAttempt(installation, task, failure, nowMs),
-  );
+  return applyItems(installation, lapsed, nowMs, ({ id, task, lease }) => {
+    task.lease = null;
+    if (lease.reservation === undefined) {
+      const failure = { id, token: lease.token, errorType: 'KEEPALIVE_LAPSED' };
+      return { id, status: 'ok', ...failAttempt(installation, task, failure, nowMs) };
+    }
+    for (const member of lineOf(installation, { task, lease })) member.isPossiblyRun = true;
+    return { id, status: 'ok', ...release(installation, task, task.scheduledAtMs) };
+  });
 }
 
 /** R8: deletes tasks in any state. The lease ends and the thread advances at once. */

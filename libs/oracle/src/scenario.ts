@@ -7,6 +7,7 @@ import {
   type LeaseProof,
   type NewTask,
   perform,
+  type ReportItem,
 } from './model.js';
 
 /** The model, whose every step is checked against the invariants. */
@@ -94,9 +95,18 @@ function failures(text: string): Failure[] {
   return proofs(text).map((proof) => ({ ...proof, ...after, retryable: !text.includes('for good') }));
 }
 
+/** The items of `report complete 1#1 2#1, fail 3#1 for good, running 4#1 alone`. */
+function reportItems(text: string): ReportItem[] {
+  return text.split(',').flatMap((part): ReportItem[] => {
+    if (part.includes('fail')) return failures(part).map((failure) => ({ ...failure, verb: 'fail' }));
+    if (part.includes('complete')) return proofs(part).map((proof) => ({ ...proof, verb: 'complete' }));
+    return proofs(part).map((proof) => ({ ...proof, verb: 'running', handBack: part.includes('alone') }));
+  });
+}
+
 /**
  * Reads one command of a scenario table, for the queue `q` unless it names another:
- * `enqueue T,T,- at 5 attempts 3 key k type mail into r`, `dequeue 10 of mail,- from r`, `complete 1#1 2#2`, `fail 1#1 after 60000`,
+ * `enqueue T,T,- at 5 attempts 3 key k type mail into r`, `dequeue 10 of mail,- ahead 5 from r`, `complete 1#1 2#2`, `fail 1#1 after 60000`,
  * `fail 1#1 for good`, `release 1#1 after 5`, `undo 1#1`, `keepalive 1#1`, `lapse`, `delete 1 2`,
  * `delete-dead 1 2`, `reschedule 1 to 5`, `restart 1 at 9`, `revert 3`, `prune`, `pause r`, `resume r`. A proof is `id#token`.
  */
@@ -115,6 +125,7 @@ function parseCommand(text: string): Command {
         queue: valueAfter(text, 'from') ?? defaultQueue,
         max,
         workerId: 'worker',
+        ...numberAfter(text, 'ahead', 'lookahead'),
         ...(types === undefined ? {} : { types }),
       };
     }
@@ -122,6 +133,8 @@ function parseCommand(text: string): Command {
     case 'undo':
     case 'keepalive':
       return { kind, items: proofs(text) };
+    case 'report':
+      return { kind, items: reportItems(text) };
     case 'fail':
       return { kind, items: failures(text) };
     case 'release':
@@ -162,6 +175,7 @@ function showResult(result: ItemResult): string {
     result.leaseExpiresAtMs === undefined || result.token !== undefined
       ? ''
       : ` until ${result.leaseExpiresAtMs}`,
+    result.reservedIds === undefined ? '' : ` (${result.reservedIds.join(' ')})`,
     result.promoted === undefined ? '' : ` > ${result.promoted}`,
   ].join('');
   return `${result.id}${added === '' ? ' ok' : added}`;
@@ -169,7 +183,7 @@ function showResult(result: ItemResult): string {
 
 function showMember(task: LiveTask): string {
   if (task.state === 'IN_PROGRESS') return `[${task.id}]`;
-  return `${task.id}@${task.scheduledAtMs}`;
+  return `${task.id}@${task.scheduledAtMs}${task.isPossiblyRun ? '?' : ''}`;
 }
 
 function runsBefore(left: LiveTask, right: LiveTask): number {
@@ -177,7 +191,7 @@ function runsBefore(left: LiveTask, right: LiveTask): number {
   return left.scheduledAtMs - right.scheduledAtMs || left.id - right.id;
 }
 
-/** All threads, free tasks (`-`) and dead tasks, in running order: `T [1] 2@0; - 3@5; dead 4`. */
+/** All threads, free tasks (`-`) and dead tasks, in running order: `T [1] 2@0; - 3@5; dead 4`. `?` is possibly run. */
 function showState(seen: Observation): string {
   const names = [...seen.threads.map((known) => known.thread), null];
   const lines = names.map((name) => {

@@ -1,10 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Command } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
-import { findDisagreement, history } from './random-histories.js';
+import { findDisagreement, history, hotHistory } from './random-histories.js';
 import {
   earliestMs,
   emptyWorld,
+  hotThread,
+  hotWorld,
   search,
   searchedQueue,
   type SearchReport,
@@ -67,6 +69,12 @@ describe('engine and model agree on results and states, and every rule holds,', 
   );
 
   it(
+    'from a thread whose lease reserves members',
+    () => expectAgreement('1 × 4 × 2, lookahead', search(hotWorld(), hotThread, 4)),
+    testTimeoutMs,
+  );
+
+  it(
     'in every state that a thread of 2 tasks can reach',
     () => {
       const space = { threadIds: ['A'], tasksPerThread: 2, workers: 2 };
@@ -78,7 +86,7 @@ describe('engine and model agree on results and states, and every rule holds,', 
 });
 
 const historiesTimeoutMs = 300_000;
-const histories = 1_500;
+const histories = 1_200;
 
 describe('random histories of many threads, free tasks and three kinds of queues', () => {
   it(
@@ -90,6 +98,19 @@ describe('random histories of many threads, free tasks and three kinds of queues
           expect(findDisagreement(events)).toBeNull();
         }),
         { numRuns: histories },
+      );
+    },
+    historiesTimeoutMs,
+  );
+
+  it(
+    'also where most leases reserve members',
+    () => {
+      fc.assert(
+        fc.property(hotHistory, (events) => {
+          expect(findDisagreement(events)).toBeNull();
+        }),
+        { numRuns: histories / 2 },
       );
     },
     historiesTimeoutMs,

@@ -1,11 +1,21 @@
 import { newInstallation, type Queue, type QueueSettings } from '@spool/oracle/installation.js';
 import type { EndedTask, LiveTask, LiveThread, Observation } from '@spool/oracle/invariants.js';
-import type { Accepted, Command, Failure, ItemResult, LeaseProof, NewTask } from '@spool/oracle/model.js';
+import type {
+  Accepted,
+  Command,
+  Failure,
+  ItemResult,
+  LeaseProof,
+  NewTask,
+  ReportItem,
+} from '@spool/oracle/model.js';
 import * as threadEngine from '../src/index.js';
 import type {
   BackoffPolicy,
   Member,
   MemberReference,
+  ReservableMember,
+  Reservation,
   SettledOutcome,
   ThreadChange,
   ThreadPlan,
@@ -16,6 +26,12 @@ import type {
 export type Engine = Pick<
   typeof threadEngine,
   | 'backoffDelayMs'
+  | 'decideAdvance'
+  | 'decideReport'
+  | 'decideReservation'
+  | 'possiblyRunIds'
+  | 'reservationSize'
+  | 'standingIds'
   | 'decideEligibleAtMs'
   | 'decideDeadRoute'
   | 'decideFailure'
@@ -37,6 +53,9 @@ interface TaskRow extends LiveTask {
   readonly backoff: BackoffPolicy;
   readonly leaseStartedAtMs: number | null;
   readonly leaseTimeoutMs?: number;
+  readonly reservedUntilMs?: number;
+  readonly type: string | null;
+  readonly limitKey: string | null;
 }
 
 /** A task that is no longer live. */
@@ -44,7 +63,7 @@ interface EndedRow extends EndedTask {
   readonly task: TaskRow;
 }
 
-type TaskInsert = Pick<TaskRow, 'queue' | 'thread' | 'maxAttempts' | 'backoff'>;
+type TaskInsert = Pick<TaskRow, 'queue' | 'thread' | 'maxAttempts' | 'backoff' | 'type' | 'limitKey'>;
 
 /** The rows of an installation. They are immutable, so that a copy is cheap. */
 class Tables {
@@ -87,7 +106,7 @@ class Tables {
   insertTask(task: TaskInsert, scheduledAtMs: number, eligibleAtMs: number | null): number {
     const id = this.nextId;
     this.nextId += 1;
-    const { queue, thread, maxAttempts, backoff } = task;
+    const { queue, thread, maxAttempts, backoff, type, limitKey } = task;
     this.tasks.set(id, {
       id,
       queue,
@@ -101,6 +120,10 @@ class Tables {
       token: null,
       leaseStartedAtMs: null,
       leaseExpiresAtMs: null,
+      type,
+      limitKey,
+      reservedIds: [],
+      isPossiblyRun: false,
     });
     return id;
   }
@@ -119,8 +142,36 @@ class Tables {
 
   deleteLease(task: TaskRow): void {
     this.leases.delete(leaseKeyOf(task));
-    const lease = { token: null, leaseExpiresAtMs: null, leaseStartedAtMs: null };
+    const lease = { token: null, leaseExpiresAtMs: null, leaseStartedAtMs: null, reservedIds: [] };
     this.updateTask(task.id, { state: 'ENQUEUED', ...lease });
+  }
+
+  holderOf(token: number): TaskRow | undefined {
+    return [...this.tasks.values()].find((task) => task.token === token);
+  }
+
+  /** The other members of a task's thread, in order. */
+  othersOf({ id, thread }: TaskRow): TaskRow[] {
+    return [...this.tasks.values()]
+      .filter((task) => thread !== null && task.thread === thread && task.id !== id)
+      .sort((left, right) => left.scheduledAtMs - right.scheduledAtMs || left.id - right.id);
+  }
+
+  toReservable(task: TaskRow): ReservableMember {
+    return {
+      ...task,
+      id: String(task.id),
+      queueId: this.queues.findIndex(({ name }) => name === task.queue),
+    };
+  }
+
+  /** Gives the lease of `holder` to a member that it reserves. */
+  passLease(holder: TaskRow, id: number, nowMs: number): void {
+    const { token, leaseExpiresAtMs, leaseTimeoutMs = 0, reservedUntilMs = 0 } = holder;
+    const attempt = (this.tasks.get(id)?.attempt ?? 0) + 1;
+    this.leases.set(leaseKeyOf(holder), id);
+    this.updateTask(id, { token, leaseExpiresAtMs, leaseTimeoutMs, reservedUntilMs });
+    this.updateTask(id, { state: 'IN_PROGRESS', attempt, leaseStartedAtMs: nowMs });
   }
 
   /** Moves a task from the live ones to the ended ones. */
@@ -144,7 +195,13 @@ function toMember({ id, scheduledAtMs }: Pick<TaskRow, 'id' | 'scheduledAtMs'>):
   return { id: String(id), scheduledAtMs };
 }
 
+function reservationOf({ reservedIds, reservedUntilMs = 0 }: TaskRow): Reservation {
+  return { ids: reservedIds.map(String), untilMs: reservedUntilMs };
+}
+
 interface LockedThread {
+  /** The member to which a report passes the lease. */
+  running?: Member;
   readonly snapshot: Pick<ThreadSnapshot, 'inProgress' | 'head' | 'size'>;
   lastArrivalMs: number | null;
   readonly changes: ThreadChange[];
@@ -155,6 +212,7 @@ interface LockedThread {
  * snapshot that the engine needs, and decides each thread once for the whole transaction.
  */
 class Transaction {
+  readonly #forwarded: TaskRow[] = [];
   readonly #locked = new Map<string, LockedThread>();
   readonly #arrivals: (TaskInsert & { readonly scheduledAtMs: number })[] = [];
 
@@ -214,8 +272,7 @@ class Transaction {
     const lastArrivalMs = locked?.lastArrivalMs ?? null;
     const scheduled = this.engine.scheduleArrival({ requestedAtMs, nowMs: this.nowMs, lastArrivalMs });
     const { scheduledAtMs } = scheduled;
-    const { queue, thread, maxAttempts, backoff } = task;
-    const arrival = this.#arrivals.push({ queue, thread, maxAttempts, backoff, scheduledAtMs }) - 1;
+    const arrival = this.#arrivals.push({ ...task, scheduledAtMs }) - 1;
     if (locked !== undefined) {
       locked.lastArrivalMs = scheduled.lastArrivalMs;
       locked.changes.push({ kind: 'arrives', arrival, scheduledAtMs });
@@ -260,6 +317,11 @@ class Transaction {
   commit(): { arrivedIds: readonly number[]; promoted: ReadonlyMap<string, number> } {
     const changed = [...this.#locked].filter(([, { changes }]) => changes.length > 0);
     const plans = changed.map(([thread, locked]) => {
+      if (locked.running !== undefined)
+        return {
+          thread,
+          plan: this.engine.decideAdvance(locked.snapshot.size, locked.changes.length, locked.running),
+        };
       const snapshot = { earliestOther: this.#earliestOther(thread, locked), ...locked.snapshot };
       return { thread, plan: this.engine.decideThread(snapshot, locked.changes) };
     });
@@ -307,40 +369,104 @@ class Transaction {
     );
     if (check.kind === 'already_settled')
       return { id, status: 'error', code: check.kind, outcome: check.outcome };
+    if (
+      check.kind === 'lease_lost' &&
+      task !== undefined &&
+      this.tables.holderOf(token)?.reservedIds.includes(id) === true
+    )
+      return { id, status: 'error', code: 'conflict' };
     if (check.kind !== 'current') return { id, status: 'error', code: check.kind };
     if (task === undefined || task.token === null) throw new Error(`Task ${id} is proved and not leased`);
     return task;
   }
 
-  /** Ends each proved lease by `end`. */
-  endLeases<Item extends LeaseProof>(
-    items: readonly Item[],
-    end: (task: TaskRow, item: Item) => Partial<Accepted>,
-  ): ItemResult[] {
-    return this.commitItems(items, (item) => {
-      const task = this.checkLease(item);
-      if ('status' in task) return task;
-      this.tables.deleteLease(task);
-      return { id: item.id, status: 'ok', ...end(task, item) };
-    });
+  /** Decides the report of each lease (A3): its line afterwards, or null if it is refused. */
+  #decideReports(items: readonly ReportItem[]): Map<number, { holder: TaskRow; ids: number[] | null }> {
+    const reports = new Map<number, { holder: TaskRow; ids: number[] | null }>();
+    for (const { token } of items) {
+      const holder = this.tables.holderOf(token);
+      if (holder === undefined || reports.has(token)) continue;
+      const ids = [holder.id, ...holder.reservedIds].map(String);
+      const goneIds = new Set(ids.filter((id) => !this.tables.tasks.has(Number(id))));
+      const decision = this.engine.decideReport(
+        { ids, goneIds, movedIds: new Set() },
+        items.filter((item) => item.token === token).map(({ verb, id }) => ({ kind: verb, id: String(id) })),
+      );
+      reports.set(token, { holder, ids: decision.kind === 'accepted' ? decision.ids.map(Number) : null });
+    }
+    return reports;
   }
 
-  /** Fails attempts (R5, R6). A lapse records no outcome for its token. */
-  fail(items: readonly Failure[], isLapse: boolean): ItemResult[] {
-    const firstId = this.tables.nextId;
-    const forwarded: TaskRow[] = [];
-    const results = this.endLeases(items, (task, { token, retryable = true, retryAfterMs = null }) => {
-      const { attempt, maxAttempts, backoff } = task;
-      const failed = { attempt, maxAttempts, backoff, retryable, retryAfterMs, nowMs: this.nowMs, random: 0 };
-      const end = this.engine.decideFailure(failed);
-      if (!isLapse) this.tables.outcomes.set(`${task.id}#${token}`, end.outcome);
-      if (end.outcome === 'retrying') this.reenqueue(task, attempt, end.scheduledAtMs);
-      else if (this.#routeDead(task) === 'FORWARDED') forwarded.push(task);
-      return end;
+  /** Applies the items of workers, or of lapses. */
+  report(items: readonly ReportItem[], isLapse = false): ItemResult[] {
+    const { tables } = this;
+    const firstId = tables.nextId;
+    const reports = this.#decideReports(items);
+    const seen = new Set<string>();
+    const results = this.commitItems(items, (item): ItemResult => {
+      const { id, token } = item;
+      const { holder, ids } = reports.get(token) ?? {};
+      const isReserved = tables.tasks.has(id) && holder?.reservedIds.includes(id) === true;
+      if (ids === null && (isReserved || holder?.id === id)) return { id, status: 'error', code: 'conflict' };
+      if (isReserved && !seen.has(`${id}#${token}`)) tables.passLease(holder, id, this.nowMs);
+      seen.add(`${id}#${token}`);
+      const task = this.checkLease(item);
+      if ('status' in task) return task;
+      if (item.verb === 'running')
+        return { id, status: 'ok', ...this.#run(task, item.handBack === true ? [] : (ids ?? []).slice(1)) };
+      tables.deleteLease(task);
+      return { id, status: 'ok', ...(isLapse ? this.#lapse(task, token) : this.#settle(task, item)) };
     });
-    for (const [index, task] of forwarded.entries())
-      this.tables.ended.set(task.id, { id: task.id, state: 'FORWARDED', replacedBy: firstId + index, task });
+    for (const [index, task] of this.#forwarded.entries())
+      tables.ended.set(task.id, { id: task.id, state: 'FORWARDED', replacedBy: firstId + index, task });
     return results;
+  }
+
+  #run(task: TaskRow, reservedIds: readonly number[]): Partial<Accepted> {
+    const { tables, engine, nowMs } = this;
+    const { maxRunMs, paused, lookahead } = tables.queueNamed(task.queue);
+    const term = { startedAtMs: task.leaseStartedAtMs ?? nowMs, extendMs: task.leaseTimeoutMs ?? 0 };
+    const leaseExpiresAtMs = engine.leaseExpiryMs({ ...term, nowMs, maxRunMs });
+    tables.updateTask(task.id, { leaseExpiresAtMs, reservedIds });
+    if (task.thread !== null) this.#lockedThread(task.thread).running = toMember(task);
+    const standing = engine.standingIds(reservationOf({ ...task, reservedIds }), {
+      nowMs,
+      queueId: tables.toReservable(task).queueId,
+      isStopped: paused || lookahead === 0,
+      others: tables.othersOf(task).map((other) => tables.toReservable(other)),
+    });
+    return { leaseExpiresAtMs, reservedIds: standing.map(Number) };
+  }
+
+  #settle(task: TaskRow, item: Exclude<ReportItem, { verb: 'running' }>): Partial<Accepted> {
+    if (item.verb === 'release') return this.#release(task, item.delayMs ?? null);
+    if (item.verb === 'complete') this.end(task, 'COMPLETED');
+    const end = item.verb === 'fail' ? this.#fail(task, item) : {};
+    this.tables.outcomes.set(`${task.id}#${item.token}`, end.outcome ?? 'completed');
+    return end;
+  }
+
+  /** R7, A6. A lapse records no outcome for its token. */
+  #lapse(task: TaskRow, token: number): Partial<Accepted> {
+    const ids = this.engine.possiblyRunIds(String(task.id), reservationOf(task)).map(Number);
+    for (const id of ids) if (this.tables.tasks.has(id)) this.tables.updateTask(id, { isPossiblyRun: true });
+    return ids.length === 0 ? this.#fail(task, { id: task.id, token }) : this.#release(task, null);
+  }
+
+  #release(task: TaskRow, delayMs: number | null): Partial<Accepted> {
+    const { attempt, scheduledAtMs } = this.engine.decideRelease({ delayMs, nowMs: this.nowMs, ...task });
+    this.reenqueue(task, attempt, scheduledAtMs);
+    return { scheduledAtMs };
+  }
+
+  /** Fails an attempt (R5, R6). */
+  #fail(task: TaskRow, { retryable = true, retryAfterMs }: Failure): Partial<Accepted> {
+    const { attempt, maxAttempts, backoff } = task;
+    const failed = { attempt, maxAttempts, backoff, retryable, nowMs: this.nowMs, random: 0 };
+    const end = this.engine.decideFailure({ ...failed, retryAfterMs: retryAfterMs ?? null });
+    if (end.outcome === 'retrying') this.reenqueue(task, attempt, end.scheduledAtMs);
+    else if (this.#routeDead(task) === 'FORWARDED') this.#forwarded.push(task);
+    return end;
   }
 
   #routeDead(task: TaskRow): EndedTask['state'] {
@@ -350,7 +476,7 @@ class Transaction {
     this.end(task, state);
     if (policy.mode === 'forward' && state === 'FORWARDED') {
       const { name: queue, maxAttempts, backoff } = this.tables.queueNamed(policy.queue);
-      this.arrive({ queue, thread: null, maxAttempts, backoff: { jitter: 0, ...backoff } }, null);
+      this.arrive({ ...task, queue, thread: null, maxAttempts, backoff: { jitter: 0, ...backoff } }, null);
     }
     return state;
   }
@@ -363,8 +489,8 @@ function enqueue(transaction: Transaction, tasks: readonly NewTask[]): ItemResul
     const queue = transaction.tables.queueNamed(task.queue);
     const scope = queue.threadScope === 'queue' ? task.queue : '';
     const thread = task.threadId === null ? null : `${scope}/${task.threadId}`;
-    const { maxAttempts = queue.maxAttempts, backoff = queue.backoff } = task;
-    return { queue: task.queue, thread, maxAttempts, backoff: { jitter: 0, ...backoff } };
+    const { maxAttempts = queue.maxAttempts, backoff = queue.backoff, type = null, limitKey = null } = task;
+    return { queue: task.queue, thread, type, limitKey, maxAttempts, backoff: { jitter: 0, ...backoff } };
   });
   for (const { thread } of inserts) transaction.lock(thread);
   const times = inserts.map((insert, index) =>
@@ -382,28 +508,32 @@ function dequeue({ tables, engine, nowMs }: Transaction, command: CommandOf<'deq
     .flatMap((task) => {
       const { eligibleAtMs } = task;
       const isReady = task.queue === queue.name && eligibleAtMs !== null && eligibleAtMs <= nowMs;
-      return isReady ? [{ task, eligibleAtMs }] : [];
+      return isReady && command.types?.includes(task.type) !== false ? [{ task, eligibleAtMs }] : [];
     })
     .sort((left, right) => left.eligibleAtMs - right.eligibleAtMs || left.task.id - right.task.id);
-  return ready.slice(0, command.max).map(({ task }): ItemResult => {
+  const taken = ready.slice(0, command.max);
+  const lookahead = { ofQueue: queue.lookahead, ofRequest: command.lookahead ?? 0 };
+  const tasks = taken.filter(({ task }) => task.thread !== null).length;
+  const max = engine.reservationSize(lookahead, { tasks, total: 1_000 });
+  const types = command.types === undefined ? undefined : new Set(command.types);
+  return taken.map(({ task }): ItemResult => {
     const extendMs = command.keepaliveTimeoutMs ?? queue.keepaliveTimeoutMs;
     const term = { startedAtMs: nowMs, nowMs, extendMs, maxRunMs: queue.maxRunMs };
     const leaseExpiresAtMs = engine.leaseExpiryMs(term);
     const token = tables.insertLease(task, leaseExpiresAtMs, nowMs);
-    tables.updateTask(task.id, { leaseTimeoutMs: extendMs });
-    return { id: task.id, status: 'ok', token, attempt: task.attempt + 1, leaseExpiresAtMs };
-  });
-}
-
-function release(
-  transaction: Transaction,
-  items: readonly (LeaseProof & { delayMs?: number })[],
-): ItemResult[] {
-  const { engine, nowMs } = transaction;
-  return transaction.endLeases(items, (task, { delayMs = null }) => {
-    const { attempt, scheduledAtMs } = engine.decideRelease({ delayMs, nowMs, ...task });
-    transaction.reenqueue(task, attempt, scheduledAtMs);
-    return { scheduledAtMs };
+    const others = max === 0 ? [] : tables.othersOf(task).map((other) => tables.toReservable(other));
+    const reserved = engine.decideReservation(tables.toReservable(task), others, { max, nowMs, types });
+    const reservedIds = reserved.map(({ id }) => Number(id));
+    const reservedUntilMs = nowMs + threadEngine.reservationMs;
+    tables.updateTask(task.id, { leaseTimeoutMs: extendMs, reservedIds, reservedUntilMs });
+    const result: Accepted = {
+      id: task.id,
+      status: 'ok',
+      token,
+      attempt: task.attempt + 1,
+      leaseExpiresAtMs,
+    };
+    return reservedIds.length === 0 ? result : { ...result, reservedIds };
   });
 }
 
@@ -429,7 +559,10 @@ function lapse(transaction: Transaction): ItemResult[] {
       : [],
   );
   lapsed.sort((left, right) => left.leaseExpiresAtMs - right.leaseExpiresAtMs || left.id - right.id);
-  return transaction.fail(lapsed, true);
+  return transaction.report(
+    lapsed.map((proof) => ({ ...proof, verb: 'fail' })),
+    true,
+  );
 }
 
 /** Restarts dead tasks (R9). Only a request that finds the row dead restarts it. */
@@ -519,16 +652,14 @@ export class MemoryStore {
       case 'dequeue':
         return dequeue(transaction, command);
       case 'complete':
-        return transaction.endLeases(command.items, (task, { token }) => {
-          transaction.end(task, 'COMPLETED');
-          this.tables.outcomes.set(`${task.id}#${token}`, 'completed');
-          return {};
-        });
+        return transaction.report(command.items.map((item) => ({ ...item, verb: 'complete' })));
       case 'fail':
-        return transaction.fail(command.items, false);
+        return transaction.report(command.items.map((item) => ({ ...item, verb: 'fail' })));
       case 'release':
       case 'undo':
-        return release(transaction, command.items);
+        return transaction.report(command.items.map((item) => ({ ...item, verb: 'release' })));
+      case 'report':
+        return transaction.report(command.items);
       case 'keepalive':
         return keepalive(transaction, command);
       case 'lapse':

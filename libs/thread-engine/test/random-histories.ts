@@ -1,6 +1,6 @@
 import { phaseOf, type QueueSettings } from '@spool/oracle/installation.js';
 import { brokenInvariants } from '@spool/oracle/invariants.js';
-import type { Command, LeaseProof, NewTask } from '@spool/oracle/model.js';
+import type { Command, LeaseProof, NewTask, ReportItem } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
 import type { Engine } from './memory-store.js';
 import { emptyWorld, step, type World } from './search.js';
@@ -12,6 +12,7 @@ const variedQueues: readonly QueueSettings[] = [
     maxAttempts: 3,
     backoff: { type: 'exponential', initialMs: 5, factor: 3, maxMs: 20 },
     keepaliveTimeoutMs: 20,
+    lookahead: 3,
   },
   {
     name: 'fair',
@@ -20,6 +21,7 @@ const variedQueues: readonly QueueSettings[] = [
     backoff: { type: 'fixed', initialMs: 3, factor: 1, maxMs: 3 },
     keepaliveTimeoutMs: 10,
     maxRunMs: 25,
+    lookahead: 5,
     deadLetter: { mode: 'forward', queue: 'plain' },
   },
   {
@@ -182,6 +184,80 @@ export const history: fc.Arbitrary<Step[]> = fc.array(
     size: 'max',
   },
 );
+
+const hotQueue = fc.constantFrom('plain', 'plain', 'plain', 'fair');
+const rarely = <Value>(value: Value) => fc.nat(7).map((dice) => (dice === 7 ? value : {}));
+
+const burst = fc
+  .record({
+    queue: hotQueue,
+    threadId: fc.constantFrom('A', 'B'),
+    tasks: fc.array(fc.oneof(rarely({ type: 'mail' }), rarely({ limitKey: 'key' })), {
+      minLength: 2,
+      maxLength: 5,
+    }),
+  })
+  .map(({ tasks, ...common }): CommandIn => () => ({
+    kind: 'enqueue',
+    tasks: tasks.map((task) => ({ ...common, ...task })),
+  }));
+
+const reserve = fc
+  .tuple(
+    fc.record({
+      queue: hotQueue,
+      max: fc.integer({ min: 1, max: 2 }),
+      lookahead: fc.integer({ min: 1, max: 6 }),
+    }),
+    fc.oneof(rarely({ types: [null] }), rarely({ keepaliveTimeoutMs: 2_000 })),
+  )
+  .map(([request, more]): CommandIn => () => ({ kind: 'dequeue', workerId: 'worker', ...request, ...more }));
+
+const reportEnd = fc.constantFrom(
+  { verb: 'complete' },
+  { verb: 'fail' },
+  { verb: 'fail', retryable: false },
+  { verb: 'release' },
+  { verb: 'running' },
+  { verb: 'running' },
+  { verb: 'running', handBack: true },
+);
+
+/** A report about all that a dequeue handed out, so it often repeats settled members. Some skip one, or fail one early. */
+const report = fc
+  .record({
+    choice: fc.nat(999),
+    count: fc.constantFrom(0, 1, 1, 2, 3, 5),
+    end: reportEnd,
+    skipped: fc.nat(15),
+    failed: fc.nat(30),
+  })
+  .map(({ choice, count, end, skipped, failed }): CommandIn => (world) => {
+    const [{ token } = unknown] = proofsIn(world, [choice]);
+    const given = world.leases.filter((proof) => proof.token === token).slice(0, count + 1);
+    const items = given.map((proof, place): ReportItem =>
+      place === given.length - 1
+        ? { ...proof, ...end }
+        : { ...proof, verb: place === failed ? 'fail' : 'complete' },
+    );
+    return { kind: 'report', items: items.toSpliced(skipped, 1) };
+  });
+
+const promptly = (commandIn: fc.Arbitrary<CommandIn>) => fc.record({ commandIn, elapsedMs: fc.nat(1) });
+const duringReservation = fc.oneof(
+  { weight: 8, arbitrary: promptly(report) },
+  { weight: 4, arbitrary: promptly(fc.oneof(reschedule, deletion, pauseOrResume)) },
+  { weight: 4, arbitrary: fc.record({ commandIn: anyCommand, elapsedMs: elapsed }) },
+  { weight: 1, arbitrary: fc.record({ commandIn: fc.oneof(report, lapse), elapsedMs: fc.constant(1_000) }) },
+);
+
+/** A random history of few threads, whose leases reserve members. */
+export const hotHistory: fc.Arbitrary<Step[]> = fc
+  .array(fc.tuple(promptly(burst), promptly(reserve), fc.array(duringReservation, { maxLength: 8 })), {
+    minLength: 1,
+    maxLength: 5,
+  })
+  .map((rounds) => rounds.flat(2));
 
 const startMs = 1_000;
 

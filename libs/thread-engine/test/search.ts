@@ -13,7 +13,13 @@ import {
   type LiveTask,
   type Observation,
 } from '@spool/oracle/invariants.js';
-import { perform, type Command, type ItemResult, type LeaseProof } from '@spool/oracle/model.js';
+import {
+  perform,
+  type Command,
+  type ItemResult,
+  type LeaseProof,
+  type ReportItem,
+} from '@spool/oracle/model.js';
 import { MemoryStore, type Engine } from './memory-store.js';
 
 /** Ids grow from one digit to two early, so that a comparison of ids as text shows. */
@@ -55,7 +61,9 @@ function performOnStore(world: World, command: Command, nowMs: number): ItemResu
 function isSameRow<Row extends object>(expected: Row, actual: Row | undefined): boolean {
   if (actual === undefined) return false;
   for (const column in expected) {
-    if (expected[column] !== actual[column]) return false;
+    const [one, other] = [expected[column], actual[column]];
+    if (one !== other && !(Array.isArray(one) && Array.isArray(other) && one.join() === other.join()))
+      return false;
   }
   return true;
 }
@@ -94,7 +102,7 @@ export function step(world: World, command: Command, nowMs: number): StepResult 
   const leases = [...world.leases];
   for (const result of results)
     if (result.status === 'ok' && result.token !== undefined)
-      leases.push({ id: result.id, token: result.token });
+      for (const id of [result.id, ...(result.reservedIds ?? [])]) leases.push({ id, token: result.token });
   const next: World = {
     installation: world.installation,
     store: world.store,
@@ -126,6 +134,8 @@ export interface SearchSpace {
   readonly threadIds: readonly string[];
   readonly tasksPerThread: number;
   readonly workers: number;
+  /** What the workers ask for. With it they also send reports (A3). */
+  readonly lookahead?: number;
 }
 
 /** A queue whose delays and timeouts are 1 ms or 2 ms, so that a search reaches their ends. */
@@ -135,6 +145,16 @@ export const searchedQueue: QueueSettings = {
   backoff: { type: 'fixed', initialMs: 1, factor: 1, maxMs: 1 },
   keepaliveTimeoutMs: 2,
 };
+
+/** The bounds of a search from {@link hotWorld}. */
+export const hotThread: SearchSpace = { threadIds: ['A'], tasksPerThread: 4, workers: 2, lookahead: 2 };
+
+/** A thread of three due members, in a queue with lookahead whose leases lapse after one tick. */
+export function hotWorld(engine?: Engine): World {
+  const start = emptyWorld([{ ...searchedQueue, lookahead: 3, keepaliveTimeoutMs: 1 }], startMs, engine);
+  const tasks = Array.from({ length: 3 }, () => ({ queue: 'q', threadId: 'A' }));
+  return step(start, { kind: 'enqueue', tasks }, startMs).world;
+}
 
 /** A command, or a tick of 1 ms. */
 type Move = Command | { kind: 'tick' };
@@ -155,13 +175,36 @@ function arrivals(world: World, { threadIds, tasksPerThread }: SearchSpace): Com
   });
 }
 
-function dequeues(held: number, workers: number): Command[] {
-  const one: Command = { kind: 'dequeue', queue: 'q', max: 1, workerId: 'worker' };
+function dequeues(held: number, { workers, lookahead = 0 }: SearchSpace): Command[] {
+  const one: Command = { kind: 'dequeue', queue: 'q', max: 1, workerId: 'worker', lookahead };
   if (held === 0 && workers > 1) return [one, { ...one, max: workers }];
   return held < workers ? [one] : [];
 }
 
-function workerMoves(world: World, workers: number): Command[] {
+/** Each run of completed members in the line of a lease, in order or not, with each end that a report can have. */
+function reports({ id: taskId, token, reservedIds }: LiveTask): Command[] {
+  if (token === null) return [];
+  const line = [taskId, ...reservedIds].map((id) => ({ id, token }));
+  return line.flatMap((last, place) => {
+    const completed = line.slice(0, place).map((proof): ReportItem => ({ ...proof, verb: 'complete' }));
+    const ends: ReportItem[] = [
+      { ...last, verb: 'complete' },
+      { ...last, verb: 'fail' },
+      { ...last, verb: 'fail', retryable: false },
+      { ...last, verb: 'running' },
+      { ...last, verb: 'running', handBack: true },
+    ];
+    const inOrder = ends.map((end) => [...completed, end]);
+    const afterFailure: ReportItem[] = [
+      { id: taskId, token, verb: 'fail' },
+      { ...last, verb: 'running' },
+    ];
+    const skipping = place === 0 ? [] : inOrder.map((items) => items.toSpliced(place - 1, 1));
+    return [...inOrder, ...skipping, afterFailure].map((items): Command => ({ kind: 'report', items }));
+  });
+}
+
+function workerMoves(world: World, space: SearchSpace): Command[] {
   const held = world.observed.live.flatMap(({ id, token }) => (token === null ? [] : [{ id, token }]));
   const each = held.flatMap((proof): Command[] => [
     { kind: 'complete', items: [proof] },
@@ -179,7 +222,8 @@ function workerMoves(world: World, workers: number): Command[] {
           { kind: 'complete', items: held },
           { kind: 'fail', items: held },
         ];
-  return [...dequeues(held.length, workers), ...each, ...all];
+  const reported = space.lookahead === undefined ? [] : world.observed.live.flatMap(reports);
+  return [...dequeues(held.length, space), ...each, ...all, ...reported];
 }
 
 function lapses(world: World): Command[] {
@@ -227,7 +271,7 @@ function operatorMoves(world: World, threadIds: readonly string[]): Command[] {
 function movesFrom(world: World, space: SearchSpace): Move[] {
   return [
     ...arrivals(world, space),
-    ...workerMoves(world, space.workers),
+    ...workerMoves(world, space),
     ...lapses(world),
     ...staleTokens(world),
     ...operatorMoves(world, space.threadIds),
@@ -246,8 +290,11 @@ function timeNames({ nowMs }: World, live: readonly Task[]): (timeMs: number) =>
   return (timeMs) => (timeMs >= nowMs ? `+${timeMs - nowMs}` : `p${ranked.indexOf(timeMs)}`);
 }
 
-function leaseName(world: World, task: Task): string {
-  return task.lease === null ? '' : `L${Math.max(0, task.lease.expiresAtMs - world.nowMs)}`;
+/** The end of a reservation is left out, because no search lasts a second. */
+function leaseName({ nowMs }: World, { lease }: Task, live: readonly Task[]): string {
+  if (lease === null) return '';
+  const places = (lease.reservation?.ids ?? []).map((id) => live.findIndex((task) => task.id === id));
+  return `L${Math.max(0, lease.expiresAtMs - nowMs)}(${places.join()})`;
 }
 
 /**
@@ -264,7 +311,7 @@ function canonicalForm(world: World): string {
   let form = `${world.observed.pausedQueues.length}|${first === '/A' ? deadInA : dead.length - deadInA}/${dead.length}`;
   for (const task of live) {
     const times = `${nameOf(task.scheduledAtMs)},${nameOf(task.eligibleAtMs)}`;
-    form += `${task.thread === first ? 'x' : 'y'}${times},${task.attempt}${leaseName(world, task)}`;
+    form += `${task.thread === first ? 'x' : 'y'}${times},${task.attempt}${task.isPossiblyRun ? '?' : ''}${leaseName(world, task, live)}`;
   }
   return form;
 }

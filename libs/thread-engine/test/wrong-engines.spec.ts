@@ -2,8 +2,16 @@ import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Member, MemberReference, ThreadChange, ThreadSnapshot } from '../src/index.js';
 import { realEngine as engine, type Engine } from './memory-store.js';
-import { findDisagreement, history } from './random-histories.js';
-import { emptyWorld, search, searchedQueue, showCounterexample, startMs } from './search.js';
+import { findDisagreement, history, hotHistory } from './random-histories.js';
+import {
+  emptyWorld,
+  hotThread,
+  hotWorld,
+  search,
+  searchedQueue,
+  showCounterexample,
+  startMs,
+} from './search.js';
 
 type Decide = Engine['decideThread'];
 
@@ -170,6 +178,87 @@ const wrongQueueDecisions: Readonly<Record<string, Engine>> = {
   },
 };
 
+/** Engines with one wrong decision about a reservation. */
+const wrongLookaheadDecisions: Readonly<Record<string, Engine>> = {
+  'the member that a report names becomes eligible': {
+    ...engine,
+    decideAdvance: (...given) => {
+      const plan = engine.decideAdvance(...given);
+      return { ...plan, promoted: plan.current };
+    },
+  },
+  'a member that is not due is reserved': {
+    ...engine,
+    decideReservation: (task, others, terms) =>
+      engine.decideReservation(task, others, { ...terms, nowMs: Infinity }),
+  },
+  'a report may skip a member': {
+    ...engine,
+    decideReport: (line, items) =>
+      engine.decideReport(
+        { ...line, ids: line.ids.filter((id, place) => place === 0 || items.some((item) => item.id === id)) },
+        items,
+      ),
+  },
+  'a report goes on after a failure': {
+    ...engine,
+    decideReport: (line, items) =>
+      engine.decideReport(
+        line,
+        items.map((item) => (item.kind === 'fail' ? { ...item, kind: 'complete' } : item)),
+      ),
+  },
+  'a reservation outlasts a pause': {
+    ...engine,
+    standingIds: (reservation, state) => engine.standingIds(reservation, { ...state, isStopped: false }),
+  },
+  'a reservation passes an earlier arrival': {
+    ...engine,
+    standingIds: (reservation, state) =>
+      engine.standingIds(reservation, {
+        ...state,
+        others: state.others.filter(({ id }) => reservation.ids.includes(id)),
+      }),
+  },
+  'the lapse of a reservation costs an attempt': { ...engine, possiblyRunIds: () => [] },
+  'a lapse marks only the task in progress': {
+    ...engine,
+    possiblyRunIds: (...given) => engine.possiblyRunIds(...given).slice(0, 1),
+  },
+};
+
+/** The same where it takes types, keys, a second or many moves to show. */
+const wrongReservationBounds: Readonly<Record<string, Engine>> = {
+  'tasks that are possibly run share a lease': {
+    ...engine,
+    decideReservation: (task, others, terms) =>
+      engine.decideReservation(
+        { ...task, isPossiblyRun: false },
+        others.map((other) => ({ ...other, isPossiblyRun: false })),
+        terms,
+      ),
+  },
+  'a type that was not asked for is reserved': {
+    ...engine,
+    decideReservation: (task, others, terms) =>
+      engine.decideReservation(task, others, { ...terms, types: undefined }),
+  },
+  'a member of another key is reserved': {
+    ...engine,
+    decideReservation: (task, others, terms) =>
+      engine.decideReservation(
+        task,
+        others.map((other) => ({ ...other, limitKey: task.limitKey })),
+        terms,
+      ),
+  },
+  'the lookahead of the queue is ignored': { ...engine, reservationSize: ({ ofRequest }) => ofRequest },
+  'a reservation never ends': {
+    ...engine,
+    standingIds: (reservation, state) => engine.standingIds({ ...reservation, untilMs: Infinity }, state),
+  },
+};
+
 const testTimeoutMs = 120_000;
 const fixedSeed = { seed: 1, numRuns: 2_000, endOnFailure: true };
 const space = { threadIds: ['A'], tasksPerThread: 3, workers: 2 };
@@ -192,6 +281,25 @@ describe('the random histories fail when', () => {
     '%s',
     (_title, wrongEngine) => {
       const isCorrect = fc.property(history, (events) => findDisagreement(events, wrongEngine) === null);
+      expect(fc.check(isCorrect, fixedSeed).failed).toBe(true);
+    },
+    testTimeoutMs,
+  );
+});
+
+describe('with lookahead', () => {
+  it.each(Object.entries(wrongLookaheadDecisions))(
+    'the search fails when %s',
+    (_title, wrongEngine) => {
+      expect(showCounterexample(search(hotWorld(wrongEngine), hotThread, 5).counterexample)).not.toBe('none');
+    },
+    testTimeoutMs,
+  );
+
+  it.each(Object.entries({ ...wrongLookaheadDecisions, ...wrongReservationBounds }))(
+    'the random histories fail when %s',
+    (_title, wrongEngine) => {
+      const isCorrect = fc.property(hotHistory, (events) => findDisagreement(events, wrongEngine) === null);
       expect(fc.check(isCorrect, fixedSeed).failed).toBe(true);
     },
     testTimeoutMs,
