@@ -50,6 +50,7 @@ const itemResult = z.object({
   leaseExpiresAt: z.string().optional(),
   newId: z.string().optional(),
   promoted: z.string().optional(),
+  reservedIds: z.array(z.string()).optional(),
 });
 const results = z.object({ results: z.array(z.union([itemResult, itemRefusal])) });
 const batchResponse = z.object({ tasks: z.array(enqueuedTask) });
@@ -62,6 +63,7 @@ const serviceResultOf = (given: z.output<typeof itemResult>): ServiceResult => (
   ...(given.leaseExpiresAt === undefined ? {} : { leaseExpiresAtMs: Date.parse(given.leaseExpiresAt) }),
   ...(given.newId === undefined ? {} : { newId: Number(given.newId) }),
   ...(given.promoted === undefined ? {} : { promoted: Number(given.promoted) }),
+  ...(given.reservedIds === undefined ? {} : { reservedIds: given.reservedIds.map(Number) }),
 });
 
 const enqueuedTaskOf = (given: z.output<typeof enqueuedTask>): EnqueuedTask => {
@@ -84,6 +86,8 @@ const claimedTaskOf = (given: z.output<typeof leasedTask>): ClaimedTask => ({
   enqueuedAtMs: Date.parse(given.enqueuedAt),
   scheduledAtMs: Date.parse(given.scheduledAt),
   leaseExpiresAtMs: Date.parse(given.leaseExpiresAt),
+  ...(given.possiblyRun === true ? { possiblyRun: true } : {}),
+  ...(given.reservation === undefined ? {} : { reservation: given.reservation.map(claimedTaskOf) }),
 });
 
 const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
@@ -173,15 +177,17 @@ const requestForExchange = (
   items: readonly Item[],
   claim: ClaimRequest | null,
 ): HttpRequest => {
+  const named = itemsOf(items, 'running');
   const body = {
     complete: itemsOf(items, 'complete'),
     fail: itemsOf(items, 'fail'),
+    ...(named.length === 0 ? {} : { running: named }),
     ...(claim === null ? {} : { dequeue: claim }),
   };
   return post(`/v1/queues/${queue}/exchange`, body, (given) => {
-    const { complete, fail, tasks } = exchangeResponse.parse(given);
+    const { complete, fail, running = [], tasks } = exchangeResponse.parse(given);
     return {
-      results: [...complete, ...fail].map((one) => serviceResultOf(itemResult.parse(one))),
+      results: [...complete, ...fail, ...running].map((one) => serviceResultOf(itemResult.parse(one))),
       claimed: tasks.map(claimedTaskOf),
     };
   });
@@ -256,7 +262,7 @@ export class RecordingClient {
     return this.call({ ...emptyRequest, items });
   }
 
-  /** Completes tasks, fails tasks and claims others in one transaction. Completed items come first. */
+  /** Completes tasks, fails tasks and claims others in one transaction. The items are in the order of a report (A3). */
   exchange(queue: string, items: readonly Item[], claim: ClaimRequest | null): Promise<Entry> {
     return this.call({ ...emptyRequest, queue, items, claim });
   }
@@ -266,7 +272,16 @@ export class RecordingClient {
     return this.call({ ...emptyRequest, queue, queueCommand });
   }
 
-  /** Starts an operation on dead tasks. Returns its id; null without a response that has one. */
+  /** Holds or releases a thread. Returns whether that was acknowledged. */
+  async setHeld(threadId: string, isHeld: boolean): Promise<boolean> {
+    const response = await this.post(`/v1/threads/${threadId}/${isHeld ? 'hold' : 'release'}`, {
+      reason: 'proof',
+    });
+    // A release that is repeated after a lost response finds no hold.
+    return response !== null && response.status < (isHeld ? 300 : 500);
+  }
+
+  /** Starts an operation. Returns its id; null without a response that has one. */
   async startOperation(request: object): Promise<string | null> {
     const { status, text } = (await this.post('/v1/operations', request)) ?? {};
     return status === 202 ? operation.parse(parseBody(text ?? '')).id : null;

@@ -16,11 +16,13 @@ import {
   perform,
   retryDelayMs,
 } from '@spool/oracle/model.js';
+import { holderOf, standingMembers } from '@spool/oracle/reservation.js';
 import { clockSlackMs } from './checker/evidence.js';
 import { batchesOf, commandOf, formatResult } from './checker/replay.js';
 import { type ApiReader, usualErrorType } from './clients.js';
 import {
   type CallResponse,
+  type ClaimedTask,
   type Entry,
   type Item,
   nowMs,
@@ -43,12 +45,14 @@ const policies: readonly QueueSettings[] = [
     maxRunMs: 90 * secondMs,
     dedupWindowMs: 1_500,
     inheritPriority: true,
+    lookahead: 4,
     retention: { completedMs: dayMs, deadMs: 2 * dayMs },
   },
   {
     name: 'fair',
     ordering: 'fair',
     limits: { perKey: { maxInProgress: 1 } },
+    lookahead: 2,
     maxAttempts: 2,
     backoff: { type: 'fixed', initialMs: 0, factor: 1, maxMs: 0 },
     keepaliveTimeoutMs: 45 * secondMs,
@@ -183,8 +187,12 @@ const instantsOf = (model: Model, { request, response, startedAtMs }: Entry) => 
 
 const instantFrom = (model: Model, item: Item, result: ServiceResult | undefined): number | null => {
   const task = model.tasks.find(({ id }) => id === item.id);
+  if (item.verb === 'running' && task?.lease === null && result?.leaseExpiresAtMs !== undefined)
+    return result.leaseExpiresAtMs - (holderOf(model, item.token)?.lease.timeoutMs ?? 0);
   if (result?.status !== 'ok' || result.scheduledAtMs === undefined || task === undefined) return null;
-  if (item.verb === 'fail') return result.scheduledAtMs - (item.retryAfterMs ?? retryDelayMs(model, task));
+  // A reserved member fails its first attempt.
+  const failed = { ...task, attempt: Math.max(1, task.attempt) };
+  if (item.verb === 'fail') return result.scheduledAtMs - (item.retryAfterMs ?? retryDelayMs(model, failed));
   if (item.verb === 'release' && item.delayMs !== undefined) return result.scheduledAtMs - item.delayMs;
   return null;
 };
@@ -210,11 +218,16 @@ export const performOnModel = ({ model, restartTimes }: ModelWorld, entry: Entry
   const { request, response } = entry;
   const { arrivalMs, changeMs, ofItems, claimMs } = instantsOf(model, entry);
   const enqueued = request.sent.flatMap((sent, index) => {
-    const reported = response?.enqueued[index];
-    if (reported !== undefined && reported.deduplicated !== true) model.nextId = reported.id;
+    const accepted = response?.enqueued[index];
+    if (accepted !== undefined && accepted.deduplicated !== true) model.nextId = accepted.id;
     return perform(model, { kind: 'enqueue', tasks: [newTaskOf(request.queue ?? '', sent)] }, arrivalMs);
   });
-  const results = batchesOf(request.items, response?.results ?? []).flatMap((batch) => {
+  const isExchange = request.queue !== null;
+  const reported = request.items.filter(
+    (item) => item.verb === 'complete' || item.verb === 'fail' || item.verb === 'running',
+  );
+  const exchanged = isExchange ? perform(model, { kind: 'report', items: reported }, changeMs) : [];
+  const results = batchesOf(isExchange ? [] : request.items, response?.results ?? []).flatMap((batch) => {
     const [first] = batch;
     if (first === undefined) return [];
     const newId = first.result?.status === 'ok' ? first.result.newId : undefined;
@@ -232,7 +245,7 @@ export const performOnModel = ({ model, restartTimes }: ModelWorld, entry: Entry
     request.claim === null || request.queue === null
       ? []
       : claimOneByOne(model, entry, request.queue, claimMs);
-  return { enqueued, results, claimed, instantsMs: ofItems };
+  return { enqueued, results: [...exchanged, ...results], claimed, instantsMs: ofItems };
 };
 
 /** A task that the same call has forwarded gets its id from the claim. */
@@ -254,8 +267,9 @@ const claimOneByOne = (
   claimMs: number,
 ): ModelResult[] => {
   if (request.claim === null) return [];
-  const { max, workerId, keepaliveTimeoutMs, types } = request.claim;
+  const { max, workerId, keepaliveTimeoutMs, types, lookahead = 0 } = request.claim;
   const options = {
+    lookahead,
     ...(keepaliveTimeoutMs === undefined ? {} : { keepaliveTimeoutMs }),
     ...(types === undefined ? {} : { types }),
   };
@@ -275,6 +289,8 @@ const textOf = (value: unknown): string =>
 
 /** A task as a line of the lists. */
 type Line = Pick<Task, 'id' | 'queue' | 'type' | 'attempt' | 'maxAttempts' | 'scheduledAtMs'> & {
+  readonly reserved?: boolean | undefined;
+  readonly possiblyRun?: boolean | undefined;
   readonly lease: { readonly expiresAtMs: number; readonly progress?: unknown } | null;
 };
 
@@ -283,14 +299,20 @@ const formatLine = (state: string, phase: string | null, line: Line): string => 
   const isShown = state === 'ENQUEUED' || state === 'IN_PROGRESS';
   const time = isShown ? ` at ${scheduledAtMs}` : '';
   const held = lease === null ? '' : ` until ${lease.expiresAtMs} with progress ${textOf(lease.progress)}`;
-  return `${id} ${type ?? '-'} of ${queue} ${state} ${phase ?? '-'} attempt ${attempt} of ${maxAttempts}${time}${held}`;
+  const marks = `${line.reserved === true ? ' reserved' : ''}${isShown && line.possiblyRun === true ? ' possibly run' : ''}`;
+  return `${id} ${type ?? '-'} of ${queue} ${state} ${phase ?? '-'} attempt ${attempt} of ${maxAttempts}${time}${held}${marks}`;
 };
 
 /** The line that the lists must show for a task. A phase that changes within the span is not compared. */
 const shownByModel = (model: Model, task: Task, [fromMs, untilMs]: readonly [number, number]): string => {
   const phases = new Set([phaseOf(model, task, fromMs), phaseOf(model, task, untilMs)]);
   const phase = task.state !== 'ENQUEUED' ? null : phases.size === 1 ? [...phases][0] : 'either';
-  return formatLine(task.state, phase ?? null, task);
+  const reserved = model.tasks.some(
+    (holder) =>
+      holder.lease !== null &&
+      standingMembers(model, { task: holder, lease: holder.lease }, fromMs).includes(task.id),
+  );
+  return formatLine(task.state, phase ?? null, { ...task, reserved, possiblyRun: task.isPossiblyRun });
 };
 
 const lineOf = (summary: TaskSummary): Line => ({
@@ -359,17 +381,37 @@ const compareClaimed = (
   claimed: CallResponse['claimed'],
   expected: Expected['claimed'],
 ): string[] => {
-  const actual = claimed
-    .map(({ id, token, attempt, maxAttempts, type, marker, scheduledAtMs }) =>
-      [`${id}#${token}`, attempt, maxAttempts, type, marker, scheduledAtMs].join(' '),
-    )
-    .join();
+  const show = ({
+    id,
+    token,
+    attempt,
+    maxAttempts,
+    type,
+    marker,
+    scheduledAtMs,
+    possiblyRun,
+  }: ClaimedTask): string =>
+    [`${id}#${token}`, attempt, maxAttempts, type, marker, scheduledAtMs, possiblyRun].join(' ');
+  const actual = claimed.map((one) => [one, ...(one.reservation ?? [])].map(show).join(' before ')).join();
   const wanted = expected
     .flatMap((one) => {
-      const task = tasks.find(({ id }) => id === one.id);
-      if (one.status !== 'ok' || task === undefined) return [];
-      const { maxAttempts, type, payload, scheduledAtMs } = task;
-      return [[`${one.id}#${one.token}`, one.attempt, maxAttempts, type, payload, scheduledAtMs].join(' ')];
+      if (one.status !== 'ok') return [];
+      const line = [one.id, ...(one.reservedIds ?? [])].flatMap(
+        (id) => tasks.find((task) => task.id === id) ?? [],
+      );
+      // A reserved member is handed out with the attempt that it would run.
+      const shown = line.map(({ id, attempt, maxAttempts, type, payload, scheduledAtMs, isPossiblyRun }) =>
+        [
+          `${id}#${one.token}`,
+          Math.max(1, attempt),
+          maxAttempts,
+          type,
+          payload,
+          scheduledAtMs,
+          isPossiblyRun,
+        ].join(' '),
+      );
+      return [shown.join(' before ')];
     })
     .join();
   return actual === wanted

@@ -30,7 +30,7 @@ export interface Control {
   readonly reason: RegExp;
   readonly trouble: Trouble;
   /** The workload that must detect it, unless the usual traffic does. */
-  readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker';
+  readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker' | 'hot-threads';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
 }
@@ -527,6 +527,41 @@ export const controls: readonly Control[] = [
     reason: /^B5: /,
     trouble: 'none',
     workload: 'breaker',
+  },
+  {
+    name: 'a report that names a running member frees the thread',
+    layers: wrongEngine('lookahead.js', "const rest = last?.kind === 'running' ?", 'const rest = false ?'),
+    reason: /^A1: /,
+    trouble: 'none',
+    workload: 'hot-threads',
+  },
+  {
+    name: 'a report may skip a member',
+    layers: wrongEngine('lookahead.js', 'if (id !== expectedId)', 'if (expectedId === null)'),
+    reason: /^A3: a report that skips/,
+    trouble: 'none',
+    workload: 'hot-threads',
+  },
+  {
+    name: 'a reservation outlasts a hold or a pause',
+    layers: wrongEngine('lookahead.js', 'isStopped || nowMs >= untilMs', 'nowMs >= untilMs'),
+    reason: /^A5: .* during a hold or a pause/,
+    trouble: 'none',
+    workload: 'hot-threads',
+  },
+  {
+    name: 'a reservation ignores deletions and earlier arrivals',
+    layers: wrongEngine('lookahead.js', 'return other?.id === id &&', 'return true ||'),
+    reason: /^A5: .* (after its deletion|ahead of the earlier arrival)/,
+    trouble: 'none',
+    workload: 'hot-threads',
+  },
+  {
+    name: 'the lapse of a reservation costs an attempt',
+    layers: wrongEngine('lookahead.js', 'reservation === null || reservation.ids.length === 0', 'true'),
+    reason: /^A6: the lapse of a reservation cost/,
+    trouble: 'none',
+    workload: 'hot-threads',
   },
   {
     name: 'a priority is ignored',

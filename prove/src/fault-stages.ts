@@ -18,6 +18,7 @@ import {
   replicaFaults,
 } from './faults.js';
 import { countEntries, type Entry, type Finding, nowMs } from './history.js';
+import { HotTraffic } from './hot-traffic.js';
 import type { Installation, InstallationOptions } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
@@ -231,6 +232,31 @@ export const limitsStage: Stage = {
     const checked = await Promise.all(workloads.map((traffic) => traffic.check(recoveryMs)));
     const findings = [...checked.flat(), ...internalErrors(installation)];
     return { counts: countEntries(entries), findings, notes: workloads.map(({ summary }) => summary) };
+  },
+};
+
+/** Lookahead (A1 to A7), measured from outside. */
+export const hotThreadsStage: Stage = {
+  name: 'hot-threads',
+  description:
+    'Workers reserve members, fail and crash, while commands meet their reservations, replicas are killed and COMMITs are cut.',
+  weight: 2,
+  minOperations,
+  async run(context) {
+    const installation = await context.open({ withProxies: true, replicas: 2 });
+    const random = new Random(context.seed);
+    const traffic = new HotTraffic(installation, random.fork());
+    await traffic.prepare();
+    const { entries } = installation.recorder;
+    let isOver = false;
+    await Promise.all([
+      injectAll([killedReplica, cutEitherSide], { installation, random }, context.deadlineMs).finally(
+        () => (isOver = true),
+      ),
+      traffic.runWhile(() => !isOver || goesOn(hotThreadsStage, context, entries.length)),
+    ]);
+    const findings = [...(await traffic.check(recoveryMs)), ...internalErrors(installation)];
+    return { counts: countEntries(entries), findings, notes: [traffic.summary] };
   },
 };
 

@@ -39,6 +39,7 @@ export type Item =
       readonly extendMs?: number;
       readonly progress?: string;
     }
+  | { readonly verb: 'running'; readonly id: number; readonly token: number; readonly handBack: boolean }
   | { readonly verb: 'delete'; readonly id: number }
   | {
       readonly verb: 'restart';
@@ -62,6 +63,7 @@ export interface ClaimRequest {
   readonly keepaliveTimeoutMs?: number;
   /** Only tasks of these types; null stands for tasks without a type. Without it tasks of every type. */
   readonly types?: readonly (string | null)[];
+  readonly lookahead?: number;
 }
 
 /** A call. It enqueues, settles and claims tasks, in this order and in one transaction. */
@@ -107,6 +109,9 @@ export interface ClaimedTask {
   readonly enqueuedAtMs: number;
   readonly scheduledAtMs: number;
   readonly leaseExpiresAtMs: number;
+  readonly possiblyRun?: true;
+  /** The members that are reserved behind it (A2); undefined for none. */
+  readonly reservation?: readonly ClaimedTask[];
 }
 
 /** The result of one item. */
@@ -118,6 +123,7 @@ export interface ServiceResult {
   readonly leaseExpiresAtMs?: number;
   readonly newId?: number;
   readonly promoted?: number;
+  readonly reservedIds?: readonly number[];
 }
 
 /** The response to a call, in the order of its request. */

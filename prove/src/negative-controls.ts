@@ -7,6 +7,7 @@ import { RecordingClient } from './clients.js';
 import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
 import { dequeueAndHangUp } from './faults.js';
 import type { Finding } from './history.js';
+import { HotTraffic } from './hot-traffic.js';
 import { checkRows, type Installation } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
@@ -178,7 +179,7 @@ const runOn = async (installation: Installation, trouble: Trouble, seed: number)
 
 const purgeCalls = 9;
 
-const press = async (traffic: LimitedTraffic | BreakerTraffic): Promise<Finding[]> => {
+const press = async (traffic: LimitedTraffic | BreakerTraffic | HotTraffic): Promise<Finding[]> => {
   await traffic.prepare();
   const untilMs = performance.now() + 2 * sliceMs;
   await traffic.runWhile(() => performance.now() < untilMs);
@@ -219,6 +220,7 @@ const runModified = async (
       if (workload === 'purges')
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
+      if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)

@@ -132,8 +132,17 @@ const claimOf = (max: number, dice: number): ClaimRequest => ({
 const typesToDequeue = fc.constantFrom(null, null, null, [null], ['mail'], [null, 'bill'], ['mail', 'bill']);
 
 const claim = fc
-  .record({ max: fc.integer({ min: 1, max: 4 }), dice: fc.nat(7), types: typesToDequeue })
-  .map(({ max, dice, types }) => ({ ...claimOf(max, dice), ...(types === null ? {} : { types }) }));
+  .record({
+    max: fc.integer({ min: 1, max: 4 }),
+    dice: fc.nat(7),
+    types: typesToDequeue,
+    lookahead: fc.constantFrom(0, 0, 1, 9),
+  })
+  .map(({ max, dice, types, lookahead }) => ({
+    ...claimOf(max, dice),
+    lookahead,
+    ...(types === null ? {} : { types }),
+  }));
 
 const dequeue = fc.record({ queue: choice, claim }).map(({ queue, claim: wanted }): RandomCommand => ({
   name: `dequeue ${wanted.max} of ${wanted.types?.join() ?? 'all'} for ${wanted.keepaliveTimeoutMs ?? 'the usual time'}`,
@@ -205,6 +214,36 @@ const exchange = fc
       toAction: (world) => call({ queue: world.queue(queue), items: itemsIn(world), claim: wanted }),
     };
   });
+
+/** A report about what the latest reserving dequeue handed out (A3). It may repeat members, or skip one. */
+const report = fc
+  .record({
+    count: fc.nat(3),
+    end: fc.constantFrom('running', 'running', 'running', 'hand back', 'complete', 'fail', 'release'),
+    skipped: fc.nat(15),
+    options: failureOptions,
+    claim: fc.option(claim, { freq: 2 }),
+  })
+  .map(({ count, end, skipped, options, claim: wanted }): RandomCommand => ({
+    name: `report ${count} and ${end}`,
+    toAction: (world) => {
+      const { token } =
+        world.leases.findLast((proof, index, all) => all[index - 1]?.token === proof.token) ?? unknown;
+      const given = world.leases.filter((proof) => proof.token === token && !world.expired.has(proof.id));
+      const place = Math.min(count, given.length - 1);
+      const last = given[place] ?? unknown;
+      const completed = given.slice(0, place).toSpliced(skipped, 1).map(completionOf);
+      if (end === 'release') return call({ items: [{ verb: end, ...last }] });
+      const queue = world.model.tasks.find(({ id }) => id === last.id)?.queue ?? world.queue(0);
+      const running: Item = { verb: 'running', ...last, handBack: end === 'hand back' };
+      const settled = end === 'fail' ? failureOf(last, options) : completionOf(last);
+      return call({
+        queue,
+        items: [...completed, end === 'fail' || end === 'complete' ? settled : running],
+        claim: wanted,
+      });
+    },
+  }));
 
 const release = fc
   .record({ chosen: choices, delayMs: fc.constantFrom(null, null, 0, 300, dayMs) })
@@ -325,6 +364,7 @@ const change = fc.oneof(
   fc.record({
     limits: fc.constantFrom({}, { maxInProgress: 2 }, { maxInProgress: 3, perKey: { maxInProgress: 2 } }),
   }),
+  fc.record({ lookahead: fc.constantFrom(0, 3) }),
   fc.record({ ordering: fc.constantFrom('scheduled', 'fair') }),
   fc.record({ deadLetter: fc.constantFrom<DeadLetter>({ mode: 'retain' }, { mode: 'discard' }) }),
 );
@@ -341,6 +381,7 @@ const usualCommands = [
   { weight: 3, arbitrary: complete },
   { weight: 4, arbitrary: fail },
   { weight: 2, arbitrary: exchange },
+  { weight: 1, arbitrary: report },
   { weight: 2, arbitrary: release },
   { weight: 2, arbitrary: keepalive },
   { weight: 2, arbitrary: deletion },
@@ -438,6 +479,39 @@ const ledger = fc.record({ queue: choice, thread: fc.nat(2) }).map(({ queue, thr
   ];
 });
 
+/** Commands and reports meet a reservation within its second: too rare among single commands. */
+const hotThread = fc
+  .record({
+    queue: fc.nat(1),
+    thread: fc.nat(2),
+    dice: fc.nat(2),
+    commands: fc.array(
+      fc.oneof(
+        { weight: 8, arbitrary: report },
+        deletion,
+        reschedule,
+        enqueue,
+        keepalive,
+        holdOrRelease,
+        pauseOrResume,
+      ),
+      { minLength: 2, maxLength: 5 },
+    ),
+  })
+  .map(({ queue, thread, dice, commands }): RandomCommand[] => {
+    const sentIn = (world: ModelWorld): SentTask[] =>
+      Array.from({ length: 5 }, () => ({ marker: newMarker(), threadId: world.thread(thread) }));
+    return [
+      { name: 'enqueue 5', toAction: (world) => call({ queue: world.queue(queue), sent: sentIn(world) }) },
+      {
+        name: 'reserve',
+        toAction: (world) =>
+          call({ queue: world.queue(queue), claim: { ...claimOf(4, dice), lookahead: 9 } }),
+      },
+      ...commands,
+    ];
+  });
+
 const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbitrary<RandomCommand[]> => {
   const one = fc.oneof(...commands).map((command) => [command]);
   const parts = fc.oneof(
@@ -445,6 +519,7 @@ const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbit
     { weight: 1, arbitrary: outage },
     { weight: 1, arbitrary: longRun },
     { weight: 2, arbitrary: ledger },
+    { weight: 2, arbitrary: hotThread },
   );
   return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());
 };

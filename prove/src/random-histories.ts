@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OperationTask, TaskDetail, TaskSummary } from '@spool/contracts';
-import { phaseOf, queueNamed, retentionEndMs, type Task } from '@spool/oracle/installation.js';
+import { headOf, phaseOf, queueNamed, retentionEndMs, type Task } from '@spool/oracle/installation.js';
 import { perform, setHeld, threadName } from '@spool/oracle/model.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
@@ -77,6 +77,8 @@ class HistoryRun {
   private readonly log: string[] = [];
   /** By task, because a forwarded task has a wrong id until its own is known. */
   private readonly confirmed = new WeakSet<Task>();
+  /** Set when a task joined a fair queue at the lapse of a reservation, whose instant nothing records. */
+  private isOrderUnknown = false;
 
   constructor(
     prefix: string,
@@ -115,7 +117,7 @@ class HistoryRun {
     for (const command of commands) {
       this.world.noteExpired();
       const differences = await this.step(command);
-      if (differences === 'too-slow') return { kind: 'too-slow' };
+      if (differences === 'too-slow' || this.isOrderUnknown) return { kind: 'too-slow' };
       if (differences.length > 0) return { kind: 'different', log: this.log, differences };
     }
     return await this.compareEnd();
@@ -271,7 +273,8 @@ class HistoryRun {
       `${name}: ${JSON.stringify(queueCommand ?? rest)} was answered ${JSON.stringify(entry.response)}`,
     );
     if (entry.response === null) return [`the call ended with ${entry.status} (${entry.reason})`];
-    for (const { id, token } of entry.response.claimed) this.world.leases.push({ id, token });
+    for (const { id, token } of entry.response.claimed.flatMap((task) => [task, ...(task.reservation ?? [])]))
+      this.world.leases.push({ id, token });
     return this.compare(entry);
   }
 
@@ -419,12 +422,12 @@ class HistoryRun {
     return differences;
   }
 
-  /** The instants at which tasks come due and leases lapse, and the windows of the keys that a call sends end. */
+  /** The instants at which tasks come due, leases lapse, and reservations and the windows of the keys that a call sends end. */
   private boundaries(action?: Action): number[] {
     const { model } = this.world;
-    const ofTasks = model.tasks.flatMap(({ state, eligibleAtMs, lease }) => {
-      if (lease !== null) return [lease.expiresAtMs];
-      return state === 'ENQUEUED' ? [eligibleAtMs] : [];
+    const ofTasks = model.tasks.flatMap(({ state, eligibleAtMs, scheduledAtMs, lease }) => {
+      if (lease !== null) return [lease.expiresAtMs, lease.reservation?.untilMs ?? 0];
+      return state === 'ENQUEUED' ? [eligibleAtMs, scheduledAtMs] : [];
     });
     const keys = action?.kind === 'call' ? action.request.sent.flatMap(({ dedupKey }) => dedupKey ?? []) : [];
     const ofKeys = model.dedupKeys.filter(({ key }) => keys.includes(key));
@@ -452,7 +455,11 @@ class HistoryRun {
       const others = lapsing.filter((other) => other !== task && other.lease !== null);
       const leases = others.map(({ lease }) => lease);
       for (const other of others) other.lease = null;
-      perform(this.world.model, { kind: 'lapse' }, atMs);
+      const { model } = this.world;
+      const isRecorded = task.lease?.reservation === undefined;
+      perform(model, { kind: 'lapse' }, atMs);
+      const head = isRecorded ? undefined : headOf(model, task.thread ?? '');
+      if (head !== undefined && queueNamed(model, head.queue).ordering === 'fair') this.isOrderUnknown = true;
       for (const [index, other] of others.entries()) other.lease = leases[index] ?? null;
       this.log.push(`the lease of task ${task.id} lapsed at ${atMs}`);
     }
@@ -466,7 +473,7 @@ class HistoryRun {
     const lapsesAtMs = lease?.expiresAtMs ?? 0;
     for (const deadlineMs = performance.now() + lapseTimeoutMs; performance.now() < deadlineMs;) {
       const task: TaskDetail | null = await this.reader.task(id);
-      if (task === null) return lapsesAtMs;
+      if (task === null || (lease?.reservation !== undefined && task.state === 'ENQUEUED')) return lapsesAtMs;
       const last = task.history.findLast((one) => one.attempt === attempt && one.outcome === 'lapsed');
       if (last?.endedAt !== undefined && last.endedAt !== null) return Date.parse(last.endedAt);
       await pause(30);
@@ -615,7 +622,7 @@ export const compareWithOracle = async (
     findings: [...findings, ...unpruned],
     latenciesMs: latenciesOf(entries),
     notes: [
-      `${sum(({ histories }) => histories)} random histories agreed with the oracle; ${sum(({ tooSlow }) => tooSlow)} of them ended early because the machine was too slow to determine the order of effects.`,
+      `${sum(({ histories }) => histories)} random histories agreed with the oracle; ${sum(({ tooSlow }) => tooSlow)} of them ended early because the order of effects could not be determined.`,
     ],
   };
 };

@@ -85,7 +85,7 @@ const violations: readonly { readonly name: string; readonly matches: (finding: 
     name: 'tasks lost after an acknowledgement, or duplicated (R13)',
     matches: ({ rule, text }) => rule === 'R13' || (rule === 'audit' && /nowhere|Both/.test(text)),
   },
-  { name: 'two members of a thread in progress (R1)', matches: ({ rule }) => rule === 'R1' },
+  { name: 'two members of a thread in progress (R1)', matches: ({ rule }) => rule === 'R1' || rule === 'A1' },
   { name: 'stale tokens accepted, or tokens that decrease (R12)', matches: ({ rule }) => rule === 'R12' },
   { name: 'threads whose responses no order explains', matches: ({ rule }) => rule === 'order' },
   { name: 'responses that differ from the oracle', matches: ({ rule }) => rule === 'model' },
@@ -95,7 +95,7 @@ const violations: readonly { readonly name: string; readonly matches: (finding: 
     matches: ({ rule }) => rule === 'repaired' || rule === 'refused',
   },
   { name: 'inconsistencies found by the consistency check', matches: ({ rule }) => rule === 'audit' },
-  { name: 'other violations of a rule', matches: ({ rule }) => /^(R(2|5|8|9|14|16)|L\d)$/.test(rule) },
+  { name: 'other violations of a rule', matches: ({ rule }) => /^(R(2|5|8|9|14|16)|L\d|A[2-7])$/.test(rule) },
 ];
 
 const violationsTable = ({ findings, counts }: RunTotals): string =>

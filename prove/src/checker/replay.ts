@@ -18,6 +18,8 @@ export const commandOf = (first: Item, items: readonly Item[]): Command => {
       return { kind: verb, items: ofVerb(items, verb) };
     case 'keepalive':
       return { kind: verb, items: ofVerb(items, verb) };
+    case 'running':
+      return { kind: 'report', items: ofVerb(items, verb) };
     case 'delete':
     case 'delete-dead':
     case 'revert':
@@ -112,6 +114,7 @@ const instantOf = (
       return arrivalOf(result?.newId ?? facts.restartedAs.get(item.id), facts);
     }
     case 'complete':
+    case 'running':
     case 'delete':
     case 'delete-dead':
     case 'revert':
@@ -122,7 +125,15 @@ const instantOf = (
 
 /** The fields of a result that are compared, as text. */
 export const formatResult = (result: Partial<ServiceResult>): string =>
-  [result.status, result.code, result.outcome, result.scheduledAtMs, result.newId, result.promoted]
+  [
+    result.status,
+    result.code,
+    result.outcome,
+    result.scheduledAtMs,
+    result.newId,
+    result.promoted,
+    result.reservedIds?.join(),
+  ]
     .filter((part) => part !== undefined)
     .join(' ');
 
