@@ -303,15 +303,16 @@ const formatLine = (state: string, phase: string | null, line: Line): string => 
   return `${id} ${type ?? '-'} of ${queue} ${state} ${phase ?? '-'} attempt ${attempt} of ${maxAttempts}${time}${held}${marks}`;
 };
 
+const isReserved = (model: Model, id: number, atMs: number): boolean =>
+  model.tasks.some(
+    (task) => task.lease !== null && standingMembers(model, { task, lease: task.lease }, atMs).includes(id),
+  );
+
 /** The line that the lists must show for a task. A phase that changes within the span is not compared. */
 const shownByModel = (model: Model, task: Task, [fromMs, untilMs]: readonly [number, number]): string => {
   const phases = new Set([phaseOf(model, task, fromMs), phaseOf(model, task, untilMs)]);
   const phase = task.state !== 'ENQUEUED' ? null : phases.size === 1 ? [...phases][0] : 'either';
-  const reserved = model.tasks.some(
-    (holder) =>
-      holder.lease !== null &&
-      standingMembers(model, { task: holder, lease: holder.lease }, fromMs).includes(task.id),
-  );
+  const reserved = isReserved(model, task.id, untilMs + clockSlackMs);
   return formatLine(task.state, phase ?? null, { ...task, reserved, possiblyRun: task.isPossiblyRun });
 };
 
@@ -342,7 +343,15 @@ export const compareLists = (
     const shown = expected.get(id) ?? 'nothing';
     expected.delete(id);
     const phase = shown.includes(' either ') ? 'either' : one.phase;
-    const actual = formatLine(one.state, phase, lineOf(one));
+    const [atFirst, atLast] = [
+      isReserved(model, id, spanMs[0]),
+      isReserved(model, id, spanMs[1] + clockSlackMs),
+    ];
+    // The mark of a reservation that ends within the span is not compared.
+    const actual = formatLine(one.state, phase, {
+      ...lineOf(one),
+      reserved: atFirst === atLast ? one.reserved : atLast,
+    });
     if (actual !== shown) differences.push(`the service has ${actual}, the model ${shown}`);
   }
   for (const [id, shown] of expected)

@@ -175,8 +175,8 @@ export const controls: readonly Control[] = [
     name: 'a lapse does not count as an attempt',
     layers: wrongApi(
       'features/leases/expire-leases.job.js',
-      'const outcomes = lapsed.map((task)=>failedOutcome(',
-      "const outcomes = lapsed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>failedOutcome(",
+      'const outcomes = failed.map((task)=>failedOutcome(',
+      "const outcomes = failed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>failedOutcome(",
     ),
     reason: /^order: /,
     trouble: 'none',
@@ -279,8 +279,8 @@ export const controls: readonly Control[] = [
     name: 'a deleted task keeps its lease',
     layers: wrongApi(
       'core/change/change-tasks.js',
-      'changes.flatMap(({ task })=>task.lease?.key ?? [])',
-      "changes.flatMap(({ task, kind })=>kind === 'deleted' ? [] : task.lease?.key ?? [])",
+      '({ task: { lease } })=>lease === null ||',
+      "({ task: { lease }, kind })=>kind === 'deleted' || lease === null ||",
     ),
     reason: /^(order|repaired|refused|audit|stuck): /,
     trouble: 'none',

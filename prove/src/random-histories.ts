@@ -422,11 +422,14 @@ class HistoryRun {
     return differences;
   }
 
-  /** The instants at which tasks come due, leases lapse, and reservations and the windows of the keys that a call sends end. */
+  /** The instants at which tasks come due and leases lapse, and the keys and reservations that a call concerns end. */
   private boundaries(action?: Action): number[] {
     const { model } = this.world;
+    const namesMember =
+      action?.kind === 'call' && action.request.items.some(({ verb }) => verb === 'running');
     const ofTasks = model.tasks.flatMap(({ state, eligibleAtMs, scheduledAtMs, lease }) => {
-      if (lease !== null) return [lease.expiresAtMs, lease.reservation?.untilMs ?? 0];
+      if (lease !== null)
+        return [lease.expiresAtMs, ...(namesMember && lease.reservation ? [lease.reservation.untilMs] : [])];
       return state === 'ENQUEUED' ? [eligibleAtMs, scheduledAtMs] : [];
     });
     const keys = action?.kind === 'call' ? action.request.sent.flatMap(({ dedupKey }) => dedupKey ?? []) : [];

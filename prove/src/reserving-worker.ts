@@ -72,7 +72,7 @@ export class ReservingWorker {
       lease.runs.push(run);
       if (this.random.happens(35)) await this.reportRunning(progress, id);
       await pause(this.random.happens(10) ? this.random.between(20, 80) : 1);
-      if (reservation.length > 0 && this.suffers(2)) return;
+      if (reservation.length > 0 && this.suffers(3)) return;
       if (this.suffers(6)) {
         progress.unsettled.push({ verb: 'fail', id, token, retryable: true });
         break;
@@ -81,7 +81,7 @@ export class ReservingWorker {
       progress.unsettled.push({ verb: 'complete', id, token });
     }
     lease.finishedAtMs = nowMs();
-    if (this.suffers(25)) await this.skipOne(progress);
+    if (this.suffers(50)) await this.skipOne(progress);
     for (let tries = 0; tries < maxSettleTries; tries += 1) {
       const { status } = await this.client.exchange(queue, progress.unsettled, null);
       if (status === 'answered' && !this.suffers(5)) return;
