@@ -79,6 +79,8 @@ export interface WorkerState {
   readonly settling: number;
   readonly isPolling: boolean;
   readonly isStopping: boolean;
+  /** Whether dequeues get reservations. A second request would then use up the time of the first (A4). */
+  readonly isReserving?: boolean;
 }
 
 /**
@@ -117,7 +119,7 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   const free = Math.max(0, capacity - held - requested);
   const max = isStopping ? 0 : Math.min(free, limits.dequeueTasks);
   if (pending.length > 0) {
-    if (settling >= maxSettling) return { kind: 'none' };
+    if (settling >= (state.isReserving === true ? 1 : maxSettling)) return { kind: 'none' };
     const count = resultsThatFit(pending);
     // A response can bring more members than a request settles, and their reports must not pile up.
     const isBehind = pending.slice(count).reduce((sum, { members = 0 }) => sum + members, 0) >= maxResults;
@@ -261,7 +263,8 @@ export class Exchanges {
       if (tasks.length === 0 && durationMs < waitMs / 2 && !this.parts.isStopping())
         backoff.recordFailure(null);
       else backoff.recordSuccess();
-      this.parts.lookahead.noteTasks(tasks, null);
+      this.parts.lookahead.noteTasks(size, tasks);
+      if (tasks.length > 0) this.parts.lookahead.notePoll(respondedAtMs);
       // The dequeue of the start does not wait, so it does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
         this.#take(tasks, sentAtMs, leaseEndAfterWaitMs({ sentAtMs, respondedAtMs }, keepaliveTimeoutMs));
@@ -360,7 +363,12 @@ export class Exchanges {
       for (const [index, { held }] of fail.entries()) this.#apply(held, response.fail[index]);
       if (running.length > 0)
         this.#applyRunning(reports, response.running ?? [], sentAtMs, keepaliveTimeoutMs);
-      this.parts.lookahead.noteTasks(response.tasks, performance.now() - sentAtMs);
+      this.parts.lookahead.noteTasks(size, response.tasks);
+      const hasReserved =
+        response.tasks.some(({ reservation }) => reservation !== undefined) ||
+        response.running?.some((result) => result.status === 'ok' && result.reservedIds.length > 0) === true;
+      if (hasReserved)
+        this.parts.lookahead.noteDuration(max > 0 ? 'dequeue' : 'report', sentAtMs, performance.now());
       // Counted from the request, the leases never end later than by Spool's clock.
       if (max > 0) this.#take(response.tasks, sentAtMs, sentAtMs + keepaliveTimeoutMs);
       const durationMs = performance.now() - sentAtMs;
@@ -380,9 +388,8 @@ export class Exchanges {
     sentAtMs: number,
     keepaliveTimeoutMs: number,
   ): void {
-    const { held, leases, lookahead, reservations } = this.parts;
+    const { held, leases, reservations } = this.parts;
     const nowMs = performance.now();
-    let isLate = false;
     for (const [index, { reservation, running, handBack }] of reports.entries()) {
       const result = results[index];
       if (running === null) continue;
@@ -392,13 +399,12 @@ export class Exchanges {
         if (running.stage === 'running') leases.lose(running, 'refused');
         continue;
       }
-      if (!reservation.confirm(result, sentAtMs, sentAtMs + keepaliveTimeoutMs, nowMs)) isLate = true;
+      reservation.confirm(result, sentAtMs, sentAtMs + keepaliveTimeoutMs, nowMs);
       if (!handBack || (reservation.current ?? running) !== running) continue;
       reservations.dissolve(reservation, running);
       if (running.stage === 'finished') held.move(running, 'settled');
       else if (running.progress !== null) void leases.sendProgress();
     }
-    if (isLate) lookahead.noteLateResult(nowMs);
   }
 
   /** Ends the reservations of a failed request. Their reports are repeated, with the members that finish until then. */

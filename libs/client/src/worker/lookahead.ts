@@ -17,9 +17,12 @@ export const lookaheadCount = (lookahead: number, averageRunMs: number | null): 
 
 /** The reserved members of one response: with their tasks, they fit into one report. */
 const maxBudget = 800;
-/** A slow response alone leaves room for the longest reservation. */
-const fullBudget = limits.lookahead;
-const minBudget = 16;
+const firstBudget = 256;
+/** With fewer, the fixed cost of a transaction outweighs what they save. */
+const minBudget = 128;
+/** Late responses in a row at the smallest budget, after which reservations only add requests. */
+const maxFutileResponses = 3;
+const betweenPollsMs = 200;
 const latePauseMs = 10_000;
 const unknownFieldPauseMs = 60_000;
 
@@ -37,40 +40,77 @@ export const refusesLookahead = (error: unknown): boolean =>
     text.includes('lookahead'),
   );
 
-/** Sizes dequeues so that their reservations are long, and arrive while they are fresh. */
+/**
+ * Sizes dequeues so that their reservations are long, and arrive while they are fresh. A response also waits for the
+ * requests of other workers, so the budget follows its duration as the window of TCP follows losses.
+ */
 export class Lookahead {
-  /** The average length of the reservations in the last response with tasks. */
+  /** The average length of the reservations that the last dequeues got; 0 while they ask for none. */
   reservedPerTask = 0;
-  #budget = maxBudget / 2;
+  #expectedPerTask = 0;
+  #budget = firstBudget;
+  #halvedAtMs = Number.NEGATIVE_INFINITY;
+  #futileResponses = 0;
+  #polledAtMs = Number.NEGATIVE_INFINITY;
   #pausedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly cap: number) {}
+
+  /** Expects reservations of the queue's `lookahead`, until a response shows their length. */
+  expect(ofQueue: number): void {
+    this.#expectedPerTask = ofQueue;
+  }
 
   /** The dequeue for so many free slots. Further dequeues fill those that it leaves. */
   sizeOf(free: number, averageRunMs: number | null, nowMs: number): DequeueSize {
     const budget = Math.floor(this.#budget);
     const lookahead = Math.min(budget, lookaheadCount(this.cap, averageRunMs));
     if (lookahead === 0 || nowMs < this.#pausedUntilMs) return { max: free };
-    return { max: Math.min(free, Math.ceil(budget / Math.min(this.reservedPerTask, lookahead))), lookahead };
+    return {
+      max: Math.min(free, Math.round(budget / Math.min(this.#expectedPerTask, lookahead))),
+      lookahead,
+    };
   }
 
-  /** Learns from the tasks of a response. `durationMs` is null for a call that may have waited. */
-  noteTasks(tasks: readonly LeasedTask[], durationMs: number | null): void {
+  /** A poll has brought tasks. */
+  notePoll(nowMs: number): void {
+    this.#polledAtMs = nowMs;
+  }
+
+  /** Whether a worker whose next report will dequeue leaves its free slots for now. Each further request delays all. */
+  defersPoll(nowMs: number): boolean {
+    return this.reservedPerTask > 0 && nowMs - this.#polledAtMs < betweenPollsMs;
+  }
+
+  /** Learns from the tasks that a dequeue got. */
+  noteTasks({ lookahead }: DequeueSize, tasks: readonly LeasedTask[]): void {
     if (tasks.length === 0) return;
     const reserved = tasks.reduce((sum, { reservation }) => sum + (reservation?.length ?? 0), 0);
+    this.reservedPerTask = reserved / tasks.length;
     // Fewer tasks would have got longer reservations.
     const wasShared = reserved + tasks.length > limits.reservedMembers;
-    this.reservedPerTask = (wasShared ? 2 * reserved : reserved) / tasks.length;
-    if (reserved === 0 || durationMs === null) return;
-    if (durationMs < 0.8 * freshMs) this.#budget = Math.min(maxBudget, 1.1 * this.#budget);
-    else if (this.#budget > fullBudget) this.#budget = Math.max(fullBudget, 0.8 * this.#budget);
+    if (lookahead !== undefined) this.#expectedPerTask = (wasShared ? 4 : 1) * this.reservedPerTask;
   }
 
-  /** A result came too late to start a member. Where all do, as far from Spool, reservations only add requests. */
-  noteLateResult(nowMs: number): void {
-    this.#budget /= 2;
-    if (this.#budget >= minBudget) return;
-    this.#budget = 2 * minBudget;
+  /**
+   * Learns from the duration of an exchange whose response listed reserved members. A late dequeue costs only one more
+   * report. A late report costs the reservation.
+   */
+  noteDuration(call: 'dequeue' | 'report', sentAtMs: number, nowMs: number): void {
+    const durationMs = nowMs - sentAtMs;
+    if (durationMs < freshMs) {
+      this.#futileResponses = 0;
+      const factor = durationMs < 0.6 * freshMs ? 1.1 : 0.95;
+      this.#budget = Math.max(minBudget, Math.min(maxBudget, factor * this.#budget));
+      return;
+    }
+    // Requests that were under way at the last halving say nothing about it.
+    if (call === 'dequeue' || sentAtMs < this.#halvedAtMs) return;
+    if (this.#budget === minBudget) this.#futileResponses += 1;
+    this.#halvedAtMs = nowMs;
+    this.#budget = Math.max(minBudget, this.#budget / 2);
+    if (this.#futileResponses < maxFutileResponses) return;
+    this.#futileResponses = 0;
     this.#pausedUntilMs = nowMs + latePauseMs;
   }
 

@@ -123,8 +123,8 @@ export class Reservation implements SharedLease {
     return { reservation: this, settled, running, handBack, bytes: bytesOf(settled), isSentAlone };
   }
 
-  /** Applies the result of the member that a report named. Returns false if it is too late to start a member. */
-  confirm({ reservedIds }: RunningResult, sentAtMs: number, leaseEndsAtMs: number, nowMs: number): boolean {
+  /** Applies the result of the member that a report named. */
+  confirm({ reservedIds }: RunningResult, sentAtMs: number, leaseEndsAtMs: number, nowMs: number): void {
     for (const member of this.#begun) member.leaseEndsAtMs = leaseEndsAtMs;
     const standing = new Set(reservedIds);
     this.#ahead.splice(0, this.#ahead.findLastIndex(({ id }) => !standing.has(id)) + 1);
@@ -132,7 +132,6 @@ export class Reservation implements SharedLease {
     const isLate = this.#ahead.length > 0 && nowMs - sentAtMs >= freshMs;
     this.#lateResults = isLate ? this.#lateResults + 1 : 0;
     if (this.#lateResults >= maxLateResults) this.close();
-    return !isLate;
   }
 
   /** Spool has refused a member as running. */
@@ -161,6 +160,10 @@ export class Reservations {
 
   /** `onDue` is called when a report becomes due. */
   constructor(private readonly onDue: () => void) {}
+
+  get isEmpty(): boolean {
+    return this.#all.size === 0;
+  }
 
   /** Those that keep their slots between two members. */
   get paused(): Reservation[] {

@@ -244,7 +244,9 @@ export class Worker {
     if (this.#isReadingQueue || this.#backoff.isActive) return;
     this.#isReadingQueue = true;
     try {
-      this.#startLeases((await client.queues.get(queue)).keepaliveTimeoutMs);
+      const read: { keepaliveTimeoutMs: number; lookahead?: number } = await client.queues.get(queue);
+      this.#lookahead.expect(read.lookahead ?? 0);
+      this.#startLeases(read.keepaliveTimeoutMs);
     } catch (error) {
       if (error instanceof SpoolProblem && error.code === 'forbidden') {
         this.#startLeases(defaultKeepaliveTimeoutMs);
@@ -318,7 +320,8 @@ export class Worker {
         ...ending.map(pendingOf),
       ],
       settling,
-      isPolling,
+      isPolling: isPolling || (!this.#reservations.isEmpty && this.#lookahead.defersPoll(performance.now())),
+      isReserving: this.#lookahead.reservedPerTask > 0,
       isStopping: this.#stopping !== null,
     });
     switch (next.kind) {
