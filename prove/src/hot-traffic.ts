@@ -2,10 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { TaskAttempt } from '@spool/contracts';
 import { checkReservations, checkReservedLimits, type Stop } from './checker/reservation-checks.js';
 import { ApiReader, RecordingClient } from './clients.js';
-import { type Finding, nowMs } from './history.js';
+import { type ClaimedTask, type Finding, nowMs } from './history.js';
 import type { Installation } from './installation.js';
 import type { Random } from './random.js';
-import { ReservingWorker, type WorkerRecords } from './reserving-worker.js';
+import { type Interference, ReservingWorker, type WorkerRecords } from './reserving-worker.js';
 
 /** Retries block and nothing dies, so that each thread has one right order. */
 const common = {
@@ -25,7 +25,7 @@ const threads = queues.flatMap(({ name }) =>
 type Thread = (typeof threads)[number];
 const workersPerQueue = 3;
 const batchSize = 15;
-const stopMs = 150;
+const stopMs = 50;
 const hourMs = 3_600_000;
 const maxCommandTries = 50;
 
@@ -40,6 +40,8 @@ export class HotTraffic {
   /** The ids of the last batch of each thread. */
   private readonly lastIds = new Map<string, number[]>();
   private enqueued = 0;
+  /** One stop at a time, so that no other release ends it early. */
+  private isStopping = false;
 
   constructor(
     private readonly installation: Installation,
@@ -48,10 +50,16 @@ export class HotTraffic {
     const clientNamed = (name: string) => new RecordingClient(name, installation, random.fork());
     this.reader = new ApiReader(installation);
     this.client = clientNamed('operator');
+    const interfere: Interference = (task, meanwhile) => this.interfere(task, meanwhile);
     this.workers = queues.flatMap(({ name: queue }) =>
       Array.from({ length: workersPerQueue }, (_, index) => ({
         queue,
-        worker: new ReservingWorker(clientNamed(`${queue}-worker-${index}`), random.fork(), this.records),
+        worker: new ReservingWorker(
+          clientNamed(`${queue}-worker-${index}`),
+          random.fork(),
+          this.records,
+          interfere,
+        ),
       })),
     );
   }
@@ -81,8 +89,7 @@ export class HotTraffic {
     await Promise.all([
       ...this.workers.map(({ queue, worker }) => repeat(() => worker.work(queue))),
       repeat(() => this.refill()),
-      repeat(() => this.changeMember()),
-      repeat(() => this.stopThreads()),
+      repeat(() => this.interfereAtRandom()),
     ]);
   }
 
@@ -157,16 +164,26 @@ export class HotTraffic {
     await pause(20);
   }
 
-  /** One of the latest leases with a reservation, so that a command is likely to meet it. */
-  private recentTask() {
+  /** Aims a command at one of the latest reservations, and so races with its worker. */
+  private async interfereAtRandom(): Promise<void> {
+    await pause(this.random.between(30, 150));
     const recent = this.records.leases.slice(-30).filter(({ task }) => task.reservation !== undefined);
-    return this.random.pick(recent.slice(-2))?.task;
+    const lease = this.random.pick(recent.slice(-2));
+    if (lease !== undefined) await this.interfere(lease.task, () => pause(stopMs));
   }
 
-  private async changeMember(): Promise<void> {
-    await pause(this.random.between(30, 150));
-    const task = this.recentTask();
-    if (task === undefined) return;
+  private async interfere(task: ClaimedTask, meanwhile: () => Promise<void>): Promise<void> {
+    if (this.isStopping || this.random.happens(50)) {
+      await this.changeMember(task);
+      await meanwhile();
+      return;
+    }
+    this.isStopping = true;
+    await this.stopThreads(task, meanwhile);
+    this.isStopping = false;
+  }
+
+  private async changeMember(task: ClaimedTask): Promise<void> {
     if (this.random.happens(35)) {
       const early = { ...this.newTask(task.threadId ?? ''), scheduledAtMs: Math.floor(nowMs()) - hourMs };
       await this.client.enqueue(task.queue, [early]);
@@ -180,10 +197,7 @@ export class HotTraffic {
   }
 
   /** Holds a thread or pauses its queue, for a moment. */
-  private async stopThreads(): Promise<void> {
-    await pause(this.random.between(50, 200));
-    const task = this.recentTask();
-    if (task === undefined) return;
+  private async stopThreads(task: ClaimedTask, meanwhile: () => Promise<void>): Promise<void> {
     const isPause = this.random.happens(25);
     const stopped = threads.filter(({ queue, threadId }) =>
       isPause ? queue === task.queue : threadId === task.threadId,
@@ -200,7 +214,7 @@ export class HotTraffic {
     };
     await set(true);
     const fromMs = nowMs();
-    await pause(stopMs);
+    await meanwhile();
     this.stops.push(...stopped.map(({ threadId }) => ({ threadId, fromMs, untilMs: nowMs() })));
     await set(false);
   }

@@ -14,6 +14,9 @@ export interface WorkerRecords {
   readonly skips: ReservationHistory['skips'][number][];
 }
 
+/** Sends a command that concerns the reservation of a task, and calls `meanwhile` while it is in effect. */
+export type Interference = (task: ClaimedTask, meanwhile: () => Promise<void>) => Promise<void>;
+
 /** The state of a worker within a lease. */
 interface Progress {
   readonly lease: WorkedLease;
@@ -33,6 +36,7 @@ export class ReservingWorker {
     private readonly client: RecordingClient,
     private readonly random: Random,
     private readonly records: WorkerRecords,
+    private readonly interfere: Interference,
   ) {}
 
   /** Takes a lease and works it off. Returns whether it got one. */
@@ -70,7 +74,10 @@ export class ReservingWorker {
       if (id !== task.id && !isFresh) break;
       const run: HandlerRun = { id, startedAtMs: nowMs(), hasSucceeded: false };
       lease.runs.push(run);
-      if (this.random.happens(35)) await this.reportRunning(progress, id);
+      // On a busy machine, commands at random times rarely take effect before a report.
+      if (id === task.id && reservation.length > 0 && this.suffers(25))
+        await this.interfere(task, () => this.reportRunning(progress, id));
+      else if (this.random.happens(35)) await this.reportRunning(progress, id);
       await pause(this.random.happens(10) ? this.random.between(20, 80) : 1);
       if (reservation.length > 0 && this.suffers(3)) return;
       if (this.suffers(6)) {
