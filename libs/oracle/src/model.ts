@@ -250,7 +250,8 @@ function applyItems<Item extends { id: number }>(
     const thread = installation.tasks.find((task) => task.id === result.id)?.thread ?? null;
     if (result.status === 'error' || thread === null || !promotedIn.has(thread)) return result;
     const head = headOf(installation, thread);
-    return head === undefined || head.id === result.id ? result : { promoted: head.id, ...result };
+    const isItem = results.some(({ id, status }) => id === head?.id && status === 'ok');
+    return head === undefined || isItem ? result : { promoted: head.id, ...result };
   });
 }
 

@@ -34,6 +34,12 @@ const scenarios: readonly [title: string, table: string, settings?: Partial<Queu
      2000 | dequeue ahead 9               | 3#2 (4)                    | T [3] 4@0 2@1005`,
   ],
   [
+    'A3: a member that fails and stays in front is not named as promoted',
+    `0 | enqueue T,T                           | 1@0, 2@0           | T 1@0 2@0
+     0 | dequeue ahead 9                       | 1#1 (2)            | T [1] 2@0
+     5 | report complete 1#1, fail 2#1 after 0 | 1 ok, 2 retrying@5 | T 2@5`,
+  ],
+  [
     'A3: a report can be repeated with more members',
     `${reserved}
      5 | report complete 1#1, running 2#1     | 1 ok, 2 until 10005 (3 4)                            | T [2] 3@0 4@0

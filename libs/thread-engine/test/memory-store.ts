@@ -349,9 +349,10 @@ class Transaction {
       threads.set(id, (this.tables.tasks.get(id) ?? this.tables.visibleEnded(id)?.task)?.thread ?? null);
     const results = items.map(change);
     const { promoted } = this.commit();
+    const acceptedIds = new Set(results.filter(({ status }) => status === 'ok').map(({ id }) => id));
     return results.map((result) => {
       const promotedId = promoted.get(threads.get(result.id) ?? '');
-      const isNamed = result.status === 'ok' && promotedId !== undefined && promotedId !== result.id;
+      const isNamed = result.status === 'ok' && promotedId !== undefined && !acceptedIds.has(promotedId);
       return isNamed ? { promoted: promotedId, ...result } : result;
     });
   }
