@@ -12,7 +12,7 @@ interface Change {
 
 /** The part of a commit marker that an INSERT uses. It keeps the generated ids in case their response is lost. */
 interface IdMarker {
-  writeWithIds(sql: Sql, count: number): () => Promise<string[]>;
+  insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]>;
 }
 
 /**
@@ -31,6 +31,8 @@ export interface Sql {
    * COMMIT. Work that awaits the rows before it ends waits for ever.
    */
   rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
+  /** The same for a statement that changes rows. */
+  changeAtEnd(statement: string, parameters?: readonly unknown[]): Promise<Change>;
   /** The marker of the transaction; null outside of one, and where each statement travels alone. */
   readonly marker: IdMarker | null;
   /** Repositories of this session: their statements take their turn among the others, in the same transaction. */
@@ -114,6 +116,10 @@ export class PipelinedSession implements Sql {
 
   async rowsAtEnd<Row>(statement: string, parameters: readonly unknown[] = []): Promise<Row[]> {
     return (await this.enqueue(statement, parameters, false)) as Row[];
+  }
+
+  async changeAtEnd(statement: string, parameters: readonly unknown[] = []): Promise<Change> {
+    return changeOf(await this.enqueue(statement, parameters, false));
   }
 
   get manager(): EntityManager {

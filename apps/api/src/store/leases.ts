@@ -64,7 +64,7 @@ export interface LeaseExtension {
   readonly progress: string | null;
 }
 
-interface LeaseRow {
+export interface LeaseRow {
   slot: Buffer;
   token: string;
   task_id: string;
@@ -100,7 +100,7 @@ const selectLapsed = `
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
   ORDER BY l.expires_at, l.slot LIMIT ?`;
 
-const leaseOf = (row: LeaseRow): Lease => ({
+export const leaseOf = (row: LeaseRow): Lease => ({
   key: row.slot.toString('hex'),
   token: row.token,
   taskId: row.task_id,

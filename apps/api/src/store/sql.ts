@@ -238,8 +238,7 @@ export const insertGeneratingAtEnd = async (
     const ids = await insertGenerating(sql, statement, [rows]);
     return () => Promise.resolve(ids);
   }
-  sql.defer(statement, [rows]);
-  return sql.marker.writeWithIds(sql, rows.length);
+  return sql.marker.insertWithIds(sql, statement, rows);
 };
 
 /** The AUTO_INCREMENT value that the last INSERT gave to the row at `place`. */

@@ -58,7 +58,7 @@ export interface ThreadUpdate {
   readonly lastArrivalMs: number | null;
 }
 
-interface ThreadRow {
+export interface ThreadRow {
   thread_key: Buffer;
   thread_id: Buffer;
   front_task_id: string;
@@ -99,7 +99,7 @@ const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
 
 const noTask = '0';
 
-const recordOf = (row: ThreadRow): ThreadRecord => ({
+export const threadRecordOf = (row: ThreadRow): ThreadRecord => ({
   key: hexOrNull(row.thread_key) ?? '',
   threadId: row.thread_id.toString('utf8'),
   currentId: row.front_task_id === noTask ? null : row.front_task_id,
@@ -118,7 +118,7 @@ const findThreads = async (
 ): Promise<Map<string, ThreadRecord>> => {
   const values = keyValues(keys);
   const rows = values.length === 0 ? [] : await sql.rows<ThreadRow>(statement, [values]);
-  return indexBy(rows.map(recordOf), ({ key }) => key);
+  return indexBy(rows.map(threadRecordOf), ({ key }) => key);
 };
 
 /** Locks threads in the order of their keys. A thread that is not returned does not exist for this transaction. */
@@ -145,7 +145,7 @@ export const readThreadsWithCurrent = async (
   const rows = await sql.rows<ThreadRow & CurrentMemberRow>(selectThreadsWithCurrent, [keyValues(keys)]);
   const members = rows.map(currentMemberOf).filter((member) => member !== null);
   return {
-    threads: indexBy(rows.map(recordOf), ({ key }) => key),
+    threads: indexBy(rows.map(threadRecordOf), ({ key }) => key),
     currentMembers: indexBy(members, ({ id }) => id),
   };
 };

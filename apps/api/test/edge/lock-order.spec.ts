@@ -187,6 +187,11 @@ const recordStatements = (session: Sql, statements: RecordedStatement[]): void =
     recorded.currentIds.push(...threadRows.parse(response).map((row) => row.front_task_id));
     return response;
   };
+  const changeAtEnd = session.changeAtEnd.bind(session);
+  session.changeAtEnd = (statement, parameters) => {
+    statements.push(statementOf(statement, parameters));
+    return changeAtEnd(statement, parameters);
+  };
   session.defer = (statement, parameters) => {
     statements.push(statementOf(statement, parameters));
     defer(statement, parameters);

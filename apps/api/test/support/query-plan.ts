@@ -23,6 +23,7 @@ export const statementsOf = async (work: (sql: Sql) => unknown): Promise<Recorde
   await work({
     rows: returnNoRows,
     rowsAtEnd: returnNoRows,
+    changeAtEnd: () => Promise.reject(new Error('A session without a marker waits for no commit.')),
     marker: null,
     change: (text, parameters) => {
       record(text, parameters);

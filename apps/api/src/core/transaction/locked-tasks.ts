@@ -1,6 +1,8 @@
 import { TransactionConflict } from '../../database/database-error.js';
+import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { type Lease, leaseKeyOf, lockLeases } from '../../store/leases.js';
+import { lockMember, type MemberLocks } from '../../store/member-locks.js';
 import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../../store/queues.js';
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks.js';
 import {
@@ -150,13 +152,8 @@ export const lockLocated = async <Other extends ThreadMember>(
   const { sql, cache } = transaction;
   const queueIds = locations.map(({ queueId }) => queueId);
   const exclusions = exclusionsOf(locations);
-  const threadKeys = exclusions.map(({ threadKey }) => threadKey);
-  const leaseKeys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
-  const [threads, tasks, earliestOthers, leases, { queues, nowMs }] = await Promise.all([
-    lockThreads(sql, threadKeys),
-    lockTasks(sql, idsOf(locations)),
-    lockOthers?.(sql, exclusions) ?? new Map<string, Other>(),
-    lockLeases(sql, leaseKeys),
+  const [{ threads, tasks, earliestOthers, leases }, { queues, nowMs }] = await Promise.all([
+    lockRows(sql, locations, exclusions, lockOthers),
     readQueuesNow(sql, queueIds),
   ]);
   cache.noteQueues(queues.values());
@@ -171,6 +168,33 @@ export const lockLocated = async <Other extends ThreadMember>(
     leases,
     earliestOthers,
   };
+};
+
+const lockRows = async <Other extends ThreadMember>(
+  sql: Sql,
+  locations: readonly TaskLocation[],
+  exclusions: readonly MemberExclusion[],
+  lockOthers: EarliestSearch<Other> | undefined,
+): Promise<MemberLocks & Pick<LockedTasks<Other>, 'earliestOthers'>> => {
+  const others = async () => (await lockOthers?.(sql, exclusions)) ?? new Map<string, Other>();
+  const [only] = locations;
+  if (locations.length === 1 && typeof only?.threadKey === 'string') {
+    const [locks, earliestOthers] = await Promise.all([lockMember(sql, only.id, only.threadKey), others()]);
+    return { earliestOthers, ...locks };
+  }
+  const [threads, tasks, earliestOthers, leases] = await Promise.all([
+    lockThreads(
+      sql,
+      exclusions.map(({ threadKey }) => threadKey),
+    ),
+    lockTasks(sql, idsOf(locations)),
+    others(),
+    lockLeases(
+      sql,
+      locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey)),
+    ),
+  ]);
+  return { threads, tasks, earliestOthers, leases };
 };
 
 const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => {

@@ -48,25 +48,37 @@ export class CommitMarker {
   }
 
   /**
-   * Writes the marker with the ids that the INSERT before it generates. Returns a function that resolves to so many ids,
-   * in order, once the transaction has been committed.
+   * Inserts rows, and writes the marker with the ids that they get. Returns a function that resolves to these ids, in
+   * order, once the transaction has been committed.
    */
-  writeWithIds(sql: Pick<Sql, 'defer' | 'rowsAtEnd'>, count: number): () => Promise<string[]> {
+  insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]> {
     if (this.isWritten) throw new Error('The marker of this transaction has been written.');
     this.isWritten = true;
-    sql.defer(insertMarkerWithIds, [this.value]);
+    const response =
+      rows.length === 1 ? this.insertOne(sql, statement, rows) : this.insertMany(sql, statement, rows);
     const generated = new Promise<GeneratedIds>((resolve) => {
       this.resolveIds = resolve;
       // Where the response is lost, `recoverIds` resolves it.
-      sql.rowsAtEnd<GeneratedRow>(selectGenerated).then(
-        ([row]) => resolve(generatedIdsOf(row ?? { first_id: null, id_step: null })),
-        () => undefined,
-      );
+      response.then(resolve, () => undefined);
     });
     return async () => {
       const { first, step } = await generated;
-      return Array.from({ length: count }, (_, place) => String(first + BigInt(place) * step));
+      return Array.from({ length: rows.length }, (_, place) => String(first + BigInt(place) * step));
     };
+  }
+
+  /** The response to an INSERT names its first id, and one row needs no step. */
+  private async insertOne(sql: Sql, statement: string, rows: readonly unknown[]): Promise<GeneratedIds> {
+    const inserted = sql.changeAtEnd(statement, [rows]);
+    sql.defer(insertMarkerWithIds, [this.value]);
+    return { first: BigInt((await inserted).insertId), step: 1n };
+  }
+
+  private async insertMany(sql: Sql, statement: string, rows: readonly unknown[]): Promise<GeneratedIds> {
+    sql.defer(statement, [rows]);
+    sql.defer(insertMarkerWithIds, [this.value]);
+    const [row] = await sql.rowsAtEnd<GeneratedRow>(selectGenerated);
+    return generatedIdsOf(row ?? { first_id: null, id_step: null });
   }
 
   /** Reads the generated ids of a committed transaction whose response was lost. */
