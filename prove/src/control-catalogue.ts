@@ -65,6 +65,7 @@ const threadLock: Layer = {
       'export const lockThreadsByKey = `SELECT ${columns} ${byKeys} FOR UPDATE`;',
       'export const lockThreadsByKey = `SELECT ${columns} ${byKeys}`;',
     ),
+    api('core/transaction/locked-tasks.js', 'if (locations.length === 1 && typeof', 'if (false && typeof'),
   ],
 };
 

@@ -63,6 +63,11 @@ export const reservedTask = z.object({
   traceparent: z.string().optional(),
 });
 
+const waitedMs = z.int().optional().meta({
+  description:
+    'How long the request had been in Spool when these members were confirmed. It does not count against A4.',
+});
+
 /** A task that is leased to a worker. */
 export const leasedTask = z.object({
   ...reservedTask.shape,
@@ -70,6 +75,7 @@ export const leasedTask = z.object({
   reservation: z.array(reservedTask).optional().meta({
     description: 'The members that are reserved behind it, in order (A2). Absent if there are none.',
   }),
+  waitedMs,
 });
 export type LeasedTask = z.infer<typeof leasedTask>;
 
@@ -162,6 +168,7 @@ export const runningResult = z.object({
   reservedIds: z
     .array(taskId)
     .meta({ description: 'The members that the worker may start next, in order (A4).' }),
+  waitedMs,
 });
 export type RunningResult = z.infer<typeof runningResult>;
 /** A completed task. */

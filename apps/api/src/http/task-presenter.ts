@@ -4,12 +4,14 @@ import type {
   ItemRefusal,
   LeasedTask,
   NextStep,
+  RunningResult,
   ScheduledBy,
   shownAttributes,
   TaskAttempt,
   TaskSummary,
   ThreadHold,
 } from '@spool/contracts';
+import type { Confirmation } from '../core/change/report.js';
 import type { ClaimedTask } from '../core/claim/claim.js';
 import { type Caller, coversQueue } from '../shared/caller.js';
 import { SpoolError } from '../shared/spool-error.js';
@@ -182,13 +184,36 @@ export const toHoldResponse = (hold: HoldRecord, queueIds: readonly number[] | n
 const validTraceparentOf = ({ traceparent }: TaskAttributes): string | undefined =>
   traceparent !== null && readTraceparent(traceparent) !== null ? traceparent : undefined;
 
+/** A call that claims tasks, and its arrival by `performance.now()`. */
+export interface DequeueCall {
+  readonly queue: string;
+  readonly caller: Caller;
+  readonly arrivedAtMs: number;
+}
+
+const waitedMsOf = (confirmedAtMs: number, { arrivedAtMs }: DequeueCall): number =>
+  Math.max(0, Math.floor(confirmedAtMs - arrivedAtMs));
+
+/** The result of a member that a worker named as running. */
+export const toRunningResponse = (
+  result: Confirmation | ItemRefusal,
+  call: DequeueCall,
+): RunningResult | ItemRefusal => {
+  if (result.status === 'error') return result;
+  const { confirmedAtMs, ...confirmed } = result;
+  return {
+    ...confirmed,
+    waitedMs: confirmed.reservedIds.length === 0 ? undefined : waitedMsOf(confirmedAtMs, call),
+  };
+};
+
 /** A claimed task for its worker. Only an operator who claims by hand gets the payload redacted. */
-export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, caller: Caller): LeasedTask => ({
+export const toLeasedTaskResponse = (task: ClaimedTask, call: DequeueCall): LeasedTask => ({
   id: task.id,
-  queue,
+  queue: call.queue,
   threadId: task.threadId,
   type: task.type,
-  payload: caller.actor.type === 'operator' ? new RedactedJson(task.payload) : new RawJson(task.payload),
+  payload: call.caller.actor.type === 'operator' ? new RedactedJson(task.payload) : new RawJson(task.payload),
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
   scheduledAt: isoTime(task.scheduledAtMs),
@@ -197,7 +222,8 @@ export const toLeasedTaskResponse = (queue: string, task: ClaimedTask, caller: C
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
   traceparent: validTraceparentOf(task.attributes),
   possiblyRun: task.isPossiblyRun || undefined,
-  reservation: task.reservation?.map((member) => toLeasedTaskResponse(queue, member, caller)),
+  reservation: task.reservation?.map((member) => toLeasedTaskResponse(member, call)),
+  waitedMs: task.reservation && waitedMsOf(task.confirmedAtMs, call),
   ...toAttributesResponse(task.attributes),
 });
 

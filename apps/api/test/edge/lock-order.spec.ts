@@ -132,7 +132,8 @@ const violationsOf = (statements: readonly RecordedStatement[]): string[] => {
   for (const statement of statements) {
     const { text, keys, currentIds } = statement;
     const isLock = lockingRead.test(text) || lockingInsert.test(text);
-    const locksNewRows = isLock && !keys.every((key) => heldKeys.has(key));
+    const isElection = text.includes('tasks_line') && heldTables.has('threads');
+    const locksNewRows = isLock && !isElection && !keys.every((key) => heldKeys.has(key));
     const isWaitFree = text.endsWith('SKIP LOCKED');
     for (const table of tablesLockedBy(statement)) {
       if (!isOrdered(table)) {

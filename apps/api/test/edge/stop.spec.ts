@@ -48,7 +48,7 @@ describe('A stop', () => {
 
   const completions = 50;
   const lapses = 20;
-  const lockingThreads = 'SELECT t.thread_key%FOR UPDATE';
+  const lockingThreads = 'SELECT %.front_task_id%FOR UPDATE';
 
   it('commits and responds to each of 50 completions, or does not apply it, during a sweep', async () => {
     const replica = await startProcess();

@@ -179,7 +179,7 @@ describe('A turn of schedules whose connection is cut after any statement', () =
 
 const selectBlocked = `
   SELECT id FROM information_schema.processlist
-  WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE 'SELECT t.thread_key%FOR UPDATE'`;
+  WHERE db = DATABASE() AND id <> CONNECTION_ID() AND info LIKE 'SELECT %.front_task_id%FOR UPDATE'`;
 
 describe('A connection that the database kills', () => {
   it('while its statement waits for a lock: the work is done once, and the response says so', async () => {
@@ -190,7 +190,7 @@ describe('A connection that the database kills', () => {
       threadId,
     ]);
     const completing = calls.complete([held]);
-    await outside.untilBlocked('SELECT t.thread_key');
+    await outside.untilBlocked('SELECT %.front_task_id');
     await spool.database.read(async (sql) => {
       const [blocked] = await sql.rows<{ id: number | string }>(selectBlocked);
       await sql.change(`KILL ${blocked?.id}`);

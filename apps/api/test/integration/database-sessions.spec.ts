@@ -124,7 +124,7 @@ describe('With the timeouts of the service', () => {
 
     const session = await holdOpen(spool, lockThread, [stuck]);
     const responding = spool.call('POST', '/v1/tasks/complete', { items: leasesOf(batch) });
-    await session.untilBlocked('SELECT t.thread_key');
+    await session.untilBlocked('SELECT %.front_task_id');
     // A call on another thread does not wait.
     expect(await here.complete([third])).toEqual([{ id: third.id, status: 'ok' }]);
 
@@ -275,7 +275,7 @@ describe('A transaction', () => {
     const held = await here.takeOne(queue);
     const session = await holdOpen(spool, lockThread, [threadId]);
     const completing = here.complete([held]);
-    await session.untilBlocked('SELECT t.thread_key');
+    await session.untilBlocked('SELECT %.front_task_id');
     await session.end();
     expect(await completing).toEqual([{ id: held.id, status: 'ok', promoted: second }]);
   });

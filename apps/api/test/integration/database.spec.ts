@@ -164,7 +164,7 @@ describe('A transaction that stalls', () => {
     await frozen.freeze.received;
     const witness = await holdOpen(spool, 'SELECT 1', []);
     const completing = here.complete([held]);
-    await witness.untilBlocked('SELECT t.thread_key');
+    await witness.untilBlocked('SELECT %.front_task_id');
     await witness.end();
     frozen.thaw.send();
 

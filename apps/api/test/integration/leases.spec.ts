@@ -245,7 +245,7 @@ describe('A lease that is kept alive', () => {
       threadId,
     ]);
     const sweeping = expireLeases(spool, [held.id]);
-    await outside.untilBlocked('SELECT t.thread_key');
+    await outside.untilBlocked('SELECT %.front_task_id');
     await byHand(spool, 'UPDATE leases SET expires_at = NOW(3) + INTERVAL 1 HOUR WHERE task_id = ?', [
       held.id,
     ]);

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { callerForQueues } from '../support/callers.js';
@@ -13,6 +14,7 @@ import {
   repeat,
   setUpReplicas,
   TaskCalls,
+  untilWaiting,
 } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
@@ -287,6 +289,22 @@ describe('a report (A3)', () => {
       { attempt: 1, message: 'begun' },
     ]);
     expect((await here.call('POST', '/v1/tasks/check-leases', { items: line })).body).toEqual({ lost: [] });
+  });
+});
+
+describe('waitedMs (A4)', () => {
+  it('covers the wait of a long poll, and never more than the call took', async () => {
+    const queue = await here.makeQueue({ lookahead: 10 });
+    const sentAtMs = performance.now();
+    const polled = takeLine(queue, { waitMs: 20_000 });
+    await untilWaiting(spool, queue);
+    const waitingAtMs = performance.now();
+    await pause(150);
+    const waitedAtLeastMs = Math.floor(performance.now() - waitingAtMs);
+    await here.enqueueBatch(queue, repeat(2, { threadId: freshName('ledger') }));
+    const [{ waitedMs }] = await polled;
+    expect(waitedMs).toBeGreaterThanOrEqual(waitedAtLeastMs);
+    expect(waitedMs).toBeLessThan(performance.now() - sentAtMs);
   });
 });
 

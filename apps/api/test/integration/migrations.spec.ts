@@ -96,6 +96,7 @@ const {
   limits: _limits,
   breaker: _breaker,
   inheritPriority: _inheritPriority,
+  lookahead: _lookahead,
   ...firstConfiguration
 } = queueConfiguration.parse({});
 

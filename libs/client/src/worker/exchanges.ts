@@ -364,11 +364,15 @@ export class Exchanges {
       if (running.length > 0)
         this.#applyRunning(reports, response.running ?? [], sentAtMs, keepaliveTimeoutMs);
       this.parts.lookahead.noteTasks(size, response.tasks);
-      const hasReserved =
-        response.tasks.some(({ reservation }) => reservation !== undefined) ||
-        response.running?.some((result) => result.status === 'ok' && result.reservedIds.length > 0) === true;
-      if (hasReserved)
-        this.parts.lookahead.noteDuration(max > 0 ? 'dequeue' : 'report', sentAtMs, performance.now());
+      const listing =
+        response.tasks.find(({ reservation }) => reservation !== undefined) ??
+        response.running
+          ?.filter((result) => result.status === 'ok')
+          .find(({ reservedIds }) => reservedIds.length > 0);
+      if (listing !== undefined) {
+        const confirmedAtMs = sentAtMs + (listing.waitedMs ?? 0);
+        this.parts.lookahead.noteDuration(max > 0 ? 'dequeue' : 'report', confirmedAtMs, performance.now());
+      }
       // Counted from the request, the leases never end later than by Spool's clock.
       if (max > 0) this.#take(response.tasks, sentAtMs, sentAtMs + keepaliveTimeoutMs);
       const durationMs = performance.now() - sentAtMs;
@@ -459,14 +463,13 @@ export class Exchanges {
     return { signal: this.#ending.signal, timeoutMs: Math.ceil(keepaliveTimeoutMs / 2) };
   }
 
-  /** A long poll counts from its sending too: its response may have waited for a blocked event loop (A4). */
   #take(tasks: readonly LeasedTask[], sentAtMs: number, leaseEndsAtMs: number): void {
     this.isQueueEmpty = tasks.length === 0;
     if (tasks.length === 0) return;
     const taken = tasks.map((leased) => {
       if (leased.reservation === undefined) return new HeldTask(leased, leaseEndsAtMs);
-      const { reservation: reserved, ...task } = leased;
-      return Object.assign(new HeldTask(task, leaseEndsAtMs), { reserved, askedAtMs: sentAtMs });
+      const { reservation: reserved, waitedMs = 0, ...task } = leased;
+      return Object.assign(new HeldTask(task, leaseEndsAtMs), { reserved, askedAtMs: sentAtMs + waitedMs });
     });
     for (const held of taken) {
       held.isTakenAtStop = this.parts.isStopping();

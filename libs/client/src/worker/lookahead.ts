@@ -1,7 +1,7 @@
 import { limits, type LeasedTask } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
 
-/** A reserved member starts only this long after the sending of a request whose response listed it (A4). */
+/** A reserved member starts only this long after Spool has confirmed it (A4). */
 export const freshMs = 100;
 
 /** Beside a longer run, a commit of its own costs little. */
@@ -22,7 +22,7 @@ const firstBudget = 256;
 const minBudget = 128;
 /** Late responses in a row at the smallest budget, after which reservations only add requests. */
 const maxFutileResponses = 3;
-const betweenPollsMs = 200;
+const betweenPollsMs = 1_000;
 const latePauseMs = 10_000;
 const unknownFieldPauseMs = 60_000;
 
@@ -93,11 +93,11 @@ export class Lookahead {
   }
 
   /**
-   * Learns from the duration of an exchange whose response listed reserved members. A late dequeue costs only one more
+   * Learns from the age of the reserved members that a response listed. A late dequeue costs only one more
    * report. A late report costs the reservation.
    */
-  noteDuration(call: 'dequeue' | 'report', sentAtMs: number, nowMs: number): void {
-    const durationMs = nowMs - sentAtMs;
+  noteDuration(call: 'dequeue' | 'report', confirmedAtMs: number, nowMs: number): void {
+    const durationMs = nowMs - confirmedAtMs;
     if (durationMs < freshMs) {
       this.#futileResponses = 0;
       const factor = durationMs < 0.6 * freshMs ? 1.1 : 0.95;
@@ -105,7 +105,7 @@ export class Lookahead {
       return;
     }
     // Requests that were under way at the last halving say nothing about it.
-    if (call === 'dequeue' || sentAtMs < this.#halvedAtMs) return;
+    if (call === 'dequeue' || confirmedAtMs < this.#halvedAtMs) return;
     if (this.#budget === minBudget) this.#futileResponses += 1;
     this.#halvedAtMs = nowMs;
     this.#budget = Math.max(minBudget, this.#budget / 2);

@@ -37,7 +37,7 @@ export class Reservation implements SharedLease {
   #lastStartMs: number;
   /** The members that may still start, the next one last. */
   #ahead: LeasedTask[];
-  /** When the last request was sent whose response listed them. */
+  /** When Spool last confirmed them, at the earliest. */
   #confirmedAtMs: number;
   #lateResults = 0;
   /** The members that Spool has refused as running. They may still be settled. */
@@ -124,12 +124,17 @@ export class Reservation implements SharedLease {
   }
 
   /** Applies the result of the member that a report named. */
-  confirm({ reservedIds }: RunningResult, sentAtMs: number, leaseEndsAtMs: number, nowMs: number): void {
+  confirm(
+    { reservedIds, waitedMs = 0 }: RunningResult,
+    sentAtMs: number,
+    leaseEndsAtMs: number,
+    nowMs: number,
+  ): void {
     for (const member of this.#begun) member.leaseEndsAtMs = leaseEndsAtMs;
     const standing = new Set(reservedIds);
     this.#ahead.splice(0, this.#ahead.findLastIndex(({ id }) => !standing.has(id)) + 1);
-    this.#confirmedAtMs = sentAtMs;
-    const isLate = this.#ahead.length > 0 && nowMs - sentAtMs >= freshMs;
+    this.#confirmedAtMs = sentAtMs + waitedMs;
+    const isLate = this.#ahead.length > 0 && nowMs - this.#confirmedAtMs >= freshMs;
     this.#lateResults = isLate ? this.#lateResults + 1 : 0;
     if (this.#lateResults >= maxLateResults) this.close();
   }

@@ -62,11 +62,10 @@ export const changeTasks = async (
   deleteEnded(work);
   await recordRestartEnds(work);
   insertFailures(work);
+  const endedKeys = new Set(changes.flatMap(({ task }) => task.lease?.key ?? []));
   deleteLeases(
     transaction.sql,
-    changes.flatMap(({ task: { lease } }) =>
-      lease === null || advances?.has(lease.key) === true ? [] : lease.key,
-    ),
+    [...endedKeys].filter((key) => advances?.has(key) !== true),
   );
   const promotions = await writeThreads(work);
   noteLimits(work);

@@ -17,10 +17,13 @@ export interface Reports {
   readonly running: readonly NamedMember[];
 }
 
+/** The result of a running member, and when it was confirmed, by `performance.now()`. */
+export type Confirmation = RunningResult & { readonly confirmedAtMs: number };
+
 /** The result of each item, by position. */
 export interface ReportResults {
   readonly settled: readonly SettleResult[];
-  readonly running: readonly (RunningResult | ItemRefusal)[];
+  readonly running: readonly (Confirmation | ItemRefusal)[];
 }
 
 export const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items), ...idsOf(running)];
@@ -124,7 +127,7 @@ const confirmLeases = async (
   { sql }: TaskTransaction,
   locked: LockedTasks,
   leases: readonly ReportedLease[],
-): Promise<Map<NamedMember, RunningResult>> => {
+): Promise<Map<NamedMember, Confirmation>> => {
   const confirmed = leases
     .filter(({ named }) => named.length > 0)
     .map((reported) => ({ ...reported, after: leaseAfter(locked, reported) }));
@@ -133,6 +136,7 @@ const confirmLeases = async (
     sql,
     lasting.map(({ lease, after }) => ({ ...after, keepsProgress: after.taskId === lease.taskId })),
   );
+  const confirmedAtMs = performance.now();
   const standing = await readStandingIds(
     sql,
     lasting.map(({ after }) => after).filter(({ reservation }) => (reservation?.untilMs ?? 0) > locked.nowMs),
@@ -143,7 +147,7 @@ const confirmLeases = async (
         const reservedIds = (item.id === taskId ? standing.get(key) : undefined) ?? [];
         return [
           item,
-          { id: item.id, status: 'ok', leaseExpiresAt: isoTime(expiresAtMs), reservedIds },
+          { id: item.id, status: 'ok', leaseExpiresAt: isoTime(expiresAtMs), reservedIds, confirmedAtMs },
         ] as const;
       }),
     ),

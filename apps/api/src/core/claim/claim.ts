@@ -49,6 +49,8 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly leaseExpiresAtMs: number;
   /** Undefined where it has no reserved members. */
   readonly reservation: readonly ClaimedTask[] | undefined;
+  /** When its reservation was confirmed, by `performance.now()`. */
+  readonly confirmedAtMs: number;
 }
 
 /** The tasks of each request of a claim, by position. */
@@ -156,7 +158,7 @@ const leaseTasks = async (
   markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
   const leasesByTask = await insertLeases(sql, leases);
   cache.noteLocations(tasks);
-  for (const members of reservations.values()) cache.noteLocations(members);
+  for (const members of reservations.members.values()) cache.noteLocations(members);
   for (const [index, { audit, workerId }] of requests.entries()) {
     if (audit === undefined) continue;
     const ids = idsOf(shares[index] ?? []);
@@ -165,9 +167,7 @@ const leaseTasks = async (
   recordClaims(transaction, queueNow, tasks);
   const sharesOf = async (): Promise<ClaimShares> => {
     const inserted = await leasesByTask();
-    return shares.map((share) =>
-      share.map((task) => claimedOf(task, inserted.get(task.id), reservations.get(task.threadKey))),
-    );
+    return shares.map((share) => share.map((task) => claimedOf(task, inserted.get(task.id), reservations)));
   };
   return { queue, shares: sharesOf, isUnfinished: false };
 };
@@ -187,7 +187,7 @@ const recordClaims = (
 const claimedOf = (
   task: ReservedMember,
   lease: Lease | undefined,
-  reserved?: readonly ReservedMember[],
+  { members, confirmedAtMs }: Reservations,
 ): ClaimedTask => {
   if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
   return {
@@ -203,7 +203,8 @@ const claimedOf = (
     attributes: task,
     leaseToken: lease.token,
     leaseExpiresAtMs: lease.expiresAtMs,
-    reservation: reserved?.map((member) => claimedOf(member, lease)),
+    reservation: members.get(task.threadKey)?.map((member) => claimedOf(member, lease, noReservations)),
+    confirmedAtMs,
   };
 };
 
@@ -258,7 +259,7 @@ const leasesOf = (
     limitKey,
     dequeueDigest,
     dequeuedAtMs: nowMs,
-    reservation: reservationOf(reservations.get(threadKey)),
+    reservation: reservationOf(reservations.members.get(threadKey)),
   }));
 };
 

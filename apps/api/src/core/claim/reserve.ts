@@ -2,7 +2,7 @@ import { limits } from '@spool/contracts';
 import { decideReservation, reservationSize, type ReservationTerms } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import type { QueueNow } from '../../store/queues.js';
+import { type QueueNow, readQueues } from '../../store/queues.js';
 import { envelopeBytes, type ReadyTask } from '../../store/ready-index.js';
 import {
   findOthers,
@@ -10,6 +10,7 @@ import {
   type OtherMember,
   type ReservedMember,
 } from '../../store/reservations.js';
+import { readClock } from '../../store/sql.js';
 import { readThreads } from '../../store/threads.js';
 import type { Allowances } from './allowances.js';
 import type { TypeFilter } from './type-search.js';
@@ -21,10 +22,14 @@ export interface ReservingShare {
   readonly types: TypeFilter | undefined;
 }
 
-/** The reserved members by the key of their thread. */
-export type Reservations = ReadonlyMap<string | null, readonly ReservedMember[]>;
+export interface Reservations {
+  /** The reserved members by the key of their thread. */
+  readonly members: ReadonlyMap<string | null, readonly ReservedMember[]>;
+  /** By `performance.now()`: they respect every command that had its response by then (A4). */
+  readonly confirmedAtMs: number;
+}
 
-export const noReservations: Reservations = new Map();
+export const noReservations: Reservations = { members: new Map(), confirmedAtMs: 0 };
 
 interface Wish {
   readonly task: ReadyTask;
@@ -44,16 +49,20 @@ export const reserveMembers = async (
 ): Promise<Reservations> => {
   const wishes = shares.flatMap((share) => wishesOf(share, queueNow));
   if (wishes.length === 0 || allowances?.mayReserve === false) return noReservations;
-  const found = await findReservable(sql, wishes);
+  const { id } = queueNow.queue;
+  // The deferred writes of an exchange go first, so that their time does not age the reservations.
+  if (wishes.length > 1) await readClock(sql);
+  const confirmedAtMs = performance.now();
+  const [found, queues] = await Promise.all([findReservable(sql, wishes), readQueues(sql, [id])]);
+  const queue = queues.get(id);
+  if (queue?.isPaused !== false || queue.configuration.lookahead === 0) return noReservations;
   const claimed = shares.flatMap(({ tasks }) => tasks);
   const locked = await lockToReserve(sql, idsOf(fittingBeside(claimed, found.flat())));
   const members = wishes.flatMap(({ task, terms }, place) =>
     decideReservation(task, unchangedOf(found[place] ?? [], locked), terms),
   );
-  return groupBy(
-    allowances?.spendOnReserved(members, queueNow.nowMs) ?? members,
-    ({ threadKey }) => threadKey,
-  );
+  const allowed = allowances?.spendOnReserved(members, queueNow.nowMs) ?? members;
+  return { members: groupBy(allowed, ({ threadKey }) => threadKey), confirmedAtMs };
 };
 
 const wishesOf = ({ tasks, lookahead = 0, types }: ReservingShare, { queue, nowMs }: QueueNow): Wish[] => {

@@ -1,11 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type {
-  CompleteResult,
-  ExchangeRequest,
-  FailResult,
-  ItemRefusal,
-  RunningResult,
-} from '@spool/contracts';
+import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
 import { RefusedLeases } from '../../core/change/repair.js';
 import type { ReportResults, Reports } from '../../core/change/report.js';
 import { undoClaim } from '../../core/change/undo-claim.js';
@@ -23,7 +17,7 @@ export interface Exchanged {
   readonly complete: readonly (CompleteResult | ItemRefusal)[];
   readonly fail: readonly (FailResult | ItemRefusal)[];
   /** Undefined where the call named no member. */
-  readonly running: readonly (RunningResult | ItemRefusal)[] | undefined;
+  readonly running: ReportResults['running'] | undefined;
   readonly tasks: readonly ClaimedTask[];
 }
 

@@ -3,7 +3,7 @@ import { dequeueId, dequeueIdHeader, routes } from '@spool/contracts';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { AccessControl } from '../../http/access-control.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
-import { onlyResult, toLeasedTaskResponse } from '../../http/task-presenter.js';
+import { onlyResult, toLeasedTaskResponse, toRunningResponse } from '../../http/task-presenter.js';
 import { validationFailed } from '../../shared/spool-error.js';
 import { type Claimant, DequeueService } from './dequeue.service.js';
 import { ExchangeService } from './exchange.service.js';
@@ -104,22 +104,23 @@ export class ClaimController implements OnApplicationShutdown {
   @Serves(routes.dequeue)
   async dequeue(call: Call<typeof routes.dequeue>): Promise<ResponseOf<typeof routes.dequeue>> {
     const { params, body, caller } = call;
+    const dequeue = { queue: params.queue, caller, arrivedAtMs: performance.now() };
     const tasks = await this.claim(call, (claimant) => this.dequeues.dequeue(params.queue, body, claimant));
-    return { tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)) };
+    return { tasks: tasks.map((task) => toLeasedTaskResponse(task, dequeue)) };
   }
 
   @Serves(routes.exchange)
   async exchange(call: Call<typeof routes.exchange>): Promise<ResponseOf<typeof routes.exchange>> {
     const { params, body, caller } = call;
-    const exchanged = await this.claim(call, (claimant) =>
+    const dequeue = { queue: params.queue, caller, arrivedAtMs: performance.now() };
+    const { complete, fail, running, tasks } = await this.claim(call, (claimant) =>
       this.exchanges.exchange(params.queue, body, claimant),
     );
-    const { complete, fail, running, tasks } = exchanged;
     return {
       complete,
       fail,
-      running,
-      tasks: tasks.map((task) => toLeasedTaskResponse(params.queue, task, caller)),
+      running: running?.map((result) => toRunningResponse(result, dequeue)),
+      tasks: tasks.map((task) => toLeasedTaskResponse(task, dequeue)),
     };
   }
 
