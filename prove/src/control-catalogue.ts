@@ -280,8 +280,8 @@ export const controls: readonly Control[] = [
     name: 'a deleted task keeps its lease',
     layers: wrongApi(
       'core/change/change-tasks.js',
-      '({ task: { lease } })=>lease === null ||',
-      "({ task: { lease }, kind })=>kind === 'deleted' || lease === null ||",
+      'new Set(changes.flatMap(({ task })=>',
+      "new Set(changes.flatMap(({ task, kind })=>kind === 'deleted' ? [] : ",
     ),
     reason: /^(order|repaired|refused|audit|stuck): /,
     trouble: 'none',

@@ -25,6 +25,7 @@ describe('A queue’s configuration', () => {
       onDeath: 'advance',
       limits: {},
       inheritPriority: false,
+      lookahead: 0,
       breaker: null,
       threadScope: 'installation',
       description: '',
