@@ -268,7 +268,7 @@ describe('An exchange', () => {
       );
       await store.byHand('UPDATE tasks SET ready_at = scheduled_at');
       const { claim } = await store.transactions.run({ kind: 'exchange' }, (transaction) =>
-        exchangeTasks(transaction, 'orders', items, [
+        exchangeTasks(transaction, 'orders', { items, running: [] }, [
           { max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null },
         ]),
       );

@@ -11,11 +11,14 @@ const longAgo = '2026-01-01T00:00:00.000Z';
 
 const sorted = (ids: Iterable<string>): string[] => [...ids].sort();
 
-/** Sorts ids by `(scheduledAt, id)`. Comparing texts suffices, because ids with equal times have equal lengths here. */
+/** Sorts ids by `(scheduledAt, id)`. */
 const inRunningOrder = async (ids: readonly string[]): Promise<string[]> => {
   const tasks = await Promise.all(ids.map((id) => here.task(id)));
-  return sorted(tasks.map(({ scheduledAt, id }) => `${scheduledAt} ${id}`)).map(
-    (text) => text.split(' ')[1] ?? '',
+  return idsOf(
+    tasks.sort(
+      (left, right) =>
+        left.scheduledAt.localeCompare(right.scheduledAt) || Number(left.id) - Number(right.id),
+    ),
   );
 };
 
