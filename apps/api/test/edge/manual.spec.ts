@@ -75,6 +75,7 @@ const examples: Readonly<Record<string, Example>> = {
       [true, true, { payload: { version: 3 } }],
     ],
   },
+  'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
   'order-and-holds.md': {
     check: [
       `(await spool.tasks.dequeue('ledger', { workerId: 'test', max: 9 })).tasks`,

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type CompleteItem, newTask, type NewTaskInput } from '@spool/contracts';
-import { settle, type SettleItem } from '../../src/core/change/settle.js';
+import { applyReports } from '../../src/core/change/report.js';
+import type { SettleItem } from '../../src/core/change/settle.js';
 import { completeItems, completeResultOf } from '../../src/features/leases/settle.service.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 import { setUpStore } from '../support/bare-store.js';
@@ -22,10 +23,10 @@ const takeOne = async (): Promise<CompleteItem> => {
 };
 
 const settleAll = async (items: readonly SettleItem[]) => {
-  const results = await store.transactions.run({ kind: 'other' }, (transaction) =>
-    settle(transaction, items),
+  const { settled } = await store.transactions.run({ kind: 'other' }, (transaction) =>
+    applyReports(transaction, { items, running: [] }),
   );
-  return results.map(completeResultOf);
+  return settled.map(completeResultOf);
 };
 
 describe('Merged settling calls', () => {
