@@ -391,6 +391,19 @@ CREATE TABLE provider_sign_ins (
   KEY provider_sign_ins_by_expiry (expires_at)
 );
 
+CREATE TABLE push_targets (
+  `queue_id` INT UNSIGNED NOT NULL,
+  `url` TEXT NOT NULL,
+  `headers` MEDIUMTEXT NOT NULL,
+  `secret` VARCHAR(100) NOT NULL,
+  `previous_secret` VARCHAR(100),
+  `previous_until` DATETIME(3),
+  `refusal` TEXT,
+  `refused_since` DATETIME(3),
+  `refused_at` DATETIME(3),
+  PRIMARY KEY (queue_id)
+);
+
 CREATE TABLE queues (
   `id` INT UNSIGNED NOT NULL AUTO_INCREMENT,
   `name` VARCHAR(100) CHARACTER SET ascii NOT NULL,

@@ -45,5 +45,5 @@ export async function openInstallation(installation, options) {
     });
   }
   const { url, release } = await usePrivateDatabase(dataDirectory, options);
-  return { environment: { ...environment, DATABASE_URL: url }, release };
+  return { environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8,::1', ...environment, DATABASE_URL: url }, release };
 }

@@ -1,4 +1,6 @@
+import type { Server } from 'node:http';
 import { type DynamicModule, Inject, Module, type Provider } from '@nestjs/common';
+import { type AbstractHttpAdapter, HttpAdapterHost } from '@nestjs/core';
 import { ScheduleModule } from '@nestjs/schedule';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import type { Logger } from 'pino';
@@ -7,6 +9,7 @@ import { RefusedLeases } from './core/change/repair.js';
 import { LongPollQueues } from './core/claim/long-poll-queue.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
 import { type Job, JOBS, JobScheduler } from './core/job-scheduler.js';
+import { AddressGuard } from './core/outbound/address-guard.js';
 import { Notifier } from './core/transaction/notifier.js';
 import { QueueStatsRecorder } from './core/transaction/stats-recorder.js';
 import { TaskTransactions } from './core/transaction/task-transactions.js';
@@ -54,6 +57,9 @@ import { OperationPreviewService } from './features/operations/operation-preview
 import { OperationsController } from './features/operations/operations.controller.js';
 import { OperationsService } from './features/operations/operations.service.js';
 import { OperationStepper, StepOperations } from './features/operations/step-operations.job.js';
+import { PushController } from './features/push/push.controller.js';
+import { PushTasks } from './features/push/push.job.js';
+import { PushService } from './features/push/push.service.js';
 import { QueueCountsService } from './features/queues/queue-counts.service.js';
 import { QueuesController } from './features/queues/queues.controller.js';
 import { QueuesService } from './features/queues/queues.service.js';
@@ -91,6 +97,7 @@ import type { Tracing } from './telemetry/tracing.js';
 
 const controllers = [
   QueuesController,
+  PushController,
   TasksController,
   ClaimController,
   LeasesController,
@@ -144,6 +151,7 @@ const services: Provider[] = [
   ProblemFactsCache,
   ProblemsService,
   ProviderSignInService,
+  PushService,
   QueueCountsService,
   QueueStatsRecorder,
   QueuesService,
@@ -169,6 +177,15 @@ const services: Provider[] = [
   UnknownRoutes,
   WorkersSeen,
   WorkersService,
+  {
+    provide: AddressGuard,
+    inject: [CONFIG, HttpAdapterHost],
+    useFactory: (config: Config, { httpAdapter }: HttpAdapterHost<AbstractHttpAdapter<Server>>) =>
+      new AddressGuard(config, () => {
+        const address = httpAdapter.getHttpServer().address();
+        return typeof address === 'object' && address !== null ? address.port : config.port;
+      }),
+  },
   { provide: LoadShedder, useFactory: () => new LoadShedder() },
   {
     provide: Cursors,
@@ -201,7 +218,7 @@ const jobs = [
 /** The scheduled jobs. Those that are one call of a service have no class of their own. */
 const jobsProvider: Provider = {
   provide: JOBS,
-  inject: [QueueStatsRecorder, WorkersSeen, FirstCredentialsFile, ThreadHoldsService, ...jobs],
+  inject: [QueueStatsRecorder, WorkersSeen, FirstCredentialsFile, ThreadHoldsService, PushTasks, ...jobs],
   useFactory: (
     ...[statistics, workers, credentials, holds, ...others]: [
       QueueStatsRecorder,
@@ -260,6 +277,20 @@ const databaseProviders = ({ config, metrics, tracing }: ApplicationParts): Prov
   },
 ];
 
+const pushProvider = (parts: ApplicationParts): Provider => ({
+  provide: PushTasks,
+  inject: [Database, Notifier, TaskTransactions, AddressGuard, ExchangeService],
+  useFactory: (
+    ...[database, notifier, transactions, guard, exchanges]: [
+      Database,
+      Notifier,
+      TaskTransactions,
+      AddressGuard,
+      ExchangeService,
+    ]
+  ) => new PushTasks({ ...parts, database, notifier, transactions, guard, exchanges }),
+});
+
 /** The wiring of the service. */
 @Module({})
 export class AppModule {
@@ -283,6 +314,7 @@ export class AppModule {
         ...databaseProviders(parts),
         ...services,
         ...jobs,
+        pushProvider(parts),
         jobsProvider,
         JobScheduler,
       ],

@@ -74,6 +74,21 @@ export class Queues {
     return this.transport.call(routes.closeBreaker, { params: { queue }, body: request }, options);
   }
 
+  /** The secret with which a queue signs its deliveries; `conflict` for a queue that does not push. */
+  pushSecret(queue: string, options?: CallOptions) {
+    return this.transport.call(routes.getPushSecret, { params: { queue } }, options);
+  }
+
+  /** Makes a new signing secret. The old one signs too for a day. */
+  rotatePushSecret(queue: string, options?: CallOptions) {
+    return this.transport.call(routes.rotatePushSecret, { params: { queue }, body: {} }, options);
+  }
+
+  /** Posts a task of the type `spool.test` to a queue's push address, and returns what came of it. */
+  testPush(queue: string, request: BodyOf<typeof routes.testPush> = {}, options?: CallOptions) {
+    return this.transport.call(routes.testPush, { params: { queue }, body: request }, options);
+  }
+
   /** Deletes a queue that has neither live nor dead tasks; otherwise `queue_not_empty`. */
   delete(queue: string, options?: CallOptions) {
     return this.transport.call(routes.deleteQueue, { params: { queue } }, options);

@@ -7,6 +7,7 @@ export * from './monitoring.js';
 export * from './operation.js';
 export * from './operator.js';
 export * from './problem.js';
+export * from './push.js';
 export * from './queue.js';
 export * from './route.js';
 export * from './routes.js';

@@ -15,6 +15,7 @@ import {
 /** The kinds of problems, the most urgent first among those of one severity. */
 export const healthProblemKind = z.enum([
   'no-workers',
+  'refused-push',
   'open-breaker',
   'silent-worker',
   'blocked-thread',

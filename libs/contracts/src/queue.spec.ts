@@ -26,6 +26,7 @@ describe('A queue’s configuration', () => {
       limits: {},
       inheritPriority: false,
       lookahead: 0,
+      push: null,
       breaker: null,
       threadScope: 'installation',
       description: '',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { queuePush } from './push.js';
 import { listQuery, noMembers, route } from './route.js';
 import {
   keepaliveTimeoutMs,
@@ -110,6 +111,7 @@ export const queueConfiguration = z.strictObject({
   lookahead: wholeNumber(0, limits.lookahead)
     .default(0)
     .meta({ description: 'The max number of members that a lease reserves behind its task (A2).' }),
+  push: queuePush.nullable().default(null),
   threadScope: z.enum(['installation', 'queue']).default('installation'),
   description: z.string().max(limits.descriptionCharacters).default(''),
 });
@@ -132,6 +134,7 @@ export const queuePatch = z
     breaker: z.record(z.string(), z.unknown()).nullable().optional(),
     inheritPriority: z.unknown(),
     lookahead: z.unknown(),
+    push: z.record(z.string(), z.unknown()).nullable().optional(),
     threadScope: z.unknown(),
     description: z.unknown(),
   })

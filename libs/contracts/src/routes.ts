@@ -6,6 +6,7 @@ import { leaseRoutes } from './lease.js';
 import { healthProblemRoutes, monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
+import { pushRoutes } from './push.js';
 import { queueRoutes } from './queue.js';
 import { scheduleRoutes } from './schedule.js';
 import { savedViewRoutes, searchRoutes } from './search.js';
@@ -16,6 +17,7 @@ import { threadHoldRoutes, threadRoutes } from './thread.js';
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */
 export const routes = {
   ...queueRoutes,
+  ...pushRoutes,
   ...taskRoutes,
   ...leaseRoutes,
   ...taskLogRoutes,

@@ -25,6 +25,15 @@ export const limits = {
   /** The reserved members of all tasks of one response. */
   reservedMembers: 1_000,
   waitMs: 30_000,
+  urlCharacters: 2_048,
+  minPushTimeoutMs: 100,
+  pushTimeoutMs: 3_600_000,
+  pushGraceMs: 3_600_000,
+  pushConcurrency: 500,
+  pushHeaders: 20,
+  pushHeaderCharacters: 4_096,
+  pushRetryAfterMs: 86_400_000,
+  pushSecretOverlapMs: 86_400_000,
   /** How long waiting reads find an awaited task after its end, whatever its queue retains. */
   awaitedEndingMs: 60_000,
   logLineBytes: 2 * 1024,

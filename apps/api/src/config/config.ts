@@ -5,6 +5,7 @@ import { isNativeError } from 'node:util/types';
 import { issueMessage, role, type Role } from '@spool/contracts';
 import { z } from 'zod';
 import { parseApiKey } from '../shared/credentials.js';
+import { parseAllowed } from './allowed-hosts.js';
 import { isRedactionPath } from './redaction-path.js';
 import { readSecretFiles, secretNames } from './secret-files.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
@@ -185,6 +186,12 @@ const environmentSchema = z
         (entry) => entry === '*' || isOrigin(entry),
       ),
     ).describe('Origins whose pages may call the API with a key'),
+    SPOOL_PUSH_ALLOW: optional(
+      list(
+        'a comma-separated list of hosts and networks, such as *.shop.example,10.0.0.0/8',
+        (entry) => parseAllowed(entry) !== null,
+      ).meta({ range: 'hosts and networks, such as `*.shop.example,10.0.0.0/8`' }),
+    ).describe('What pushes and alerts may reach; loopback with the private database'),
     SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
       .default('on')
       .describe('Whether `/openapi.json` can be read without credentials'),
@@ -309,6 +316,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   publicUrl: environment.SPOOL_PUBLIC_URL,
   trustedProxies: environment.SPOOL_TRUSTED_PROXIES ?? [],
   corsOrigins: environment.SPOOL_CORS_ORIGINS ?? [],
+  pushAllow: (environment.SPOOL_PUSH_ALLOW ?? []).flatMap((entry) => parseAllowed(entry) ?? []),
   isOpenApiPublic: environment.SPOOL_PUBLIC_OPENAPI === 'on',
   adminPassword: environment.SPOOL_ADMIN_PASSWORD,
   apiKey: environment.SPOOL_API_KEY,

@@ -30,6 +30,14 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   '`maxInProgress`': ['maxInProgress'],
   'rate: `tasks` or `burst`, `perMs`': ['rateTasks', 'ratePerMs'],
   'breaker: `minAttempts`, durations, `errorTypes`': ['breakerAttempts', 'breakerMs', 'breakerErrorTypes'],
+  'push: `timeoutMs`, `graceMs`': ['minPushTimeoutMs', 'pushTimeoutMs', 'pushGraceMs'],
+  'push: `concurrency`': ['pushConcurrency'],
+  'push: characters of `url`, headers, characters of a value': [
+    'urlCharacters',
+    'pushHeaders',
+    'pushHeaderCharacters',
+  ],
+  'push: `Retry-After` (cut), overlap of a rotated secret': ['pushRetryAfterMs', 'pushSecretOverlapMs'],
 
   '`specs`': ['scheduleSpecs'],
   '`cron`': ['cronCharacters'],

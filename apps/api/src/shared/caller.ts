@@ -84,6 +84,13 @@ export const auditContextOf = (
   isAudited: isAudited(route, caller),
 });
 
+/** The audit context of a read that is recorded like a change. */
+export const auditedRead = (
+  action: AuditAction,
+  caller: Caller,
+  { id, address }: { readonly id: string; readonly address: string },
+): AuditContext => ({ action, caller, requestId: id, address, isAudited: true });
+
 /** The audit context of work that the service does by itself. */
 export const systemAuditContext = (action: AuditAction): AuditContext => ({
   action,

@@ -2,6 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { groupBy } from '../shared/collections.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './error-groups.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
+import { type PushRefusal, readRefusals } from './push-targets.js';
 import {
   emptyHistogram,
   type Histogram,
@@ -40,6 +41,8 @@ export interface QueueFacts extends Pick<
   /** Null while it is not paused. */
   readonly pausedSinceMs: number | null;
   readonly pauseReason: string | null;
+  /** Set while a replica refuses the address that it pushes to. */
+  readonly pushRefusal?: PushRefusal | undefined;
   readonly flow: QueueFlow;
   /** The 95th percentile of its runs; null for too few. */
   readonly runP95Ms: number | null;
@@ -355,6 +358,7 @@ export const readProblemFacts = async (
     sql,
     numbers.filter(({ tasks }) => tasks.dead > 0).map(({ id }) => id),
   );
+  const refusals = await readRefusals(sql, [...records.values()]);
   const queues = numbers.flatMap((queue): QueueFacts[] => {
     const { id, name, tasks, oldestReadyAgeMs, workers } = queue;
     const record = records.get(id);
@@ -373,6 +377,7 @@ export const readProblemFacts = async (
         ageMs: Math.max(0, nowMs - record.createdAtMs),
         pausedSinceMs: pausedSinceMs(record),
         pauseReason: record.pauseReason,
+        pushRefusal: refusals.get(id),
         openBreaker: queue.openBreaker,
         flow: flowOf(flows.get(id)),
         bounds: expected.boundsOf(runP95Ms, record.configuration.keepaliveTimeoutMs),

@@ -18,13 +18,17 @@ const withLaterSettings = (stored: unknown): QueueConfiguration =>
       retryOrder: 'compete',
       onDeath: 'advance',
       lookahead: 0,
+      push: null,
     },
     stored as QueueConfiguration,
   );
 
 /** A replica of an older release refuses to patch a configuration with a setting that it does not know. */
-const withoutUnusedSettings = ({ lookahead, ...others }: QueueConfiguration): object =>
-  lookahead === 0 ? others : { ...others, lookahead };
+const withoutUnusedSettings = ({ lookahead, push, ...others }: QueueConfiguration): object => ({
+  ...others,
+  ...(lookahead === 0 ? {} : { lookahead }),
+  ...(push === null ? {} : { push }),
+});
 
 /** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>

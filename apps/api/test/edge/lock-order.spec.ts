@@ -227,7 +227,7 @@ const connect = () => {
     schedules: new SchedulesService(database, cursors, new Redaction([])),
     scheduleRuns: new ScheduleRunsService(database, transactions, cursors),
     runSchedules: new RunSchedules(database, transactions, logger),
-    prune: new PruneFinished(database, transactions),
+    prune: new PruneFinished(database, transactions, notifier),
     queues: new QueuesService(database, new QueueCountsService(database), notifier, cursors),
     logs: new TaskLogsService(database, transactions),
     groups: new ErrorGroupsService(database, new ErrorGroupFolding(database), cursors),

@@ -97,6 +97,7 @@ const {
   breaker: _breaker,
   inheritPriority: _inheritPriority,
   lookahead: _lookahead,
+  push: _push,
   ...firstConfiguration
 } = queueConfiguration.parse({});
 

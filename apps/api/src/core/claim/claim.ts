@@ -51,6 +51,9 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly reservation: readonly ClaimedTask[] | undefined;
   /** When its reservation was confirmed, by `performance.now()`. */
   readonly confirmedAtMs: number;
+  /** The lease lasts at least until then, by the same clock. */
+  readonly leaseEndsAtMs: number;
+  readonly queueVersion: number;
 }
 
 /** The tasks of each request of a claim, by position. */
@@ -165,9 +168,12 @@ const leaseTasks = async (
     recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
   }
   recordClaims(transaction, queueNow, tasks);
+  const origin = { startedAtMs: transaction.startedAtMs, queueVersion: queue.version };
   const sharesOf = async (): Promise<ClaimShares> => {
     const inserted = await leasesByTask();
-    return shares.map((share) => share.map((task) => claimedOf(task, inserted.get(task.id), reservations)));
+    return shares.map((share) =>
+      share.map((task) => claimedOf(task, inserted.get(task.id), reservations, origin)),
+    );
   };
   return { queue, shares: sharesOf, isUnfinished: false };
 };
@@ -188,6 +194,7 @@ const claimedOf = (
   task: ReservedMember,
   lease: Lease | undefined,
   { members, confirmedAtMs }: Reservations,
+  origin: { readonly startedAtMs: number; readonly queueVersion: number },
 ): ClaimedTask => {
   if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
   return {
@@ -203,8 +210,12 @@ const claimedOf = (
     attributes: task,
     leaseToken: lease.token,
     leaseExpiresAtMs: lease.expiresAtMs,
-    reservation: members.get(task.threadKey)?.map((member) => claimedOf(member, lease, noReservations)),
+    reservation: members
+      .get(task.threadKey)
+      ?.map((member) => claimedOf(member, lease, noReservations, origin)),
     confirmedAtMs,
+    leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs,
+    queueVersion: origin.queueVersion,
   };
 };
 

@@ -33,6 +33,7 @@ export const lockOrder = [
   'operations',
   'schedules',
   'queues',
+  'push_targets',
   'schema_floor',
   'dedup_keys',
   'dead_tasks',

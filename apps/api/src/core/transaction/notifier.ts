@@ -38,6 +38,7 @@ type Listener<Arguments extends unknown[]> = (...given: Arguments) => void;
 export class Notifier {
   private readonly readyListeners = new Set<Listener<[queueId: number, ready: ReadyTypes]>>();
   private readonly operationListeners = new Set<Listener<[]>>();
+  private readonly pushListeners = new Set<Listener<[]>>();
 
   /** Calls `listener` with each queue in which tasks became eligible, now or at a later time. */
   onReady(listener: Listener<[queueId: number, ready: ReadyTypes]>): void {
@@ -55,5 +56,14 @@ export class Notifier {
 
   notifyOperation(): void {
     for (const listener of this.operationListeners) listener();
+  }
+
+  /** Calls `listener` when a queue that pushes was changed or seen. */
+  onPush(listener: Listener<[]>): void {
+    this.pushListeners.add(listener);
+  }
+
+  notifyPush(): void {
+    for (const listener of this.pushListeners) listener();
   }
 }

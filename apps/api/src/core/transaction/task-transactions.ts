@@ -16,6 +16,8 @@ import { QueueStatsRecorder } from './stats-recorder.js';
  * them: lanes and counts are written as the last statements, the rest takes effect after the commit.
  */
 export class TaskTransaction {
+  /** By `performance.now()`: no time that it reads from the database is earlier. */
+  readonly startedAtMs = performance.now();
   readonly counters = new CounterDelta();
   readonly operationCounts = new OperationCounts();
   readonly stats = new QueueStats();

@@ -35,6 +35,7 @@ import { KeepTimeoutsOfLeases1764760000000 } from './1764760000000-keep-timeouts
 import { KeepIdTokens1764760001000 } from './1764760001000-keep-id-tokens.js';
 import { KeepDequeuesOfLeases1764760002000 } from './1764760002000-keep-dequeues-of-leases.js';
 import { ReserveMembers1764770000000 } from './1764770000000-reserve-members.js';
+import { CreatePushTargets1764771000000 } from './1764771000000-create-push-targets.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -77,4 +78,5 @@ export const migrations: readonly Migration[] = [
   KeepIdTokens1764760001000,
   KeepDequeuesOfLeases1764760002000,
   ReserveMembers1764770000000,
+  CreatePushTargets1764771000000,
 ];

@@ -97,16 +97,31 @@ const hasNoWorkers = (queue: QueueFacts): boolean =>
   isWaited(queue) && queue.workers === 0 && queue.tasks.in_progress === 0;
 
 const findNoWorkers: Check = ({ queues, nowMs }) =>
-  queues.filter(hasNoWorkers).map((queue) =>
-    ofQueue(queue, {
-      kind: 'no-workers',
-      severity: 'critical',
-      since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
-      message:
-        `${queue.name} has ${counted(queue.tasks.ready, 'ready task')} and no worker: the oldest has been ` +
-        `ready for ${inWords(queue.oldestReadyAgeMs)}.`,
-      numbers: { ready: queue.tasks.ready, oldestReadyAgeMs: queue.oldestReadyAgeMs },
-    }),
+  queues
+    .filter((queue) => hasNoWorkers(queue) && queue.pushRefusal === undefined)
+    .map((queue) =>
+      ofQueue(queue, {
+        kind: 'no-workers',
+        severity: 'critical',
+        since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
+        message:
+          `${queue.name} has ${counted(queue.tasks.ready, 'ready task')} and no worker: the oldest has been ` +
+          `ready for ${inWords(queue.oldestReadyAgeMs)}.`,
+        numbers: { ready: queue.tasks.ready, oldestReadyAgeMs: queue.oldestReadyAgeMs },
+      }),
+    );
+
+const findRefusedPushes: Check = ({ queues }) =>
+  queues.flatMap((queue) =>
+    queue.pushRefusal === undefined
+      ? []
+      : ofQueue(queue, {
+          kind: 'refused-push',
+          severity: 'critical',
+          since: isoTime(queue.pushRefusal.sinceMs),
+          message: `${queue.name} cannot push its tasks. ${queue.pushRefusal.reason}`,
+          numbers: { ready: queue.tasks.ready },
+        }),
   );
 
 const findUnhandledTypes: Check = ({ queues, nowMs }) =>
@@ -499,6 +514,7 @@ const findInvalidSchedules: Check = ({ invalidSchedules, queues }) => {
 /** One check a kind. A new kind is added here, and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': (facts) => [...findNoWorkers(facts), ...findUnhandledTypes(facts)],
+  'refused-push': findRefusedPushes,
   'open-breaker': findOpenBreakers,
   'silent-worker': findSilentWorkers,
   'blocked-thread': (facts) => [...findBlockedThreads(facts), ...findBlockingRetries(facts)],

@@ -1,4 +1,4 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import {
   isObject,
   type Page,
@@ -10,6 +10,7 @@ import {
 } from '@spool/contracts';
 import { Allowances } from '../../core/claim/allowances.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/claim/breakers.js';
+import { AddressGuard } from '../../core/outbound/address-guard.js';
 import { everyType, Notifier } from '../../core/transaction/notifier.js';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -26,6 +27,7 @@ import { markChanged } from '../../store/changes.js';
 import { type CountedQueue, removeCounters } from '../../store/counters.js';
 import { removeLanes } from '../../store/lanes.js';
 import { removeBucket } from '../../store/limit-usage.js';
+import { removePushTarget } from '../../store/push-targets.js';
 import {
   createQueue,
   findQueue,
@@ -46,11 +48,14 @@ import { requireReplicasWith } from '../../store/schema-floor.js';
 import { findScheduleOfQueue } from '../../store/schedules.js';
 import { deleteHoldsOfScope } from '../../store/thread-holds.js';
 import { readUnhandledTypes } from '../../store/workers.js';
+import { checkPushUrl, separateSecrets } from './push-settings.js';
 import { QueueCountsService } from './queue-counts.service.js';
 
 /** Configures, pauses, lists and deletes queues. */
 @Injectable()
 export class QueuesService {
+  @Inject(AddressGuard) declare private readonly guard: AddressGuard;
+
   constructor(
     private readonly database: Database,
     private readonly counts: QueueCountsService,
@@ -61,20 +66,25 @@ export class QueuesService {
   /** Creates a queue or replaces its configuration. Throws `precondition_failed`, `validation_failed`, `conflict`. */
   async put(
     name: string,
-    configuration: QueueConfiguration,
+    given: QueueConfiguration,
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<{ queue: Queue; isNew: boolean }> {
+    await checkPushUrl(this.guard, audit.caller, given.push?.url);
     const { record, isNew } = await this.database.write(async (sql) => {
-      const queues = await lockForChange(sql, name, configuration);
+      const queues = await lockForChange(sql, name, given);
       const current = queues.find((queue) => queue.name === name) ?? null;
       checkPrecondition(precondition, { noun: 'queue', version: current?.version ?? null });
-      checkForwarding(name, configuration, queues, audit.caller);
+      checkForwarding(name, given, queues, audit.caller);
+      const { configuration, storeSecrets } = await separateSecrets(sql, current, given, audit.caller);
       if (current === null) await insertQueue(sql, name, configuration);
       else await replaceConfiguration(sql, current, configuration);
       recordConfiguration(sql, audit, name, { before: current?.configuration ?? null, after: configuration });
-      return { record: await readAgain(sql, name), isNew: current === null };
+      const stored = await readAgain(sql, name);
+      storeSecrets(stored.id);
+      return { record: stored, isNew: current === null };
     });
+    this.notifyOfPush(record);
     return { queue: await this.toResponse(record), isNew };
   }
 
@@ -85,19 +95,27 @@ export class QueuesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<Queue> {
+    await checkPushUrl(this.guard, audit.caller, patch.push?.['url']);
     const record = await this.database.write(async (sql) => {
       const queues = await lockForChange(sql, name, patch);
       const current = findIn(queues, name);
       checkPrecondition(precondition, { noun: 'queue', version: current.version });
-      const configuration = mergeConfiguration(current.configuration, patch);
+      const merged = mergeConfiguration(current.configuration, patch);
+      const { configuration, storeSecrets } = await separateSecrets(sql, current, merged, audit.caller);
       // Nobody deletes the target of a queue, so a target that stays is still there.
       if (targetOf(configuration) !== targetOf(current.configuration))
         checkForwarding(name, configuration, queues, audit.caller);
       await replaceConfiguration(sql, current, configuration);
       recordConfiguration(sql, audit, name, { before: current.configuration, after: configuration });
+      storeSecrets(current.id);
       return await readAgain(sql, name);
     });
+    this.notifyOfPush(record);
     return await this.toResponse(record);
+  }
+
+  private notifyOfPush({ configuration }: QueueRecord): void {
+    if (configuration.push !== null) this.notifier.notifyPush();
   }
 
   /** Pauses a queue. A caller that has the response sees no later dequeue from the queue (R14). Throws `queue_not_found`. */
@@ -159,6 +177,7 @@ export class QueuesService {
       }
       await checkNoSchedule(sql, current);
       await removeQueue(sql, current.id);
+      if (current.configuration.push !== null) removePushTarget(sql, current.id);
       removeBreaker(sql, current.id);
       removeBucket(sql, current.id);
       removeLanes(sql, current.id);
@@ -268,7 +287,8 @@ const insertQueue = async (sql: Sql, name: string, configuration: QueueConfigura
   raiseFloorFor(sql, configuration);
 };
 
-const raiseFloorFor = (sql: Sql, { lookahead }: QueueConfiguration): void => {
+const raiseFloorFor = (sql: Sql, { lookahead, push }: QueueConfiguration): void => {
+  if (push !== null) requireReplicasWith(sql, 'push');
   if (lookahead > 0) requireReplicasWith(sql, 'lookahead');
 };
 
@@ -300,7 +320,7 @@ const recordConfiguration = (
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
 export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
-  const { backoff, deadLetter, retention, limits: limitsPatch = {}, breaker, ...others } = patch;
+  const { backoff, deadLetter, retention, limits: limitsPatch = {}, breaker, push, ...others } = patch;
   return validate(queueConfiguration, {
     ...current,
     ...others,
@@ -309,6 +329,7 @@ export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatc
     retention: { ...current.retention, ...retention },
     limits: mergeLimits(current.limits, limitsPatch) ?? {},
     breaker: breaker === undefined ? current.breaker : mergeLimits(current.breaker, breaker),
+    push: push === undefined ? current.push : mergePush(current.push, push),
   });
 };
 
@@ -324,6 +345,12 @@ const mergeLimits = (current: unknown, patch: unknown, levels = limitLevels): un
     else merged.set(name, mergeLimits(merged.get(name), value, levels - 1));
   }
   return Object.fromEntries(merged);
+};
+
+/** Absent headers would keep the stored ones, so `"headers": null` leaves an empty map. */
+const mergePush = (current: QueueConfiguration['push'], patch: Record<string, unknown> | null): unknown => {
+  const merged = mergeLimits(current, patch);
+  return isObject(merged) ? { headers: {}, ...merged } : merged;
 };
 
 /** A mode without a target drops the current target, unless the patch names one. */

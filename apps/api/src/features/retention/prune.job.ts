@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type Config, CONFIG } from '../../config/config.js';
 import type { Job } from '../../core/job-scheduler.js';
+import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -55,6 +56,7 @@ export class PruneFinished implements Job {
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
+    private readonly notifier: Notifier,
   ) {}
 
   /** Prunes what is due in the next queues; returns how many tasks. */
@@ -64,6 +66,8 @@ export class PruneFinished implements Job {
         listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
         readClock(sql),
       ]);
+      // By this a replica learns of the first push that another was given, without a read of its own.
+      if (queues.some(({ configuration }) => configuration.push !== null)) this.notifier.notifyPush();
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
       const all = [

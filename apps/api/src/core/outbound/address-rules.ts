@@ -1,0 +1,88 @@
+import ipaddr from 'ipaddr.js';
+import type { AllowedEntry } from '../../config/allowed-hosts.js';
+
+type Address = ipaddr.IPv4 | ipaddr.IPv6;
+
+/** A port of Spool or its database. A local address stands for all addresses of this machine. */
+export interface OwnPort {
+  readonly what: string;
+  readonly port: number;
+  readonly addresses: readonly string[];
+}
+
+/** What decides whether a connection may be opened. */
+export interface AddressRules {
+  readonly allowed: readonly AllowedEntry[];
+  readonly ownPorts: readonly OwnPort[];
+  /** The addresses of this machine's interfaces. */
+  readonly localAddresses: readonly string[];
+}
+
+/** Where a connection would go: the host of the URL, and one of its addresses. */
+export interface Destination {
+  readonly host: string;
+  readonly address: string;
+  readonly port: number;
+}
+
+const neverRanges: ReadonlySet<string> = new Set(['linkLocal', 'unspecified', 'multicast', 'broadcast']);
+/** The metadata services of clouds that lie outside the link-local networks. */
+const metadataAddresses: ReadonlySet<string> = new Set([
+  '100.100.100.200',
+  '168.63.129.16',
+  'fd00:ec2::254',
+  'fd20:ce::254',
+]);
+const translatedRange = ipaddr.parseCIDR('64:ff9b::/96');
+const compatibleRange = ipaddr.parseCIDR('::/96');
+
+/** An IPv6 address that carries an IPv4 address reaches that one. */
+const unmapped = (text: string): Address => {
+  const address = ipaddr.process(text.replace(/%.*/, ''));
+  if (address.kind() === 'ipv4' || address.range() === 'loopback') return address;
+  const carries = address.match(translatedRange) || address.match(compatibleRange);
+  return carries ? ipaddr.fromByteArray(address.toByteArray().slice(-4)) : address;
+};
+
+const matchesHost = (pattern: string, host: string): boolean =>
+  pattern.startsWith('*') ? host.endsWith(pattern.slice(1)) : host === pattern;
+
+const isListedHost = ({ allowed }: Pick<AddressRules, 'allowed'>, host: string): boolean =>
+  allowed.some((entry) => entry.kind === 'host' && matchesHost(entry.pattern, host.replace(/\.$/, '')));
+
+/** Whether any address of a host could be allowed. One that fails this is not even resolved. */
+export const mayBeAllowed = (rules: Pick<AddressRules, 'allowed'>, host: string): boolean =>
+  isListedHost(rules, host) || rules.allowed.some(({ kind }) => kind === 'network');
+
+const isOwnPort = (own: OwnPort, address: Address, localAddresses: readonly string[]): boolean => {
+  const locals = new Set(localAddresses.map((text) => unmapped(text).toString()));
+  const isLocal = (one: Address): boolean => one.range() === 'loopback' || locals.has(one.toString());
+  return own.addresses
+    .map(unmapped)
+    .some((other) => other.toString() === address.toString() || (isLocal(other) && isLocal(address)));
+};
+
+export const notAllowed = (host: string): string =>
+  `${host} is not in SPOOL_PUSH_ALLOW: add its name or its network to that setting of every replica.`;
+
+/** Why a connection must not be opened; null if it may. */
+export const refusalOf = (rules: AddressRules, { host, address: text, port }: Destination): string | null => {
+  const address = unmapped(text);
+  const named = host === text ? host : `${host} (${address.toString()})`;
+  const never = `${named} is never reached, whatever SPOOL_PUSH_ALLOW says`;
+  if (neverRanges.has(address.range()) || metadataAddresses.has(address.toString()))
+    return `${never}: it is a link-local or special address.`;
+  const own = rules.ownPorts.find(
+    (one) => one.port === port && isOwnPort(one, address, rules.localAddresses),
+  );
+  if (own !== undefined) return `Port ${port} of ${never}: it is ${own.what}.`;
+  const isInNetwork = rules.allowed.some(
+    (entry) =>
+      entry.kind === 'network' && entry.range[0].kind() === address.kind() && address.match(...entry.range),
+  );
+  if (isInNetwork) return null;
+  if (!isListedHost(rules, host)) return notAllowed(named);
+  return address.range() === 'unicast'
+    ? null
+    : `${named} is not a public address. A name in SPOOL_PUSH_ALLOW allows only those: add its network.`;
+};

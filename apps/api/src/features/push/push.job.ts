@@ -1,0 +1,123 @@
+import { hostname } from 'node:os';
+import type { BeforeApplicationShutdown } from '@nestjs/common';
+import type { ExchangeRequest } from '@spool/contracts';
+import type { Logger } from 'pino';
+import type { Config } from '../../config/config.js';
+import { undoClaim } from '../../core/change/undo-claim.js';
+import type { Job } from '../../core/job-scheduler.js';
+import type { AddressGuard } from '../../core/outbound/address-guard.js';
+import type { Notifier } from '../../core/transaction/notifier.js';
+import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import type { Database } from '../../database/database.js';
+import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
+import type { Shutdown } from '../../shared/shutdown.js';
+import { listPushQueues, type PushQueue, storeRefusal } from '../../store/push-targets.js';
+import type { Metrics } from '../../telemetry/metrics.js';
+import { type PusherParts, QueuePusher } from './queue-pusher.js';
+import { Receiver } from './receiver.js';
+
+/** The service behind the exchange of workers. */
+interface Exchanges {
+  exchange(
+    queue: string,
+    request: ExchangeRequest,
+    claimant: { audit: AuditContext; disconnected: AbortSignal; isStillKnown: () => Promise<boolean> },
+  ): ReturnType<PusherParts['exchange']>;
+}
+
+export interface PushDependencies {
+  readonly config: Config;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly shutdown: Shutdown;
+  readonly database: Database;
+  readonly notifier: Notifier;
+  readonly transactions: TaskTransactions;
+  readonly guard: AddressGuard;
+  readonly exchanges: Exchanges;
+}
+
+const audit: AuditContext = { ...systemAuditContext('task.exchange'), isAudited: false };
+const isStillKnown = (): Promise<boolean> => Promise.resolve(true);
+/** The part of a stop that deliveries may take. The rest is for closing. */
+const partOfStop = 0.8;
+
+/** Keeps a pusher for each queue that pushes. While there is none, it reads nothing until it is notified of one. */
+export class PushTasks implements Job, BeforeApplicationShutdown {
+  readonly name = 'push-tasks';
+  readonly intervalMs = 1_000;
+  private readonly pushers = new Map<number, QueuePusher>();
+  /** Those that have stopped, until their last deliveries have ended. */
+  private readonly ending = new Map<QueuePusher, Promise<void>>();
+  private readonly parts: PusherParts;
+  private mustRead = true;
+
+  constructor(private readonly service: PushDependencies) {
+    const { database, shutdown, exchanges, logger, transactions, guard, metrics } = service;
+    const seconds = metrics.seconds({
+      name: 'spool_push_duration_seconds',
+      help: 'Time that a delivery took, by outcome; their number is the number of deliveries.',
+      labels: ['outcome'],
+    });
+    this.parts = {
+      workerId: `push:${hostname().slice(0, 64)}:${process.pid}`,
+      logger,
+      exchange: (queue, request, disconnected) =>
+        exchanges.exchange(queue, request, { audit, disconnected, isStillKnown }),
+      handBack: (task) => undoClaim(transactions, [task]),
+      readReceiver: (queue) => database.readSnapshot((sql) => Receiver.read(sql, queue, guard)),
+      noteRefusal: (queueId, reason) => database.write(async (sql) => storeRefusal(sql, queueId, reason)),
+      observe: ({ kind }, durationMs) => seconds.observe({ outcome: kind }, durationMs / 1_000),
+    };
+    shutdown.draining.addEventListener('abort', () => this.endAllBut([]));
+  }
+
+  listenForWork(start: () => void): void {
+    this.service.notifier.onPush(() => {
+      this.mustRead = true;
+      start();
+    });
+  }
+
+  async run(): Promise<void> {
+    if (!this.mustRead) return;
+    // A notice that comes during the read must outlast it.
+    this.mustRead = false;
+    const queues = await this.service.database.read(listPushQueues).catch((error: unknown) => {
+      this.mustRead = true;
+      throw error;
+    });
+    this.mustRead ||= queues.length > 0;
+    this.endAllBut(queues);
+    for (const queue of queues)
+      await (this.pushers.get(queue.id)?.follow(queue.version) ?? this.begin(queue));
+  }
+
+  async beforeApplicationShutdown(): Promise<void> {
+    const abandon = (): void => {
+      for (const pusher of this.ending.keys()) pusher.abandon();
+    };
+    const timer = setTimeout(abandon, partOfStop * this.service.config.shutdownTimeoutMs);
+    this.endAllBut([]);
+    await Promise.all(this.ending.values());
+    clearTimeout(timer);
+  }
+
+  private async begin({ id, name }: PushQueue): Promise<void> {
+    const receiver = await this.parts.readReceiver(name);
+    if (receiver?.queue.id === id && !this.service.shutdown.draining.aborted)
+      this.pushers.set(id, new QueuePusher(this.parts, receiver));
+  }
+
+  private endAllBut(queues: readonly PushQueue[]): void {
+    const ids = new Set(queues.map(({ id }) => id));
+    for (const [id, pusher] of this.pushers) {
+      if (ids.has(id) && !pusher.isStopped) continue;
+      this.pushers.delete(id);
+      this.ending.set(
+        pusher,
+        pusher.stop().finally(() => this.ending.delete(pusher)),
+      );
+    }
+  }
+}

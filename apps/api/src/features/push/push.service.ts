@@ -1,0 +1,124 @@
+import { randomUUID } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { defaultPriority, type LeasedTask, limits, type PushSecret, type PushTest } from '@spool/contracts';
+import { AddressGuard } from '../../core/outbound/address-guard.js';
+import { newSigningSecret } from '../../core/outbound/signature.js';
+import { Notifier } from '../../core/transaction/notifier.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { RawJson } from '../../http/json.js';
+import { type AuditContext, coversEveryQueue } from '../../shared/caller.js';
+import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { type PushTarget, readPushTarget, storeRotation } from '../../store/push-targets.js';
+import { findQueue, lockQueue, type QueueRecord, storeConfiguration } from '../../store/queues.js';
+import { outcomeOf, startOfBody } from './delivery-outcome.js';
+import { Receiver } from './receiver.js';
+
+/** No task gets this id, and a receiver that checks ids accepts it. */
+const largestId = '9223372036854775807';
+/** A test ends before the call that asked for it times out. */
+const testTimeoutMs = 10_000;
+
+const doesNotPush = (name: string): SpoolError =>
+  new SpoolError('conflict', `Queue "${name}" does not push: add "push" with a "url" to its configuration.`);
+
+const targetOf = async (
+  sql: Sql,
+  name: string,
+  queue: QueueRecord | null,
+): Promise<{ readonly queue: QueueRecord; readonly target: PushTarget }> => {
+  if (queue === null) throw queueNotFound(name);
+  const target = await readPushTarget(sql, queue.id);
+  if (target === null) throw doesNotPush(name);
+  return { queue, target };
+};
+
+const auditOn = (sql: Sql, audit: AuditContext, name: string): void =>
+  recordAudit(sql, audit, { target: { type: 'queue', id: name }, queue: name });
+
+const toSecretResponse = ({ secret, previous }: PushTarget): PushSecret => ({
+  secret,
+  previousUntil: isoTimeOrNull(previous?.untilMs ?? null),
+});
+
+const testTaskOf = (queue: string, payload: string, nowMs: number): LeasedTask => ({
+  id: largestId,
+  queue,
+  threadId: null,
+  type: 'spool.test',
+  payload: new RawJson(payload),
+  attempt: 1,
+  maxAttempts: 1,
+  priority: defaultPriority,
+  scheduledAt: isoTime(nowMs),
+  enqueuedAt: isoTime(nowMs),
+  leaseToken: '1',
+  leaseExpiresAt: isoTime(nowMs + testTimeoutMs),
+});
+
+/** The signing secrets and test requests of queues that push. Each call throws `queue_not_found` and `conflict`. */
+@Injectable()
+export class PushService {
+  constructor(
+    private readonly database: Database,
+    private readonly guard: AddressGuard,
+    private readonly notifier: Notifier,
+  ) {}
+
+  readSecret(name: string, audit: AuditContext): Promise<PushSecret> {
+    return this.database.write(async (sql) => {
+      const { target } = await targetOf(sql, name, await findQueue(sql, name));
+      auditOn(sql, audit, name);
+      return toSecretResponse(target);
+    });
+  }
+
+  /** The queue gets a new version, by which every replica signs the next task that it dequeues with both secrets. */
+  async rotateSecret(name: string, audit: AuditContext): Promise<PushSecret> {
+    const rotated = await this.database.write(async (sql) => {
+      const { queue, target } = await targetOf(sql, name, await lockQueue(sql, name));
+      const rotation = {
+        previous: target.secret,
+        secret: newSigningSecret(),
+        overlapMs: limits.pushSecretOverlapMs,
+      };
+      storeRotation(sql, queue.id, rotation);
+      await storeConfiguration(sql, queue, queue.configuration);
+      auditOn(sql, audit, name);
+      return toSecretResponse((await targetOf(sql, name, queue)).target);
+    });
+    this.notifier.notifyPush();
+    return rotated;
+  }
+
+  /** Posts a task that does not exist. Throws `forbidden` unless the caller covers every queue. */
+  async test(name: string, payload: string | undefined, audit: AuditContext): Promise<PushTest> {
+    if (!coversEveryQueue(audit.caller))
+      throw new SpoolError('forbidden', 'Only an admin of every queue sends a test request.');
+    await this.database.write(async (sql) => {
+      await targetOf(sql, name, await findQueue(sql, name));
+      auditOn(sql, audit, name);
+    });
+    const receiver = await this.database.readSnapshot((sql) => Receiver.read(sql, name, this.guard));
+    if (receiver === null) throw doesNotPush(name);
+    const startedAtMs = performance.now();
+    const task = testTaskOf(name, payload ?? 'null', Date.now());
+    const result = await receiver.send(
+      `test_${randomUUID()}`,
+      task,
+      Math.min(receiver.push.timeoutMs, testTimeoutMs),
+    );
+    receiver.endpoint.close();
+    const outcome = await outcomeOf(result, Date.now());
+    const refusal = outcome.kind === 'refused' ? { type: 'ADDRESS_REFUSED', message: outcome.reason } : null;
+    return {
+      delivered: outcome.kind === 'completed',
+      status: result.kind === 'answered' ? result.status : null,
+      body: result.kind === 'answered' ? startOfBody(result) : '',
+      error: outcome.kind === 'failed' ? outcome.error : refusal,
+      durationMs: Math.round(performance.now() - startedAtMs),
+    };
+  }
+}

@@ -1,0 +1,212 @@
+import { setMaxListeners } from 'node:events';
+import { setTimeout as pause } from 'node:timers/promises';
+import { type CompleteItem, type ExchangeRequest, limits } from '@spool/contracts';
+import type { Logger } from 'pino';
+import type { ClaimedTask } from '../../core/claim/claim.js';
+import { toLeasedTaskResponse } from '../../http/task-presenter.js';
+import { systemCaller } from '../../shared/caller.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { type DeliveryOutcome, outcomeOf } from './delivery-outcome.js';
+import {
+  deliverLease,
+  emptyReport,
+  leaseMsOf,
+  lookaheadFor,
+  type SlotHost,
+  type SlotReport,
+} from './push-slot.js';
+import type { Receiver } from './receiver.js';
+
+/** What the pushers of a replica share. */
+export interface PusherParts {
+  readonly workerId: string;
+  readonly logger: Logger;
+  /** The call of workers. When `disconnected` fires, its wait ends and its tasks are handed back. */
+  exchange(
+    queue: string,
+    request: ExchangeRequest,
+    disconnected: AbortSignal,
+  ): Promise<{
+    readonly tasks: readonly ClaimedTask[];
+    readonly running: readonly { readonly status: string }[] | undefined;
+  }>;
+  handBack(task: ClaimedTask): Promise<unknown>;
+  readReceiver(queue: string): Promise<Receiver | null>;
+  noteRefusal(queueId: number, reason: string): Promise<void>;
+  observe(outcome: DeliveryOutcome, durationMs: number): void;
+}
+
+const waitMs = 20_000;
+const afterErrorMs = 1_000;
+const betweenChecksMs = 5_000;
+const weightOfLatest = 0.1;
+
+/** Works one queue on this replica. Each slot is a worker of its own, and their calls share transactions. */
+export class QueuePusher implements SlotHost {
+  private readonly slots = new Map<number, Promise<void>>();
+  private readonly waiting = new Set<AbortController>();
+  private readonly stopping = new AbortController();
+  private readonly abandoning = new AbortController();
+  readonly abandoned = this.abandoning.signal;
+  private reading: Promise<void> | null = null;
+  /** Resolves when the guard allows the address; null while it does. */
+  private refused: Promise<void> | null = null;
+  private averageMs: number | null = null;
+
+  constructor(
+    private readonly parts: PusherParts,
+    private receiver: Receiver,
+  ) {
+    setMaxListeners(0, this.stopping.signal, this.abandoned);
+    this.use(receiver);
+  }
+
+  get isStopped(): boolean {
+    return this.stopping.signal.aborted;
+  }
+
+  /** Follows a change of the queue. It stops where the queue no longer pushes. */
+  async follow(version: number): Promise<void> {
+    while (!this.isStopped && this.receiver.queue.version < version)
+      await (this.reading ??= this.read().finally(() => (this.reading = null)));
+  }
+
+  /** Takes no more tasks. Resolves when the deliveries under way are reported. */
+  async stop(): Promise<void> {
+    this.stopping.abort();
+    for (const call of this.waiting) call.abort();
+    await Promise.all(this.slots.values());
+    this.receiver.endpoint.close();
+  }
+
+  /** Ends the deliveries under way without a report. Their leases lapse. */
+  abandon(): void {
+    this.abandoning.abort();
+    this.receiver.endpoint.close();
+  }
+
+  async receiverFor({ queueVersion }: ClaimedTask): Promise<Receiver | null> {
+    try {
+      await this.follow(queueVersion);
+      return this.isStopped ? null : this.receiver;
+    } catch (error) {
+      await this.recover(error);
+      return null;
+    }
+  }
+
+  mayContinue(): boolean {
+    return !this.isStopped && this.refused === null;
+  }
+
+  async deliver(receiver: Receiver, task: ClaimedTask, timeoutMs: number): Promise<DeliveryOutcome> {
+    const startedAtMs = performance.now();
+    const call = { queue: receiver.queue.name, caller: systemCaller, arrivedAtMs: startedAtMs };
+    const body = toLeasedTaskResponse({ ...task, reservation: undefined }, call);
+    const outcome = await outcomeOf(await receiver.send(`task_${task.id}`, body, timeoutMs), Date.now());
+    const durationMs = performance.now() - startedAtMs;
+    const averageMs = this.averageMs ?? durationMs;
+    this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatest;
+    this.parts.observe(outcome, durationMs);
+    if (outcome.kind === 'refused') this.awaitAllowed(outcome.reason);
+    return outcome;
+  }
+
+  async nameRunning(complete: readonly CompleteItem[], { id, leaseToken }: ClaimedTask): Promise<boolean> {
+    const request = { complete: [...complete], fail: [], running: [{ id, leaseToken, handBack: true }] };
+    const response = await this.parts.exchange(this.name, request, this.abandoned).catch(() => null);
+    return response?.running?.[0]?.status === 'ok';
+  }
+
+  async handBack(task: ClaimedTask): Promise<void> {
+    await this.parts.handBack(task).catch((error: unknown) => this.recover(error));
+  }
+
+  private get name(): string {
+    return this.receiver.queue.name;
+  }
+
+  private async read(): Promise<void> {
+    const receiver = await this.parts.readReceiver(this.name);
+    const isSameQueue = receiver?.queue.id === this.receiver.queue.id;
+    // An older version is that of a database which was restored.
+    if (isSameQueue && receiver.queue.version > this.receiver.queue.version) this.use(receiver);
+    else void this.stop();
+  }
+
+  /** The connections of the receiver before close by themselves, once they are idle. */
+  private use(receiver: Receiver): void {
+    this.receiver = receiver;
+    this.awaitAllowed(null);
+    for (let place = 0; place < receiver.push.concurrency; place += 1)
+      if (!this.slots.has(place)) this.slots.set(place, this.work(place));
+  }
+
+  /** Takes no tasks while the guard refuses the address, and keeps the problem up to date. */
+  private awaitAllowed(knownReason: string | null): void {
+    const wait = async (): Promise<void> => {
+      let reason = knownReason ?? (await this.receiver.endpoint.refusal());
+      if (reason !== null) this.parts.logger.warn({ queue: this.name, reason }, 'a push address is refused');
+      while (reason !== null && !this.isStopped) {
+        await this.parts.noteRefusal(this.receiver.queue.id, reason).catch(() => undefined);
+        await this.rest(betweenChecksMs);
+        reason = await this.receiver.endpoint.refusal();
+      }
+    };
+    this.refused ??= wait().finally(() => (this.refused = null));
+  }
+
+  private async work(place: number): Promise<void> {
+    let report = emptyReport;
+    let leaseEndsAtMs = 0;
+    for (;;) {
+      const hasReport =
+        report.complete.length + report.fail.length > 0 && performance.now() < leaseEndsAtMs + waitMs;
+      if (!hasReport && this.refused !== null) await this.refused;
+      const mayTake = this.mayContinue() && place < this.receiver.push.concurrency;
+      if (this.abandoned.aborted || (!hasReport && !mayTake && this.refused === null)) break;
+      try {
+        const task = await this.exchange(hasReport ? report : emptyReport, mayTake);
+        leaseEndsAtMs = task?.leaseEndsAtMs ?? 0;
+        report = task === undefined ? emptyReport : await deliverLease(this, task);
+      } catch (error) {
+        await this.recover(error);
+      }
+    }
+    this.slots.delete(place);
+  }
+
+  private async exchange({ complete, fail }: SlotReport, mayTake: boolean): Promise<ClaimedTask | undefined> {
+    const dequeue = {
+      max: 1,
+      waitMs,
+      workerId: this.parts.workerId,
+      keepaliveTimeoutMs: leaseMsOf(this.receiver.push),
+      lookahead: Math.min(limits.lookahead, lookaheadFor(this.averageMs)),
+    };
+    const request = {
+      complete: [...complete],
+      fail: [...fail],
+      running: [],
+      dequeue: mayTake ? dequeue : undefined,
+    };
+    const call = new AbortController();
+    this.waiting.add(call);
+    try {
+      return (await this.parts.exchange(this.name, request, call.signal)).tasks[0];
+    } finally {
+      this.waiting.delete(call);
+    }
+  }
+
+  private async recover(thrown: unknown): Promise<void> {
+    if (thrown instanceof SpoolError && thrown.code === 'queue_not_found') void this.stop();
+    else
+      this.parts.logger.warn({ err: thrown, queue: this.name }, 'a call for a push failed; it is repeated');
+    await pause(afterErrorMs, undefined, { signal: this.abandoned }).catch(() => undefined);
+  }
+
+  private rest(ms: number): Promise<void> {
+    return pause(ms, undefined, { signal: this.stopping.signal }).catch(() => undefined);
+  }
+}

@@ -1,0 +1,50 @@
+import type { LeasedTask, QueuePush } from '@spool/contracts';
+import type { AddressGuard } from '../../core/outbound/address-guard.js';
+import { Endpoint, type PostResult } from '../../core/outbound/endpoint.js';
+import { signatureHeaders } from '../../core/outbound/signature.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { writeJson } from '../../http/json.js';
+import { type PushTarget, readPushTarget } from '../../store/push-targets.js';
+import { findQueue, type QueueRecord } from '../../store/queues.js';
+
+/** The receiver of a queue's tasks, as one version of the queue describes it. */
+export class Receiver {
+  readonly endpoint: Endpoint;
+  private readonly readAtMs = performance.now();
+
+  private constructor(
+    readonly queue: QueueRecord,
+    readonly push: QueuePush,
+    private readonly target: PushTarget,
+    guard: AddressGuard,
+  ) {
+    this.endpoint = new Endpoint(target.url, guard);
+  }
+
+  /** Null where the queue is gone or does not push. The caller reads in one snapshot. */
+  static async read(sql: Sql, queueName: string, guard: AddressGuard): Promise<Receiver | null> {
+    const queue = await findQueue(sql, queueName);
+    const push = queue?.configuration.push ?? null;
+    if (queue === null || push === null) return null;
+    const target = await readPushTarget(sql, queue.id);
+    return target === null ? null : new Receiver(queue, push, target, guard);
+  }
+
+  /** Posts a task. `id` is the same for all its attempts. */
+  send(id: string, task: LeasedTask, timeoutMs: number): Promise<PostResult> {
+    const body = Buffer.from(writeJson(task));
+    const headers = {
+      ...this.target.headers,
+      // The receiver compares this time with its own clock, so it is not the database's.
+      ...signatureHeaders(this.secrets, { id, sentAtMs: Date.now(), body }),
+      ...(task.traceparent === undefined ? {} : { traceparent: task.traceparent }),
+    };
+    return this.endpoint.post({ headers, body, timeoutMs });
+  }
+
+  private get secrets(): string[] {
+    const { secret, previous, nowMs } = this.target;
+    const isOverlapping = previous !== null && nowMs + performance.now() - this.readAtMs < previous.untilMs;
+    return isOverlapping ? [secret, previous.secret] : [secret];
+  }
+}

@@ -1,0 +1,114 @@
+import { z } from 'zod';
+import { noMembers, route } from './route.js';
+import { jsonText, limits, queueName, timestampOut, wholeNumber } from './scalars.js';
+
+/** Stands for a secret in a response. In a request it keeps the stored one. */
+export const hiddenValue = '(hidden)';
+
+const isHttpUrl = (text: string): boolean =>
+  /^https?:\/\/[^\s\p{Cc}]+$/iu.test(text) && z.url().safeParse(text).success;
+
+/** An address that Spool posts to. No message repeats it, since it can hold a secret. */
+export const outboundUrl = z
+  .string()
+  .max(limits.urlCharacters)
+  .refine(
+    isHttpUrl,
+    'This must be an http or https address without spaces, such as https://shop.example/tasks.',
+  );
+
+/** The headers that Spool or the connection sets. */
+const reservedHeader =
+  /^(host|content-.*|webhook-.*|spool-.*|connection|keep-alive|transfer-encoding|te|trailer|upgrade|expect|accept-encoding|traceparent)$/i;
+
+const issueOfHeader = (name: string, value: string, names: readonly string[]): string | null => {
+  if (!/^[A-Za-z0-9][\w-]{0,99}$/.test(name))
+    return 'A header’s name has 1 to 100 letters, digits, "-" and "_".';
+  if (reservedHeader.test(name)) return `Spool sets the header "${name}" itself.`;
+  if (names.filter((other) => other.toLowerCase() === name.toLowerCase()).length > 1)
+    return 'This header is given twice.';
+  return /^[\x20-\x7e]*$/.test(value) ? null : 'A header’s value has only printable ASCII characters.';
+};
+
+const pushHeaders = z
+  .record(z.string(), z.string().max(limits.pushHeaderCharacters))
+  .superRefine((headers, context) => {
+    const names = Object.keys(headers);
+    if (names.length > limits.pushHeaders) {
+      context.addIssue(`A push has at most ${limits.pushHeaders} headers.`);
+      return;
+    }
+    for (const [name, value] of Object.entries(headers)) {
+      const message = issueOfHeader(name, value, names);
+      if (message !== null) context.addIssue({ code: 'custom', path: [name], message });
+    }
+  });
+
+/** Delivers the tasks of a queue as HTTP requests. */
+export const queuePush = z.strictObject({
+  url: outboundUrl.meta({
+    description: `Its credentials and query are returned as \`${hiddenValue}\`, which keeps them when it is sent back.`,
+  }),
+  timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs).default(30_000),
+  graceMs: wholeNumber(0, limits.pushGraceMs).default(5_000).meta({
+    description:
+      'How long the thread waits for a handler that may still run after a timeout or a broken connection.',
+  }),
+  concurrency: wholeNumber(1, limits.pushConcurrency)
+    .default(10)
+    .meta({ description: 'The max number of requests at once, for each replica.' }),
+  headers: pushHeaders.optional().meta({
+    description: `Values are returned as \`${hiddenValue}\`, which keeps them when it is sent back. Without this member all are kept.`,
+  }),
+});
+export type QueuePush = z.output<typeof queuePush>;
+
+/** The key with which a queue signs its deliveries, by Standard Webhooks. */
+export const pushSecret = z.object({
+  secret: z.string().meta({ examples: ['whsec_…'] }),
+  previousUntil: timestampOut
+    .nullable()
+    .meta({ description: 'Until when the secret from before a rotation signs too.' }),
+});
+export type PushSecret = z.infer<typeof pushSecret>;
+
+/** What came of a test request. */
+export const pushTest = z.object({
+  delivered: z.boolean().meta({ description: 'Whether a task would have completed.' }),
+  status: z.int().nullable().meta({ description: 'Null without a response.' }),
+  body: z.string().meta({ description: 'The start of the response’s body.' }),
+  error: z.object({ type: z.string(), message: z.string() }).nullable(),
+  durationMs: z.int(),
+});
+export type PushTest = z.infer<typeof pushTest>;
+
+const params = z.object({ queue: queueName });
+
+/** The routes of push delivery. Its settings are part of the queue's configuration. */
+export const pushRoutes = {
+  getPushSecret: route('GET', '/v1/queues/:queue/push/secret', {
+    permission: ['admin'],
+    summary: 'The secret that signs a queue’s deliveries; the read is audited',
+    params,
+    query: noMembers,
+    responses: { 200: pushSecret },
+  }),
+  rotatePushSecret: route('POST', '/v1/queues/:queue/push/secret/rotate', {
+    permission: ['admin'],
+    action: 'queue.rotate-push-secret',
+    summary: 'Make a new secret; the old one signs too for a day',
+    params,
+    query: noMembers,
+    body: noMembers.default({}),
+    responses: { 200: pushSecret },
+  }),
+  testPush: route('POST', '/v1/queues/:queue/push/test', {
+    permission: ['admin'],
+    action: 'queue.test-push',
+    summary: 'Send a test request to a queue’s push address',
+    params,
+    query: noMembers,
+    body: z.strictObject({ payload: jsonText(limits.progressBytes, 'payload').optional() }).prefault({}),
+    responses: { 200: pushTest },
+  }),
+};
