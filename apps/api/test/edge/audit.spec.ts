@@ -16,7 +16,7 @@ import { adminPassword, freshName, setUpSpool } from '../support/spool.js';
 import { idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 // Without log lines of the statements that the test makes fail.
-const spool = setUpSpool({ environment: { SPOOL_LOG_LEVEL: 'silent' } });
+const spool = setUpSpool({ environment: { SPOOL_LOG_LEVEL: 'silent', SPOOL_PUSH_ALLOW: '127.0.0.0/8' } });
 const here = new TaskCalls(spool.call);
 let admin: Call;
 

@@ -8,7 +8,7 @@ import { setUpFolder } from '../support/eventually.js';
 import { codeBlocksOf, codeOf, inRepository, runShell } from '../support/manual.js';
 import { createTestDatabase, forAllTests, setUpSpool } from '../support/spool.js';
 
-const spool = setUpSpool();
+const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8' } });
 const folder = setUpFolder();
 const shopDatabase = forAllTests(createTestDatabase, (database) => database.drop());
 
@@ -96,6 +96,9 @@ const examples: Readonly<Record<string, Example>> = {
       `(await spool.tasks.dequeue('exports', { workerId: 'test', max: 9 })).tasks`,
       [{ payload: 'audit' }, { payload: 'monthly' }],
     ],
+  },
+  'push.md': {
+    check: ["[secret.slice(0, 6), (await spool.queues.get('parcels')).push?.concurrency]", ['whsec_', 10]],
   },
   'retries-and-dead-tasks.md': {
     given: `await spool.queues.put('webhooks');

@@ -3,6 +3,7 @@ import { type ChangingRoute, type OwnSession, type Route, routes } from '@spool/
 import type { Call } from '@spool/test-bed/caller.js';
 import { callerForQueues, makeOperator, operatorPassword, signInNew } from './callers.js';
 import { makeDead, OperationCalls } from './operation-calls.js';
+import { startReceiver } from './push-receiver.js';
 import { freshName, type TestSpool } from './spool.js';
 import { repeat, TaskCalls } from './task-calls.js';
 
@@ -92,6 +93,9 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   purgeQueue: { params: { queue: 'scratch' }, body: { reason: 'a load test' } },
   openBreaker: { params: { queue: 'scratch' }, body: { reason: 'repairs' } },
   closeBreaker: { params: { queue: 'scratch' }, body: { reason: 'repaired' } },
+  getPushSecret: { params: { queue: 'scratch' } },
+  rotatePushSecret: { params: { queue: 'scratch' }, body: {} },
+  testPush: { params: { queue: 'scratch' }, body: { payload: { order: 1 } } },
   deleteQueue: { params: { queue: 'nowhere' } },
   enqueueTask: { params: byQueue, body: newTask },
   enqueueBatch: { params: byQueue, body: { tasks: [newTask, { payload: null, delayMs: 5 }] } },
@@ -360,6 +364,11 @@ class Preparation {
     return queue;
   }
 
+  /** The installation must allow loopback. */
+  async pushQueue(): Promise<string> {
+    return await this.tasks.makeQueue({ push: { url: (await startReceiver()).url } });
+  }
+
   async task() {
     return await this.tasks.enqueue(await this.queue());
   }
@@ -428,6 +437,8 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
   purgeQueue: async (given) => ({ params: { queue: await given.queue() } }),
   openBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
   closeBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
+  rotatePushSecret: async (given) => ({ params: { queue: await given.pushQueue() } }),
+  testPush: async (given) => ({ params: { queue: await given.pushQueue() } }),
   deleteQueue: async (given) => ({ params: { queue: await given.queue() } }),
   enqueueTask: async (given) => ({ params: { queue: await given.queue() }, body: { payload: 1 } }),
   enqueueBatch: async (given) => ({
