@@ -211,7 +211,7 @@ describe('The secrets of a push', () => {
       concurrency: 10,
     });
     const secret = await secretOf(queue);
-    const audit = JSON.stringify((await spool.call('GET', `/v1/audit?queue=${queue}`)).body);
+    const audit = JSON.stringify((await spool.call('GET', `/v1/audit?target=queue:${queue}`)).body);
     expect(audit).toContain('queue.read-push-secret');
     for (const text of ['t0ken', 'k3y', '%40ss', secret]) expect(audit).not.toContain(text);
   });

@@ -45,6 +45,8 @@ const weightOfLatest = 0.1;
 export class QueuePusher implements SlotHost {
   private readonly slots = new Map<number, Promise<void>>();
   private readonly waiting = new Set<AbortController>();
+  /** A delivery can outlast its version of the receiver. */
+  private readonly sending = new Map<ClaimedTask, Receiver>();
   private readonly stopping = new AbortController();
   private readonly abandoning = new AbortController();
   readonly abandoned = this.abandoning.signal;
@@ -82,7 +84,7 @@ export class QueuePusher implements SlotHost {
   /** Ends the deliveries under way without a report. Their leases lapse. */
   abandon(): void {
     this.abandoning.abort();
-    this.receiver.endpoint.close();
+    for (const { endpoint } of this.sending.values()) endpoint.close();
   }
 
   async receiverFor({ queueVersion }: ClaimedTask): Promise<Receiver | null> {
@@ -103,7 +105,10 @@ export class QueuePusher implements SlotHost {
     const startedAtMs = performance.now();
     const call = { queue: receiver.queue.name, caller: systemCaller, arrivedAtMs: startedAtMs };
     const body = toLeasedTaskResponse({ ...task, reservation: undefined }, call);
-    const outcome = await outcomeOf(await receiver.send(`task_${task.id}`, body, timeoutMs), Date.now());
+    this.sending.set(task, receiver);
+    const result = await receiver.send(`task_${task.id}`, body, timeoutMs);
+    this.sending.delete(task);
+    const outcome = await outcomeOf(result, Date.now());
     const durationMs = performance.now() - startedAtMs;
     const averageMs = this.averageMs ?? durationMs;
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatest;
