@@ -98,14 +98,14 @@ const runStage = async (
 /** The first stage's share, by weight, of the time that is left for these stages. */
 const shareOf = (stages: readonly Stage[], leftMs: number): number => {
   const weights = stages.reduce((sum, { weight }) => sum + weight, 0);
-  return Math.max(minStageMs, (leftMs * (stages[0]?.weight ?? 0)) / weights);
+  return Math.max(minStageMs, stages[0]?.minMs ?? 0, (leftMs * (stages[0]?.weight ?? 0)) / weights);
 };
 
-/** The stages whose share is long enough. A single stage always runs. */
+/** The stages whose share is long enough. A single stage always runs, and a round that is nearly whole runs all. */
 const withTimeFor = (stages: readonly Stage[], roundMs: number): readonly Stage[] => {
   const weights = stages.reduce((sum, { weight }) => sum + weight, 0);
   const hasTime = ({ weight, minMs = 0 }: Stage): boolean => (roundMs * weight) / weights >= minMs;
-  return stages.length === 1 ? stages : stages.filter(hasTime);
+  return stages.length === 1 || roundMs > 0.8 * longestRoundMs ? stages : stages.filter(hasTime);
 };
 
 /** Runs the stages in turn, each for its share of the time, on each kind of server in turn. */

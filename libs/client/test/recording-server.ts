@@ -91,6 +91,8 @@ export const accept =
       ),
       nextCursor: null,
       local: true,
+      secret: 'whsec_c2VjcmV0',
+      delivered: true,
       address: '/',
       dueAt: '2026-11-30T01:02:03.004Z',
       session: named,

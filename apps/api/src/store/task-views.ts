@@ -92,7 +92,7 @@ export interface TaskViewRow {
 const ownColumns: Readonly<Record<TaskTable, string>> = {
   tasks: `t.ready_at, l.worker_id AS lease_worker, l.started_at AS lease_started_at, l.expires_at AS lease_expires_at,
     COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority,
-    t.possibly_run, (SELECT r.reserved_ids IS NOT NULL FROM leases r WHERE r.slot = t.thread_key) AS may_be_reserved`,
+    t.possibly_run, EXISTS (SELECT 1 FROM leases r WHERE r.slot = t.thread_key AND r.reserved_ids IS NOT NULL) AS may_be_reserved`,
   dead_tasks: 't.died_at AS ended_at, t.error_type, t.error_message, t.error_group',
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
     t.started_at, t.successor_id`,
