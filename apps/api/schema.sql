@@ -1,6 +1,34 @@
 -- The schema after all migrations, for reading. ARCHITECTURE.md says what each table is for.
 -- Generated: SPOOL_TEST_WRITE_SCHEMA=1 npx jest schema-file
 
+CREATE TABLE alert_channels (
+  `name` VARCHAR(100) CHARACTER SET ascii NOT NULL,
+  `settings` TEXT NOT NULL,
+  `url` TEXT NOT NULL,
+  `secret` VARCHAR(100) NOT NULL,
+  `told` MEDIUMTEXT,
+  `checked_at` DATETIME(3),
+  `message_id` VARCHAR(50) CHARACTER SET ascii,
+  `message` MEDIUMTEXT,
+  `attempts` INT UNSIGNED NOT NULL DEFAULT 0,
+  `retry_at` DATETIME(3),
+  `leased_until` DATETIME(3),
+  `last_sent_at` DATETIME(3),
+  `error` TEXT,
+  `failing_since` DATETIME(3),
+  PRIMARY KEY (name)
+);
+
+CREATE TABLE alert_silences (
+  `id` BIGINT NOT NULL AUTO_INCREMENT,
+  `queue_pattern` VARCHAR(100) CHARACTER SET ascii NOT NULL,
+  `kind` VARCHAR(50) CHARACTER SET ascii,
+  `ends_at` DATETIME(3) NOT NULL,
+  `reason` VARCHAR(500),
+  `created_by` VARCHAR(120) NOT NULL,
+  PRIMARY KEY (id)
+);
+
 CREATE TABLE api_keys (
   `id` VARCHAR(32) CHARACTER SET ascii NOT NULL,
   `name` VARCHAR(100) NOT NULL,

@@ -4,7 +4,7 @@ import { type AbstractHttpAdapter, HttpAdapterHost } from '@nestjs/core';
 import { ScheduleModule } from '@nestjs/schedule';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import type { Logger } from 'pino';
-import { type Config, CONFIG } from './config/config.js';
+import { type Config, CONFIG, serviceUrl } from './config/config.js';
 import { RefusedLeases } from './core/change/repair.js';
 import { LongPollQueues } from './core/claim/long-poll-queue.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
@@ -30,6 +30,12 @@ import { ProviderSignInService } from './features/access/provider-sign-in.servic
 import { ProviderSignInController, SessionsController } from './features/access/sessions.controller.js';
 import { SessionsService } from './features/access/sessions.service.js';
 import { SignInThrottle } from './features/access/sign-in-throttle.js';
+import { AlertChannelsService } from './features/alerts/alert-channels.service.js';
+import { AlertSilencesService } from './features/alerts/alert-silences.service.js';
+import { AlertsController } from './features/alerts/alerts.controller.js';
+import { usualPace } from './features/alerts/news.js';
+import { SendAlerts } from './features/alerts/send-alerts.job.js';
+import { AlertSender } from './features/alerts/sender.js';
 import { DeadTasksController } from './features/dead-tasks/dead-tasks.controller.js';
 import { DeadTasksService } from './features/dead-tasks/dead-tasks.service.js';
 import { ErrorGroupsService } from './features/dead-tasks/error-groups.service.js';
@@ -112,6 +118,7 @@ const controllers = [
   EventsController,
   StatisticsController,
   ProblemsController,
+  AlertsController,
   MetricsController,
   ApiKeysController,
   OperatorsController,
@@ -124,6 +131,9 @@ const controllers = [
 
 const services: Provider[] = [
   AccessControl,
+  AlertChannelsService,
+  AlertSender,
+  AlertSilencesService,
   ApiKeyAccess,
   ApiKeysService,
   AuditService,
@@ -218,7 +228,15 @@ const jobs = [
 /** The scheduled jobs. Those that are one call of a service have no class of their own. */
 const jobsProvider: Provider = {
   provide: JOBS,
-  inject: [QueueStatsRecorder, WorkersSeen, FirstCredentialsFile, ThreadHoldsService, PushTasks, ...jobs],
+  inject: [
+    QueueStatsRecorder,
+    WorkersSeen,
+    FirstCredentialsFile,
+    ThreadHoldsService,
+    PushTasks,
+    SendAlerts,
+    ...jobs,
+  ],
   useFactory: (
     ...[statistics, workers, credentials, holds, ...others]: [
       QueueStatsRecorder,
@@ -291,6 +309,20 @@ const pushProvider = (parts: ApplicationParts): Provider => ({
   ) => new PushTasks({ ...parts, database, notifier, transactions, guard, exchanges }),
 });
 
+const alertsProvider = ({ config, logger }: ApplicationParts): Provider => ({
+  provide: SendAlerts,
+  inject: [Database, AlertSender, ProblemsService],
+  useFactory: (database: Database, sender: AlertSender, problems: ProblemsService) =>
+    new SendAlerts({
+      database,
+      sender,
+      logger,
+      readFindings: () => problems.findings(),
+      origin: serviceUrl(config),
+      pace: usualPace,
+    }),
+});
+
 /** The wiring of the service. */
 @Module({})
 export class AppModule {
@@ -315,6 +347,7 @@ export class AppModule {
         ...services,
         ...jobs,
         pushProvider(parts),
+        alertsProvider(parts),
         jobsProvider,
         JobScheduler,
       ],

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { CommanderError } from 'commander';
 import { addAudit, addKeys, addOperators } from './commands/access.js';
+import { addAlerts } from './commands/alerts.js';
 import { addCompletion } from './commands/completion.js';
 import { addDead } from './commands/dead.js';
 import { addEnqueue } from './commands/enqueue.js';
@@ -91,6 +92,7 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     addBulk,
     addOperations,
     addProblems,
+    addAlerts,
     addSchedules,
     addWorkers,
     addKeys,

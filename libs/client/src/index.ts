@@ -10,6 +10,7 @@ export type {
   Thread,
 } from '@spool/contracts';
 export type { ApiKeys, Audit, CurrentSession, Operators, Sessions } from './access.js';
+export type { Alerts } from './alerts.js';
 export type { DeadTasks, NewOperation, Operations } from './dead-tasks.js';
 export {
   NotSerializableError,

@@ -1,4 +1,5 @@
 import { ApiKeys, Audit, CurrentSession, Operators, Sessions } from './access.js';
+import { Alerts } from './alerts.js';
 import { DeadTasks, Operations } from './dead-tasks.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
 import { Queues } from './queues.js';
@@ -30,6 +31,7 @@ export class SpoolClient {
   readonly operators: Operators;
   readonly audit: Audit;
   readonly problems: Problems;
+  readonly alerts: Alerts;
   readonly workers: Workers;
   readonly statistics: Statistics;
   readonly events: Events;
@@ -53,6 +55,7 @@ export class SpoolClient {
     this.operators = new Operators(transport);
     this.audit = new Audit(transport);
     this.problems = new Problems(transport);
+    this.alerts = new Alerts(transport);
     this.workers = new Workers(transport);
     this.statistics = new Statistics(transport);
     this.events = new Events(transport);

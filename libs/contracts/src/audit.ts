@@ -24,6 +24,8 @@ export const auditTarget = z.object({
     'operator',
     'view',
     'deploy',
+    'alert-channel',
+    'alert-silence',
   ]),
   id: z.string().nullable(),
 });

@@ -60,6 +60,10 @@ export const healthProblem = z.object({
 });
 export type HealthProblem = z.infer<typeof healthProblem>;
 
+/** A channel of alerts that fails. It is no `HealthProblem`, because each of those has a queue. */
+export const failingChannel = z.object({ channel: z.string(), since: timestampOut, message: z.string() });
+export type FailingChannel = z.infer<typeof failingChannel>;
+
 /** The problems that need an operator now. */
 export const healthProblems = z.object({
   items: z.array(healthProblem).max(limits.problems),
@@ -69,6 +73,9 @@ export const healthProblems = z.object({
       'False when the installation has more leases, late schedules or failing error groups than are looked at.',
   }),
   checkedAt: timestampOut,
+  failingChannels: z.array(failingChannel).optional().meta({
+    description: 'Only where a channel fails, the caller covers every queue, and no `queue` is given.',
+  }),
 });
 export type HealthProblems = z.infer<typeof healthProblems>;
 

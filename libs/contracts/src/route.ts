@@ -63,6 +63,12 @@ export const auditAction = z.enum([
   'view.save',
   'view.delete',
   'deploy.create',
+  'alert-channel.put',
+  'alert-channel.delete',
+  'alert-channel.read-secret',
+  'alert-channel.test',
+  'alert-silence.create',
+  'alert-silence.delete',
 ]);
 export type AuditAction = z.infer<typeof auditAction>;
 

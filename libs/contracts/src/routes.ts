@@ -1,3 +1,4 @@
+import { alertRoutes } from './alert.js';
 import { apiKeyRoutes } from './api-key.js';
 import { auditRoutes } from './audit.js';
 import { deadTaskRoutes } from './dead-task.js';
@@ -34,5 +35,6 @@ export const routes = {
   ...operatorRoutes,
   ...auditRoutes,
   ...healthProblemRoutes,
+  ...alertRoutes,
   ...monitoringRoutes,
 };

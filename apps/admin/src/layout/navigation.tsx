@@ -1,4 +1,5 @@
 import {
+  IconBell,
   IconCalendarClock,
   IconHistory,
   IconLayoutDashboard,
@@ -25,6 +26,7 @@ export const navigationItems = [
   { to: '/operations', label: 'Operations', key: 'p', icon: IconRotateClockwise },
   { to: '/schedules', label: 'Schedules', key: 'c', icon: IconCalendarClock },
   { to: '/workers', label: 'Workers', key: 'w', icon: IconServer2 },
+  { to: '/alerts', label: 'Alerts', key: 'l', icon: IconBell },
   { to: '/audit', label: 'Audit', key: 'a', icon: IconHistory },
   { to: '/settings', label: 'Settings', key: 's', icon: IconSettings },
 ] as const;

@@ -160,6 +160,13 @@ const workersRoute = createRoute({
   component: lazyPage(() => import('../pages/workers-page.js'), 'WorkersPage'),
 });
 
+const alertsRoute = createRoute({
+  getParentRoute: () => consoleRoute,
+  path: '/alerts',
+  validateSearch: search.alertsSearch,
+  component: lazyPage(() => import('../pages/alerts/alerts-page.js'), 'AlertsPage'),
+});
+
 const auditRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/audit',
@@ -193,6 +200,7 @@ const routeTree = rootRoute.addChildren([
     schedulesRoute,
     scheduleRoute,
     workersRoute,
+    alertsRoute,
     auditRoute,
     settingsRoute,
   ]),

@@ -109,6 +109,9 @@ export type SettingsSearch = z.output<typeof settingsSearch>;
 /** The tabs of the settings. */
 export type SettingsPart = NonNullable<SettingsSearch['part']>;
 
+/** Alerts; `create` and `open` show the form of a channel, `silence` that of a silence for these queues and `kind`. */
+export const alertsSearch = z.object({ create: text, open: text, silence: text, kind: text });
+
 /** The audit log: its filter, and `open`, the entry in the panel. */
 export const auditSearch = z.object({
   actor: text,

@@ -23,7 +23,7 @@ export const systemCaller: Caller = {
 };
 
 /** Matches each part at its first occurrence. A regular expression could try every way to divide the name. */
-const patternMatches = (pattern: string, name: string): boolean => {
+export const patternMatches = (pattern: string, name: string): boolean => {
   const [start = '', ...parts] = pattern.split('*');
   const end = parts.pop();
   if (end === undefined) return name === pattern;

@@ -1,5 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { groupBy } from '../shared/collections.js';
+import { type ChannelFailure, readChannelFailures } from './alert-channels.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './error-groups.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import { type PushRefusal, readRefusals } from './push-targets.js';
@@ -50,6 +51,7 @@ export interface QueueFacts extends Pick<
   /** Dead tasks of error groups that no operator has resolved. */
   readonly deadToLookAt: number;
   readonly oldestDeadAtMs: number | null;
+  readonly newestDeadAtMs: number | null;
 }
 
 /** A lease that lasts longer than is normal for its queue, or whose worker is silent. */
@@ -91,6 +93,7 @@ export interface ProblemFacts {
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
   readonly invalidSchedules: readonly InvalidSchedule[];
+  readonly channelFailures: readonly ChannelFailure[];
   /** Whether the read covered every lease, late schedule and active error group. */
   readonly isComplete: boolean;
 }
@@ -131,7 +134,9 @@ const selectDead = (queueCount: number): string =>
       SELECT dead, resolved_at, last_seen_at FROM error_groups FORCE INDEX (error_groups_by_queue)
       WHERE queue_id = ? AND dead > 0 ORDER BY dead DESC LIMIT 200) g) AS resolved,
     (SELECT died_at FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
-      WHERE queue_id = ? ORDER BY died_at, id LIMIT 1) AS oldest_at`,
+      WHERE queue_id = ? ORDER BY died_at, id LIMIT 1) AS oldest_at,
+    (SELECT died_at FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
+      WHERE queue_id = ? ORDER BY died_at DESC, id DESC LIMIT 1) AS newest_at`,
   ).join(' UNION ALL');
 /** A dequeue or a keepalive can ask for more time than the timeout of the queue. */
 const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SECOND, NOW(3), l.expires_at)';
@@ -212,6 +217,7 @@ interface DeadRow {
   readonly queue_id: Amount;
   readonly resolved: Amount;
   readonly oldest_at: Date | null;
+  readonly newest_at: Date | null;
 }
 
 const queuesAtOnce = 100;
@@ -222,7 +228,7 @@ const readDead = async (sql: Sql, queueIds: readonly number[]): Promise<Map<numb
     const some = queueIds.slice(from, from + queuesAtOnce);
     const rows = await sql.rows<DeadRow>(
       selectDead(some.length),
-      some.flatMap((id) => [id, id, id]),
+      some.flatMap((id) => [id, id, id, id]),
     );
     for (const row of rows) found.set(Number(row.queue_id), row);
   }
@@ -383,6 +389,7 @@ export const readProblemFacts = async (
         bounds: expected.boundsOf(runP95Ms, record.configuration.keepaliveTimeoutMs),
         deadToLookAt: Math.max(0, tasks.dead - Number(dead.get(id)?.resolved ?? 0)),
         oldestDeadAtMs: dead.get(id)?.oldest_at?.getTime() ?? null,
+        newestDeadAtMs: dead.get(id)?.newest_at?.getTime() ?? null,
       },
     ];
   });
@@ -406,5 +413,6 @@ export const readProblemFacts = async (
     leases.length < most.longLeases &&
     errors.length < most.groupHours &&
     lateSchedules.length < most.lateSchedules;
-  return { nowMs, queues, leases, retries, errors, lateSchedules, isComplete };
+  const channelFailures = await readChannelFailures(sql);
+  return { nowMs, queues, leases, retries, errors, lateSchedules, channelFailures, isComplete };
 };

@@ -38,6 +38,7 @@ const pages = [
   ['schedules', '/schedules', 'nightly-report'],
   ['schedule', '/schedules/nightly-report', '02:30:00.000'],
   ['workers', '/workers', 'orders-worker-1'],
+  ['alerts', '/alerts?create=yes', 'Is told of'],
   ['audit', '/audit?action=queue.put', 'queue.put'],
   ['audit-entry', '/audit?open=6', 'Address'],
   ['account', '/settings', 'Sessions'],

@@ -273,6 +273,15 @@ const ofAdministrators = new Set([
   'updateOperator',
   'deleteOperator',
   'listAudit',
+  'listAlertChannels',
+  'getAlertChannel',
+  'putAlertChannel',
+  'deleteAlertChannel',
+  'getAlertChannelSecret',
+  'testAlertChannel',
+  'listAlertSilences',
+  'createAlertSilence',
+  'deleteAlertSilence',
 ]);
 
 describe('Every route that changes something', () => {

@@ -175,10 +175,15 @@ export interface ConsoleStage {
 }
 
 /** Sets up an installation and a tab for all tests of a file. */
-export const setUpConsole = (prepare?: (stage: ConsoleStage) => Promise<void>): ConsoleStage => {
+export const setUpConsole = (
+  prepare?: (stage: ConsoleStage) => Promise<void>,
+  environment: Readonly<Record<string, string>> = {},
+): ConsoleStage => {
   // The browser ends first, so that no page is open when the installation ends.
   const tab = setUpTab();
-  const spool = setUpSpool({ environment: { SPOOL_TRACE_URL: 'https://traces.example/trace/{traceId}' } });
+  const spool = setUpSpool({
+    environment: { SPOOL_TRACE_URL: 'https://traces.example/trace/{traceId}', ...environment },
+  });
   const admin = forAllTests(
     () => signInAdmin(spool),
     () => Promise.resolve(),

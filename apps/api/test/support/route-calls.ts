@@ -1,5 +1,5 @@
 import { SpoolClient } from '@spool/client';
-import { type ChangingRoute, type OwnSession, type Route, routes } from '@spool/contracts';
+import { type ChangingRoute, hiddenValue, type OwnSession, type Route, routes } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { callerForQueues, makeOperator, operatorPassword, signInNew } from './callers.js';
 import { makeDead, OperationCalls } from './operation-calls.js';
@@ -81,6 +81,15 @@ const schedule = {
   catchUpWindowMs: 60_000,
 };
 const bySchedule = { name: 'nightly' };
+const byChannel = { name: 'on-call' };
+const mailChannel = {
+  type: 'email',
+  url: hiddenValue,
+  minSeverity: 'critical',
+  queues: ['orders*'],
+  from: 'spool@shop.example',
+  to: ['ops@shop.example'],
+};
 
 /** One for each route; the type requires new ones. */
 const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
@@ -271,6 +280,17 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
     query: { actor: 'operator:admin', action: 'queue.put', target: 'queue:orders', ...span, ...paged },
   },
   listProblems: { query: { queue: 'orders' } },
+  listAlertChannels: {},
+  getAlertChannel: { params: byChannel },
+  putAlertChannel: { params: byChannel, body: mailChannel },
+  deleteAlertChannel: { params: { name: 'nowhere' } },
+  getAlertChannelSecret: { params: byChannel },
+  testAlertChannel: { params: byChannel, body: {} },
+  listAlertSilences: {},
+  createAlertSilence: {
+    body: { queue: 'orders*', kind: 'dead-tasks', durationMs: 1_000, reason: 'repairs' },
+  },
+  deleteAlertSilence: { params: { id: '999999' } },
   listWorkers: { query: { queue: 'orders', ...paged } },
   getStatistics: {
     // A recent span: hours since January exceed the limit of points.
@@ -416,6 +436,14 @@ class Preparation {
     return name;
   }
 
+  /** The installation must allow loopback. */
+  async alertChannel(): Promise<string> {
+    const name = freshName('audited');
+    const channel = { type: 'webhook', url: (await startReceiver()).url, queues: ['none'] };
+    await this.spool.call('PUT', `/v1/alert-channels/${name}`, channel);
+    return name;
+  }
+
   async apiKey(): Promise<string> {
     await callerForQueues(this.spool, ['*'], ['read']);
     const { body } = await this.spool.call<{ items: { id: string }[] }>('GET', '/v1/api-keys?limit=1');
@@ -540,6 +568,17 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
   resolveThread: async (given) => ({ params: await given.heldThread(), body: { action: 'retry' } }),
   resolveThreadByBody: async (given) => ({ body: { ...(await given.heldThread()), action: 'drop' } }),
   createDeploy: async () => ({ body: { note: 'billing 2.4.1' } }),
+  putAlertChannel: async (given) => ({
+    params: { name: await given.alertChannel() },
+    body: { type: 'webhook', minSeverity: 'critical', queues: ['none'] },
+  }),
+  deleteAlertChannel: async (given) => ({ params: { name: await given.alertChannel() } }),
+  testAlertChannel: async (given) => ({ params: { name: await given.alertChannel() } }),
+  createAlertSilence: async () => ({ body: { durationMs: hourMs } }),
+  deleteAlertSilence: async ({ spool }) => {
+    const { body } = await spool.call<{ id: string }>('POST', '/v1/alert-silences', { durationMs: hourMs });
+    return { params: { id: body.id } };
+  },
   createApiKey: async () => ({ body: { name: 'a service', scopes: ['read'] } }),
   rotateApiKey: async (given) => ({ params: { id: await given.apiKey() }, body: {} }),
   deleteApiKey: async (given) => ({ params: { id: await given.apiKey() } }),

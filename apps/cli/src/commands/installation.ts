@@ -2,7 +2,7 @@ import type { HealthProblem, Worker } from '@spool/contracts';
 import type { Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext } from '../context.js';
-import { formatTime, type Column } from '../terminal.js';
+import { escapeText, formatTime, type Column } from '../terminal.js';
 
 const workerColumns: readonly Column<Worker>[] = [
   { title: 'WORKER', value: ({ workerId }) => workerId },
@@ -38,10 +38,12 @@ export const addProblems = (program: Command): void => {
     .option('--queue <queue>', 'only in this queue')
     .action(
       withContext(async ({ client, output }, options: { readonly queue?: string }) => {
-        const { items, more, complete, checkedAt } = await client.problems.list(options);
-        if (output.isJson) return await output.document({ items, more, complete, checkedAt });
+        const problems = await client.problems.list(options);
+        if (output.isJson) return await output.document(problems);
+        const { items, more, complete, failingChannels = [] } = problems;
         if (items.length > 0) await output.table(problemColumns, items);
-        else output.note('There are none.');
+        else if (failingChannels.length === 0) output.note('There are none.');
+        for (const { message } of failingChannels) await output.line(escapeText(message));
         if (more > 0) output.note(`${more} further problems are not listed.`);
         if (!complete) output.note('Only the oldest leases and the latest errors were looked at.');
       }),

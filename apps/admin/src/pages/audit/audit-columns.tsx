@@ -26,6 +26,8 @@ const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
   operator: 'operator',
   view: 'view',
   deploy: 'deploy',
+  'alert-channel': 'channel',
+  'alert-silence': 'silence',
 };
 
 /** The target of an action, as a link where it has a page. */

@@ -99,21 +99,31 @@ const HealthItem = ({ problem }: { readonly problem: HealthProblem }) => (
 const initialCount = 12;
 
 /** The problems that need an operator, and the notices of deliberate states such as a pause. */
-const ProblemList = ({ problems: { items, more, complete } }: { readonly problems: HealthProblems }) => {
+const ProblemList = ({ problems }: { readonly problems: HealthProblems }) => {
+  const { items, more, complete, failingChannels = [] } = problems;
   const [isExpanded, setExpanded] = useState(false);
   const urgent = items.filter(({ severity }) => severity !== 'info');
   const intended = items.filter(({ severity }) => severity === 'info');
   const shown = isExpanded ? urgent : urgent.slice(0, initialCount);
-  const isHealthy = urgent.length === 0 && complete;
+  const count = urgent.length + failingChannels.length;
+  const isHealthy = count === 0 && complete;
   return (
     <section className="health-summary" aria-label="Health" data-healthy={isHealthy}>
       <h2>
         {isHealthy && <StatusIcon status="done" />}
-        {urgent.length === 0 ? 'No problems' : formatCounted(urgent.length + more, 'problem')}
+        {count === 0 ? 'No problems' : formatCounted(count + more, 'problem')}
         {!complete && ' among the oldest leases and the latest errors'}
         {intended.length > 0 && <span className="faint">and {formatCounted(intended.length, 'note')}</span>}
       </h2>
       <ul>
+        {failingChannels.map(({ channel, message }) => (
+          <li key={channel} className="health-item" data-severity="warning">
+            <span className="health-severity">{severityWords.warning}</span>
+            <Link to="/alerts" search={{ open: channel }}>
+              <IsolatedText text={message} />
+            </Link>
+          </li>
+        ))}
         {shown.map((problem) => (
           <HealthItem key={keyOf(problem)} problem={problem} />
         ))}

@@ -35,6 +35,8 @@ export const lockOrder = [
   'queues',
   'push_targets',
   'schema_floor',
+  'alert_channels',
+  'alert_silences',
   'dedup_keys',
   'dead_tasks',
   'threads',

@@ -36,6 +36,7 @@ import { KeepIdTokens1764760001000 } from './1764760001000-keep-id-tokens.js';
 import { KeepDequeuesOfLeases1764760002000 } from './1764760002000-keep-dequeues-of-leases.js';
 import { ReserveMembers1764770000000 } from './1764770000000-reserve-members.js';
 import { CreatePushTargets1764771000000 } from './1764771000000-create-push-targets.js';
+import { CreateAlerts1764772000000 } from './1764772000000-create-alerts.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -79,4 +80,5 @@ export const migrations: readonly Migration[] = [
   KeepDequeuesOfLeases1764760002000,
   ReserveMembers1764770000000,
   CreatePushTargets1764771000000,
+  CreateAlerts1764772000000,
 ];

@@ -1,4 +1,5 @@
 import {
+  type FailingChannel,
   type HealthProblem,
   healthProblemKind,
   type HealthProblemKind,
@@ -510,6 +511,13 @@ const findInvalidSchedules: Check = ({ invalidSchedules, queues }) => {
     ];
   });
 };
+
+export const findFailingChannels = ({ channelFailures }: ProblemFacts): FailingChannel[] =>
+  channelFailures.map(({ name, error, sinceMs }) => ({
+    channel: name,
+    since: isoTime(sinceMs),
+    message: `The alert channel ${name} fails: ${error}`,
+  }));
 
 /** One check a kind. A new kind is added here, and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {

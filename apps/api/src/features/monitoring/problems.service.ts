@@ -2,13 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
-import { type Caller, coversQueue } from '../../shared/caller.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { type ProblemFacts, readProblemFacts, readRunP95 } from '../../store/problem-facts.js';
 import { findQueue, listQueues } from '../../store/queues.js';
 import { InvalidSchedules } from './invalid-schedules.js';
-import { findProblems, leaseBoundsOf } from './problem-checks.js';
+import { findFailingChannels, findProblems, leaseBoundsOf } from './problem-checks.js';
 
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
 const freshFactor = 20;
@@ -103,12 +103,21 @@ export class ProblemsService {
     }
     const facts = await this.cache.read();
     const found = findProblems(visibleFacts(facts, caller, queue));
+    const failingChannels = queue === undefined && coversEveryQueue(caller) ? findFailingChannels(facts) : [];
     return {
       items: found.slice(0, limits.problems),
       more: Math.max(0, found.length - limits.problems),
       complete: facts.isComplete,
       checkedAt: isoTime(facts.nowMs),
+      ...(failingChannels.length > 0 ? { failingChannels } : {}),
     };
+  }
+
+  /** The problems of all queues, for alerts. */
+  async findings() {
+    const facts = await this.cache.read();
+    const lastDeathsMs = new Map(facts.queues.map(({ name, newestDeadAtMs }) => [name, newestDeadAtMs]));
+    return { nowMs: facts.nowMs, problems: findProblems(facts), lastDeathsMs };
   }
 
   /** All problems in the queues that the caller covers, for metrics. */

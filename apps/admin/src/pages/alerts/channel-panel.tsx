@@ -1,0 +1,149 @@
+import { NativeSelect, TextInput } from '@mantine/core';
+import {
+  alertChannelConfiguration,
+  alertChannelName,
+  alertChannelType,
+  issueMessage,
+  type AlertChannel,
+  type AlertChannelType,
+} from '@spool/contracts';
+import { useWatch } from 'react-hook-form';
+import { z } from 'zod';
+import { useChannelSecret, usePutChannel } from '../../api/alerts.js';
+import { ActionButton, CopyText } from '../../components/buttons.js';
+import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
+import { SidePanel } from '../../components/page.js';
+import { UntrustedBlock } from '../../components/text.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
+import { queuePatternsText, QueuesField } from '../settings/operator-settings.js';
+
+export const typeLabels: Readonly<Record<AlertChannelType, string>> = {
+  webhook: 'Webhook',
+  slack: 'Slack',
+  email: 'E-mail',
+};
+
+const addressExamples: Readonly<Record<AlertChannelType, string>> = {
+  webhook: 'https://shop.example/alerts',
+  slack: 'https://hooks.slack.com/services/…',
+  email: 'smtp://user:password@mail.example:587',
+};
+
+const severities = [
+  { value: 'critical', label: 'Critical problems' },
+  { value: 'warning', label: 'Warnings and critical problems' },
+  { value: 'info', label: 'Everything, also pauses and holds' },
+];
+
+/** A put of a name that is taken would replace that channel. */
+const formOf = (takenNames: readonly string[]) =>
+  z
+    .object({
+      name: alertChannelName.refine((name) => !takenNames.includes(name), 'A channel has this name.'),
+      type: alertChannelType,
+      url: z.string().trim(),
+      minSeverity: z.string(),
+      queues: queuePatternsText,
+      from: z.string().trim(),
+      to: queuePatternsText,
+    })
+    .transform(({ name, url, from, to, ...settings }, context) => {
+      const mail = settings.type === 'email' ? { from: from || undefined, to } : {};
+      const given = { ...settings, ...mail, url: url || undefined };
+      const parsed = alertChannelConfiguration.safeParse(given, { error: issueMessage });
+      if (parsed.success) return { name, channel: parsed.data };
+      // A list is one field.
+      for (const { path, message } of parsed.error.issues)
+        context.addIssue({ code: 'custom', path: path.slice(0, 1), message });
+      return z.NEVER;
+    });
+
+const valuesOf = (channel: AlertChannel | undefined): z.input<ReturnType<typeof formOf>> => ({
+  name: channel?.name ?? '',
+  type: channel?.type ?? 'slack',
+  url: '',
+  minSeverity: channel?.minSeverity ?? 'warning',
+  queues: channel?.queues.join(', ') ?? '*',
+  from: channel?.from ?? '',
+  to: channel?.to.join(', ') ?? '',
+});
+
+const SigningSecret = ({ name }: { readonly name: string }) => {
+  const { run, data, isPending } = useChannelSecret(name);
+  return data === undefined ? (
+    <div>
+      <ActionButton
+        label="Show the signing secret"
+        isBusy={isPending}
+        onClick={() =>
+          run(undefined, { notifyFailure: (error) => showFailure('The secret was not read', error) })
+        }
+      />
+    </div>
+  ) : (
+    <div>
+      <UntrustedBlock label="Signing secret" text={data.secret} />
+      <CopyText text={data.secret} label="Copy the secret" />
+    </div>
+  );
+};
+
+interface ChannelPanelProps {
+  /** Undefined for a new one. */
+  readonly channel: AlertChannel | undefined;
+  readonly channels: readonly AlertChannel[];
+  readonly onClose: () => void;
+}
+
+export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) => {
+  const takenNames = channel === undefined ? channels.map(({ name }) => name) : [];
+  const { form, field, submit } = useSchemaForm(formOf(takenNames), valuesOf(channel));
+  const type = useWatch({ control: form.control, name: 'type' });
+  const { run, isPending, error } = usePutChannel();
+  const title = channel === undefined ? 'Add a channel' : `Channel ${channel.name}`;
+  return (
+    <SidePanel label={title} title={title} onClose={onClose}>
+      <PanelForm
+        submitLabel="Save channel"
+        isBusy={isPending}
+        error={error}
+        onClose={onClose}
+        onSubmit={submit((values) =>
+          run(values, { onSuccess: onClose, notify: () => showSuccess(`Saved ${values.name}`) }),
+        )}
+      >
+        {channel === undefined && <TextInput label="Name" autoComplete="off" {...field('name')} />}
+        <NativeSelect
+          label="Type"
+          data={alertChannelType.options.map((value) => ({ value, label: typeLabels[value] }))}
+          {...field('type')}
+        />
+        <TextInput
+          label="Address"
+          description={
+            type === channel?.type
+              ? 'It is never shown; leave it empty to keep it'
+              : 'It is never shown again'
+          }
+          placeholder={addressExamples[type]}
+          autoComplete="off"
+          {...field('url')}
+        />
+        {type === 'email' && (
+          <>
+            <TextInput label="Sender" autoComplete="off" {...field('from')} />
+            <TextInput
+              label="Recipients"
+              description="Separated by commas"
+              autoComplete="off"
+              {...field('to')}
+            />
+          </>
+        )}
+        <NativeSelect label="Is told of" data={severities} {...field('minSeverity')} />
+        <QueuesField field={field('queues')} />
+        {channel?.type === 'webhook' && <SigningSecret name={channel.name} />}
+      </PanelForm>
+    </SidePanel>
+  );
+};

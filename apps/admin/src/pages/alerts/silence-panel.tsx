@@ -1,0 +1,68 @@
+import { NativeSelect, TextInput } from '@mantine/core';
+import { healthProblemKind, newAlertSilence } from '@spool/contracts';
+import { z } from 'zod';
+import { useCreateSilence } from '../../api/alerts.js';
+import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
+import { SidePanel } from '../../components/page.js';
+import { showSuccess } from '../../components/toasts.js';
+import { dayMs, hourMs } from '../../format.js';
+
+const silenceForm = z
+  .object({ queue: z.string().trim(), kind: z.string(), durationMs: z.string(), reason: z.string().trim() })
+  .transform(({ queue, kind, durationMs, reason }): unknown => ({
+    queue,
+    kind: kind || undefined,
+    durationMs: Number(durationMs),
+    reason: reason || undefined,
+  }))
+  .pipe(newAlertSilence);
+
+const durations = [
+  { value: String(hourMs), label: 'an hour' },
+  { value: String(4 * hourMs), label: 'four hours' },
+  { value: String(dayMs), label: 'a day' },
+  { value: String(7 * dayMs), label: 'a week' },
+];
+
+interface SilencePanelProps {
+  readonly queue: string;
+  readonly kind: string | undefined;
+  readonly onClose: () => void;
+}
+
+export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) => {
+  const { field, submit } = useSchemaForm(silenceForm, {
+    queue,
+    kind,
+    durationMs: String(hourMs),
+    reason: '',
+  });
+  const { run, isPending, error } = useCreateSilence();
+  return (
+    <SidePanel label="Silence alerts" title="Silence alerts" onClose={onClose}>
+      <PanelForm
+        submitLabel="Silence"
+        isBusy={isPending}
+        error={error}
+        onClose={onClose}
+        onSubmit={submit((silence) =>
+          run(silence, { onSuccess: onClose, notify: () => showSuccess('The alerts are silenced') }),
+        )}
+      >
+        <TextInput
+          label="Queue"
+          description="A name, or a pattern such as shop-*"
+          autoComplete="off"
+          {...field('queue')}
+        />
+        <NativeSelect
+          label="Kind of problem"
+          data={[{ value: '', label: 'every kind' }, ...healthProblemKind.options]}
+          {...field('kind')}
+        />
+        <NativeSelect label="Lasts" data={durations} {...field('durationMs')} />
+        <TextInput label="Reason" description="Optional" autoComplete="off" {...field('reason')} />
+      </PanelForm>
+    </SidePanel>
+  );
+};

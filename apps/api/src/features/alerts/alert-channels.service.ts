@@ -1,0 +1,143 @@
+import { randomUUID } from 'node:crypto';
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  type AlertChannel,
+  type AlertChannelConfiguration,
+  type AlertDelivery,
+  hiddenValue,
+  limits,
+} from '@spool/contracts';
+import { type Config, CONFIG, serviceUrl } from '../../config/config.js';
+import { newSigningSecret } from '../../core/outbound/signature.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
+import { SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { isoTimeOrNull } from '../../shared/time.js';
+import {
+  type ChannelRecord,
+  deleteChannel,
+  findChannel,
+  listChannels,
+  lockAlertLimits,
+  lockChannel,
+  storeChannel,
+  storeWorking,
+} from '../../store/alert-channels.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { testMessageOf } from './message.js';
+import { AlertSender } from './sender.js';
+
+const existing = (name: string, channel: ChannelRecord | null): ChannelRecord => {
+  if (channel === null) throw new SpoolError('not_found', `There is no alert channel "${name}".`);
+  return channel;
+};
+
+const toChannelResponse = (channel: ChannelRecord): AlertChannel => ({
+  name: channel.name,
+  ...channel.settings,
+  url: hiddenValue,
+  lastSentAt: isoTimeOrNull(channel.lastSentAtMs),
+  failingSince: isoTimeOrNull(channel.failingSinceMs),
+  error: channel.error,
+});
+
+const targetOf = (name: string) => ({ type: 'alert-channel', id: name }) as const;
+
+const keptUrl = (stored: ChannelRecord | null, { type }: AlertChannelConfiguration): string => {
+  if (stored?.settings.type === type) return stored.url;
+  const message = 'A new channel, or one of another type, has no address to keep: give its "url".';
+  throw validationFailed([{ path: '/url', message }]);
+};
+
+const requireRoom = async (sql: Sql): Promise<void> => {
+  if ((await listChannels(sql)).length >= limits.alertChannels)
+    throw new SpoolError('conflict', `There are at most ${limits.alertChannels} channels: delete one first.`);
+};
+
+/** Manages the channels of alerts. Every method throws `forbidden` unless the caller covers every queue. */
+@Injectable()
+export class AlertChannelsService {
+  constructor(
+    private readonly database: Database,
+    private readonly sender: AlertSender,
+    @Inject(CONFIG) private readonly config: Config,
+  ) {}
+
+  async list(caller: Caller): Promise<AlertChannel[]> {
+    requireEveryQueue(caller);
+    return (await this.database.read(listChannels)).map(toChannelResponse);
+  }
+
+  /** Throws `not_found`. */
+  async get(name: string, caller: Caller): Promise<AlertChannel> {
+    requireEveryQueue(caller);
+    return toChannelResponse(existing(name, await this.database.read((sql) => findChannel(sql, name))));
+  }
+
+  /** Throws `validation_failed` for an address that the guard refuses, and `conflict` at the limit. */
+  async put(
+    name: string,
+    given: AlertChannelConfiguration,
+    audit: AuditContext,
+  ): Promise<{ readonly channel: AlertChannel; readonly isNew: boolean }> {
+    requireEveryQueue(audit.caller);
+    const { type, minSeverity, queues, from = null, to } = given;
+    const settings = { type, minSeverity, queues, from, to: [...new Set(to)] };
+    const newUrl = given.url === hiddenValue ? undefined : given.url;
+    // It resolves a name, so no transaction waits for it.
+    const refusal = newUrl === undefined ? null : await this.sender.refusalOf(newUrl);
+    if (refusal !== null) throw validationFailed([{ path: '/url', message: refusal }]);
+    return await this.database.write(async (sql) => {
+      await lockAlertLimits(sql);
+      const stored = await lockChannel(sql, name);
+      const url = newUrl ?? keptUrl(stored, given);
+      if (stored === null) await requireRoom(sql);
+      storeChannel(sql, { name, settings, url, secret: newSigningSecret() });
+      recordAudit(sql, audit, {
+        target: targetOf(name),
+        before: stored?.settings ?? null,
+        after: url === stored?.url ? settings : { ...settings, url: hiddenValue },
+      });
+      const channel = toChannelResponse(existing(name, await findChannel(sql, name)));
+      return { channel, isNew: stored === null };
+    });
+  }
+
+  /** Throws `not_found`. */
+  async delete(name: string, audit: AuditContext): Promise<void> {
+    requireEveryQueue(audit.caller);
+    await this.database.write(async (sql) => {
+      const { settings } = existing(name, await lockChannel(sql, name));
+      deleteChannel(sql, name);
+      recordAudit(sql, audit, { target: targetOf(name), before: settings });
+    });
+  }
+
+  /** Throws `not_found`, and `conflict` for a channel that signs nothing. */
+  async readSecret(name: string, audit: AuditContext): Promise<string> {
+    requireEveryQueue(audit.caller);
+    return await this.database.write(async (sql) => {
+      const { settings, secret } = existing(name, await findChannel(sql, name));
+      if (settings.type !== 'webhook')
+        throw new SpoolError('conflict', `Only a webhook signs its messages, and "${name}" is none.`);
+      recordAudit(sql, audit, { target: targetOf(name) });
+      return secret;
+    });
+  }
+
+  /** A channel that passes the test gets its waiting message without a backoff. Throws `not_found`. */
+  async test(name: string, audit: AuditContext): Promise<AlertDelivery> {
+    requireEveryQueue(audit.caller);
+    const channel = await this.database.write(async (sql) => {
+      const found = existing(name, await findChannel(sql, name));
+      recordAudit(sql, audit, { target: targetOf(name) });
+      return found;
+    });
+    const message = testMessageOf({ channel: name, origin: serviceUrl(this.config), nowMs: channel.nowMs });
+    const delivery = await this.sender.send(channel, `test_${randomUUID()}`, message);
+    if (delivery.error === null && channel.error !== null)
+      await this.database.write(async (sql) => storeWorking(sql, name));
+    return delivery;
+  }
+}

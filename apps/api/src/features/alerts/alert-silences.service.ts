@@ -1,0 +1,74 @@
+import { Injectable } from '@nestjs/common';
+import { type AlertSilence, limits, type NewAlertSilence } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { lockAlertLimits } from '../../store/alert-channels.js';
+import {
+  deleteSilence,
+  insertSilence,
+  listSilences,
+  type SilenceRecord,
+} from '../../store/alert-silences.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { readClock } from '../../store/sql.js';
+
+const toSilenceResponse = ({ untilMs, ...silence }: SilenceRecord): AlertSilence => ({
+  ...silence,
+  until: isoTime(untilMs),
+});
+
+const toAuditState = ({ queue, kind, untilMs }: Omit<SilenceRecord, 'id'>) => ({
+  queue,
+  kind,
+  until: isoTime(untilMs),
+});
+
+/** Manages the silences of alerts. Every method throws `forbidden` unless the caller covers every queue. */
+@Injectable()
+export class AlertSilencesService {
+  constructor(private readonly database: Database) {}
+
+  async list(caller: Caller): Promise<AlertSilence[]> {
+    requireEveryQueue(caller);
+    return (await this.database.read(listSilences)).map(toSilenceResponse);
+  }
+
+  /** Throws `conflict` at the limit. */
+  async create(given: NewAlertSilence, audit: AuditContext): Promise<AlertSilence> {
+    requireEveryQueue(audit.caller);
+    const { queue, kind = null, durationMs } = given;
+    const reason = given.reason?.toWellFormed() ?? null;
+    return await this.database.write(async (sql) => {
+      await lockAlertLimits(sql);
+      if ((await listSilences(sql)).length >= limits.alertSilences)
+        throw new SpoolError(
+          'conflict',
+          `There are at most ${limits.alertSilences} silences: end one first.`,
+        );
+      const untilMs = (await readClock(sql)) + durationMs;
+      const silence = { queue, kind, untilMs, reason, createdBy: audit.caller.name };
+      const id = await insertSilence(sql, silence);
+      recordAudit(sql, audit, {
+        target: { type: 'alert-silence', id },
+        reason,
+        after: toAuditState(silence),
+      });
+      return toSilenceResponse({ id, ...silence });
+    });
+  }
+
+  /** Throws `not_found`, also for a silence that has ended. */
+  async delete(id: string, audit: AuditContext): Promise<void> {
+    requireEveryQueue(audit.caller);
+    await this.database.write(async (sql) => {
+      await lockAlertLimits(sql);
+      const silence = (await listSilences(sql)).find((one) => one.id === id);
+      if (silence === undefined)
+        throw new SpoolError('not_found', `There is no silence ${id}, or it has ended.`);
+      deleteSilence(sql, id);
+      recordAudit(sql, audit, { target: { type: 'alert-silence', id }, before: toAuditState(silence) });
+    });
+  }
+}

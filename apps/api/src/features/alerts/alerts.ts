@@ -1,0 +1,57 @@
+/** Groups problems into alerts: one for each queue and cause, however many threads, workers or errors have it. */
+import type { HealthProblem, HealthProblemKind, HealthProblemSeverity } from '@spool/contracts';
+import { groupBy } from '../../shared/collections.js';
+
+/** The problems of all queues at one time, the most urgent first. */
+export interface Findings {
+  readonly nowMs: number;
+  readonly problems: readonly HealthProblem[];
+  /** When the latest dead task of each queue died. */
+  readonly lastDeathsMs: ReadonlyMap<string, number | null>;
+}
+
+export interface AlertIdentity {
+  readonly kind: HealthProblemKind;
+  readonly queue: string;
+}
+
+export interface Alert extends AlertIdentity {
+  readonly severity: HealthProblemSeverity;
+  /** False for what is left of an alert that is over. */
+  readonly isActive: boolean;
+  readonly problems: readonly HealthProblem[];
+}
+
+/** Dead tasks stay for weeks. An alert that lasted as long would hide the next outage. */
+const dyingMs = 5 * 60_000;
+
+/** These come and go with each other, so they are one alert. */
+const sharedKinds: Partial<Record<HealthProblemKind, HealthProblemKind>> = {
+  'rising-error': 'dead-tasks',
+  'regressed-error': 'dead-tasks',
+  'falling-behind': 'long-wait',
+};
+
+export const alertKindOf = (kind: HealthProblemKind): HealthProblemKind => sharedKinds[kind] ?? kind;
+
+export const keyOf = ({ kind, queue }: AlertIdentity): string => `${kind} ${queue}`;
+
+const isHeldByDeath = ({ kind, numbers }: HealthProblem): boolean =>
+  kind === 'held-threads' && (numbers['deaths'] ?? 0) > 0;
+
+const identityOf = (problem: HealthProblem): AlertIdentity => ({
+  kind: isHeldByDeath(problem) ? 'dead-tasks' : alertKindOf(problem.kind),
+  queue: problem.queue,
+});
+
+/** The alerts, the most urgent first. */
+export const alertsOf = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =>
+  [...groupBy(all, (problem) => keyOf(identityOf(problem))).values()].flatMap((problems) => {
+    const [first] = problems;
+    if (first === undefined) return [];
+    const alert = { ...identityOf(first), severity: first.severity, isActive: true, problems };
+    if (alert.kind !== 'dead-tasks' || problems.some(isHeldByDeath)) return alert;
+    const unresolved = problems.filter(({ kind }) => kind === 'dead-tasks');
+    const isDying = unresolved.length > 0 && nowMs - (lastDeathsMs.get(alert.queue) ?? -Infinity) < dyingMs;
+    return isDying ? alert : { ...alert, isActive: false, problems: unresolved };
+  });

@@ -1,0 +1,148 @@
+/** The message of a channel, as a webhook receives it. The texts for Slack and e-mail are made from it. */
+import {
+  formatFilterPart,
+  type HealthProblem,
+  type HealthProblemKind,
+  type HealthProblemSeverity,
+  limits,
+} from '@spool/contracts';
+import { isoTime } from '../../shared/time.js';
+import type { News, NewsItem } from './news.js';
+
+export interface MessageItem {
+  readonly kind: HealthProblemKind;
+  readonly queue: string;
+  readonly severity: HealthProblemSeverity;
+  readonly title: string;
+  readonly beganAt: string;
+  readonly url: string;
+  /** The most urgent ones. An alert that has ended has those that are left. */
+  readonly problems: readonly HealthProblem[];
+  readonly moreProblems: number;
+}
+
+export interface AlertMessage {
+  readonly type: 'spool.alerts' | 'spool.test';
+  readonly timestamp: string;
+  readonly data: {
+    readonly channel: string;
+    /** Spool's own words and a queue's name: no text from a worker or a producer. */
+    readonly summary: string;
+    readonly url: string;
+    readonly began: readonly MessageItem[];
+    readonly ended: readonly MessageItem[];
+  };
+}
+
+/** For whom and when a message is written. `origin` is that of the console. */
+export interface Envelope {
+  readonly channel: string;
+  readonly origin: string;
+  readonly nowMs: number;
+}
+
+const titles: Readonly<Record<HealthProblemKind, string>> = {
+  'no-workers': 'Tasks have no worker',
+  'refused-push': 'Pushes are refused',
+  'open-breaker': 'The breaker is open',
+  'silent-worker': 'A worker is silent',
+  'blocked-thread': 'A thread is blocked',
+  'held-threads': 'Threads are held',
+  'rising-error': 'An error is rising',
+  'late-schedule': 'A schedule is late',
+  'invalid-schedule': 'A schedule is invalid',
+  'falling-behind': 'Work falls behind',
+  'long-wait': 'Tasks wait long',
+  'long-lease': 'Tasks run long',
+  'regressed-error': 'An error has recurred',
+  'dead-tasks': 'Tasks are dying',
+  'paused-queue': 'Work is paused',
+};
+
+/** A text from outside as one short line, which cannot pose as further lines or turn the direction of writing. */
+export const oneLine = (text: string): string => {
+  const characters = Array.from(
+    text.toWellFormed().replaceAll(/[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]+/gu, ' '),
+  );
+  return characters.length > limits.alertTextCharacters
+    ? `${characters.slice(0, limits.alertTextCharacters - 1).join('')}…`
+    : characters.join('');
+};
+
+const withQuery = (path: string, query: Record<string, string>): string =>
+  `${path}?${new URLSearchParams(query).toString()}`;
+
+/** The page of the console that shows an alert. */
+const pathOf = ({ kind, queue, problems: [first] }: NewsItem): string => {
+  if (kind === 'dead-tasks') return withQuery('/dlq', { queue });
+  if (kind === 'held-threads') return withQuery('/threads', { queue, show: 'held' });
+  if (first === undefined) return `/queues/${queue}`;
+  const { type, id, scope } = first.subject;
+  if (type === 'schedule') return `/schedules/${id}`;
+  if (type === 'thread')
+    return withQuery('/threads/line', { threadId: id, ...(scope === null ? {} : { queue: scope }) });
+  if (type === 'worker')
+    return withQuery('/tasks', { q: `state:running ${formatFilterPart({ key: 'worker', value: id })}` });
+  return `/queues/${queue}`;
+};
+
+const itemOf = (item: NewsItem, origin: string): MessageItem => ({
+  kind: item.kind,
+  queue: item.queue,
+  severity: item.severity,
+  title: `${titles[item.kind]} in ${item.queue}`,
+  beganAt: isoTime(item.beganAtMs),
+  url: `${origin}${pathOf(item)}`,
+  problems: item.problems
+    .slice(0, limits.problemsPerAlert)
+    .map((problem) => ({ ...problem, message: oneLine(problem.message) })),
+  moreProblems: Math.max(0, item.problems.length - limits.problemsPerAlert),
+});
+
+const severityWords = { critical: 'Critical', warning: 'Warning', info: 'Note' } as const;
+
+/** An alert for people to read. */
+export interface Paragraph {
+  readonly heading: string;
+  readonly lines: readonly string[];
+  readonly url: string;
+}
+
+const paragraphOf = (word: string, { title, problems, moreProblems, url }: MessageItem): Paragraph => ({
+  heading: `${word}: ${title}`,
+  lines: [
+    ...problems.map(({ message }) => message),
+    ...(moreProblems > 0 ? [`And ${moreProblems} more.`] : []),
+  ],
+  url,
+});
+
+export const paragraphsOf = ({
+  began,
+  ended,
+}: Pick<AlertMessage['data'], 'began' | 'ended'>): Paragraph[] => [
+  ...began.map((item) => paragraphOf(severityWords[item.severity], item)),
+  ...ended.map((item) => paragraphOf('Over', item)),
+];
+
+export const messageOf = (news: News, { channel, origin, nowMs }: Envelope): AlertMessage => {
+  const began = news.began.map((item) => itemOf(item, origin));
+  const ended = news.ended.map((item) => itemOf(item, origin));
+  const [first, ...others] = paragraphsOf({ began, ended });
+  const counts = [
+    ...(began.length > 1 ? [`${began.length - 1} more began`] : []),
+    ...(ended.length > 0 ? [`${began.length > 0 ? ended.length : `${others.length} more`} ended`] : []),
+  ];
+  const summary = `${first?.heading ?? ''}${others.length > 0 ? ` (${counts.join(', ')})` : ''}`;
+  return {
+    type: 'spool.alerts',
+    timestamp: isoTime(nowMs),
+    data: { channel, summary, url: `${origin}/`, began, ended },
+  };
+};
+
+export const testMessageOf = ({ channel, origin, nowMs }: Envelope): AlertMessage => ({
+  type: 'spool.test',
+  timestamp: isoTime(nowMs),
+  data: { channel, summary: `Test of the channel ${channel}`, url: `${origin}/`, began: [], ended: [] },
+});

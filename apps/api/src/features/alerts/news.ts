@@ -1,0 +1,121 @@
+/** Decides what a channel is told, from what it knows and the alerts of the moment. */
+import { healthProblemSeverity, type HealthProblemSeverity, limits } from '@spool/contracts';
+import { patternMatches } from '../../shared/caller.js';
+import { indexBy } from '../../shared/collections.js';
+import type { ChannelSettings } from '../../store/alert-channels.js';
+import type { SilenceRecord } from '../../store/alert-silences.js';
+import { type Alert, type AlertIdentity, alertKindOf, keyOf } from './alerts.js';
+
+export interface Pace {
+  /** The least time between two messages of a channel. */
+  readonly gapMs: number;
+  /** How long an alert must be gone before it is over. */
+  readonly quietMs: number;
+}
+
+export const usualPace: Pace = { gapMs: 30_000, quietMs: 30_000 };
+
+/** Each time that an alert returns soon after its end, it must be gone four times as long, so flapping dies down. */
+const quietFactor = 4;
+const mostReturns = 3;
+const rememberedMs = 3_600_000;
+
+interface ToldAlert extends AlertIdentity {
+  readonly severity: HealthProblemSeverity;
+  readonly beganAtMs: number;
+  readonly returns: number;
+  readonly goneSinceMs: number | null;
+  readonly endedAtMs: number | null;
+}
+
+/** What a channel knows. It is stored, and changes only with the alerts. */
+export interface Told {
+  readonly lastMessageAtMs: number | null;
+  readonly alerts: readonly ToldAlert[];
+}
+
+export const nothingTold: Told = { lastMessageAtMs: null, alerts: [] };
+
+export interface NewsItem extends Omit<Alert, 'isActive'> {
+  readonly beganAtMs: number;
+}
+
+export interface News {
+  readonly began: readonly NewsItem[];
+  readonly ended: readonly NewsItem[];
+}
+
+export interface Situation {
+  readonly nowMs: number;
+  readonly alerts: readonly Alert[];
+  readonly silences: readonly Pick<SilenceRecord, 'queue' | 'kind'>[];
+  readonly settings: Pick<ChannelSettings, 'minSeverity' | 'queues'>;
+  /** Whether the last message is still on its way. */
+  readonly isSending: boolean;
+  readonly pace: Pace;
+}
+
+const rankOf = (severity: HealthProblemSeverity): number => healthProblemSeverity.options.indexOf(severity);
+
+const isCovered = ({ queue }: AlertIdentity, { settings }: Situation): boolean =>
+  settings.queues.some((pattern) => patternMatches(pattern, queue));
+
+const isSilenced = (alert: Alert, { silences }: Situation): boolean =>
+  silences.some(
+    ({ queue, kind }) =>
+      patternMatches(queue, alert.queue) &&
+      (kind === null ||
+        alertKindOf(kind) === alert.kind ||
+        alert.problems.every((problem) => problem.kind === kind)),
+  );
+
+const isWanted = (alert: Alert, situation: Situation): boolean =>
+  alert.isActive &&
+  rankOf(alert.severity) <= rankOf(situation.settings.minSeverity) &&
+  isCovered(alert, situation) &&
+  !isSilenced(alert, situation);
+
+const isOver = ({ endedAtMs, goneSinceMs, returns }: ToldAlert, { nowMs, pace }: Situation): boolean =>
+  endedAtMs === null && goneSinceMs !== null && nowMs - goneSinceMs >= pace.quietMs * quietFactor ** returns;
+
+/** Notes which alerts are gone. Those of a queue that the channel has left are forgotten: they are not over. */
+const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Situation): ToldAlert[] =>
+  told.alerts.flatMap((alert) => {
+    const { nowMs } = situation;
+    if (!isCovered(alert, situation)) return [];
+    if (alert.endedAtMs !== null) return nowMs - alert.endedAtMs < rememberedMs ? alert : [];
+    const isActive = current.get(keyOf(alert))?.isActive === true;
+    return { ...alert, goneSinceMs: isActive ? null : (alert.goneSinceMs ?? nowMs) };
+  });
+
+/** The next message of a channel, if it is time for one, and what the channel knows then. */
+export const newsFor = (
+  told: Told,
+  situation: Situation,
+): { readonly told: Told; readonly news: News | null } => {
+  const { nowMs, alerts, isSending, pace } = situation;
+  const current = indexBy(alerts, keyOf);
+  const known = indexBy(observe(told, current, situation), keyOf);
+  const beginning = alerts
+    .filter((alert) => known.get(keyOf(alert))?.endedAtMs !== null && isWanted(alert, situation))
+    .slice(0, limits.alertsPerMessage);
+  const ending = [...known.values()]
+    .filter((alert) => isOver(alert, situation))
+    .slice(0, limits.alertsPerMessage - beginning.length);
+  const mustWait = isSending || nowMs - (told.lastMessageAtMs ?? -Infinity) < pace.gapMs;
+  if (mustWait || beginning.length + ending.length === 0)
+    return { told: { ...told, alerts: [...known.values()] }, news: null };
+
+  const began = beginning.map(({ kind, queue, severity, problems }) => {
+    const item = { kind, queue, severity, beganAtMs: nowMs };
+    const returns = Math.min(mostReturns, (known.get(keyOf(item))?.returns ?? -1) + 1);
+    known.set(keyOf(item), { ...item, returns, goneSinceMs: null, endedAtMs: null });
+    return { ...item, problems };
+  });
+  const ended = ending.map((alert) => {
+    const { kind, queue, severity, beganAtMs } = alert;
+    known.set(keyOf(alert), { ...alert, endedAtMs: nowMs });
+    return { kind, queue, severity, beganAtMs, problems: current.get(keyOf(alert))?.problems ?? [] };
+  });
+  return { told: { lastMessageAtMs: nowMs, alerts: [...known.values()] }, news: { began, ended } };
+};

@@ -1,0 +1,119 @@
+import { randomUUID } from 'node:crypto';
+import { limits } from '@spool/contracts';
+import type { Logger } from 'pino';
+import type { Job } from '../../core/job-scheduler.js';
+import type { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import {
+  type ChannelRecord,
+  leaseMessage,
+  listChannels,
+  lockChannel,
+  readTold,
+  settleMessage,
+  storeCheck,
+  storeMessage,
+  storeTold,
+} from '../../store/alert-channels.js';
+import { listSilences } from '../../store/alert-silences.js';
+import { alertsOf, type Findings } from './alerts.js';
+import { type AlertMessage, messageOf } from './message.js';
+import { newsFor, nothingTold, type Pace, type Situation, type Told } from './news.js';
+import type { AlertSender } from './sender.js';
+
+export interface AlertDependencies {
+  readonly database: Database;
+  readonly logger: Logger;
+  readonly sender: AlertSender;
+  readonly readFindings: () => Promise<Findings>;
+  /** The address of the console, for links. */
+  readonly origin: string;
+  readonly pace: Pace;
+}
+
+const leaseMs = 3 * limits.alertTimeoutMs;
+const firstBackoffMs = 5_000;
+const longestBackoffMs = 300_000;
+
+/** The facts are costly, so a replica leaves them alone while another has just read them. */
+const needsCheck = ({ checkedAtMs, nowMs }: ChannelRecord, { gapMs }: Pace): boolean =>
+  checkedAtMs === null || nowMs - checkedAtMs >= gapMs / 10;
+
+/**
+ * Writes and delivers the messages of channels. What a channel was told is committed with its message, under the lock
+ * of its row, so all replicas together write a message once. Without channels a run is one read of an empty table.
+ */
+export class SendAlerts implements Job {
+  readonly name = 'send-alerts';
+  readonly intervalMs = 5_000;
+
+  constructor(private readonly service: AlertDependencies) {}
+
+  async run(): Promise<void> {
+    const { database, pace } = this.service;
+    const channels = await database.read(listChannels);
+    if (channels.length === 0) return;
+    try {
+      await this.check(channels.filter((channel) => needsCheck(channel, pace)));
+    } finally {
+      // A message that is written goes out even while the facts cannot be read.
+      await this.deliverDue();
+    }
+  }
+
+  private async check(channels: readonly ChannelRecord[]): Promise<void> {
+    if (channels.length === 0) return;
+    const { database, readFindings } = this.service;
+    const findings = await readFindings();
+    const moment = {
+      nowMs: findings.nowMs,
+      alerts: alertsOf(findings),
+      silences: await database.read(listSilences),
+    };
+    for (const { name } of channels) await database.write((sql) => this.tell(sql, name, moment));
+  }
+
+  private async tell(
+    sql: Sql,
+    name: string,
+    moment: Pick<Situation, 'nowMs' | 'alerts' | 'silences'>,
+  ): Promise<void> {
+    const { origin, pace } = this.service;
+    const { nowMs } = moment;
+    const channel = await lockChannel(sql, name);
+    // Older facts than another replica had would bring back a problem that is gone.
+    if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
+    const stored = (await readTold(sql, name)) ?? JSON.stringify(nothingTold);
+    const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
+    const { told, news } = newsFor(JSON.parse(stored) as Told, situation);
+    const changed = JSON.stringify(told);
+    storeCheck(sql, name, nowMs);
+    if (changed !== stored) storeTold(sql, name, changed);
+    if (news === null) return;
+    const message = messageOf(news, { channel: name, origin, nowMs });
+    storeMessage(sql, name, `alert_${randomUUID()}`, JSON.stringify(message));
+  }
+
+  private async deliverDue(): Promise<void> {
+    const due = (await this.service.database.read(listChannels)).filter(({ isDue }) => isDue);
+    const results = await Promise.allSettled(due.map(({ name }) => this.deliver(name)));
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+
+  private async deliver(name: string): Promise<void> {
+    const { database, sender, logger } = this.service;
+    const leased = await database.write(async (sql) => {
+      const channel = await lockChannel(sql, name);
+      if (channel === null || channel.messageId === null || !channel.isDue) return null;
+      const text = await leaseMessage(sql, name, leaseMs);
+      return text === null ? null : { channel, id: channel.messageId, text };
+    });
+    if (leased === null) return;
+    const { channel, id, text } = leased;
+    const delivery = await sender.send(channel, id, JSON.parse(text) as AlertMessage);
+    if (delivery.error !== null)
+      logger.warn({ channel: name, reason: delivery.error }, 'an alert channel fails');
+    const backoffMs = Math.min(longestBackoffMs, firstBackoffMs * 2 ** channel.attempts);
+    await database.write(async (sql) => settleMessage(sql, channel, delivery, backoffMs));
+  }
+}

@@ -1,0 +1,84 @@
+import { unescape } from 'node:querystring';
+import { Injectable } from '@nestjs/common';
+import { type AlertDelivery, hiddenValue, limits } from '@spool/contracts';
+import { AddressGuard, hostOf, portOf } from '../../core/outbound/address-guard.js';
+import { Endpoint, type PostResult } from '../../core/outbound/endpoint.js';
+import { signatureHeaders } from '../../core/outbound/signature.js';
+import { withDeadline } from '../../shared/time.js';
+import type { ChannelTarget } from '../../store/alert-channels.js';
+import { sendMail, smtpServerOf } from './mail.js';
+import { type AlertMessage, oneLine } from './message.js';
+import { slackBodyOf } from './slack.js';
+
+const ipAddress = /\b\d{1,3}(?:\.\d{1,3}){3}\b|(?<![\w:])[\da-f]{0,4}(?::[\da-f]{0,4}){2,8}(?![\w:])/gi;
+
+/** An error without the host and the credentials of an address, since everybody who reads problems sees it. */
+export const withoutAddress = (error: string, address: string): string => {
+  const url = new URL(address);
+  const secrets = [hostOf(url), url.username, url.password]
+    .flatMap((part) => [part, unescape(part)])
+    .filter((part) => part !== '')
+    .toSorted((left, right) => right.length - left.length)
+    .map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`));
+  return error
+    .replace(/(?<=altnames):.*/s, '.')
+    .replaceAll(new RegExp(String.raw`(?<!\w)(?:${secrets.join('|')})(?!\w)`, 'gi'), hiddenValue)
+    .replaceAll(ipAddress, hiddenValue);
+};
+
+/** A body can repeat the address. Only a code such as Slack's `channel_is_archived` is shown. */
+const deliveryOf = (result: PostResult, url: string): AlertDelivery => {
+  if (result.kind !== 'answered') return { delivered: false, error: result.message };
+  if (result.status >= 200 && result.status < 300) return { delivered: true, error: null };
+  const body = result.body.toString('utf8', 0, 100).trim();
+  const code = /^[a-z_]{1,50}$/.test(body) && !url.includes(body) ? ` (${body})` : '';
+  return { delivered: false, error: `The receiver responded with ${result.status}${code}.` };
+};
+
+/** Sends messages to channels, through the guard. */
+@Injectable()
+export class AlertSender {
+  constructor(private readonly guard: AddressGuard) {}
+
+  /** Why an address is refused; null if it is not. */
+  refusalOf(address: string): Promise<string | null> {
+    const url = new URL(address);
+    if (url.protocol.startsWith('http')) return this.guard.refusalOf(hostOf(url), portOf(url));
+    const { host, port } = smtpServerOf(url);
+    return this.guard.refusalOf(host, port);
+  }
+
+  /** Makes one attempt, and never throws. Every attempt of a message has the same id. */
+  async send(channel: ChannelTarget, id: string, message: AlertMessage): Promise<AlertDelivery> {
+    const { delivered, error } = await (channel.settings.type === 'email'
+      ? this.mail(channel, id, message)
+      : this.post(channel, id, message));
+    return { delivered, error: error === null ? null : oneLine(withoutAddress(error, channel.url)) };
+  }
+
+  private async mail(channel: ChannelTarget, id: string, message: AlertMessage): Promise<AlertDelivery> {
+    const attempt = new AbortController();
+    try {
+      const sending = sendMail(this.guard, channel, { id, message, signal: attempt.signal });
+      return await withDeadline(sending, limits.alertTimeoutMs);
+    } catch {
+      return { delivered: false, error: `The mail was not accepted within ${limits.alertTimeoutMs} ms.` };
+    } finally {
+      attempt.abort();
+    }
+  }
+
+  private async post(
+    { url, secret, settings }: ChannelTarget,
+    id: string,
+    message: AlertMessage,
+  ): Promise<AlertDelivery> {
+    const isSlack = settings.type === 'slack';
+    const body = Buffer.from(JSON.stringify(isSlack ? slackBodyOf(message) : message));
+    const headers = isSlack ? {} : signatureHeaders([secret], { id, sentAtMs: Date.now(), body });
+    const endpoint = new Endpoint(url, this.guard);
+    const result = await endpoint.post({ headers, body, timeoutMs: limits.alertTimeoutMs });
+    endpoint.close();
+    return deliveryOf(result, url);
+  }
+}

@@ -1,0 +1,61 @@
+import { describe, expect, it } from '@jest/globals';
+import { rowsOf, setUpConsole, toast } from '../support/console.js';
+import { makeDead } from '../support/operation-calls.js';
+import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
+import { TaskCalls } from '../support/task-calls.js';
+import { expectGone, expectNoBarrier, expectShown, expectValue } from './page-checks.js';
+
+const stage = setUpConsole(async ({ client, spool }) => {
+  await client.queues.put('orders', {});
+  await makeDead(new TaskCalls(spool.call), 'orders', [{}]);
+}, loopbackAllowed);
+
+describe('alerts', () => {
+  it('have a channel that is added, fails on the overview, and is tested, changed and deleted', async () => {
+    let status = 503;
+    const receiver = await startReceiver(({ response }) => response.writeHead(status).end());
+    const page = await stage.open('/alerts');
+    await page.getByRole('button', { name: 'Add a channel' }).click();
+    const panel = page.getByRole('complementary');
+    await panel.getByLabel('Name').fill('pager');
+    await panel.getByLabel('Type').selectOption('webhook');
+    await panel.getByLabel('Address').fill('shop.example');
+    await panel.getByRole('button', { name: 'Save channel' }).click();
+    await expectShown(panel.getByText('This must be an http or https address'));
+    await panel.getByLabel('Address').fill(receiver.url);
+    await panel.getByRole('button', { name: 'Save channel' }).click();
+    await page.getByRole('button', { name: 'Test pager' }).click();
+    await expectShown(toast(page, 'The receiver responded with 503.'));
+
+    await page.getByRole('link', { name: 'Overview' }).click();
+    await page.getByRole('link', { name: 'The alert channel pager fails' }).click();
+    await expectValue(panel.getByLabel('Address'), '');
+    await panel.getByRole('button', { name: 'Show the signing secret' }).click();
+    await expectShown(panel.getByText('whsec_'));
+    await expectNoBarrier(page);
+    status = 200;
+    await panel.getByLabel('Is told of').selectOption('critical');
+    await panel.getByRole('button', { name: 'Save channel' }).click();
+    await expectShown(rowsOf(page, 'Channels').getByText('critical'));
+    await page.getByRole('button', { name: 'Test pager' }).click();
+    await expectShown(toast(page, 'pager took the test message'));
+
+    await page.getByRole('button', { name: 'Delete pager' }).click();
+    await page.getByRole('button', { name: 'Delete channel' }).click();
+    await expectShown(page.getByText('There is no channel'));
+    receiver.close();
+  });
+
+  it('are silenced from their problem, until the silence is ended', async () => {
+    const page = await stage.open('/alerts');
+    await page.getByRole('link', { name: 'Silence dead-tasks in orders' }).click();
+    await page.getByLabel('Reason').fill('A known outage');
+    await page.getByRole('button', { name: 'Silence', exact: true }).click();
+    await expectShown(rowsOf(page, 'Silences').getByText('A known outage'));
+    expect((await stage.client.alerts.listSilences()).items).toMatchObject([
+      { queue: 'orders', kind: 'dead-tasks' },
+    ]);
+    await page.getByRole('button', { name: 'End the silence of orders' }).click();
+    await expectGone(page.getByText('A known outage'));
+  });
+});

@@ -1,0 +1,170 @@
+import {
+  alertChannelType,
+  healthProblemKind,
+  healthProblemSeverity,
+  type AlertChannel,
+  type AlertChannelType,
+  type AlertSilence,
+  type HealthProblemKind,
+  type HealthProblemSeverity,
+} from '@spool/contracts';
+import { Option, type Command } from 'commander';
+import { durationArgument, subcommand } from '../arguments.js';
+import { withContext, type CommandContext } from '../context.js';
+import { CommandError, exitCodes, ReportedError, usageError } from '../errors.js';
+import { readTextFile } from '../input/text.js';
+import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+
+const channelColumns: readonly Column<AlertChannel>[] = [
+  { title: 'CHANNEL', value: ({ name }) => name },
+  { title: 'TYPE', value: ({ type }) => type },
+  { title: 'MIN SEVERITY', value: ({ minSeverity }) => minSeverity },
+  { title: 'QUEUES', value: ({ queues }) => queues.join(',') },
+  { title: 'TO', value: ({ to }) => to.join(',') },
+  { title: 'LAST SENT', value: ({ lastSentAt }) => formatTime(lastSentAt) },
+  { title: 'ERROR', value: ({ error }) => error },
+];
+
+const silenceColumns: readonly Column<AlertSilence>[] = [
+  { title: 'ID', value: ({ id }) => id, align: 'right' },
+  { title: 'QUEUES', value: ({ queue }) => queue },
+  { title: 'KIND', value: ({ kind }) => kind ?? 'all' },
+  { title: 'UNTIL', value: ({ until }) => formatTime(until) },
+  { title: 'BY', value: ({ createdBy }) => createdBy },
+  { title: 'REASON', value: ({ reason }) => reason },
+];
+
+const printAll = async <Item>(
+  { output }: CommandContext,
+  columns: readonly Column<Item>[],
+  list: { readonly items: readonly Item[] },
+): Promise<void> => {
+  if (output.isJson) await output.document(list);
+  else if (list.items.length > 0) await output.table(columns, list.items);
+  else output.note('There are none.');
+};
+
+interface ChannelOptions {
+  readonly type?: AlertChannelType;
+  readonly address?: string;
+  readonly addressFile?: string;
+  readonly minSeverity?: HealthProblemSeverity;
+  readonly queue?: string[];
+  readonly from?: string;
+  readonly to?: string[];
+}
+
+const setChannel = async ({ client, output }: CommandContext, name: string, options: ChannelOptions) => {
+  const stored = (await client.alerts.listChannels()).items.find((channel) => channel.name === name);
+  const type = options.type ?? stored?.type;
+  const { address, addressFile } = options;
+  const url = addressFile === undefined ? address : (await readTextFile(addressFile)).trim();
+  if (type === undefined || (url === undefined && type !== stored?.type))
+    throw usageError('A new channel, or one of another type, needs --type, and --address or --address-file.');
+  const mail = type === 'email' ? stored : undefined;
+  const channel = await client.alerts.putChannel(name, {
+    type,
+    url,
+    minSeverity: options.minSeverity ?? stored?.minSeverity,
+    queues: options.queue ?? stored?.queues,
+    from: options.from ?? mail?.from,
+    to: options.to ?? mail?.to,
+  });
+  await output.result(channel, `${name} is set. Try it: spool alerts test ${name}`);
+};
+
+const testChannel = async ({ client, output }: CommandContext, name: string): Promise<void> => {
+  const delivery = await client.alerts.testChannel(name);
+  if (delivery.error === null) return await output.result(delivery, `${name} took the test message.`);
+  if (!output.isJson) throw new CommandError(`${name} fails: ${delivery.error}`, exitCodes.refused);
+  await output.document(delivery);
+  throw new ReportedError(exitCodes.refused);
+};
+
+const addChannelCommands = (alerts: Command): void => {
+  alerts
+    .command('list', { isDefault: true })
+    .description('List the channels, without their addresses')
+    .action(
+      withContext(async (context) =>
+        printAll(context, channelColumns, await context.client.alerts.listChannels()),
+      ),
+    );
+  subcommand(alerts, 'set <channel>', 'Create a channel, or change the given settings')
+    .addOption(new Option('--type <type>', 'how it is reached').choices(alertChannelType.options))
+    .addOption(
+      new Option('--address <url>', 'http or https; for e-mail smtp or smtps').conflicts('addressFile'),
+    )
+    .option('--address-file <file>', 'a file with the address, which keeps it out of the shell’s history')
+    .addOption(
+      new Option('--min-severity <severity>', 'the least that it is told of (default: warning)').choices(
+        healthProblemSeverity.options,
+      ),
+    )
+    .option('--queue <patterns...>', 'its queues; * stands for any characters (default: all)')
+    .option('--from <address>', 'the sender of an e-mail')
+    .option('--to <addresses...>', 'the recipients of an e-mail')
+    .addHelpText('after', '\nExample:\n  spool alerts set on-call --type slack --address-file slack-url.txt')
+    .action(withContext(setChannel));
+  subcommand(alerts, 'test <channel>', 'Send a test message; exits with 1 if the channel fails').action(
+    withContext(testChannel),
+  );
+  subcommand(alerts, 'secret <channel>', 'Print the secret that signs the messages of a webhook').action(
+    withContext(async ({ client, output }, name: string) => {
+      const result = await client.alerts.channelSecret(name);
+      await output.result(result, result.secret);
+    }),
+  );
+  subcommand(alerts, 'delete <channel>', 'Delete a channel')
+    .option('-y, --yes', 'do not ask')
+    .action(
+      withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
+        await output.confirm(`Delete the channel ${name}?`, options);
+        await client.alerts.deleteChannel(name);
+        await output.result({ channel: name, deleted: true }, `${name} is deleted.`);
+      }),
+    );
+};
+
+interface SilenceOptions {
+  readonly for: number;
+  readonly queue?: string;
+  readonly kind?: HealthProblemKind;
+  readonly reason?: string;
+}
+
+const addSilenceCommands = (alerts: Command): void => {
+  subcommand(alerts, 'silence', 'Hold back alerts for a time')
+    .requiredOption('--for <duration>', 'how long', durationArgument)
+    .option('-q, --queue <pattern>', 'only of these queues; * stands for any characters')
+    .addOption(new Option('--kind <kind>', 'only of this kind of problem').choices(healthProblemKind.options))
+    .option('--reason <text>', 'why')
+    .addHelpText('after', '\nExample:\n  spool alerts silence --queue orders --kind dead-tasks --for 2h')
+    .action(
+      withContext(async ({ client, output }, { for: durationMs, queue, kind, reason }: SilenceOptions) => {
+        const silence = await client.alerts.createSilence({ durationMs, queue, kind, reason });
+        await output.result(silence, `Silence ${silence.id} lasts until ${formatTime(silence.until)}.`);
+      }),
+    );
+  subcommand(alerts, 'silences', 'List the silences in force').action(
+    withContext(async (context) =>
+      printAll(context, silenceColumns, await context.client.alerts.listSilences()),
+    ),
+  );
+  subcommand(alerts, 'unsilence <id>', 'End a silence').action(
+    withContext(async ({ client, output }, id: string) => {
+      await client.alerts.deleteSilence(id);
+      await output.result({ id, deleted: true }, `Silence ${id} has ended.`);
+    }),
+  );
+};
+
+/** `spool alerts …` */
+export const addAlerts = (program: Command): void => {
+  const alerts = program
+    .command('alerts')
+    .alias('alert')
+    .description('Send problems to a webhook, Slack or e-mail, and silence them');
+  addChannelCommands(alerts);
+  addSilenceCommands(alerts);
+};

@@ -1,0 +1,50 @@
+import { routes } from '@spool/contracts';
+import type { BodyOf, CallOptions, Transport } from './transport.js';
+
+/** The channels that are told of problems, and their silences. Every call needs an `admin` of every queue. */
+export class Alerts {
+  constructor(private readonly transport: Transport) {}
+
+  /** Lists the channels by name, without their addresses. */
+  listChannels(options?: CallOptions) {
+    return this.transport.call(routes.listAlertChannels, {}, options);
+  }
+
+  getChannel(name: string, options?: CallOptions) {
+    return this.transport.call(routes.getAlertChannel, { params: { name } }, options);
+  }
+
+  /** Creates a channel, or replaces its settings. Without a `url` it keeps its address. */
+  putChannel(name: string, channel: BodyOf<typeof routes.putAlertChannel>, options?: CallOptions) {
+    return this.transport.call(routes.putAlertChannel, { params: { name }, body: channel }, options);
+  }
+
+  /** Deletes a channel, and the message that it has not delivered yet. */
+  deleteChannel(name: string, options?: CallOptions) {
+    return this.transport.call(routes.deleteAlertChannel, { params: { name } }, options);
+  }
+
+  /** The secret with which a webhook channel signs its messages. */
+  channelSecret(name: string, options?: CallOptions) {
+    return this.transport.call(routes.getAlertChannelSecret, { params: { name } }, options);
+  }
+
+  /** Sends a test message. It resolves also when the channel fails: see `delivered`. */
+  testChannel(name: string, options?: CallOptions) {
+    return this.transport.call(routes.testAlertChannel, { params: { name }, body: {} }, options);
+  }
+
+  /** Lists the silences in force, the first to end first. */
+  listSilences(options?: CallOptions) {
+    return this.transport.call(routes.listAlertSilences, {}, options);
+  }
+
+  /** Holds back the alerts about a kind of problem, or about all, in some queues. */
+  createSilence(silence: BodyOf<typeof routes.createAlertSilence>, options?: CallOptions) {
+    return this.transport.call(routes.createAlertSilence, { body: silence }, options);
+  }
+
+  deleteSilence(id: string, options?: CallOptions) {
+    return this.transport.call(routes.deleteAlertSilence, { params: { id } }, options);
+  }
+}
