@@ -27,8 +27,8 @@ export const signInSearch = z.object({ from: consolePath.optional().catch(undefi
 export const queuesSearch = z.object({ create: text });
 
 /**
- * One queue; `edit` opens the form of its configuration, `enqueue` the form of a new task, as a copy if it is an id; the
- * charts show a range, or the span that was selected.
+ * One queue; `edit` opens the form of its configuration, or of its push if it is `push`; `enqueue` the form of a new
+ * task, as a copy if it is an id; the charts show a range, or the span that was selected.
  */
 export const queueSearch = z.object({
   edit: text,

@@ -8,7 +8,7 @@ import {
 import { z } from 'zod';
 import { formatExactDuration, parseDuration } from '../../format.js';
 
-const duration = z.string().transform((text, context) => {
+export const duration = z.string().transform((text, context) => {
   const durationMs = parseDuration(text);
   if (durationMs !== null) return durationMs;
   context.issues.push({
@@ -19,7 +19,7 @@ const duration = z.string().transform((text, context) => {
   return z.NEVER;
 });
 
-const number = z.string().transform((text, context) => {
+export const number = z.string().transform((text, context) => {
   const value = Number(text);
   if (text.trim() !== '' && Number.isFinite(value)) return value;
   context.issues.push({ code: 'custom', input: text, message: 'This must be a number.' });

@@ -192,7 +192,7 @@ const ConfigurationFields = () => {
   );
 };
 
-const describeRefusal = (error: Error): string =>
+export const describeRefusal = (error: Error): string =>
   error instanceof SpoolProblem && error.code === 'precondition_failed'
     ? 'The queue was changed by someone else. Close this form and open it again to see the change.'
     : describeError(error);
@@ -223,12 +223,16 @@ export const ConfigurePanel = ({ queue: { name, version, ...queue }, onClose }: 
   const [openedVersion] = useState(version);
   const configure = useConfigureQueue(name, openedVersion);
   const save = submit((configuration) =>
-    configure.run(configuration, {
-      onSuccess: onClose,
-      notify: () => showSuccess(`Changed ${name}`),
-      onError: (error) =>
-        fieldErrorsOf(error).forEach(({ name: field, message }) => form.setError(field, { message })),
-    }),
+    // The form has no fields for push, and a configuration without it would remove it.
+    configure.run(
+      { ...configuration, push: queue.push },
+      {
+        onSuccess: onClose,
+        notify: () => showSuccess(`Changed ${name}`),
+        onError: (error) =>
+          fieldErrorsOf(error).forEach(({ name: field, message }) => form.setError(field, { message })),
+      },
+    ),
   );
   return (
     <SidePanel label={`Configuration of ${name}`} title="Configuration" onClose={onClose}>

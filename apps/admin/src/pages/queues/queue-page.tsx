@@ -32,6 +32,8 @@ import type { QueueSearch } from '../../routes/search.js';
 import { PurgeAction } from '../operations/bulk-menu.js';
 import { WorkerTable } from '../workers-page.js';
 import { EnqueuePanel } from './enqueue-panel.js';
+import { PushPanel } from './push-form.js';
+import { PushSection, RefusedPushBanner } from './push-section.js';
 import { ConfigurePanel } from './queue-form.js';
 
 interface QueueProps {
@@ -203,13 +205,22 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
 const shownCounts = ['ready', 'inProgress', 'waiting', 'scheduled', 'backoff', 'dead', 'completed'] as const;
 const shownGroups = 6;
 
-const Workers = ({ query }: { readonly query: UseQueryResult<ListPage<Worker>> }) => (
+interface WorkersProps {
+  readonly query: UseQueryResult<ListPage<Worker>>;
+  readonly isPushed: boolean;
+}
+
+const Workers = ({ query, isPushed }: WorkersProps) => (
   <PartResult query={query} name="Workers">
     {({ items }) =>
       items.length > 0 ? (
         <WorkerTable workers={items} />
       ) : (
-        <p className="faint section-text">No worker called for its tasks in the last five minutes.</p>
+        <p className="faint section-text">
+          {isPushed
+            ? 'It needs no worker: the replicas push its tasks.'
+            : 'No worker called for its tasks in the last five minutes.'}
+        </p>
       )
     }
   </PartResult>
@@ -316,15 +327,19 @@ interface QueueDetailsProps {
   readonly queue: QueueDetail;
   readonly search: QueueSearch;
   readonly onSearch: (search: QueueSearch) => void;
+  readonly onConfigurePush: () => void;
 }
 
-const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
+const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetailsProps) => {
   const { name } = queue;
   const workers = useAllWorkers(name);
   const groups = useTopErrorGroups({ queue: name, limit: shownGroups });
+  const isPushed = queue.push !== null;
+  const pushSection = <PushSection queue={name} push={queue.push} onConfigure={onConfigurePush} />;
   return (
     <>
       <BreakerBanner queue={queue} />
+      {isPushed && <RefusedPushBanner queue={name} />}
       {queue.description !== '' && (
         <p className="page-text">
           <IsolatedText text={queue.description} />
@@ -336,11 +351,12 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
         oldestReadyMs={queue.oldestReadyAt === null ? null : Date.parse(queue.oldestReadyAt)}
         queue={name}
       />
+      {isPushed && pushSection}
       <Limits queue={queue} />
       <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
       <div className="section-columns">
         <Section title="Workers">
-          <Workers query={workers} />
+          <Workers query={workers} isPushed={isPushed} />
         </Section>
         <Section
           title="Errors"
@@ -354,7 +370,12 @@ const QueueDetails = ({ queue, search, onSearch }: QueueDetailsProps) => {
         </Section>
       </div>
       {/* Nothing is below these lists until they have their heights, so that nothing moves. */}
-      {!workers.isPending && !groups.isPending && <Configuration queue={queue} />}
+      {!workers.isPending && !groups.isPending && (
+        <>
+          <Configuration queue={queue} />
+          {!isPushed && pushSection}
+        </>
+      )}
     </>
   );
 };
@@ -365,6 +386,7 @@ interface QueuePanelProps extends QueueProps {
 }
 
 const QueuePanel = ({ queue, search: { edit, enqueue }, onClose }: QueuePanelProps) => {
+  if (edit === 'push') return <PushPanel key={queue.name} queue={queue} onClose={onClose} />;
   if (edit !== undefined) return <ConfigurePanel queue={queue} onClose={onClose} />;
   if (enqueue === undefined) return null;
   const copyOf = taskId.safeParse(enqueue).data ?? null;
@@ -401,6 +423,7 @@ export const QueuePage = () => {
             queue={loaded}
             search={search}
             onSearch={(shown) => void navigate({ search: shown, resetScroll: false })}
+            onConfigurePush={() => open({ edit: 'push', enqueue: undefined })}
           />
         )}
       </QueryResult>

@@ -1,0 +1,29 @@
+import type { QueuePush } from '@spool/contracts';
+import { client, useAction, useChange } from './client.js';
+
+/** Replaces the push of a queue as it was at `version`; refused when the queue has changed since. */
+export const useConfigurePush = (queue: string, version: number, before: QueuePush | null) =>
+  useChange((push: QueuePush) => {
+    // A patch merges headers, and null removes one.
+    const removed = Object.fromEntries(Object.keys(before?.headers ?? {}).map((name) => [name, null]));
+    return client.queues.patch(
+      queue,
+      { push: { ...push, headers: { ...removed, ...push.headers } } },
+      { headers: { 'if-match': `"${version}"` } },
+    );
+  });
+
+export const useRemovePush = (queue: string) => useChange(() => client.queues.patch(queue, { push: null }));
+
+/** Every read is audited, so it is an action and no live query. No cache keeps the secret. */
+export const usePushSecret = (queue: string) =>
+  useAction({
+    mutationFn: (command: 'read' | 'rotate') =>
+      command === 'read' ? client.queues.pushSecret(queue) : client.queues.rotatePushSecret(queue),
+    gcTime: 0,
+  });
+
+export const useTestPush = (queue: string) =>
+  useAction({
+    mutationFn: (payload: unknown) => client.queues.testPush(queue, { payload }),
+  });

@@ -1,0 +1,44 @@
+import { describe, expect, it } from '@jest/globals';
+import { issueMessage, queuePush } from '@spool/contracts';
+import { fieldErrorOf, pushForm, pushValuesOf, type PushValues } from './push-form-values.js';
+
+const url = 'https://shop.example/tasks';
+const parse = (change: Partial<PushValues>) =>
+  pushForm.safeParse({ ...pushValuesOf(null), url, ...change }, { error: issueMessage });
+
+describe('the form of push', () => {
+  it('has the defaults of the contract', () => {
+    expect(parse({}).data).toEqual(queuePush.parse({ url, headers: {} }));
+  });
+
+  it('returns hidden values as they came', () => {
+    const push = queuePush.parse({
+      url: 'https://(hidden)@shop.example/tasks?(hidden)',
+      timeoutMs: 1_500,
+      graceMs: 0,
+      headers: { Authorization: '(hidden)', 'X-Shop': '(hidden)' },
+    });
+    expect(pushForm.parse(pushValuesOf(push))).toEqual(push);
+  });
+
+  it('keeps the colons and commas of a value', () => {
+    expect(parse({ headers: '\n A : b:c, d \n\nEmpty:' }).data?.headers).toEqual({ A: 'b:c, d', Empty: '' });
+  });
+
+  it.each([
+    ['A: 1\nBearer secret', 'Line 2: Write a name, a colon and the value.'],
+    ['A: 1\nA: 2', 'A: This header is given twice.'],
+    ['Host: shop', 'Host: Spool sets the header "Host" itself.'],
+  ])('reports the headers %j at their field', (headers, message) => {
+    expect(parse({ headers }).error?.issues).toMatchObject([{ path: ['headers'], message }]);
+  });
+
+  it.each([
+    ['/push/url', { name: 'url', message: 'No.' }],
+    ['/push/headers/X-Key', { name: 'headers', message: 'X-Key: No.' }],
+    ['/maxRunMs', { name: 'timeoutMs', message: 'No.' }],
+    ['/lookahead', { name: null, message: 'No.' }],
+  ])('places an issue of the service at %s', (path, expected) => {
+    expect(fieldErrorOf({ path, message: 'No.' })).toEqual(expected);
+  });
+});

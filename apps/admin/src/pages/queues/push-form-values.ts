@@ -1,0 +1,62 @@
+import { issueMessage, queuePush, type QueuePush } from '@spool/contracts';
+import { z } from 'zod';
+import { formatExactDuration } from '../../format.js';
+import { duration, number } from './queue-form-values.js';
+
+/** One `Name: value` per line. No message repeats a value, which can be a secret. */
+const headerLines = z.string().transform((text, context) => {
+  const refuse = (message: string) => context.issues.push({ code: 'custom', input: text, message });
+  const headers = new Map<string, string>();
+  for (const [index, line] of text.split('\n').entries()) {
+    if (line.trim() === '') continue;
+    const colon = line.indexOf(':');
+    const name = line.slice(0, colon).trim();
+    if (colon === -1) refuse(`Line ${index + 1}: Write a name, a colon and the value.`);
+    else if (headers.has(name)) refuse(`${name}: This header is given twice.`);
+    else headers.set(name, line.slice(colon + 1).trim());
+  }
+  const given = Object.fromEntries(headers);
+  const { error } = queuePush.shape.headers.safeParse(given, { error: issueMessage });
+  for (const { path, message } of error?.issues ?? []) refuse([...path.map(String), message].join(': '));
+  return given;
+});
+
+/** The push of a queue as texts of a form. They are parsed and then validated by the schema of the contract. */
+export const pushForm = z
+  .object({
+    url: z.string().trim(),
+    timeoutMs: duration,
+    graceMs: duration,
+    concurrency: number,
+    headers: headerLines,
+  })
+  .transform((given): unknown => given)
+  .pipe(queuePush);
+
+export type PushValues = z.input<typeof pushForm>;
+
+const defaults = { ...queuePush.omit({ url: true }).parse({}), url: '' };
+
+export const pushValuesOf = (push: QueuePush | null): PushValues => {
+  const { url, timeoutMs, graceMs, concurrency, headers = {} } = push ?? defaults;
+  return {
+    url,
+    timeoutMs: formatExactDuration(timeoutMs),
+    graceMs: formatExactDuration(graceMs),
+    concurrency: String(concurrency),
+    headers: Object.entries(headers)
+      .map(([name, value]) => `${name}: ${value}`)
+      .join('\n'),
+  };
+};
+
+const fields = ['url', 'timeoutMs', 'graceMs', 'concurrency', 'headers'] as const;
+
+/** Places an issue that the service found. The form has no `maxRunMs`, which bounds the timeout. */
+export const fieldErrorOf = ({ path, message }: { readonly path: string; readonly message: string }) => {
+  const [, , member, header] = path.split('/');
+  return {
+    name: fields.find((field) => field === member) ?? (path === '/maxRunMs' ? 'timeoutMs' : null),
+    message: header === undefined ? message : `${header}: ${message}`,
+  } as const;
+};

@@ -1,0 +1,165 @@
+import { Button, Group, Modal } from '@mantine/core';
+import type { PushSecret, QueuePush } from '@spool/contracts';
+import { useProblems } from '../../api/monitoring.js';
+import { usePushSecret, useRemovePush } from '../../api/push.js';
+import { useMissingPermission, useSession } from '../../api/session.js';
+import { ActionButton, ConfirmedAction, CopyText, DialogAction } from '../../components/buttons.js';
+import { Facts, PageActions, Section } from '../../components/page.js';
+import { IsolatedText, UntrustedBlock } from '../../components/text.js';
+import { RelativeTime } from '../../components/time.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
+import { formatCount, formatExactDuration } from '../../format.js';
+import { PushTestForm } from './push-test.js';
+import './push-section.css';
+
+interface QueueProps {
+  readonly queue: string;
+}
+
+/** Why the operator may not choose or try an address; null when they may. */
+const useMissingForPush = (): string | null => {
+  const missing = useMissingPermission('admin');
+  const coversEveryQueue = useSession().data?.queues.includes('*') ?? false;
+  return missing ?? (coversEveryQueue ? null : 'This needs an administrator of every queue.');
+};
+
+/** Shown while Spool refuses the address of a queue. */
+export const RefusedPushBanner = ({ queue }: QueueProps) => {
+  const problem = useProblems().data?.items.find((one) => one.kind === 'refused-push' && one.queue === queue);
+  return (
+    problem !== undefined && (
+      <section className="banner" aria-label="Refused push">
+        <span>
+          <IsolatedText text={problem.message} /> The tasks wait, and lose no attempts.
+        </span>
+      </section>
+    )
+  );
+};
+
+const SigningSecret = ({ secret, previousUntil, onClose }: PushSecret & { readonly onClose: () => void }) => (
+  <Modal opened onClose={onClose} title="Signing secret" size="lg">
+    <p className="dialog-text">
+      The receiver verifies each request with it, by Standard Webhooks.
+      {previousUntil !== null && (
+        <>
+          {' '}
+          The secret before it expires <RelativeTime at={previousUntil} />.
+        </>
+      )}
+    </p>
+    <UntrustedBlock label="Secret" text={secret} />
+    <Group justify="flex-end" gap="xs" mt="md">
+      <CopyText text={secret} label="Copy secret" />
+      <Button onClick={onClose}>Done</Button>
+    </Group>
+  </Modal>
+);
+
+const SecretActions = ({ queue }: QueueProps) => {
+  const disabledReason = useMissingPermission('admin');
+  const { run, reset, data, isPending, variables } = usePushSecret(queue);
+  return (
+    <>
+      <ActionButton
+        label="Show secret"
+        disabledReason={disabledReason}
+        isBusy={isPending && variables === 'read'}
+        onClick={() =>
+          run('read', { notifyFailure: (error) => showFailure('The secret was not read', error) })
+        }
+      />
+      <ConfirmedAction
+        label="Rotate secret"
+        disabledReason={disabledReason}
+        title={`Rotate the secret of ${queue}?`}
+        confirmLabel="Rotate it"
+        isBusy={isPending}
+        onConfirm={(close) =>
+          run('rotate', {
+            notifyFailure: (error) => showFailure('The secret was not rotated', error),
+            onSettled: close,
+          })
+        }
+      >
+        The present secret signs too for a day, and any older one stops now. Give the receiver the new one in
+        that time.
+      </ConfirmedAction>
+      {data !== undefined && <SigningSecret {...data} onClose={reset} />}
+    </>
+  );
+};
+
+const RemoveAction = ({ queue }: QueueProps) => {
+  const { run, isPending } = useRemovePush(queue);
+  return (
+    <ConfirmedAction
+      label="Remove push"
+      isDestructive
+      disabledReason={useMissingForPush()}
+      title={`Remove the push of ${queue}?`}
+      confirmLabel="Remove it"
+      isBusy={isPending}
+      onConfirm={(close) =>
+        run(undefined, {
+          notify: () => showSuccess(`Removed the push of ${queue}`),
+          notifyFailure: (error) => showFailure(`The push of ${queue} was not removed`, error),
+          onSettled: close,
+        })
+      }
+    >
+      Its tasks then wait for a worker. The address, the headers and the signing secret are deleted
+      permanently.
+    </ConfirmedAction>
+  );
+};
+
+interface PushSectionProps extends QueueProps {
+  readonly push: QueuePush | null;
+  readonly onConfigure: () => void;
+}
+
+/** The push of a queue with its actions, or the offer to set it up. */
+export const PushSection = ({ queue, push, onConfigure }: PushSectionProps) => {
+  const disabledReason = useMissingForPush();
+  const actions = (
+    <PageActions>
+      <ActionButton
+        label={push === null ? 'Set up push' : 'Change push'}
+        disabledReason={disabledReason}
+        onClick={onConfigure}
+      />
+      {push !== null && (
+        <>
+          <DialogAction
+            label="Test push"
+            title="Send a test request"
+            dialogSize="lg"
+            disabledReason={disabledReason}
+          >
+            {(close) => <PushTestForm queue={queue} onClose={close} />}
+          </DialogAction>
+          <SecretActions key={queue} queue={queue} />
+          <RemoveAction queue={queue} />
+        </>
+      )}
+    </PageActions>
+  );
+  return (
+    <Section title="Push" aside={actions}>
+      {push === null ? (
+        <p className="faint section-text">Off. With push, Spool posts each task to an HTTP endpoint.</p>
+      ) : (
+        <Facts
+          facts={{
+            URL: <IsolatedText text={push.url} />,
+            Timeout: formatExactDuration(push.timeoutMs),
+            Grace: formatExactDuration(push.graceMs),
+            Concurrency: `${formatCount(push.concurrency)} per replica`,
+            Headers: Object.keys(push.headers ?? {}).join(', ') || 'none',
+          }}
+        />
+      )}
+    </Section>
+  );
+};
