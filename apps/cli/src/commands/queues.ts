@@ -25,6 +25,7 @@ import { usageError } from '../errors.js';
 import { readJsonFile } from '../input/json.js';
 import { formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addPurge } from './operations.js';
+import { addPush, pushDetails } from './push.js';
 
 interface BreakerOptions {
   readonly minAttempts?: number;
@@ -367,6 +368,7 @@ const showQueue = async (
     ['limit', describeLimit(queue.limits)],
     ['limit of a key', describeLimit(queue.limits.perKey)],
     ['breaker', describeBreaker(queue)],
+    ...pushDetails(queue),
     ['thread scope', queue.threadScope],
     ['version', queue.version],
     ['changed', formatTime(queue.updatedAt)],
@@ -445,4 +447,5 @@ export const addQueues = (program: Command): void => {
   addControlCommands(queues);
   addPurge(queues);
   addBreaker(queues);
+  addPush(queues);
 };
