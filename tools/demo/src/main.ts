@@ -2,10 +2,12 @@
 import type { SpoolClient } from '@spool/client';
 import { print, runDemo, untilIdle } from './demo.js';
 import { checkDeliveries, type Finding } from './proof.js';
+import { pushOrders } from './push.js';
 import { startReceiver, startWorker, type Receiver, type Webhook } from './receiver.js';
 
 const queue = 'webhooks';
 const orderCount = 5_000;
+const pushedCount = 1_000;
 /** Each customer is a thread. */
 const customerCount = 200;
 const workerCount = 4;
@@ -102,5 +104,6 @@ const deliverAll = async (client: SpoolClient, url: string, receiver: Receiver):
 
 await runDemo(async (client, url) => {
   const receiver = await startReceiver(statusOf);
-  return await deliverAll(client, url, receiver).finally(() => receiver.close());
+  const ofWorkers = await deliverAll(client, url, receiver).finally(() => receiver.close());
+  return [...ofWorkers, ...(await pushOrders(client, url, pushedCount))];
 });

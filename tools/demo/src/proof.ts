@@ -62,7 +62,7 @@ const countAccepted = (deliveries: readonly Delivery[]): Map<number, number> => 
 };
 
 /** Checks that so many orders were delivered once each, in single file for each customer. */
-const checkOrders = (deliveries: readonly Delivery[], orders: number): Finding[] => {
+export const checkOrders = (deliveries: readonly Delivery[], orders: number): Finding[] => {
   const accepted = countAccepted(deliveries);
   const missing = orders - accepted.size;
   const twice = [...accepted.values()].filter((times) => times > 1).length;

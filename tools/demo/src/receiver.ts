@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
+import { json } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker, type SpoolClient, type WorkerTask } from '@spool/client';
 
@@ -33,20 +34,19 @@ export interface Receiver {
 const maxDelayMs = 25;
 const concurrency = 50;
 
-const readOrder = async (request: IncomingMessage): Promise<Order> => {
-  const chunks: Buffer[] = [];
-  for await (const chunk of request) chunks.push(Buffer.from(chunk as Uint8Array));
-  // The demo's own worker wrote the body.
-  return JSON.parse(Buffer.concat(chunks).toString('utf8')) as Order;
-};
+/** The demo's own worker wrote the body. */
+const orderOfWebhook = (body: unknown): Order => body as Order;
 
 /** Starts a slow receiver that responds to each order with an HTTP status. */
-export const startReceiver = async (statusOf: (order: number) => number): Promise<Receiver> => {
+export const startReceiver = async (
+  statusOf: (order: number) => number,
+  orderOf = orderOfWebhook,
+): Promise<Receiver> => {
   const deliveries: Delivery[] = [];
 
   const receive = async (request: IncomingMessage): Promise<number> => {
     const startedMs = performance.now();
-    const { customer, order } = await readOrder(request);
+    const { customer, order } = orderOf(await json(request));
     await pause(1 + Math.random() * maxDelayMs);
     const status = statusOf(order);
     deliveries.push({ customer, order, startedMs, endedMs: performance.now(), accepted: status < 300 });
