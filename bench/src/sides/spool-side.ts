@@ -165,6 +165,7 @@ class ApiProcess {
         DATABASE_URL: url,
         SPOOL_DATA_DIR: directory,
         SPOOL_LOG_LEVEL: 'error',
+        SPOOL_PUSH_ALLOW: '127.0.0.1',
         PORT: String(port),
       },
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],

@@ -9,6 +9,7 @@ import {
   freeTasks,
   hotThread,
   lapses,
+  pushed,
   replicas,
   saturatedKey,
   singles,
@@ -53,6 +54,7 @@ export const workloads = {
   W10: onSpool(replicas),
   W11: onSpool(lapses),
   W12: onSpool(threadMemory),
+  W13: onSpool(pushed),
 };
 
 /** The name of a workload. */

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Ledger } from '../ledger.js';
 import type { Reading } from '../readings.js';
+import { PushSide } from '../sides/push-side.js';
 import type { Endpoint, Side } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
@@ -69,6 +70,23 @@ export const freeTasks = bulkWorkload(
   'The same without keys, so that queues without groups can be compared.',
   0,
 );
+
+const pushConcurrency = 500;
+
+/** W13. */
+export const pushed: Workload<SpoolSide> = {
+  title: `W13: the tasks of W1 pushed, concurrency ${pushConcurrency}`,
+  purpose: 'Push delivery: one signed request per task, to a receiver that responds at once.',
+  async run(spool, size, endpoint) {
+    const side = await PushSide.open(spool, pushConcurrency);
+    try {
+      const { readings, violations } = await threads.run(side, size, endpoint);
+      return { readings: readings.filter(({ metric }) => metric !== 'enqueued'), violations };
+    } finally {
+      await side.close();
+    }
+  },
+};
 
 /** Only one task of a thread can be claimed at a time. */
 const oneByOne: Loads = {
