@@ -17,6 +17,7 @@ x-replica: &replica
   environment:
     DATABASE_URL: mysql://spool@database:3306/spool
     SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
+    SPOOL_PUSH_ALLOW: ${SPOOL_PUSH_ALLOW:-}
     SPOOL_DRAIN_DELAY_MS: '4000'
     SPOOL_TRUSTED_PROXIES: 172.30.99.0/24
   volumes:

@@ -55,6 +55,7 @@ services:
       # A database beyond this machine: SPOOL_DATABASE_TLS and its files (docs/running/databases-and-scale.md).
       DATABASE_URL: mysql://spool@database:3306/spool
       SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
+      SPOOL_PUSH_ALLOW: ${SPOOL_PUSH_ALLOW:-}
     ports:
       - '127.0.0.1:${SPOOL_PORT:-3000}:3000'
     volumes:

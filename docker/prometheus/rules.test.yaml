@@ -41,6 +41,22 @@ tests:
               description: The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.
               runbook: docs/running/runbooks.md#a-breaker-is-open
 
+  - name: a refused push alerts, and other problems do not
+    interval: 1m
+    input_series:
+      - { series: 'spool_problems{kind="refused-push", severity="critical"}', values: '0x4 1x5' }
+      - { series: 'spool_problems{kind="dead-tasks", severity="warning"}', values: '3x10' }
+    alert_rule_test:
+      - { alertname: SpoolPushRefused, eval_time: 4m, exp_alerts: [] }
+      - alertname: SpoolPushRefused
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: Spool refuses the push address of a queue
+              description: Its tasks wait. spool problems names the queue. Add its address to SPOOL_PUSH_ALLOW, or change it.
+              runbook: docs/running/runbooks.md#a-push-is-refused-or-fails
+
   - name: a queue with workers is left alone, one without is not, nor is a paused one blamed
     interval: 1m
     input_series:

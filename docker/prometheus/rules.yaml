@@ -71,6 +71,15 @@ groups:
           description: 'The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.'
           runbook: docs/running/runbooks.md#a-breaker-is-open
 
+      - alert: SpoolPushRefused
+        expr: max(spool_problems{kind="refused-push"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'Spool refuses the push address of a queue'
+          description: 'Its tasks wait. spool problems names the queue. Add its address to SPOOL_PUSH_ALLOW, or change it.'
+          runbook: docs/running/runbooks.md#a-push-is-refused-or-fails
+
       - alert: SpoolSchedulesLate
         expr: max(spool_schedules_late) > 0
         for: 2m

@@ -25,6 +25,7 @@ const everything = `
 imagePullSecrets: [{ name: first }, second]
 publicUrl: https://spool.example
 trustedProxies: [10.0.0.0/8, '::1']
+pushAllow: ['*.shop.example', 10.20.0.0/16]
 shutdownTimeoutMs: 60000
 databasePoolSize: 20
 databaseTls: { mode: verify-ca, secret: certificates, clientCertificate: true }
@@ -37,6 +38,7 @@ networkPolicy:
   clientNamespaces: [2027]
   providerPort: 443
   collectorPort: 4318
+  pushPorts: [8443]
   extraEgress: [{ ports: [{ port: 5353, protocol: UDP }] }]
 serviceMonitor: { enabled: true, labels: { release: prometheus } }
 `;
@@ -191,11 +193,12 @@ describe('The network policy', () => {
     });
   });
 
-  it('opens Prometheus, clients, the provider and the collector', () => {
+  it('opens Prometheus, clients, the provider, the collector and receivers', () => {
     expect(openIn(full)).toEqual({
       namespaces: ['ingress', 'monitoring', '2027'],
-      ports: [3306, 443, 4318, 53, 5353],
+      ports: [3306, 443, 4318, 8443, 53, 5353],
     });
+    expect(envOf(at(full, 'Deployment'))).toMatchObject({ SPOOL_PUSH_ALLOW: '*.shop.example,10.20.0.0/16' });
   });
 });
 

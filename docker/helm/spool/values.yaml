@@ -18,6 +18,9 @@ existingSecret: spool
 publicUrl: ''
 trustedProxies: ''
 
+# The hosts and networks that pushes and alerts may reach (docs/guides/push.md), such as [hooks.shop.example, 10.20.0.0/16].
+pushAllow: []
+
 # The time that a pod serves after it is not ready, and the limit of its stop after that (15000 unless set). The grace
 # period must exceed the sum of both. Unless set, it is the sum of these values plus 10 seconds, and at least 30.
 drainDelayMs: 5000
@@ -73,6 +76,8 @@ networkPolicy:
   providerPort: null
   # The port of the collector of traces (OTEL_EXPORTER_OTLP_ENDPOINT), usually 4318.
   collectorPort: null
+  # The ports of the receivers of pushes and alerts, such as [443]. For a receiver in the cluster, that of its pods.
+  pushPorts: []
   # More egress rules, as Kubernetes writes them.
   extraEgress: []
 

@@ -4,6 +4,7 @@
   "SPOOL_MIGRATIONS" "manual"
   "SPOOL_PUBLIC_URL" .Values.publicUrl
   "SPOOL_TRUSTED_PROXIES" .Values.trustedProxies
+  "SPOOL_PUSH_ALLOW" .Values.pushAllow
   "SPOOL_DRAIN_DELAY_MS" .Values.drainDelayMs
   "SPOOL_SHUTDOWN_TIMEOUT_MS" .Values.shutdownTimeoutMs
   "SPOOL_DATABASE_POOL_SIZE" .Values.databasePoolSize

@@ -20,7 +20,7 @@ spec:
         - port: 3000
     {{- end }}
   egress:
-    {{- range compact (list $policy.databasePort $policy.providerPort $policy.collectorPort) }}
+    {{- range compact (concat (list $policy.databasePort $policy.providerPort $policy.collectorPort) ($policy.pushPorts | default list)) }}
     - ports:
         - port: {{ . }}
     {{- end }}
