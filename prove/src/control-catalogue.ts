@@ -30,7 +30,7 @@ export interface Control {
   readonly reason: RegExp;
   readonly trouble: Trouble;
   /** The workload that must detect it, unless the usual traffic does. */
-  readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker' | 'hot-threads';
+  readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker' | 'hot-threads' | 'push';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
 }
@@ -563,6 +563,13 @@ export const controls: readonly Control[] = [
     reason: /^A6: the lapse of a reservation cost/,
     trouble: 'none',
     workload: 'hot-threads',
+  },
+  {
+    name: 'a push is repeated without its grace',
+    layers: wrongApi('features/push/push-slot.js', 'pause(receiver.push.graceMs,', 'pause(0,'),
+    reason: /^overlap: .* was pushed while a handler/,
+    trouble: 'none',
+    workload: 'push',
   },
   {
     name: 'a priority is ignored',

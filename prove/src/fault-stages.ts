@@ -16,12 +16,14 @@ import {
   killedReplica,
   networkFaults,
   replicaFaults,
+  stoppedReplica,
 } from './faults.js';
 import { countEntries, type Entry, type Finding, nowMs } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
 import type { Installation, InstallationOptions } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
+import { pushEnvironment, PushTraffic } from './push-traffic.js';
 import { Random } from './random.js';
 import { goesOn, type Outage, type Stage, type StageContext, type StageResult } from './stage.js';
 import { checkTraffic, denseTraffic, Traffic } from './traffic.js';
@@ -260,6 +262,30 @@ export const hotThreadsStage: Stage = {
   },
 };
 
+/** Push delivery, as the receiver sees it. */
+export const pushStage: Stage = {
+  name: 'push',
+  description:
+    'Replicas push to a receiver that fails, stalls and hangs up, while they are killed and stopped and COMMITs are cut.',
+  weight: 1,
+  minMs: 15_000,
+  minOperations,
+  async run(context) {
+    const installation = await context.open({ withProxies: true, environment: pushEnvironment });
+    const random = new Random(context.seed);
+    const traffic = new PushTraffic(installation, random.fork());
+    await traffic.prepare();
+    const faults = [killedReplica, stoppedReplica, cutEitherSide];
+    let isOver = false;
+    await Promise.all([
+      injectAll(faults, { installation, random }, context.deadlineMs).finally(() => (isOver = true)),
+      traffic.runWhile(() => !isOver || goesOn(pushStage, context, traffic.counts.operations)),
+    ]);
+    const findings = await traffic.check(recoveryMs);
+    return { counts: traffic.counts, findings, notes: [traffic.summary] };
+  },
+};
+
 /** A purge takes all that was there, and nothing else. */
 export const purgesStage: Stage = {
   name: 'purges',
@@ -275,7 +301,7 @@ export const networkFaultsStage = faultStage(networkFaults, {
   name: 'faults-on-the-way',
   description:
     'Between replicas and database: delays, small packets, resets, half-closed connections, cut COMMITs, silence.',
-  weight: 3,
+  weight: 3.5,
   minMs: 60_000,
 });
 
@@ -283,14 +309,14 @@ export const replicaFaultsStage = faultStage([...clientFaults, ...replicaFaults]
   name: 'faults-of-replicas',
   description:
     'Clients hang up; one or all replicas are killed, or stalled until leases and locks have expired.',
-  weight: 2.5,
+  weight: 3,
   minMs: 50_000,
 });
 
 export const databaseFaultsStage = faultStage(databaseFaults, {
   name: 'faults-of-the-database',
   description: 'The database is killed, stalled, killed with every replica, out of connections, read-only.',
-  weight: 2.5,
+  weight: 2.75,
   minMs: 45_000,
 });
 
@@ -365,7 +391,7 @@ export const galeraStage: Stage = {
   name: 'galera',
   description:
     'Three Galera nodes on one machine with one writer, which is killed, stalled and replaced while it lives.',
-  weight: 4.5,
+  weight: 5.25,
   minMs: 90_000,
   minOperations,
   run: (context) => withPrerequisites(findPrograms, () => runOnCluster(context)),

@@ -170,6 +170,17 @@ export const killedReplica: Fault<FaultTarget> = {
   },
 };
 
+/** SIGTERM of a random replica, as in a roll-out. */
+export const stoppedReplica: Fault<FaultTarget> = {
+  name: 'SIGTERM of a replica',
+  durationMs: 4_000,
+  inject: async ({ installation, random }) => {
+    const index = random.pick(installation.indexes) ?? 0;
+    await installation.killReplica(index, 'stop');
+    await installation.startReplica(index);
+  },
+};
+
 /** Stalls a process with SIGSTOP. */
 const stall = async (signal: (name: 'SIGSTOP' | 'SIGCONT') => void, durationMs: number): Promise<void> => {
   signal('SIGSTOP');

@@ -171,14 +171,14 @@ export class Installation {
     });
   }
 
-  /** Reads the counts of a replica and ends it with SIGKILL. */
-  async killReplica(index: number): Promise<void> {
+  /** Reads the counts of a replica and ends it: `kill` with SIGKILL, `stop` with SIGTERM. */
+  async killReplica(index: number, how: 'kill' | 'stop' = 'kill'): Promise<void> {
     const place = this.placeAt(index);
     const { replica } = place;
     if (replica === null) return;
     place.counts.push(await this.readCounts(replica));
     place.replica = null;
-    await replica.kill();
+    await replica[how]();
   }
 
   /** Stalls a replica (SIGSTOP) or resumes it (SIGCONT). */

@@ -11,6 +11,7 @@ import { HotTraffic } from './hot-traffic.js';
 import { checkRows, type Installation } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { purgeWhile } from './purges.js';
+import { pushEnvironment, PushTraffic } from './push-traffic.js';
 import { compareWithOracle } from './random-histories.js';
 import { Random } from './random.js';
 import type { ControlRun, Stage, StageContext } from './stage.js';
@@ -179,7 +180,9 @@ const runOn = async (installation: Installation, trouble: Trouble, seed: number)
 
 const purgeCalls = 9;
 
-const press = async (traffic: LimitedTraffic | BreakerTraffic | HotTraffic): Promise<Finding[]> => {
+const press = async (
+  traffic: LimitedTraffic | BreakerTraffic | HotTraffic | PushTraffic,
+): Promise<Finding[]> => {
   await traffic.prepare();
   const untilMs = performance.now() + 2 * sliceMs;
   await traffic.runWhile(() => performance.now() < untilMs);
@@ -215,12 +218,18 @@ const runModified = async (
       layers.flatMap(({ edits }) => edits),
     );
     const withProxies = trouble.startsWith('cut');
-    const installation = await openModified({ program, replicas: 2, withProxies });
+    const installation = await openModified({
+      program,
+      replicas: 2,
+      withProxies,
+      environment: pushEnvironment,
+    });
     try {
       if (workload === 'purges')
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
+      if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));
       if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)
