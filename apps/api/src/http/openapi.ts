@@ -2,166 +2,18 @@ import { STATUS_CODES } from 'node:http';
 import { Controller, Inject } from '@nestjs/common';
 import * as contracts from '@spool/contracts';
 import { bodyBytesOf, type NewTaskInput, problem, problemStatus, type Route, routes } from '@spool/contracts';
-import { z } from 'zod';
 import { AccessControl } from './access-control.js';
 import { sessionCookieName } from '../shared/credentials.js';
 import { type Config, CONFIG } from '../config/config.js';
 import { taskNotFound } from '../shared/spool-error.js';
 import { idempotencyKeyForm } from './idempotency.js';
 import { RawJson } from './json.js';
+import { SchemaComponents } from './openapi-components.js';
+import { describePatch } from './openapi-patches.js';
+import { capitalized, describeSchema, isSchema, type JsonSchema, propertiesOf } from './openapi-schemas.js';
 import { problemOf } from './problem.js';
 import { contentTypeOf, hasLocation, isConditionalRead } from './responses.js';
 import { type Call, Serves } from './serves.js';
-
-/** A JSON Schema of draft 2020-12, as OpenAPI 3.1 uses it. */
-type JsonSchema = z.core.JSONSchema.BaseSchema;
-
-/** Whether a schema describes a request or a response. */
-type Direction = 'input' | 'output';
-
-/** A name with a capital first letter. */
-const capitalized = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
-
-/** The export `newTask` of the contracts is the component `NewTask`. */
-const exportedNames = new Map<unknown, string>(
-  Object.entries(contracts).map(([name, value]) => [value, capitalized(name)]),
-);
-
-/** Whether a keyword holds one schema, and not a list or a boolean. */
-const isSchema = (value: unknown): value is JsonSchema =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/** The members of an object's schema. */
-const propertiesOf = ({ properties = {} }: JsonSchema): [string, JsonSchema][] =>
-  Object.entries(properties).map(([name, property]) => [name, isSchema(property) ? property : {}]);
-
-const withoutNull = ({ anyOf, ...schema }: JsonSchema): JsonSchema => {
-  if (anyOf === undefined) return schema;
-  const choices = anyOf.filter(({ type }) => type !== 'null');
-  return choices.length === 1 ? { ...choices[0], ...schema } : { anyOf: choices, ...schema };
-};
-
-/**
- * The schema without references; `title` marks its exported parts. The output of a transformation is described by its
- * input: JSON Schema cannot describe functions.
- */
-const describeSchema = (schema: z.core.$ZodType, direction: Direction): JsonSchema => {
-  const { $schema: _, ...described } = z.toJSONSchema(schema, {
-    target: 'draft-2020-12',
-    io: direction,
-    unrepresentable: 'any',
-    override: ({ zodSchema, jsonSchema }) => {
-      const { def } = zodSchema._zod;
-      if (direction === 'output' && def.type === 'pipe' && def.out._zod.def.type === 'transform') {
-        const input = describeSchema(def.in, direction);
-        Object.assign(jsonSchema, z.safeParse(zodSchema, null).data === null ? input : withoutNull(input));
-      }
-      const title = exportedNames.get(zodSchema);
-      if (title !== undefined) jsonSchema.title = title;
-    },
-  });
-  return described;
-};
-
-/** The JSON Merge Patch (RFC 7396) of a schema: no member is required, and null resets those that `isNullable` names. */
-const mergePatchOf = (schema: JsonSchema, isNullable: (name: string) => boolean = () => true): JsonSchema => {
-  const { default: _default, ...value } = schema;
-  if (schema.properties === undefined) return value;
-  const { title: _title, required: _required, ...object } = value;
-  const members = propertiesOf(schema).map(([name, property]): [string, JsonSchema] => {
-    const patch = mergePatchOf(property);
-    return [name, isNullable(name) ? orNull(patch) : patch];
-  });
-  return { ...object, properties: Object.fromEntries(members) };
-};
-
-const orNull = (schema: JsonSchema): JsonSchema => {
-  if (schema.type === undefined && schema.anyOf === undefined) return schema;
-  return { anyOf: [...(schema.anyOf ?? [schema]).filter(({ type }) => type !== 'null'), { type: 'null' }] };
-};
-
-const largestInt32 = 2 ** 31 - 1;
-
-/** One level of a schema in the form from which generators make the right types. */
-const forGenerators = (given: JsonSchema, direction: Direction): JsonSchema => {
-  const { default: byDefault, ...schema } = given;
-  // Generators make a member with a default a required one.
-  if (direction === 'input' && byDefault !== undefined && typeof byDefault !== 'object')
-    schema.description = `${schema.description ?? ''} Default: \`${JSON.stringify(byDefault)}\`.`.trim();
-  // A later version may add members to a response.
-  if (direction === 'output' && schema.additionalProperties === false) delete schema.additionalProperties;
-  if (Number.isInteger(schema.const)) schema.type = 'integer';
-  if (schema.format === 'date-time' || schema.type === 'integer') delete schema.pattern;
-  if (schema.type !== 'integer') return schema;
-  schema.format = (schema.maximum ?? Infinity) <= largestInt32 ? 'int32' : 'int64';
-  if (schema.minimum === Number.MIN_SAFE_INTEGER) delete schema.minimum;
-  if (schema.maximum === Number.MAX_SAFE_INTEGER) delete schema.maximum;
-  return schema;
-};
-
-/** The place of a schema, which names it unless the contracts export it. */
-interface Place {
-  readonly direction: Direction;
-  readonly parent: string;
-  readonly member: string;
-}
-
-/** Collects the named schemas of a document: every object, and every exported enumeration and union of objects. */
-class SchemaComponents {
-  private readonly byName = new Map<string, JsonSchema>();
-  private readonly namesByContent = new Map<string, string>();
-
-  /** The components, by name. */
-  get all(): Record<string, JsonSchema> {
-    return Object.fromEntries([...this.byName].sort(([left], [right]) => (left < right ? -1 : 1)));
-  }
-
-  /** The schema with references in place of its named parts, which become components. */
-  add(given: JsonSchema, place: Place): JsonSchema {
-    const { title, description, ...schema } = forGenerators(given, place.direction);
-    const name = title ?? `${place.parent}${capitalized(place.member)}`;
-    const content = this.withReferences(
-      schema,
-      title === undefined ? place : { ...place, parent: title, member: '' },
-    );
-    const isChoice =
-      schema.enum !== undefined || (schema.anyOf ?? schema.oneOf)?.some(({ type }) => type === 'object');
-    const isNamed = schema.properties !== undefined || (title !== undefined && isChoice === true);
-    const described = description === undefined ? {} : { description };
-    if (!isNamed) return { ...content, ...described };
-    const key = JSON.stringify([title ?? place.member, content]);
-    const known = this.namesByContent.get(key) ?? this.freeName(name, place.direction);
-    this.namesByContent.set(key, known);
-    this.byName.set(known, content);
-    return { $ref: `#/components/schemas/${known}`, ...described };
-  }
-
-  private withReferences(schema: JsonSchema, place: Place): JsonSchema {
-    const parent = `${place.parent}${capitalized(place.member)}`;
-    const addMember = (part: JsonSchema, member: string) => this.add(part, { ...place, parent, member });
-    const result = { ...schema };
-    if (schema.properties !== undefined)
-      result.properties = Object.fromEntries(
-        propertiesOf(schema).map(([name, part]) => [name, addMember(part, name)]),
-      );
-    if (isSchema(schema.items)) result.items = addMember(schema.items, 'item');
-    if (isSchema(schema.additionalProperties))
-      result.additionalProperties = addMember(schema.additionalProperties, 'value');
-    for (const keyword of ['anyOf', 'oneOf'] as const) {
-      const choices = schema[keyword];
-      if (choices !== undefined) result[keyword] = choices.map((choice) => addMember(choice, 'value'));
-    }
-    return result;
-  }
-
-  /** A schema that differs between responses and requests is two components, such as `Backoff` and `BackoffInput`. */
-  private freeName(wanted: string, direction: Direction): string {
-    const base = direction === 'input' && this.byName.has(wanted) ? `${wanted}Input` : wanted;
-    let name = base;
-    for (let number = 2; this.byName.has(name); number += 1) name = `${base}${number}`;
-    return name;
-  }
-}
 
 type Section = Record<string, unknown>;
 
@@ -334,24 +186,23 @@ const problemResponses = (schemas: SchemaComponents): Section => {
   return responses;
 };
 
-/** A PATCH beside a PUT is validated after its merge, so the PUT has the types of its members. */
-const describeBody = ({ method, path }: Route, body: NonNullable<Route['body']>): JsonSchema => {
-  const described = describeSchema(body, 'input');
-  const whole = catalogue.find(([, other]) => other.path === path && other.method === 'PUT')?.[1].body;
-  if (method !== 'PATCH' || whole === undefined) return described;
-  const isNullable = (member: string): boolean => body.safeParse({ [member]: null }).success;
-  return { ...described, ...mergePatchOf(describeSchema(whole, 'input'), isNullable) };
-};
-
 const requestBodyOf = (name: string, route: Route, schemas: SchemaComponents): Section | undefined => {
   if (route.body === undefined) return undefined;
   const place = { direction: 'input', parent: capitalized(name), member: 'input' } as const;
-  const schema = schemas.add(describeBody(route, route.body), place);
+  const whole = catalogue.find(([, { path, method }]) => path === route.path && method === 'PUT')?.[1].body;
+  const forms =
+    route.method === 'PATCH'
+      ? describePatch(route.body, whole)
+      : { 'application/json': describeSchema(route.body, 'input') };
+  const content = Object.entries(forms).map(
+    ([type, form]) =>
+      [type, { schema: schemas.add(form, place), example: exampleBodies.get(route) }] as const,
+  );
   return {
     description: `At most ${bodyBytesOf(route)} bytes.`,
     'x-max-bytes': bodyBytesOf(route),
     required: !route.body.safeParse(undefined).success,
-    content: { 'application/json': { schema, example: exampleBodies.get(route) } },
+    content: Object.fromEntries(content),
   };
 };
 
@@ -384,6 +235,19 @@ const pathsOf = (schemas: SchemaComponents): Record<string, Section> => {
   return paths;
 };
 
+/** oapi-codegen declares a type `DequeueResponse` for the operation `dequeue`, so such a schema needs another name in Go. */
+const withGoNames = (schemas: Record<string, JsonSchema>): Record<string, JsonSchema> => {
+  const taken = new Set(
+    catalogue.flatMap(([name]) => ['Response', 'Params'].map((end) => capitalized(name) + end)),
+  );
+  return Object.fromEntries(
+    Object.entries(schemas).map(([name, schema]) => [
+      name,
+      taken.has(name) ? { ...schema, 'x-go-name': `${name}Body` } : schema,
+    ]),
+  );
+};
+
 /** The OpenAPI 3.1 document of the catalogue of routes, from the schemas that validate requests. */
 const openApiDocument = (): Section => {
   const schemas = new SchemaComponents();
@@ -405,7 +269,7 @@ const openApiDocument = (): Section => {
     tags: tags.map(({ name, description }) => ({ name, description })),
     paths,
     components: {
-      schemas: schemas.all,
+      schemas: withGoNames(schemas.all),
       responses,
       parameters: Object.fromEntries(parameters),
       headers: responseHeaders,

@@ -113,8 +113,8 @@ const readAndParse = async (request: FastifyRequest, stream: IncomingMessage): P
   return await parseBody(await readBody({ stream, mostBytes, addBytes, scan }), scan);
 };
 
-/** Reads bodies of the type `application/json`, with any parameters. Other types get 415. */
+/** Reads bodies of JSON and of its merge patch, with any parameters. Other types get 415. */
 export const useBodyParser = (server: FastifyInstance): void => {
   server.removeAllContentTypeParsers();
-  server.addContentTypeParser('application/json', readAndParse);
+  server.addContentTypeParser(['application/json', 'application/merge-patch+json'], readAndParse);
 };

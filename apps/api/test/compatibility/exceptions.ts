@@ -69,6 +69,20 @@ const exceptions: readonly Exception[] = [
   },
   {
     releases: ['465b791'],
+    guard: 'openApi',
+    matches:
+      /^PATCH \/v1\/queues\/\{queue\} body\.((deadLetter|retention)\.\w+|limits(\.perKey)?\.rate\.(tasks|perMs)|maxAttempts|keepaliveTimeoutMs|maxRunMs|dedupWindowMs|ordering|retryOrder|onDeath|inheritPriority|threadScope|description) refuses null$/,
+    reason: 'The release refused null for these settings of a queue too, but its document allowed it.',
+  },
+  {
+    releases: ['465b791'],
+    guard: 'openApi',
+    matches:
+      /^PATCH \/v1\/schedules\/\{name\} body\.(queue|specs|jitterMs|overlap|catchUp|catchUpWindowMs|paused) refuses null$/,
+    reason: 'The release refused null for these settings of a schedule too, but its document allowed it.',
+  },
+  {
+    releases: ['465b791'],
     guard: 'commands',
     matches: /^spool -V is removed$/,
     reason: 'The help omits -V. It still prints the version, which the test of commands checks.',

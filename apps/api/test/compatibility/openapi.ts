@@ -3,6 +3,8 @@ interface Schema {
   readonly type?: string | readonly string[];
   readonly anyOf?: readonly Schema[];
   readonly oneOf?: readonly Schema[];
+  readonly allOf?: readonly Schema[];
+  readonly 'x-extensible-enum'?: readonly unknown[];
   readonly enum?: readonly unknown[];
   readonly const?: unknown;
   readonly properties?: Readonly<Record<string, Schema>>;
@@ -63,7 +65,7 @@ const resolve = <Part extends { readonly $ref?: string }>({ components }: OpenAp
 /** A schema as a list of alternatives with at most one type each. */
 const alternativesOf = (document: OpenApi, given: Schema): Schema[] => {
   const schema = resolve(document, given);
-  const choices = schema.anyOf ?? schema.oneOf;
+  const choices = schema.anyOf ?? schema.oneOf ?? (schema.allOf?.length === 1 ? schema.allOf : undefined);
   if (choices !== undefined) return choices.flatMap((choice) => alternativesOf(document, choice));
   return typeof schema.type === 'object' ? schema.type.map((type) => ({ ...schema, type })) : [schema];
 };
@@ -75,19 +77,20 @@ const isOfType = ({ type, const: only }: Schema, wider: Schema): boolean =>
   (wider.type === 'number' && type === 'integer');
 
 const valuesOf = (schema: Schema): readonly unknown[] | undefined =>
-  'const' in schema ? [schema.const] : schema.enum;
+  'const' in schema ? [schema.const] : (schema.enum ?? schema['x-extensible-enum']);
 
 const lowerBounds = ['minimum', 'exclusiveMinimum', 'minLength', 'minItems'];
 const upperBounds = ['maximum', 'exclusiveMaximum', 'maxLength', 'maxItems'];
 
 /** The keywords of one level that refuse a value which the released schema accepts. */
 const narrowings = (released: Schema, current: Schema): string[] => {
+  const only = typeof released.const === 'number' ? released.const : undefined;
   const isNarrower = (keyword: string): boolean => {
     if (current[keyword] === undefined || current[keyword] === released[keyword]) return false;
     if (lowerBounds.includes(keyword))
-      return Number(current[keyword]) > Number(released[keyword] ?? -Infinity);
+      return Number(current[keyword]) > Number(released[keyword] ?? only ?? -Infinity);
     // Nothing can tell whether a changed pattern accepts less.
-    return keyword === 'pattern' || Number(current[keyword]) < Number(released[keyword] ?? Infinity);
+    return keyword === 'pattern' || Number(current[keyword]) < Number(released[keyword] ?? only ?? Infinity);
   };
   const values = valuesOf(current);
   return [
@@ -162,10 +165,12 @@ class Comparison {
   }
 
   private content(released: Message, current: Message, isRequest: boolean): string[] {
+    // The service takes the members of a merge patch with either media type.
+    const mergePatch = current.content?.['application/merge-patch+json']?.schema;
     return Object.entries(released.content ?? {}).flatMap(([type, { schema = {} }]) =>
       current.content?.[type] === undefined
         ? [` lacks ${type}`]
-        : this.schema(schema, current.content[type].schema, isRequest),
+        : this.schema(schema, mergePatch ?? current.content[type].schema, isRequest),
     );
   }
 

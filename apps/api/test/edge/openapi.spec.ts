@@ -3,7 +3,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { routes } from '@spool/contracts';
+import { isObject, routes, taskState } from '@spool/contracts';
 import { setUpSpool } from '../support/spool.js';
 
 interface Operation {
@@ -50,6 +50,35 @@ const targetOf = (reference: string): unknown =>
       (at, part) => (typeof at === 'object' && at !== null ? Reflect.get(at, part) : undefined),
       document,
     );
+
+interface Schema {
+  readonly $ref?: string;
+  readonly type?: string;
+  readonly const?: unknown;
+  readonly anyOf?: readonly Schema[];
+  readonly properties?: Record<string, Schema>;
+  readonly additionalProperties?: unknown;
+}
+
+const partsOf = (value: unknown): Schema[] =>
+  typeof value === 'object' && value !== null ? [value, ...Object.values(value).flatMap(partsOf)] : [];
+
+const choicesOf = (schema: Schema): Schema[] =>
+  schema.$ref === undefined
+    ? (schema.anyOf?.flatMap(choicesOf) ?? [schema])
+    : choicesOf(targetOf(schema.$ref) as Schema);
+
+/** For each member at any depth, the patch that sets it to null. */
+const nullPatchesOf = (schema: Schema): { patch: Record<string, unknown>; isAllowed: boolean }[] =>
+  choicesOf(schema)
+    .flatMap(({ properties = {} }) => Object.entries(properties))
+    .flatMap(([name, member]) => [
+      {
+        patch: { [name]: null },
+        isAllowed: !('allOf' in member) && choicesOf(member).some(({ type = 'null' }) => type === 'null'),
+      },
+      ...nullPatchesOf(member).map(({ patch, isAllowed }) => ({ patch: { [name]: patch }, isAllowed })),
+    ]);
 
 describe('The OpenAPI document', () => {
   it('is of version 3.1 and describes exactly the catalogue', () => {
@@ -111,7 +140,44 @@ describe('The OpenAPI document', () => {
     const reached = new Set(referencesIn(operations().map(([, , { responses }]) => responses)));
     for (const reference of reached) for (const next of referencesIn(targetOf(reference))) reached.add(next);
     expect(reached).toContain('#/components/schemas/Backoff');
-    expect(JSON.stringify([...reached].map(targetOf))).not.toContain('"additionalProperties":false');
+    const schemas = partsOf([...reached].map(targetOf));
+    expect(schemas.filter((one) => 'properties' in one && one.additionalProperties !== true)).toEqual([]);
+    expect(schemas.filter((one) => 'enum' in one && 'type' in one)).toEqual([]);
+    expect(targetOf('#/components/schemas/Task/properties/state')).toMatchObject({
+      'x-extensible-enum': taskState.options,
+    });
+  });
+
+  it('has only texts as constants, which generators read as enumerations', () => {
+    expect(partsOf(document).filter((one) => 'const' in one && typeof one.const !== 'string')).toEqual([]);
+  });
+
+  it('allows null in the second form of a patch exactly where the service takes it', async () => {
+    await spool.call('PUT', '/v1/queues/patched', {});
+    const queue = {
+      retention: { cancelledMs: 1 },
+      limits: { rate: { tasks: 1, perMs: 1 }, perKey: { rate: { tasks: 1, perMs: 1 } } },
+      breaker: {},
+    };
+    const schedule = { queue: 'patched', task: { payload: 1 }, specs: [{ cron: '0 0 1 1 *' }] };
+    for (const [path, whole, name] of [
+      ['/v1/queues/patched', queue, 'QueuePatch'],
+      ['/v1/schedules/patched', schedule, 'SchedulePatch'],
+    ] as const) {
+      const plain = nullPatchesOf({ $ref: `#/components/schemas/${name}` });
+      expect(plain.filter(({ isAllowed }) => isAllowed).map(({ patch }) => patch)).toEqual(
+        name === 'QueuePatch' ? [] : [{ task: { payload: null } }],
+      );
+      for (const { patch, isAllowed } of nullPatchesOf({ $ref: `#/components/schemas/${name}WithNulls` })) {
+        // A part of `push` needs an allowed address.
+        if (isObject(patch['push'])) continue;
+        await spool.call('PUT', path, whole);
+        const { status } = await spool.call('PATCH', path, patch, {
+          'content-type': 'application/merge-patch+json',
+        });
+        expect([patch, status]).toEqual([patch, isAllowed ? 200 : 400]);
+      }
+    }
   });
 
   it('has the bounds that the service checks, also of queries and patches', () => {
@@ -119,7 +185,8 @@ describe('The OpenAPI document', () => {
       anyOf: [{ maxLength: 100 }, { type: 'null' }],
     });
     expect(targetOf('#/components/schemas/QueuePatch/properties/maxAttempts')).toMatchObject({
-      anyOf: [{ type: 'integer', maximum: 1_000 }, { type: 'null' }],
+      type: 'integer',
+      maximum: 1_000,
     });
     const limit = document.paths['/v1/tasks']?.['get']?.parameters.find(({ name }) => name === 'limit');
     expect(limit).toMatchObject({ schema: { type: 'integer', minimum: 1, maximum: 200 } });

@@ -1,0 +1,150 @@
+import {
+  allowsNull,
+  capitalized,
+  type Direction,
+  isSchema,
+  type JsonSchema,
+  propertiesOf,
+} from './openapi-schemas.js';
+
+const largestInt32 = 2 ** 31 - 1;
+
+const withSentence = ({ description = '', ...schema }: JsonSchema, sentence: string): JsonSchema => ({
+  ...schema,
+  description: `${description} ${sentence}`.trim(),
+});
+
+/** Generators make a class of "0, or 1000 to 9000", and check only one of its choices. */
+const withJoinedNumbers = (given: JsonSchema): JsonSchema => {
+  const { anyOf = [], ...schema } = given;
+  const only = anyOf.find((choice) => typeof choice.const === 'number');
+  const range = anyOf.find(
+    ({ type, minimum = -Infinity }) => type === 'integer' && minimum > Number(only?.const),
+  );
+  if (range === undefined) return given;
+  const joined = withSentence(
+    { ...range, minimum: Number(only?.const) },
+    `${Number(only?.const)}, or at least ${range.minimum}.`,
+  );
+  const others = anyOf.filter((choice) => choice !== only && choice !== range);
+  return others.length === 0 ? { ...joined, ...schema } : { ...schema, anyOf: [joined, ...others] };
+};
+
+/** A later version may add members and values to a response. Generated clients throw on them, unless it is open. */
+const opened = (given: JsonSchema): JsonSchema => {
+  if (given.properties !== undefined) return { ...given, additionalProperties: true };
+  const { enum: values, ...schema } = given;
+  if (values === undefined) return given;
+  const list = values.map((value) => `\`${String(value)}\``).join(', ');
+  return withSentence(
+    { ...schema, 'x-extensible-enum': values },
+    `One of ${list}, or a value of a later version.`,
+  );
+};
+
+/** One level of a schema in the form from which generators make the right types. */
+const forGenerators = (given: JsonSchema, direction: Direction): JsonSchema => {
+  const { default: byDefault, ...plain } = withJoinedNumbers(given);
+  let schema: JsonSchema = direction === 'output' ? opened(plain) : plain;
+  // Generators make a member with a default a required one, or send the default.
+  if (direction === 'input' && byDefault !== undefined && typeof byDefault !== 'object')
+    schema = withSentence(schema, `Default: \`${JSON.stringify(byDefault)}\`.`);
+  // Generators make an enumeration of texts of a constant.
+  if (typeof schema.const === 'boolean') {
+    schema = withSentence(schema, `Never \`${String(!schema.const)}\`.`);
+    delete schema.const;
+  }
+  if (Number.isInteger(schema.const)) schema.type = 'integer';
+  if (schema.format === 'date-time' || schema.type === 'integer') delete schema.pattern;
+  if (schema.type !== 'integer') return schema;
+  schema.format = (schema.maximum ?? Infinity) <= largestInt32 ? 'int32' : 'int64';
+  if (schema.minimum === Number.MIN_SAFE_INTEGER) delete schema.minimum;
+  if (schema.maximum === Number.MAX_SAFE_INTEGER) delete schema.maximum;
+  return schema;
+};
+
+/** The place of a schema, which names it unless the contracts export it. */
+interface Place {
+  readonly direction: Direction;
+  readonly parent: string;
+  readonly member: string;
+}
+
+/** Collects the named schemas of a document: every object, and every exported enumeration and union of objects. */
+export class SchemaComponents {
+  private readonly byName = new Map<string, JsonSchema>();
+  private readonly namesByContent = new Map<string, string>();
+
+  /** The components, by name. */
+  get all(): Record<string, JsonSchema> {
+    return Object.fromEntries([...this.byName].sort(([left], [right]) => (left < right ? -1 : 1)));
+  }
+
+  /** The schema with references in place of its named parts, which become components. */
+  add(given: JsonSchema, place: Place): JsonSchema {
+    const { title, description, ...schema } = forGenerators(given, place.direction);
+    const content = this.withReferences(
+      schema,
+      title === undefined ? place : { ...place, parent: title, member: '' },
+    );
+    const isChoice =
+      schema.enum !== undefined || (schema.anyOf ?? schema.oneOf)?.some(({ type }) => type === 'object');
+    const isNamed = schema.properties !== undefined || (title !== undefined && isChoice === true);
+    const described = description === undefined ? {} : { description };
+    return { ...(isNamed ? this.referenceTo(content, place, title) : content), ...described };
+  }
+
+  private referenceTo(content: JsonSchema, { direction, parent, member }: Place, title?: string): JsonSchema {
+    const key = JSON.stringify([title ?? member, content]);
+    const name =
+      this.namesByContent.get(key) ?? this.freeName(title ?? `${parent}${capitalized(member)}`, direction);
+    this.namesByContent.set(key, name);
+    this.byName.set(name, content);
+    return { $ref: `#/components/schemas/${name}` };
+  }
+
+  /** An optional member of a request, in a form that generated clients leave out when it is not set. */
+  private addOptional(given: JsonSchema, place: Place): JsonSchema {
+    const added = this.add(given, place);
+    // oapi-codegen would send null.
+    if (allowsNull(given) || (given.type ?? given.anyOf) === undefined)
+      return { ...added, 'x-omitempty': true };
+    if (given.type !== 'array' && !isSchema(given.additionalProperties)) return added;
+    // openapi-generator for Java would send an empty list or map.
+    const { description, ...container } = added;
+    const member = `${place.member}${given.type === 'array' ? 'List' : 'Map'}`;
+    const allOf = [this.referenceTo(container, { ...place, member })];
+    return description === undefined ? { allOf } : { allOf, description };
+  }
+
+  private withReferences(schema: JsonSchema, place: Place): JsonSchema {
+    const parent = `${place.parent}${capitalized(place.member)}`;
+    const addMember = (part: JsonSchema, member: string) => this.add(part, { ...place, parent, member });
+    const result = { ...schema };
+    if (schema.properties !== undefined)
+      result.properties = Object.fromEntries(
+        propertiesOf(schema).map(([member, part]) => [
+          member,
+          place.direction === 'input' && schema.required?.includes(member) !== true
+            ? this.addOptional(part, { ...place, parent, member })
+            : addMember(part, member),
+        ]),
+      );
+    if (isSchema(schema.items)) result.items = addMember(schema.items, 'item');
+    if (isSchema(schema.additionalProperties))
+      result.additionalProperties = addMember(schema.additionalProperties, 'value');
+    for (const keyword of ['anyOf', 'oneOf'] as const) {
+      const choices = schema[keyword];
+      if (choices !== undefined) result[keyword] = choices.map((choice) => addMember(choice, 'value'));
+    }
+    return result;
+  }
+
+  /** A schema that differs between responses and requests is two components, such as `Backoff` and `BackoffInput`. */
+  private freeName(wanted: string, direction: Direction): string {
+    const base = direction === 'input' && this.byName.has(wanted) ? `${wanted}Input` : wanted;
+    let name = base;
+    for (let number = 2; this.byName.has(name); number += 1) name = `${base}${number}`;
+    return name;
+  }
+}
