@@ -100,6 +100,9 @@ export default {
     ]),
     ...onServers('e2e', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/apps/api/test/e2e/**/*.spec.ts']),
     ...onServers('package', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/tools/package/*.spec.ts']),
+    ...onServers('languages', { kinds: oneServer, setup: 'languages' }, [
+      '<rootDir>/apps/api/test/languages/*.spec.ts',
+    ]),
     ...onServers('size', { kinds: eachServer, setup: 'servers' }, [
       '<rootDir>/apps/api/test/size/**/*.spec.ts',
     ]),

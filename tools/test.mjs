@@ -11,6 +11,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './find-program.mjs';
+import { prepareLanguages } from './languages/install.mjs';
 import { prepareBuild, preparePackages } from './prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './processes.mjs';
@@ -32,11 +33,11 @@ import { describeCoverage, preparedFolders, serverAdvice, startDatabases } from 
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const usualParts = ['checks', 'unit', 'deployment', 'integration', 'edge', 'e2e', 'prove'];
-/** `package` and `size` take too long for every change. */
-const allParts = [...usualParts, 'package', 'size'];
-const partsOnServers = ['integration', 'edge', 'e2e', 'package', 'size'];
+/** `package` and `size` take too long for every change, and `languages` needs more than Node. */
+const allParts = [...usualParts, 'package', 'size', 'languages'];
+const partsOnServers = ['integration', 'edge', 'e2e', 'package', 'size', 'languages'];
 /** The kind of the server makes no difference to the HTTP edge, the worker and the console. */
-const partsOnOneServer = ['edge', 'e2e', 'package'];
+const partsOnOneServer = ['edge', 'e2e', 'package', 'languages'];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
 
@@ -116,6 +117,7 @@ async function test(options) {
   const { signal } = stop;
   const folders = parts.has('edge') ? [root, path.join(root, 'tools', 'openapi')] : [root];
   await Promise.all(folders.map((folder) => preparePackages(folder, { signal })));
+  if (parts.has('languages')) await prepareLanguages(root, { signal });
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);

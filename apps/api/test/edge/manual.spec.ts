@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -160,21 +159,6 @@ describe('The guides', () => {
   it.each(guides)('%s has examples that compile and run', (name) => {
     expect(values[name]).toMatchObject({ value: examples[name]?.check[1] });
   });
-
-  // Spool does not need Python, so a machine may lack it.
-  if (spawnSync('python3', ['--version']).status === 0)
-    it('have a worker in Python that goes on to the next task of a thread', async () => {
-      await makeClient().queues.put('letters');
-      await makeClient().tasks.enqueueBatch(
-        'letters',
-        ['a', 'b'].map((payload) => ({ threadId: 'letters', payload })),
-      );
-      await save('worker.py', codeOf('docs/guides/workers.md', 'python'));
-      const environment = { SPOOL_URL: spool.url, SPOOL_API_KEY: spool.apiKey };
-      expect(
-        await runShell('python3 worker.py', { folder: folder(), environment, interruptAfterLines: 2 }),
-      ).toBe('a\nb\n');
-    });
 
   it('start from the example of the client, which waits for a result', async () => {
     expect(await runShell('node client.mjs', withKey())).toBe('COMPLETED { cents: 500 }\n');

@@ -1,0 +1,44 @@
+// An endpoint for push delivery. See docs/guides/push.md.
+package main
+
+import (
+	"cmp"
+	"encoding/json"
+	"io"
+	"log"
+	"net/http"
+	"os"
+
+	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
+)
+
+// handle is your work. What it returns is the task's result.
+func handle(body []byte) (any, error) {
+	var task struct{ Payload struct{ Order string } }
+	if err := json.Unmarshal(body, &task); err != nil {
+		return nil, err
+	}
+	return map[string]string{"shipped": task.Payload.Order}, nil
+}
+
+func main() {
+	webhook, err := standardwebhooks.NewWebhook(os.Getenv("SPOOL_PUSH_SECRET"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	http.HandleFunc("POST /", func(w http.ResponseWriter, r *http.Request) {
+		body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<20))
+		if err != nil || webhook.Verify(body, r.Header) != nil {
+			http.Error(w, "The signature is wrong.", http.StatusUnauthorized)
+			return
+		}
+		result, err := handle(body)
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusInternalServerError)
+			return
+		}
+		w.Header().Set("Content-Type", "application/json")
+		json.NewEncoder(w).Encode(result)
+	})
+	log.Fatal(http.ListenAndServe("127.0.0.1:"+cmp.Or(os.Getenv("PORT"), "8080"), nil))
+}
