@@ -27,7 +27,7 @@ describe('alerts', () => {
     await page.getByRole('button', { name: 'Test pager' }).click();
     await expectShown(toast(page, 'The receiver responded with 503.'));
 
-    await page.getByRole('link', { name: 'Overview' }).click();
+    await stage.open('/');
     await page.getByRole('link', { name: 'The alert channel pager fails' }).click();
     await expectValue(panel.getByLabel('Address'), '');
     await panel.getByRole('button', { name: 'Show the signing secret' }).click();

@@ -4,6 +4,7 @@ import { bodyBytesOf, type Route } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
 import { Cursors } from '../../src/shared/cursor.js';
+import { storeChannel } from '../../src/store/alert-channels.js';
 import { makeOperator, signInAdmin } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { eventually } from '../support/eventually.js';
@@ -16,6 +17,7 @@ import {
   rejectionOf,
   sendRaw,
 } from '../support/fuzz-requests.js';
+import { startReceiver } from '../support/push-receiver.js';
 import {
   addressOf,
   catalogue,
@@ -49,6 +51,16 @@ beforeAll(async () => {
   };
   await makeListFixtures(new TaskCalls(spool.call));
   await makeOperator(spool);
+  // The sample keeps the address of a channel, since this installation allows none.
+  const settings = {
+    type: 'webhook',
+    minSeverity: 'critical',
+    queues: ['none'],
+    from: null,
+    to: [],
+  } as const;
+  const channel = { name: 'on-call', settings, url: (await startReceiver()).url, secret: 'whsec_' };
+  await spool.database.write(async (sql) => storeChannel(sql, channel));
   await signInAdmin(spool);
   callSignedIn = (await signInAdmin(spool)).call;
   for (const entry of withPages) cursors.set(entry.name, await secondPageOf(entry));

@@ -34,13 +34,12 @@ export const startMailServer = async (options: object = {}) => {
       else done(new Error(`No ${username} with ${password}`));
     },
     onRcptTo: ({ address }, _session, done) => done(address.startsWith('gone@') ? new Error('Gone') : null),
-    onData: (stream, { envelope, user, secure }, done) =>
-      void text(stream).then((raw) => {
-        const [head = '', ...body] = raw.split('\r\n\r\n');
-        const to = envelope.rcptTo.map(({ address }) => address);
-        mails.push({ to, user, isSecure: secure, head, body: decoded(head, body.join('\r\n\r\n')) });
-        return done();
-      }),
+    onData: async (stream, { envelope, user, secure }, done) => {
+      const [head = '', ...body] = (await text(stream)).split('\r\n\r\n');
+      const to = envelope.rcptTo.map(({ address }) => address);
+      mails.push({ to, user, isSecure: secure, head, body: decoded(head, body.join('\r\n\r\n')) });
+      done();
+    },
     ...options,
   });
   // A client that distrusts the certificate breaks off the handshake.

@@ -82,14 +82,7 @@ const schedule = {
 };
 const bySchedule = { name: 'nightly' };
 const byChannel = { name: 'on-call' };
-const mailChannel = {
-  type: 'email',
-  url: hiddenValue,
-  minSeverity: 'critical',
-  queues: ['orders*'],
-  from: 'spool@shop.example',
-  to: ['ops@shop.example'],
-};
+const channel = { type: 'webhook', url: hiddenValue, minSeverity: 'critical', queues: ['orders*'], to: [] };
 
 /** One for each route; the type requires new ones. */
 const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
@@ -282,7 +275,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   listProblems: { query: { queue: 'orders' } },
   listAlertChannels: {},
   getAlertChannel: { params: byChannel },
-  putAlertChannel: { params: byChannel, body: mailChannel },
+  putAlertChannel: { params: byChannel, body: channel },
   deleteAlertChannel: { params: { name: 'nowhere' } },
   getAlertChannelSecret: { params: byChannel },
   testAlertChannel: { params: byChannel, body: {} },
@@ -439,8 +432,8 @@ class Preparation {
   /** The installation must allow loopback. */
   async alertChannel(): Promise<string> {
     const name = freshName('audited');
-    const channel = { type: 'webhook', url: (await startReceiver()).url, queues: ['none'] };
-    await this.spool.call('PUT', `/v1/alert-channels/${name}`, channel);
+    const given = { type: 'webhook', url: (await startReceiver()).url, queues: ['none'] };
+    await this.spool.call('PUT', `/v1/alert-channels/${name}`, given);
     return name;
   }
 
