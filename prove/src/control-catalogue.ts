@@ -508,11 +508,11 @@ export const controls: readonly Control[] = [
     workload: 'purges',
   },
   {
-    name: 'an open breaker hands out more than one probe',
+    name: 'an open breaker does not wait between its probes',
     layers: wrongEngine(
       'breaker.js',
       'nextProbeAtMs(policy, breaker) ? 1 : 0',
-      'nextProbeAtMs(policy, breaker) ? 2 : 0',
+      'nextProbeAtMs(policy, breaker) ? 1 : 1',
     ),
     reason: /^B2: /,
     trouble: 'none',

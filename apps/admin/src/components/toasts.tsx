@@ -6,12 +6,14 @@ import { useState, type ReactNode } from 'react';
 import { errorOf, refreshAll } from '../api/client.js';
 import { describeError } from './query-result.js';
 
+const frame = { withBorder: true, closeButtonProps: { 'aria-label': 'Close' } };
+
 const toastMs = 8_000;
 const undoToastMs = 12_000;
 
 /** Shows that an action succeeded. */
 export const showSuccess = (message: ReactNode): void => {
-  notifications.show({ message, autoClose: toastMs, withBorder: true });
+  notifications.show({ message, autoClose: toastMs, ...frame });
 };
 
 /** Shows why an action failed, until the operator closes it. */
@@ -20,7 +22,7 @@ export const showFailure = (title: string, error: Error): void => {
     title,
     message: describeError(error),
     autoClose: false,
-    withBorder: true,
+    ...frame,
     color: 'var(--state-dead)',
   });
 };
@@ -70,7 +72,7 @@ export const showUndoable = ({ message, undo }: UndoableAction): void => {
   notifications.show({
     id: toastId,
     autoClose: undoToastMs,
-    withBorder: true,
+    ...frame,
     message: (
       <span className="undo-toast">
         <span>{message}</span>

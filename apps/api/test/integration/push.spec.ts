@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { hiddenValue, limits } from '@spool/contracts';
+import { callerOf } from '@spool/test-bed/caller.js';
 import { Webhook } from 'standardwebhooks';
 import { createApplication } from '../../src/create-application.js';
 import { callerForQueues } from '../support/callers.js';
@@ -43,11 +44,11 @@ const makePush = async (respond?, { push = {}, ...configuration } = {}) => {
 /** Another replica of the installation, with other settings. */
 const startOther = async (settings) => {
   const application = await createApplication({ ...spool.config, ...settings });
-  await application.listen();
+  const call = callerOf(await application.listen(), spool.apiKey);
   let closing;
   const close = () => (closing ??= application.close());
   cleanUps.push(close);
-  return { close };
+  return { call, close };
 };
 
 describe('A delivery', () => {
@@ -337,7 +338,12 @@ describe('The settings of a push', () => {
 describe('A replica', () => {
   it('that refuses the address raises a problem, and uses no attempt', async () => {
     const { queue, deliveries } = await makePush();
-    await startOther({ pushAllow: [], logLevel: 'silent' });
+    const { call } = await startOther({ pushAllow: [], logLevel: 'silent' });
+    const { push } = await here.queue(queue);
+    expect((await patch(queue, { maxAttempts: 2, push }, call)).status).toBe(200);
+    expect((await patch(queue, { push: { url: `${push.url}/new` } }, call)).body.detail).toContain(
+      'SPOOL_PUSH_ALLOW',
+    );
     const problem = await eventually(
       'the problem',
       async () => (await spool.call('GET', `/v1/problems?queue=${queue}`)).body.items[0] ?? null,

@@ -70,7 +70,7 @@ export class QueuesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<{ queue: Queue; isNew: boolean }> {
-    await checkPushUrl(this.guard, audit.caller, given.push?.url);
+    await this.checkNewUrl(name, given.push?.url, audit.caller);
     const { record, isNew } = await this.database.write(async (sql) => {
       const queues = await lockForChange(sql, name, given);
       const current = queues.find((queue) => queue.name === name) ?? null;
@@ -95,7 +95,7 @@ export class QueuesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<Queue> {
-    await checkPushUrl(this.guard, audit.caller, patch.push?.['url']);
+    await this.checkNewUrl(name, patch.push?.['url'], audit.caller);
     const record = await this.database.write(async (sql) => {
       const queues = await lockForChange(sql, name, patch);
       const current = findIn(queues, name);
@@ -112,6 +112,13 @@ export class QueuesService {
     });
     this.notifyOfPush(record);
     return await this.toResponse(record);
+  }
+
+  /** An address that is sent back as it is must not keep other settings from changing. */
+  private async checkNewUrl(name: string, url: unknown, caller: Caller): Promise<void> {
+    if (url === undefined) return;
+    const current = await this.database.read((sql) => findQueue(sql, name));
+    if (url !== current?.configuration.push?.url) await checkPushUrl(this.guard, caller, url);
   }
 
   private notifyOfPush({ configuration }: QueueRecord): void {
