@@ -148,7 +148,9 @@ const printError = (output: Output, error: unknown): number => {
     return exitCode;
   }
   printErrorLines(output, message);
-  for (const issue of errors) printErrorLines(output, `  ${issue.path}: ${issue.message}`);
+  // The message of a problem is its first issue.
+  const isSaid = errors.length === 1 && errors.every((issue) => message.includes(issue.message));
+  for (const issue of isSaid ? [] : errors) printErrorLines(output, `  ${issue.path}: ${issue.message}`);
   const request = requestId === undefined || requestId === null ? '' : `, request ${requestId}`;
   if (code !== undefined && (code !== 'unexpected_answer' || request !== ''))
     printErrorLines(output, `  (${code}${request})`);

@@ -27,7 +27,7 @@ describe('A message', () => {
   it.each([
     [[one], [], 'Critical: A thread is blocked in orders'],
     [[], [one], 'Over: A thread is blocked in orders'],
-    [[one, one], [one], 'Critical: A thread is blocked in orders (1 more began, 1 ended)'],
+    [[one, one], [one], 'Critical: A thread is blocked in orders (1 more began, 1 other ended)'],
     [[], [one, one, one], 'Over: A thread is blocked in orders (2 more ended)'],
   ])('sums up its alerts (%#)', (began, ended, summary) => {
     expect(messageOf({ began, ended }, envelope).data.summary).toBe(summary);

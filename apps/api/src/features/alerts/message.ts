@@ -131,7 +131,9 @@ export const messageOf = (news: News, { channel, origin, nowMs }: Envelope): Ale
   const [first, ...others] = paragraphsOf({ began, ended });
   const counts = [
     ...(began.length > 1 ? [`${began.length - 1} more began`] : []),
-    ...(ended.length > 0 ? [`${began.length > 0 ? ended.length : `${others.length} more`} ended`] : []),
+    ...(ended.length > 0
+      ? [`${began.length > 0 ? `${ended.length} other` : `${others.length} more`} ended`]
+      : []),
   ];
   const summary = `${first?.heading ?? ''}${others.length > 0 ? ` (${counts.join(', ')})` : ''}`;
   return {
