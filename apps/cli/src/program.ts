@@ -147,10 +147,12 @@ const printError = (output: Output, error: unknown): number => {
     printJsonError(output, report);
     return exitCode;
   }
-  printErrorLines(output, message);
-  // The message of a problem is its first issue.
-  const isSaid = errors.length === 1 && errors.every((issue) => message.includes(issue.message));
-  for (const issue of isSaid ? [] : errors) printErrorLines(output, `  ${issue.path}: ${issue.message}`);
+  // The message of a problem repeats its first issue.
+  const only =
+    errors.length === 1 ? errors.find((issue) => message === `${issue.path} ${issue.message}`) : undefined;
+  printErrorLines(output, only === undefined ? message : `${only.path}: ${only.message}`);
+  if (only === undefined)
+    for (const issue of errors) printErrorLines(output, `  ${issue.path}: ${issue.message}`);
   const request = requestId === undefined || requestId === null ? '' : `, request ${requestId}`;
   if (code !== undefined && (code !== 'unexpected_answer' || request !== ''))
     printErrorLines(output, `  (${code}${request})`);
