@@ -5,7 +5,7 @@ import { addressOf, catalogue, prepareChangingCalls } from '../support/route-cal
 import { setUpSpool } from '../support/spool.js';
 import { idsOf, invalidAt, TaskCalls } from '../support/task-calls.js';
 
-const spool = setUpSpool();
+const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8' } });
 const tasks = new TaskCalls(spool.call);
 
 const get = (path: string, headers = {}) => spool.call('GET', path, undefined, headers);
