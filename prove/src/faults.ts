@@ -36,7 +36,9 @@ export const dequeueAndHangUp = async (
   { installation, random }: FaultTarget,
   number: number,
 ): Promise<void> => {
-  const client = new RecordingClient(`quitter-${number}`, installation, random.fork(), random.between(2, 60));
+  // The checker knows only the last lost dequeue of a name, and a fault can come twice in a stage.
+  const name = `quitter-${number}-${installation.recorder.entries.length}`;
+  const client = new RecordingClient(name, installation, random.fork(), random.between(2, 60));
   const claim = { max: 2, waitMs: 0, workerId: client.name, keepaliveTimeoutMs: 1_000 };
   const { response } = await client.dequeue(randomQueue(random), claim);
   const items = (response?.claimed ?? []).map(({ id, token }): Item => ({ verb: 'release', id, token }));

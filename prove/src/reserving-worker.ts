@@ -128,6 +128,6 @@ export class ReservingWorker {
     const skipped = unsettled.at(-2);
     if (skipped === undefined || sentIds.has(skipped.id)) return;
     const entry = await this.client.exchange(lease.task.queue, unsettled.toSpliced(-2, 1), null);
-    this.records.skips.push({ skippedId: skipped.id, entry });
+    this.records.skips.push({ skippedId: skipped.id, lastId: unsettled.at(-1)?.id, entry });
   }
 }

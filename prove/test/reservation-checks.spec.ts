@@ -102,6 +102,19 @@ describe('the checks of reservations', () => {
       'the lapse of a task whose members were handed back',
       { ...withAttempt(1, 'lapsed'), leases: [{ ...shared, hasHandedBack: true }] },
     ],
+    [
+      'a skip before a member that is gone (A3)',
+      {
+        removalsAtMs: new Map([[3, 125]]),
+        skips: [
+          {
+            skippedId: 2,
+            lastId: 3,
+            entry: makeEntry([130, 140], {}, { results: [{ status: 'ok' }, { status: 'error' }] }),
+          },
+        ],
+      },
+    ],
   ])('accept %s', (_title, change) => {
     expect(findingsOf(change)).toBe('');
   });

@@ -41,7 +41,11 @@ export interface ReservationHistory {
   /** When the deletion or cancellation of a task was first requested. */
   readonly removalsAtMs: ReadonlyMap<number, number>;
   /** Reports that left out a member which no report had settled. */
-  readonly skips: readonly { readonly skippedId: number; readonly entry: Entry }[];
+  readonly skips: readonly {
+    readonly skippedId: number;
+    readonly lastId?: number | undefined;
+    readonly entry: Entry;
+  }[];
   /** The tasks after the threads have been worked off. */
   readonly finalStates: ReadonlyMap<number, Pick<TaskDetail, 'state' | 'attempt'>>;
   /** The attempts of those that took several. */
@@ -153,9 +157,15 @@ const membersRunInOrder: Check = (history) => {
     });
 };
 
+/** Without the member behind the skipped one, the rest of a report is in order (A3). */
 const skipsAreRefused: Check = ({ skips, removalsAtMs }) =>
   skips
     .filter(({ skippedId, entry }) => (removalsAtMs.get(skippedId) ?? Infinity) > entry.endedAtMs)
+    .filter(
+      ({ lastId = 0, entry }) =>
+        (removalsAtMs.get(lastId) ?? Infinity) > entry.endedAtMs ||
+        entry.response?.results.at(-1)?.status === 'ok',
+    )
     .filter(({ entry }) => entry.response?.results.some(({ status }) => status === 'ok') === true)
     .map(({ skippedId }) => ({ rule: 'A3', text: `a report that skips task ${skippedId} was accepted` }));
 
