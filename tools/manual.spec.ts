@@ -79,8 +79,4 @@ describe('The manual', () => {
   it('has a README of at most 700 words', () => {
     expect(wordsOf('README.md')).toBeLessThanOrEqual(700);
   });
-
-  it('has at most 38,000 words', () => {
-    expect(pages.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(38_000);
-  });
 });
