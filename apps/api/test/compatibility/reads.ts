@@ -8,14 +8,15 @@ import type { Tables } from './stored-database.js';
 export const readerOf = (url: string, { apiKey, cookie }: Secrets) => {
   const call: Call = callerOf(url, apiKey);
   return (path: string): Promise<unknown> =>
-    bodyOf(
-      call,
-      'GET',
-      path,
-      undefined,
-      /^\/v1\/(session|views)/.test(path) ? { authorization: null, cookie } : {},
-    );
+    bodyOf(call, 'GET', path, undefined, {
+      // The audit log has the reads of secrets, with their request ids.
+      'x-request-id': 'a-recorded-read',
+      ...(/^\/v1\/(session|views)/.test(path) && { authorization: null, cookie }),
+    });
 };
+
+const groupOf = (tables: Tables): string =>
+  (tables['error_groups']?.[0]?.['error_group'] as Buffer | undefined)?.toString('hex') ?? '';
 
 /** Every read of the API on every stored object. */
 export const pathsToRead = ({ paths }: OpenApi, tables: Tables, states: readonly string[]): string[] => {
@@ -32,6 +33,7 @@ export const pathsToRead = ({ paths }: OpenApi, tables: Tables, states: readonly
     operations: column('operations', 'id'),
     operators: column('operators', 'id'),
     schedules: column('schedules', 'name'),
+    'alert-channels': column('alert_channels', 'name'),
   };
   const queries: Record<string, string[]> = {
     '/v1/tasks': queues.flatMap((queue) => states.map((state) => `queue=${queue}&state=${state}`)),
@@ -42,8 +44,15 @@ export const pathsToRead = ({ paths }: OpenApi, tables: Tables, states: readonly
     '/v1/statistics': ['', 'queue=orders'],
     '/v1/audit': ['limit=200'],
   };
+  // Reads that only one object has.
+  const single: Record<string, string> = {
+    '/v1/queues/{queue}/push/secret': '/v1/queues/pushed/push/secret',
+    '/v1/alert-channels/{name}/secret': '/v1/alert-channels/webhook/secret',
+    '/v1/dead-tasks/groups/{group}': `/v1/dead-tasks/groups/${groupOf(tables)}`,
+  };
   return Object.entries(paths).flatMap(([path, methods]) => {
     if (methods['get'] === undefined || !path.startsWith('/v1/') || path === '/v1/events') return [];
+    if (path in single) return [single[path]];
     if (!path.includes('{')) return (queries[path] ?? ['']).map((query) => `${path}?${query}`);
     const resource = path.split('/')[2] ?? '';
     if (resource === 'threads')

@@ -73,6 +73,7 @@ const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
     SPOOL_OIDC_CLIENT_ID: 'spool',
     SPOOL_OIDC_CLIENT_SECRET: 'a secret',
     SPOOL_OIDC_ROLES: 'operators=admin',
+    SPOOL_PUSH_ALLOW: 'shop.invalid,slack.invalid,mail.invalid',
   };
   const secrets = await withReplica(environment, async ({ url }, openApi) => {
     const scenario = new Scenario(

@@ -56,6 +56,10 @@ export class Scenario {
       await this.post('/v1/views', { name: 'Orders', filter: 'queue:orders', shared: true }, headers);
       await this.post('/v1/deploys', { note: 'version 7', queue: 'orders' });
     }
+    if (this.operations.has('getPushSecret')) {
+      await this.writeRetriedDeaths();
+      await this.writePushAndAlerts();
+    }
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
 
@@ -211,6 +215,44 @@ export class Scenario {
     await this.enqueue('strict', { threadId: 'held' });
     await this.post('/v1/threads/held/hold?queue=strict', { reason: text });
     await this.post('/v1/queues/strict/breaker/open', { reason: 'maintenance' });
+  }
+
+  /** `create` runs first and dies last. `pay` is then restarted alone, and dies a second time. */
+  private async writeRetriedDeaths(): Promise<void> {
+    await this.putQueue('outage', { maxAttempts: 2, lookahead: 10 });
+    const failNext = async (retryAfterMs: number): Promise<string> => {
+      const request = { workerId: 'outage', waitMs: 5_000 };
+      const { tasks } = await this.post<{ tasks: LeasedTask[] }>('/v1/queues/outage/dequeue', request);
+      const [{ id, leaseToken }] = tasks;
+      await this.post(`/v1/tasks/${id}/fail`, { leaseToken, error: { message: 'down' }, retryAfterMs });
+      return id;
+    };
+    for (const type of ['create', 'pay', 'ship']) await this.enqueue('outage', { threadId: 'outage', type });
+    const ids: string[] = [];
+    for (const retryAfterMs of [1_500, 100, 100, 0, 0, 0]) ids.push(await failNext(retryAfterMs));
+    await this.post('/v1/dead-tasks/restart', { ids: [ids[1]] });
+    for (const retryAfterMs of [0, 0]) await failNext(retryAfterMs);
+  }
+
+  /** The queue has no task and the channels cover no queue, so nothing is sent to their addresses. */
+  private async writePushAndAlerts(): Promise<void> {
+    const headers = { authorization: 'Bearer recorded-token' };
+    await this.putQueue('pushed', {
+      push: { url: 'http://shop.invalid/tasks?token=recorded-query', headers },
+    });
+    await this.post('/v1/queues/pushed/push/secret/rotate', {});
+    const channels = {
+      webhook: { url: 'http://shop.invalid/alerts?token=recorded-query' },
+      slack: { url: 'http://slack.invalid/services/recorded-path' },
+      email: {
+        url: 'smtp://ops:recorded-password@mail.invalid',
+        from: 'a@mail.invalid',
+        to: ['b@mail.invalid'],
+      },
+    };
+    await this.post('/v1/alert-silences', { durationMs: 100 * hourMs, reason: text });
+    for (const [type, channel] of Object.entries(channels))
+      await this.put(`/v1/alert-channels/${type}`, { type, queues: ['none-*'], ...channel });
   }
 
   private async writeSchedules(): Promise<void> {

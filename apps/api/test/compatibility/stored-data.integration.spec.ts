@@ -189,13 +189,16 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     const highest = (column: string, ...tables: string[]): number =>
       Math.max(...tables.flatMap(rowsOf).map((row) => Number(row[column])));
     await post('/v1/dead-tasks/restart', { ids: rowsOf('dead_tasks').map((row) => String(row['id'])) });
-    const leased = await dequeueAll();
+    const leased: LeasedTask[] = [];
+    for (let held = await dequeueAll(); held.length > 0; held = await dequeueAll()) {
+      leased.push(...held);
+      await complete(held);
+    }
     expect(leased).toHaveLength(rowsOf('dead_tasks').length);
     for (const { id, leaseToken } of leased) {
       expect(Number(id)).toBeGreaterThan(highest('id', 'tasks', 'dead_tasks', 'finished_tasks'));
       expect(Number(leaseToken)).toBeGreaterThan(highest('token', 'leases'));
     }
-    await complete(leased);
   });
 
   it('runs each schedule at the times that the release announced, and stays consistent', async () => {
