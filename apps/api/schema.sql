@@ -458,6 +458,14 @@ CREATE TABLE rate_buckets (
   KEY rate_buckets_by_expiry (expires_at)
 );
 
+CREATE TABLE recent_attempts (
+  `queue_id` INT UNSIGNED NOT NULL,
+  `last_completed_at` DATETIME(3),
+  `failures` TEXT,
+  `responses` TEXT,
+  PRIMARY KEY (queue_id)
+);
+
 CREATE TABLE saved_views (
   `id` BIGINT NOT NULL AUTO_INCREMENT,
   `operator_id` INT UNSIGNED NOT NULL,

@@ -60,6 +60,7 @@ import { HealthController, Readiness } from './features/monitoring/health.contro
 import { InstallationCache, MetricsController } from './features/monitoring/metrics.controller.js';
 import { ProblemsController } from './features/monitoring/problems.controller.js';
 import { ProblemFactsCache, ProblemsService } from './features/monitoring/problems.service.js';
+import { RecentAttemptsService } from './features/monitoring/recent-attempts.service.js';
 import { StatisticsController } from './features/monitoring/statistics.controller.js';
 import { StatisticsService } from './features/monitoring/statistics.service.js';
 import { OperationPreviewService } from './features/operations/operation-preview.service.js';
@@ -167,6 +168,7 @@ const services: Provider[] = [
   ProblemFactsCache,
   ProblemsService,
   ProviderSignInService,
+  RecentAttemptsService,
   PushService,
   QueueCountsService,
   QueueStatsRecorder,
@@ -303,16 +305,17 @@ const databaseProviders = ({ config, metrics, tracing }: ApplicationParts): Prov
 
 const pushProvider = (parts: ApplicationParts): Provider => ({
   provide: PushTasks,
-  inject: [Database, Notifier, TaskTransactions, AddressGuard, ExchangeService],
+  inject: [Database, Notifier, TaskTransactions, AddressGuard, ExchangeService, QueueStatsRecorder],
   useFactory: (
-    ...[database, notifier, transactions, guard, exchanges]: [
+    ...[database, notifier, transactions, guard, exchanges, recorder]: [
       Database,
       Notifier,
       TaskTransactions,
       AddressGuard,
       ExchangeService,
+      QueueStatsRecorder,
     ]
-  ) => new PushTasks({ ...parts, database, notifier, transactions, guard, exchanges }),
+  ) => new PushTasks({ ...parts, database, notifier, transactions, guard, exchanges, recorder }),
 });
 
 const alertsProvider = ({ config, logger }: ApplicationParts): Provider => ({

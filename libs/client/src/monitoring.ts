@@ -135,6 +135,11 @@ export class Problems {
   list(query: QueryOf<typeof routes.listProblems> = {}, options?: CallOptions) {
     return this.transport.call(routes.listProblems, { query }, options);
   }
+
+  /** Lists the errors of recent failed attempts in a queue, or in all queues of the caller, newest first. */
+  recentErrors(query: QueryOf<typeof routes.listRecentErrors> = {}, options?: CallOptions) {
+    return this.transport.call(routes.listRecentErrors, { query }, options);
+  }
 }
 
 /** Workers that called in the last minutes. */

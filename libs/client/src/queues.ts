@@ -89,6 +89,11 @@ export class Queues {
     return this.transport.call(routes.testPush, { params: { queue }, body: request }, options);
   }
 
+  /** Lists the last responses to a queue's deliveries, newest first. */
+  pushResponses(queue: string, options?: CallOptions) {
+    return this.transport.call(routes.listPushResponses, { params: { queue } }, options);
+  }
+
   /** Deletes a queue that has neither live nor dead tasks; otherwise `queue_not_empty`. */
   delete(queue: string, options?: CallOptions) {
     return this.transport.call(routes.deleteQueue, { params: { queue } }, options);

@@ -132,6 +132,8 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   listActivity: () => client.audit.activity(),
   listAudit: () => client.audit.list({ actor: 'operator:ann' }),
   listProblems: () => client.problems.list({ queue: 'orders' }),
+  listRecentErrors: () => client.problems.recentErrors({ queue: 'orders' }),
+  listPushResponses: () => client.queues.pushResponses('orders'),
   listAlertChannels: () => client.alerts.listChannels(),
   getAlertChannel: () => client.alerts.getChannel('on-call'),
   putAlertChannel: () => client.alerts.putChannel('on-call', { type: 'slack' }),

@@ -9,6 +9,7 @@ import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
 import { pushRoutes } from './push.js';
 import { queueRoutes } from './queue.js';
+import { recentErrorRoutes } from './recent-errors.js';
 import { scheduleRoutes } from './schedule.js';
 import { savedViewRoutes, searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
@@ -35,6 +36,7 @@ export const routes = {
   ...operatorRoutes,
   ...auditRoutes,
   ...healthProblemRoutes,
+  ...recentErrorRoutes,
   ...alertRoutes,
   ...monitoringRoutes,
 };

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { isHtmlPage } from '@spool/contracts';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
+import { listedMessage } from '../shared/attempt-summary.js';
 import { groupBy } from '../shared/collections.js';
 import { markChanged } from '../store/changes.js';
 import {
@@ -20,6 +22,7 @@ import {
   takeGroupChanges,
   writeGroupThreads,
 } from '../store/error-groups.js';
+import { readLatestErrors } from '../store/failed-attempts.js';
 
 /** Deaths are counted by whole hours of UTC. */
 export const hourMs = 3_600_000;
@@ -88,6 +91,20 @@ const updateOf = (
   };
 };
 
+/** The journal has the start of a message, and the title of an HTML page can come later. */
+const withTitles = async (sql: Sql, updates: readonly GroupUpdate[]): Promise<GroupUpdate[]> => {
+  const pages = updates.filter(({ message }) => isHtmlPage(message));
+  const errors = await readLatestErrors(
+    sql,
+    pages.map(({ sampleTaskId }) => sampleTaskId),
+  );
+  return updates.map((update) =>
+    isHtmlPage(update.message)
+      ? { ...update, message: listedMessage((errors.get(update.sampleTaskId) ?? update).message) }
+      : update,
+  );
+};
+
 /**
  * Folds up to `limit` changes of the journal into the error groups; returns their number. One fold runs at a time in
  * the installation, so a fold that waited for the lock sees every change that was committed before.
@@ -105,14 +122,10 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
     sql,
     byGroup.map(([group]) => group),
   );
-  await addToGroups(
-    sql,
-    byGroup.flatMap(([group, [first, ...others]]) =>
-      first === undefined
-        ? []
-        : [updateOf([first, ...others], threadsMore.get(group) ?? 0, newest.get(group))],
-    ),
+  const updates = byGroup.flatMap(([group, [first, ...others]]) =>
+    first === undefined ? [] : [updateOf([first, ...others], threadsMore.get(group) ?? 0, newest.get(group))],
   );
+  await addToGroups(sql, await withTitles(sql, updates));
   await writeGroupThreads(sql, after);
   await addGroupHours(sql, hoursOf(changes));
   await markChanged(

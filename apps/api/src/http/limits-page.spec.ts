@@ -80,6 +80,12 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'tasks of a forecast': ['lookAheadTasks'],
   'busiest keys, slot holders': ['namedInUse'],
   problems: ['problems'],
+  'recent errors, per queue, text (truncated)': [
+    'recentErrors',
+    'recentErrorsPerQueue',
+    'listedErrorCharacters',
+  ],
+  'last responses of a push': ['pushResponses'],
   statistics: ['statisticsPoints', 'statisticsDeploys', 'activityDepths'],
   'hourly deaths of an error group': ['groupHours'],
   'histogram of deaths: buckets, tasks read': ['histogramBuckets', 'histogramTasks'],

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { errorSummary } from '@spool/contracts';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime } from '../shared/time.js';
@@ -95,7 +96,7 @@ const topFrame = (stack: string | null): string => {
 /** The group of an error, by queue, type, normalised message and innermost frame: 16 hexadecimal digits. */
 export const fingerprintOf = ({ queue, type, message, stack }: ErrorTraits): string =>
   createHash('sha256')
-    .update(JSON.stringify([queue, type, normalisedMessage(message), topFrame(stack)]))
+    .update(JSON.stringify([queue, type, normalisedMessage(errorSummary(message)), topFrame(stack)]))
     .digest()
     .subarray(0, fingerprintBytes)
     .toString('hex');

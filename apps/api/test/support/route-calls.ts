@@ -275,6 +275,8 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
     query: { actor: 'operator:admin', action: 'queue.put', target: 'queue:orders', ...span, ...paged },
   },
   listProblems: { query: { queue: 'orders' } },
+  listRecentErrors: { query: { queue: 'orders' } },
+  listPushResponses: { params: { queue: 'orders' } },
   listAlertChannels: {},
   getAlertChannel: { params: byChannel },
   putAlertChannel: { params: byChannel, body: channel },

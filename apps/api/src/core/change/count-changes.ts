@@ -1,5 +1,6 @@
 /** What changes add to counters, limits, statistics and traces. */
 import { overtakeOf } from '@spool/thread-engine';
+import { dyingMs } from '../../shared/attempt-summary.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import { type Change, isFinal, isRetained, routeOf, type Work } from './changes.js';
@@ -25,8 +26,13 @@ export const noteLimits = ({ transaction: { ready, lanes }, changes }: Work): vo
   }
 };
 
+/** Whether a death leaves no dead task in its queue for as long as its alert lasts. */
+const isUnkeptDeath = (locked: LockedTasks, change: Change): boolean =>
+  change.kind === 'dead' &&
+  (routeOf(locked, change) !== 'retain' || change.queue.configuration.retention.deadMs < dyingMs);
+
 /** Counts how attempts ended, and how long they ran. */
-export const recordStats = ({ transaction: { stats }, locked, changes }: Work): void => {
+export const recordStats = ({ transaction: { stats, attempts }, locked, changes }: Work): void => {
   for (const change of changes) {
     if (change.kind === 'returned' || change.kind === 'deleted') continue;
     const { queueId, lease, sharedRunMs } = change.task;
@@ -34,6 +40,11 @@ export const recordStats = ({ transaction: { stats }, locked, changes }: Work): 
     stats.add(queueId, change.kind === 'completed' ? 'completed' : 'failed');
     if (change.kind === 'dead') stats.add(queueId, 'died');
     if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');
+    if (change.kind === 'completed') attempts.addCompletion(queueId, locked.nowMs);
+    else {
+      const mark = { taskId: change.id, atMs: locked.nowMs };
+      attempts.addFailure(queueId, mark, change.failure, isUnkeptDeath(locked, change));
+    }
     if (ranBeforeEarlierArrival(locked, change.task)) stats.add(queueId, 'overtook');
   }
 };

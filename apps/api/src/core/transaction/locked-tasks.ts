@@ -52,6 +52,7 @@ export const lockOrder = [
   'lanes',
   'counters',
   'operation_counts',
+  'recent_attempts',
 ] as const;
 
 /** The error of a failed attempt, cleaned and truncated. */

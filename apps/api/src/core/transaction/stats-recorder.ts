@@ -1,5 +1,6 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { Database } from '../../database/database.js';
+import type { PushAnswer } from '../../shared/attempt-summary.js';
 import {
   addStatistics,
   type Depths,
@@ -8,7 +9,9 @@ import {
   readDepths,
   type StatisticsRow,
 } from '../../store/queue-stats.js';
+import { addRecentAttempts } from '../../store/recent-attempts.js';
 import { readClock } from '../../store/sql.js';
+import { UnwrittenAttempts } from './unwritten-attempts.js';
 
 /** Steps begin with a whole second, and a step without a row would show no depth. */
 const secondOfNow = (): number => Math.floor(Date.now() / 1_000);
@@ -20,23 +23,30 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
   /** Everything since this replica started, for metrics. */
   readonly sinceStart = new QueueStats();
   private readonly unwritten = new QueueStats();
+  private attempts = new UnwrittenAttempts();
   private flushing: Promise<void> | null = null;
   private flushedInSecond = 0;
 
   constructor(private readonly database: Database) {}
 
   /** Records what a committed transaction did. */
-  record(stats: QueueStats): void {
+  record(stats: QueueStats, attempts?: UnwrittenAttempts): void {
     if (stats.isEmpty) return;
     this.unwritten.addAll(stats);
     this.sinceStart.addAll(stats);
+    if (attempts !== undefined) this.attempts.addAll(attempts);
+  }
+
+  recordResponse(queueId: number, answer: PushAnswer): void {
+    this.attempts.addResponse(queueId, answer);
   }
 
   /** Makes the statistics as new as this replica knows them. An idle replica writes its depths once a second. */
   async flushIfStale(): Promise<void> {
     // A flush that has begun lacks what was recorded since.
     await this.flushing;
-    if (!this.unwritten.isEmpty || secondOfNow() !== this.flushedInSecond) await this.flush();
+    const isWritten = this.unwritten.isEmpty && this.attempts.isEmpty;
+    if (!isWritten || secondOfNow() !== this.flushedInSecond) await this.flush();
   }
 
   /** Writes what was recorded, and the present depths; concurrent calls share a flush. */
@@ -54,14 +64,18 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
 
   private async write(): Promise<void> {
     const taken = this.unwritten.take();
+    const { attempts } = this;
+    this.attempts = new UnwrittenAttempts();
     const second = secondOfNow();
     try {
-      await this.database.write(async (sql) =>
-        addStatistics(sql, rowsOf(taken, await readDepths(sql)), await readClock(sql)),
-      );
+      await this.database.write(async (sql) => {
+        await addStatistics(sql, rowsOf(taken, await readDepths(sql)), await readClock(sql));
+        await addRecentAttempts(sql, attempts.byQueue());
+      });
       this.flushedInSecond = second;
     } catch (error) {
       this.unwritten.addAll(taken);
+      this.attempts.addAll(attempts);
       throw error;
     }
   }

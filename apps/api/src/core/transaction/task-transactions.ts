@@ -10,6 +10,7 @@ import { CounterShards } from './counter-shards.js';
 import { Notifier, ReadyNotices } from './notifier.js';
 import { RowCache } from './row-cache.js';
 import { QueueStatsRecorder } from './stats-recorder.js';
+import { UnwrittenAttempts } from './unwritten-attempts.js';
 
 /**
  * A running transaction that changes tasks. Its work runs statements over `sql` and records here what follows from
@@ -21,6 +22,7 @@ export class TaskTransaction {
   readonly counters = new CounterDelta();
   readonly operationCounts = new OperationCounts();
   readonly stats = new QueueStats();
+  readonly attempts = new UnwrittenAttempts();
   /** Steps of tasks that belong to a trace. */
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
@@ -64,7 +66,7 @@ export class TaskTransactions {
       }, purpose),
     );
     for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
-    this.recorder.record(transaction.stats);
+    this.recorder.record(transaction.stats, transaction.attempts);
     if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);
     return result;
   }

@@ -1,5 +1,6 @@
 /** Groups problems into alerts: one for each queue and cause, however many threads, workers or errors have it. */
 import type { HealthProblem, HealthProblemKind, HealthProblemSeverity } from '@spool/contracts';
+import { dyingMs } from '../../shared/attempt-summary.js';
 import { groupBy } from '../../shared/collections.js';
 
 /** The problems of all queues at one time, the most urgent first. */
@@ -21,9 +22,6 @@ export interface Alert extends AlertIdentity {
   readonly isActive: boolean;
   readonly problems: readonly HealthProblem[];
 }
-
-/** Dead tasks stay for weeks. An alert that lasted as long would hide the next outage. */
-const dyingMs = 5 * 60_000;
 
 /** These come and go with each other, so they are one alert. */
 const sharedKinds: Partial<Record<HealthProblemKind, HealthProblemKind>> = {

@@ -4,6 +4,7 @@ import {
   type DeadTaskGroupPatch,
   type DeadTaskGroupQuery,
   type DeadTaskGroupStatus,
+  errorSummary,
   limits,
   type Page,
 } from '@spool/contracts';
@@ -113,7 +114,7 @@ const toGroupResponses = async (sql: Sql, records: readonly ErrorGroupRecord[]):
     group: record.group,
     queue: record.queue,
     errorType: record.errorType,
-    message: record.message,
+    message: errorSummary(record.message),
     count: record.count,
     threads: record.threads,
     sampleTaskId: record.sampleTaskId,

@@ -1,5 +1,5 @@
 /** What the response of a receiver means for its task. */
-import { completeItem, type CompleteItem, limits } from '@spool/contracts';
+import { completeItem, type CompleteItem, isHtmlPage, limits } from '@spool/contracts';
 import type { Answer, PostResult } from '../../core/outbound/endpoint.js';
 import { parseBody } from '../../http/json-parse.js';
 import { JsonScan } from '../../http/json-scan.js';
@@ -27,8 +27,14 @@ const errorTypes = {
   broken: 'CONNECTION_LOST',
 } as const;
 
-export const startOfBody = ({ body }: Answer): string =>
-  new TextDecoder().decode(body.subarray(0, shownBodyBytes), { stream: true });
+const textOf = ({ body }: Answer, bytes: number): string =>
+  new TextDecoder().decode(body.subarray(0, bytes), { stream: true });
+
+/** An HTML page is listed by its title, so more of it is kept where the title comes late. */
+export const startOfBody = (answer: Answer): string => {
+  const start = textOf(answer, shownBodyBytes);
+  return isHtmlPage(start) && !/<\/title/i.test(start) ? textOf(answer, limits.errorMessageBytes) : start;
+};
 
 /** `Retry-After` is a number of seconds or a date. Anything else, and a date that has passed, leaves the backoff. */
 export const retryAfterMsOf = (header: string | undefined, nowMs: number): number | undefined => {

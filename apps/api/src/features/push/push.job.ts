@@ -7,6 +7,7 @@ import { undoClaim } from '../../core/change/undo-claim.js';
 import type { Job } from '../../core/job-scheduler.js';
 import type { AddressGuard } from '../../core/outbound/address-guard.js';
 import type { Notifier } from '../../core/transaction/notifier.js';
+import type { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Database } from '../../database/database.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
@@ -33,6 +34,7 @@ export interface PushDependencies {
   readonly database: Database;
   readonly notifier: Notifier;
   readonly transactions: TaskTransactions;
+  readonly recorder: QueueStatsRecorder;
   readonly guard: AddressGuard;
   readonly exchanges: Exchanges;
 }
@@ -53,7 +55,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
   private mustRead = true;
 
   constructor(private readonly service: PushDependencies) {
-    const { database, shutdown, exchanges, logger, transactions, guard, metrics } = service;
+    const { database, shutdown, exchanges, logger, transactions, guard, metrics, recorder } = service;
     const seconds = metrics.seconds({
       name: 'spool_push_duration_seconds',
       help: 'Time that a delivery took, by outcome; their number is the number of deliveries.',
@@ -67,6 +69,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
       handBack: (task) => undoClaim(transactions, [task]),
       readReceiver: (queue) => database.readSnapshot((sql) => Receiver.read(sql, queue, guard)),
       noteRefusal: (queueId, reason) => database.write(async (sql) => storeRefusal(sql, queueId, reason)),
+      noteResponse: (queueId, answer) => recorder.recordResponse(queueId, answer),
       observe: ({ kind }, durationMs) => seconds.observe({ outcome: kind }, durationMs / 1_000),
     };
     shutdown.draining.addEventListener('abort', () => this.endAllBut([]));

@@ -4,6 +4,7 @@ import { type CompleteItem, type ExchangeRequest, limits } from '@spool/contract
 import type { Logger } from 'pino';
 import type { ClaimedTask } from '../../core/claim/claim.js';
 import { toLeasedTaskResponse } from '../../http/task-presenter.js';
+import { listedMessage, type PushAnswer } from '../../shared/attempt-summary.js';
 import { systemCaller } from '../../shared/caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { type DeliveryOutcome, outcomeOf } from './delivery-outcome.js';
@@ -34,6 +35,7 @@ export interface PusherParts {
   readReceiver(queue: string): Promise<Receiver | null>;
   noteRefusal(queueId: number, reason: string): Promise<void>;
   observe(outcome: DeliveryOutcome, durationMs: number): void;
+  noteResponse(queueId: number, answer: PushAnswer): void;
 }
 
 const waitMs = 20_000;
@@ -114,6 +116,16 @@ export class QueuePusher implements SlotHost {
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatest;
     this.parts.observe(outcome, durationMs);
     if (outcome.kind === 'refused') this.awaitAllowed(outcome.reason);
+    else {
+      const error = outcome.kind === 'failed' ? outcome.error : null;
+      this.parts.noteResponse(receiver.queue.id, {
+        taskId: task.id,
+        atMs: Date.now(),
+        durationMs: Math.round(durationMs),
+        status: result.kind === 'answered' ? result.status : null,
+        error: error && { type: error.type, message: listedMessage(error.message) },
+      });
+    }
     return outcome;
   }
 

@@ -44,6 +44,7 @@ import {
   storeConfiguration,
   storePaused,
 } from '../../store/queues.js';
+import { removeRecentAttempts } from '../../store/recent-attempts.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
 import { findScheduleOfQueue } from '../../store/schedules.js';
 import { deleteHoldsOfScope } from '../../store/thread-holds.js';
@@ -190,6 +191,7 @@ export class QueuesService {
       removeLanes(sql, current.id);
       await deleteHoldsOfScope(sql, current.id);
       await removeCounters(sql, current.id);
+      removeRecentAttempts(sql, current.id);
       recordConfiguration(sql, audit, name, { before: current.configuration, after: null });
     });
   }

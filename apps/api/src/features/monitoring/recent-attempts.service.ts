@@ -1,0 +1,60 @@
+import { Injectable } from '@nestjs/common';
+import { limits, type PushResponses, type RecentErrorQuery, type RecentErrors } from '@spool/contracts';
+import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { Database } from '../../database/database.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { queueNotFound } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { findQueue, listQueues } from '../../store/queues.js';
+import { readRecentAttempts } from '../../store/recent-attempts.js';
+import { readClock } from '../../store/sql.js';
+
+const recentMs = 86_400_000;
+
+/** Shows how the latest attempts of queues ended. */
+@Injectable()
+export class RecentAttemptsService {
+  constructor(
+    private readonly database: Database,
+    private readonly recorder: QueueStatsRecorder,
+  ) {}
+
+  /** The errors of the last day in the queues that the caller covers. Throws `queue_not_found`. */
+  async errors({ queue: only }: RecentErrorQuery, caller: Caller): Promise<RecentErrors> {
+    await this.recorder.flushIfStale();
+    return await this.database.read(async (sql) => {
+      const found = only === undefined ? await listQueues(sql) : [await findQueue(sql, only)];
+      const queues = found.filter((one) => one !== null).filter(({ name }) => coversQueue(caller, name));
+      if (only !== undefined && queues.length === 0) throw queueNotFound(only);
+      const ids = queues.map(({ id }) => id);
+      const [summaries, nowMs] = await Promise.all([readRecentAttempts(sql, ids), readClock(sql)]);
+      const items = queues
+        .flatMap(({ id, name }) =>
+          (summaries.get(id)?.failures?.errors ?? []).map((one) => ({ name, ...one })),
+        )
+        .filter(({ atMs }) => nowMs - atMs < recentMs)
+        .sort((left, right) => right.atMs - left.atMs)
+        .slice(0, limits.recentErrors)
+        .map(({ name, type, message, count, firstAtMs, atMs, taskId }) => ({
+          queue: name,
+          error: { type, message },
+          count,
+          firstAt: isoTime(firstAtMs),
+          lastAt: isoTime(atMs),
+          taskId,
+        }));
+      return { items };
+    });
+  }
+
+  /** Throws `queue_not_found`. */
+  async pushResponses(name: string): Promise<PushResponses> {
+    await this.recorder.flushIfStale();
+    return await this.database.read(async (sql) => {
+      const queue = await findQueue(sql, name);
+      if (queue === null) throw queueNotFound(name);
+      const responses = (await readRecentAttempts(sql, [queue.id])).get(queue.id)?.responses ?? [];
+      return { items: responses.map(({ atMs, ...answer }) => ({ at: isoTime(atMs), ...answer })) };
+    });
+  }
+}

@@ -1,0 +1,146 @@
+/** How the latest attempts of a queue ended, in a bounded size. The summaries of replicas merge in any order. */
+import { errorSummary, limits } from '@spool/contracts';
+import { groupBy } from './collections.js';
+
+export interface ListedError {
+  readonly type: string | null;
+  readonly message: string;
+}
+
+export interface AttemptMark {
+  readonly taskId: string;
+  readonly atMs: number;
+}
+
+/** The failures with one error. Its task, time and text are those of the latest. */
+export interface ErrorTally extends AttemptMark, ListedError {
+  /** Equal for errors that differ only in ids and numbers. */
+  readonly key: string;
+  readonly count: number;
+  readonly firstAtMs: number;
+}
+
+/** Failures without a completion between them. */
+export interface Streak {
+  readonly count: number;
+  readonly sinceMs: number;
+}
+
+/** It is stored as JSON. Its lists are newest first. */
+export interface Failures {
+  /** As of the last merge. Another replica may have completed a task since: read it with {@link streakOf}. */
+  readonly streak: Streak | null;
+  readonly latest: readonly AttemptMark[];
+  readonly errors: readonly ErrorTally[];
+  /** The last death that left no dead task to look at. */
+  readonly unkeptDeath: (AttemptMark & ListedError) | null;
+}
+
+/** What came of a delivery. It is stored as JSON. */
+export interface PushAnswer extends AttemptMark {
+  readonly durationMs: number;
+  readonly status: number | null;
+  readonly error: { readonly type: string; readonly message: string } | null;
+}
+
+export interface AttemptSummary {
+  readonly lastCompletedAtMs: number | null;
+  readonly failures: Failures | null;
+  /** Newest first. */
+  readonly responses: readonly PushAnswer[];
+}
+
+export const noAttempts: AttemptSummary = { lastCompletedAtMs: null, failures: null, responses: [] };
+
+/** Tasks are dying for so long after a death. Dead tasks stay for weeks, and an alert as long would hide the next outage. */
+export const dyingMs = 5 * 60_000;
+
+const keptMarks = 20;
+/** Failures that are so far apart belong to different outages. */
+const gapMs = 3_600_000;
+
+/** A message as one short line. */
+export const listedMessage = (message: string): string => {
+  const most = limits.listedErrorCharacters;
+  const line = errorSummary(message)
+    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
+  const characters = Array.from(line.slice(0, 2 * most + 1).toWellFormed());
+  return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : characters.join('');
+};
+
+const newestFirst = <Mark extends AttemptMark>(marks: readonly Mark[], most: number): Mark[] =>
+  marks.toSorted((left, right) => right.atMs - left.atMs).slice(0, most);
+
+/** The failures after a completion. If that interrupted the streak, only the latest ones are known. */
+export const streakOf = (failures: Failures | null, lastCompletedAtMs: number | null): Streak | null => {
+  if (failures === null || failures.streak === null) return null;
+  const afterMs = lastCompletedAtMs ?? -Infinity;
+  if (failures.streak.sinceMs > afterMs) return failures.streak;
+  const after = failures.latest.filter(({ atMs }) => atMs > afterMs);
+  const first = after.at(-1);
+  return first === undefined ? null : { count: after.length, sinceMs: first.atMs };
+};
+
+/** Of runs that are newest first, the newest ones as far as no gap separates them. */
+const joined = (runs: readonly (Streak & { readonly atMs: number })[]): Streak | null =>
+  runs.reduce<Streak | null>((sum, { count, sinceMs, atMs }) => {
+    if (sum === null) return { count, sinceMs };
+    if (sum.sinceMs - atMs > gapMs) return sum;
+    return { count: sum.count + count, sinceMs: Math.min(sum.sinceMs, sinceMs) };
+  }, null);
+
+const mergeErrors = (tallies: readonly ErrorTally[]): ErrorTally[] =>
+  [...groupBy(newestFirst(tallies, Infinity), ({ key }) => key).values()]
+    .slice(0, limits.recentErrorsPerQueue)
+    .flatMap((alike) => {
+      const [latest] = alike;
+      const sum = joined(alike.map(({ count, firstAtMs, atMs }) => ({ count, sinceMs: firstAtMs, atMs })));
+      return latest === undefined || sum === null
+        ? []
+        : { ...latest, count: sum.count, firstAtMs: sum.sinceMs };
+    });
+
+const mergeFailures = (all: readonly Failures[], lastCompletedAtMs: number | null): Failures => {
+  const streaks = all.flatMap((failures) => {
+    const streak = streakOf(failures, lastCompletedAtMs);
+    const [latest] = failures.latest;
+    return streak === null || latest === undefined ? [] : { ...latest, ...streak };
+  });
+  const deaths = all.flatMap(({ unkeptDeath }) => unkeptDeath ?? []);
+  const marks = all.flatMap(({ latest }) => latest);
+  return {
+    streak: joined(newestFirst(streaks, Infinity)),
+    latest: newestFirst(marks, keptMarks),
+    errors: mergeErrors(all.flatMap(({ errors }) => errors)),
+    unkeptDeath: newestFirst(deaths, 1)[0] ?? null,
+  };
+};
+
+/** The summary of one failed attempt. */
+export const summaryOfFailure = (
+  { taskId, atMs }: AttemptMark,
+  { key, ...error }: ListedError & Pick<ErrorTally, 'key'>,
+  isUnkeptDeath: boolean,
+): AttemptSummary => ({
+  ...noAttempts,
+  failures: {
+    streak: { count: 1, sinceMs: atMs },
+    latest: [{ taskId, atMs }],
+    errors: [{ taskId, atMs, key, count: 1, firstAtMs: atMs, ...error }],
+    unkeptDeath: isUnkeptDeath ? { taskId, atMs, ...error } : null,
+  },
+});
+
+/** Of marks with the same time, those of an earlier summary in the list count as newer. */
+export const mergeSummaries = (summaries: readonly AttemptSummary[]): AttemptSummary => {
+  const completions = summaries.flatMap(({ lastCompletedAtMs }) => lastCompletedAtMs ?? []);
+  const lastCompletedAtMs = completions.length === 0 ? null : Math.max(...completions);
+  const failures = summaries.flatMap((summary) => summary.failures ?? []);
+  const responses = summaries.flatMap((summary) => summary.responses);
+  return {
+    lastCompletedAtMs,
+    failures: failures.length === 0 ? null : mergeFailures(failures, lastCompletedAtMs),
+    responses: newestFirst(responses, limits.pushResponses),
+  };
+};

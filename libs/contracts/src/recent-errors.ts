@@ -1,0 +1,62 @@
+import { z } from 'zod';
+import { noMembers, route } from './route.js';
+import { limits, queueName, taskId, timestampOut } from './scalars.js';
+
+const listedMessage = z.string().meta({
+  description: `One line of max ${limits.listedErrorCharacters} characters. An HTML page is given by its title.`,
+});
+
+/** An error with which attempts of a queue have failed. */
+export const recentError = z.object({
+  queue: queueName,
+  error: z.object({ type: z.string().nullable(), message: listedMessage }),
+  count: z.int().meta({
+    description: 'The failed attempts since `firstAt`. It starts over after an hour without this error.',
+  }),
+  firstAt: timestampOut,
+  lastAt: timestampOut,
+  taskId: taskId.meta({ description: 'The task of the latest attempt. It may have ended since.' }),
+});
+export type RecentError = z.infer<typeof recentError>;
+
+/** The errors of the last day, newest first. */
+export const recentErrors = z.object({ items: z.array(recentError).max(limits.recentErrors) });
+export type RecentErrors = z.infer<typeof recentErrors>;
+
+/** The filter of recent errors; the default is every queue of the caller. */
+export const recentErrorQuery = z.strictObject({ queue: queueName.optional() });
+export type RecentErrorQuery = z.output<typeof recentErrorQuery>;
+
+/** What came of a delivery. */
+export const pushResponse = z.object({
+  at: timestampOut,
+  taskId,
+  durationMs: z.int(),
+  status: z.int().nullable().meta({ description: 'Null without a response.' }),
+  error: z
+    .object({ type: z.string(), message: listedMessage })
+    .nullable()
+    .meta({ description: 'Null for a 2xx response, whose body is the result of the task.' }),
+});
+export type PushResponse = z.infer<typeof pushResponse>;
+
+/** The last deliveries of a queue, newest first. */
+export const pushResponses = z.object({ items: z.array(pushResponse).max(limits.pushResponses) });
+export type PushResponses = z.infer<typeof pushResponses>;
+
+/** The routes that show how the latest attempts ended. */
+export const recentErrorRoutes = {
+  listRecentErrors: route('GET', '/v1/recent-errors', {
+    permission: ['read'],
+    summary: 'List the errors of recent failed attempts, newest first',
+    query: recentErrorQuery,
+    responses: { 200: recentErrors },
+  }),
+  listPushResponses: route('GET', '/v1/queues/:queue/push/responses', {
+    permission: ['read'],
+    summary: 'List the last responses to a queue’s deliveries, newest first',
+    params: z.object({ queue: queueName }),
+    query: noMembers,
+    responses: { 200: pushResponses },
+  }),
+};
