@@ -200,6 +200,14 @@ export const filterText = z
 export const searchQuery = z.strictObject({ q: filterText.default(''), ...paging });
 export type SearchQuery = z.output<typeof searchQuery>;
 
+/** The first place in a payload that `payload:` has matched. An ellipsis marks where the payload goes on. */
+export const payloadMatch = z.object({ before: z.string(), text: z.string(), after: z.string() });
+export type PayloadMatch = z.infer<typeof payloadMatch>;
+
+/** A task that a search has found. */
+export const foundTask = z.object({ ...taskSummary.shape, payloadMatch: payloadMatch.optional() });
+export type FoundTask = z.infer<typeof foundTask>;
+
 /** A thread with members whose id begins with a text, contains it, or differs from it by one typing error. */
 export const suggestedThread = z.object({
   threadId: z.string(),
@@ -229,7 +237,7 @@ export const searchRoutes = {
     permission: ['read'],
     summary: 'Search tasks by words and filters, newest first',
     query: searchQuery,
-    responses: { 200: pageOf(taskSummary) },
+    responses: { 200: pageOf(foundTask) },
   }),
   getSuggestions: route('GET', '/v1/search/suggestions', {
     permission: ['read'],

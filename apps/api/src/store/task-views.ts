@@ -218,7 +218,8 @@ const selectTexts = {
   finished_tasks: 'SELECT payload, traceparent, result FROM finished_tasks WHERE id = ?',
 } as const;
 
-const tableOf = (state: TaskState): TaskTable => {
+/** The table that holds the tasks of a state. */
+export const tableOf = (state: TaskState): TaskTable => {
   if (state === 'ENQUEUED' || state === 'IN_PROGRESS') return 'tasks';
   return state === 'DEAD' ? 'dead_tasks' : 'finished_tasks';
 };

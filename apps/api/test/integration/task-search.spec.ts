@@ -1,5 +1,14 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { pageOf, type Problem, type SavedView, suggestions, taskPhase, taskSummary } from '@spool/contracts';
+import {
+  type FoundTask,
+  type Page,
+  pageOf,
+  type Problem,
+  type SavedView,
+  suggestions,
+  taskPhase,
+  taskSummary,
+} from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import {
   type DeadTaskPosition,
@@ -233,6 +242,27 @@ describe('The search', () => {
     expect((await stranger('GET', '/v1/search?q=print')).body).toEqual({ items: [], nextCursor: null });
     const { status, body } = await spool.call<Problem>('GET', '/v1/search?q=stat:dead');
     expect([status, body.detail]).toEqual([400, expect.stringContaining('There is no filter "stat"')]);
+  });
+
+  it('shows the part of a payload that has matched, cut between characters', async () => {
+    const queue = await calls.makeQueue();
+    const long = '€'.repeat(20);
+    await calls.enqueue(queue, { payload: `${long}Nº4711${long}` });
+    await calls.complete([await calls.takeOne(queue)]);
+    await calls.enqueue(queue, { payload: `Nº4711${'x'.repeat(100)}` });
+    await calls.fail([await calls.takeOne(queue)], { retryable: false });
+    await calls.enqueue(queue, { payload: { order: 'Nº4711' } });
+    const search = async (q: string) =>
+      (await spool.call<Page<FoundTask>>('GET', `/v1/search?q=${encodeURIComponent(q)}`)).body.items.map(
+        ({ payloadMatch }) => payloadMatch,
+      );
+
+    expect(await search(`queue:${queue} payload:Nº4711`)).toEqual([
+      { before: '{"order":"', text: 'Nº4711', after: '"}' },
+      { before: '"', text: 'Nº4711', after: `${'x'.repeat(40)}…` },
+      { before: `…${'€'.repeat(13)}`, text: 'Nº4711', after: `${'€'.repeat(13)}…` },
+    ]);
+    expect(await search(`queue:${queue}`)).toEqual([undefined, undefined, undefined]);
   });
 
   it('compares 500 payloads of a table when its time is over, and continues without a gap', async () => {

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   compileFilter,
+  type FoundTask,
   limits,
   type Page,
   type SearchQuery,
@@ -17,11 +18,12 @@ import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { validationFailed } from '../../shared/spool-error.js';
+import { readPayloadMatches } from '../../store/payload-matches.js';
 import { listQueues, threadKeysOf, visibleQueueIds } from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
 import { searchTasks } from '../../store/task-search.js';
 import { findTagsWithValue } from '../../store/task-tags.js';
-import { readTask } from '../../store/task-views.js';
+import { readTask, type TaskRecord } from '../../store/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/thread-views.js';
 
 /** Finds tasks, threads and queues by the texts that operators type. */
@@ -37,9 +39,10 @@ export class SearchService {
    * A page of the tasks that match a valid filter, newest first. A slow search ends early: its page is short and has a
    * cursor. Throws `queue_not_found`, and `validation_failed` for a search in payloads that have hidden values.
    */
-  async findTasks(query: SearchQuery, caller: Caller): Promise<Page<TaskSummary>> {
+  async findTasks(query: SearchQuery, caller: Caller): Promise<Page<FoundTask>> {
     const { values, texts } = compileFilter(query.q);
-    if (this.redaction.hidesValues && texts.some(({ field }) => field === 'payload')) {
+    const inPayload = texts.find(({ field }) => field === 'payload')?.text;
+    if (this.redaction.hidesValues && inPayload !== undefined) {
       const message =
         'The filter "payload" is off while SPOOL_REDACTED_PATHS is set: it would reveal hidden values.';
       throw validationFailed([{ path: '/q', message }]);
@@ -61,7 +64,12 @@ export class SearchService {
         rows: page.rows,
       });
       const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
-      return page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo);
+      const matches = inPayload === undefined ? null : await readPayloadMatches(sql, rows, inPayload);
+      const toFound = (row: TaskRecord): FoundTask => ({
+        ...toTaskSummaryResponse(row),
+        payloadMatch: matches?.get(row.id),
+      });
+      return page.of(rows, toFound, ({ id }) => [id], searchedTo);
     });
   }
 
