@@ -103,7 +103,7 @@ export const parseDuration = (text: string): number | null => {
 export type TimeZone = 'utc' | 'local';
 
 /** Formats a time as the value of a `datetime-local` field: without an offset, in the given zone. */
-export const toDateField = (at: string, zone: TimeZone = 'local'): string => {
+export const toDateField = (at: string, zone: TimeZone): string => {
   const time = new Date(at);
   const offsetMs = zone === 'utc' ? 0 : time.getTimezoneOffset() * minuteMs;
   return new Date(time.getTime() - offsetMs).toISOString().slice(0, 19);

@@ -41,12 +41,14 @@ const sequenceMs = 1_000;
 const textFields = 'input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable=true]';
 const pressable = 'a, button, summary, [role=tab], [role=option]';
 
-/** Text fields, open dialogs and focused controls handle keys themselves. */
+/** Text fields, open dialogs, menus and focused controls handle keys themselves. */
 const isHandledElsewhere = (event: KeyboardEvent): boolean => {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return true;
   if (document.querySelector('[aria-modal=true]') !== null) return true;
   const target = event.target instanceof Element ? event.target : null;
-  if (target?.closest(textFields)) return true;
+  // Escape may have closed the dialog or the menu already, and must not close the panel behind it too.
+  if (target?.closest(`${textFields}, [role=dialog], [role=menu], [aria-haspopup=menu][aria-expanded=true]`))
+    return true;
   return event.key === 'Enter' && Boolean(target?.closest(pressable));
 };
 

@@ -4,10 +4,10 @@ import {
   formatFilterPart,
   limits,
   taskId,
+  type FoundTask,
   type NewView,
   type Page,
   type routes,
-  type TaskSummary,
 } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { pageSize, useLiveList } from '../live/live-list.js';
@@ -91,10 +91,10 @@ const searchPage = async (
   q: string,
   cursor: string | undefined,
   signal: AbortSignal,
-): Promise<Page<TaskSummary>> => {
+): Promise<Page<FoundTask>> => {
   const isFirstOfId = cursor === undefined && taskId.safeParse(q).success;
   const task = isFirstOfId ? (await client.search.suggestions(q, { signal })).task : null;
-  const items = task === null ? [] : [task];
+  const items: FoundTask[] = task === null ? [] : [task];
   for (let calls = 1, from = cursor; ; calls += 1) {
     const request = { q, limit: pageSize - items.length, cursor: from };
     const { items: found, nextCursor } = await client.search.tasks(request, { signal });
@@ -128,13 +128,12 @@ export const useSuggestions = (text: string) =>
 export const filterOf = (text: string): string =>
   compileFilter(text).issues.length === 0 ? text : formatFilterPart({ key: '', value: text });
 
-/** The newest tasks that one call finds for a typed text: read once, and not for an empty text. */
-export const useFirstMatches = (text: string) =>
+/** The newest tasks that one call finds for a filter: read once, and not without a filter. */
+export const useFirstMatches = (q: string | null) =>
   useQuery({
-    queryKey: ['search', 'first', text],
-    queryFn: ({ signal }) =>
-      client.search.tasks({ q: filterOf(text), limit: limits.suggestions }, { signal }),
-    enabled: text !== '',
+    queryKey: ['search', 'first', q],
+    queryFn: ({ signal }) => client.search.tasks({ q: q ?? '', limit: limits.suggestions }, { signal }),
+    enabled: q !== null,
     meta: { isLive: false },
   });
 

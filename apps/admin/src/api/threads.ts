@@ -4,6 +4,7 @@ import {
   type DeathHold,
   type Resolution,
   type routes,
+  type TaskSummary,
   type ThreadHistory,
   type ThreadMember,
   type ThreadRun,
@@ -13,7 +14,7 @@ import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@
 import { useMemo } from 'react';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import type { LiveScope } from '../live/live-updates.js';
-import { client, useChange, useRead } from './client.js';
+import { client, idOf, useChange, useRead } from './client.js';
 
 interface ThreadFilter {
   readonly queue: string | undefined;
@@ -157,6 +158,34 @@ export const useMembers = ({ threadId, queue }: ThreadKey) =>
     },
     keyOfMember,
     membersAndPauses,
+  );
+
+/** Finished tasks have no index by thread, so their list is read again less often. */
+const keptTasksRefreshMs = 15_000;
+
+/**
+ * The tasks that are kept of a thread, in any state, newest first. `isOfThread` tells them from the tasks of other
+ * threads with the same id.
+ */
+export const useKeptTasks = ({ threadId, queue }: ThreadKey, isOfThread: (task: TaskSummary) => boolean) =>
+  useLiveList(
+    ['threads', 'kept', threadId, queue],
+    async ({ cursor }, options) => {
+      const items: TaskSummary[] = [];
+      for (let calls = 1, from = cursor; ; calls += 1) {
+        const limit = pageSize - items.length;
+        const { items: found, nextCursor } = await client.tasks.list(
+          { threadId, limit, cursor: from },
+          options,
+        );
+        items.push(...found.filter(isOfThread));
+        if (nextCursor === null || items.length >= pageSize || calls >= maxCallsPerPage)
+          return { items, nextCursor };
+        from = nextCursor;
+      }
+    },
+    idOf,
+    { changes: ['tasks', 'dead-tasks'], minIntervalMs: keptTasksRefreshMs },
   );
 
 /** The newest dead tasks of a thread. */

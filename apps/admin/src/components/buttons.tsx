@@ -11,10 +11,11 @@ import {
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { Children, useState, type ReactNode } from 'react';
+import { Children, useEffect, useState, type ReactNode } from 'react';
 import type { Action, PauseChange } from '../api/client.js';
 import { useMissingPermission } from '../api/session.js';
-import { DialogContent, usePageCommand } from './page.js';
+import { useMenuEntry } from './action-menu.js';
+import { DialogContent, restoreFocus, restoreFocusAfterDialog, usePageCommand } from './page.js';
 import { visibleNode } from './text.js';
 import { showFailure, showUndoable } from './toasts.js';
 
@@ -28,6 +29,8 @@ export interface ActionButtonProps extends Pick<ButtonProps, 'variant' | 'size'>
   readonly isDestructive?: boolean;
   /** The accessible name, when the label repeats on every row. */
   readonly name?: string;
+  /** Whether the action does not apply to its subject now. A dialog that it has opened stays open. */
+  readonly isHidden?: boolean;
 }
 
 /** A button that can be focused while it is disabled, and shows why. */
@@ -40,9 +43,14 @@ export const ActionButton = (props: ActionButtonProps) => {
     isDestructive = false,
     name = label,
   } = props;
-  const { variant = 'default', size = 'xs' } = props;
+  const { variant = 'default', size = 'xs', isHidden = false } = props;
   const isEnabled = disabledReason === null;
-  usePageCommand(name, isEnabled ? onClick : null);
+  usePageCommand(name, isEnabled && !isHidden ? onClick : null);
+  const isInMenu = useMenuEntry({ label, disabledReason, isDestructive, isBusy, isHidden, run: onClick });
+  // A button that can be hidden goes when its action has changed the state, and takes the focus with it.
+  const mayGo = props.isHidden === false;
+  useEffect(() => (mayGo ? restoreFocus : undefined), [mayGo]);
+  if (isInMenu || isHidden) return null;
   return (
     <Tooltip
       label={visibleNode(disabledReason)}
@@ -124,7 +132,13 @@ export const DialogAction = ({ title, dialogSize = 'md', children, ...button }: 
   return (
     <>
       <ActionButton {...button} onClick={dialog.open} />
-      <Modal opened={isOpen} onClose={dialog.close} title={visibleNode(title)} size={dialogSize}>
+      <Modal
+        opened={isOpen}
+        onClose={dialog.close}
+        title={visibleNode(title)}
+        size={dialogSize}
+        onExitTransitionEnd={restoreFocusAfterDialog}
+      >
         <DialogContent>{children(dialog.close)}</DialogContent>
       </Modal>
     </>

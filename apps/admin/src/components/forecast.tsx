@@ -118,8 +118,8 @@ const NextTasks = ({ queue }: { readonly queue: string }) => (
 );
 
 /** Shows what a queue hands out next, and why its other tasks wait. */
-export const LookAheadAction = ({ queue }: { readonly queue: string }) => (
-  <DialogAction label="Look ahead" title={`Next in ${queue}`} dialogSize="lg">
+export const NextTasksAction = ({ queue }: { readonly queue: string }) => (
+  <DialogAction label="What runs next" title={`Next in ${queue}`} dialogSize="lg">
     {() => <NextTasks queue={queue} />}
   </DialogAction>
 );

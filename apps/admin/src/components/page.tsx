@@ -1,8 +1,9 @@
-import { Button, CloseButton } from '@mantine/core';
+import { CloseButton } from '@mantine/core';
 import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useKeyCommands } from '../keys.js';
 import { observable, useObservable } from '../observable.js';
 import { Scroller } from '../table/scroller.js';
+import { OutsideMenu } from './action-menu.js';
 import { IsolatedText, showMarks, visibleNode } from './text.js';
 import './page.css';
 
@@ -22,6 +23,12 @@ export const restoreFocus = (): void =>
     if (document.activeElement === document.body)
       document.getElementById('main')?.focus({ preventScroll: true });
   });
+
+/** Mantine returns the focus 10 ms after a dialog has closed, unless another element has it by then. */
+const dialogFocusMs = 50;
+
+/** The same after a dialog, whose button may have gone. */
+export const restoreFocusAfterDialog = (): void => void window.setTimeout(restoreFocus, dialogFocusMs);
 
 export const Page = ({ title, aside, parent, panel, isFullHeight = false, children }: PageProps) => {
   useEffect(() => {
@@ -87,33 +94,18 @@ interface PageCommand {
 const pageCommands = observable<readonly PageCommand[]>([]);
 const IsPageAction = createContext(false);
 
-/**
- * The actions on what a page shows, in its heading. The palette offers those that are possible. A phone shows the
- * others only on request, because they would push the content off its screen.
- */
-export const PageActions = ({ children }: { readonly children: ReactNode }) => {
-  const [showsAll, setShowsAll] = useState(false);
-  return (
-    <IsPageAction value={true}>
-      <div className="page-heading-actions" data-shows-all={showsAll}>
-        {children}
-        <Button
-          className="unavailable-actions"
-          variant="subtle"
-          size="xs"
-          aria-expanded={showsAll}
-          onClick={() => setShowsAll(!showsAll)}
-        >
-          {showsAll ? 'Fewer' : 'More'}
-        </Button>
-      </div>
-    </IsPageAction>
-  );
-};
+/** The actions on what a page shows, in its heading. The palette offers those that are possible. */
+export const PageActions = ({ children }: { readonly children: ReactNode }) => (
+  <IsPageAction value={true}>
+    <div className="page-heading-actions">{children}</div>
+  </IsPageAction>
+);
 
 /** The content of a dialog, whose buttons are no actions of the page. */
 export const DialogContent = ({ children }: { readonly children: ReactNode }) => (
-  <IsPageAction value={false}>{children}</IsPageAction>
+  <IsPageAction value={false}>
+    <OutsideMenu>{children}</OutsideMenu>
+  </IsPageAction>
 );
 
 /** Offers an action of the page in the palette while its button is mounted; null while it is not possible. */

@@ -1,3 +1,4 @@
+import { Tooltip } from '@mantine/core';
 import type { QueueCounts, Statistics, StatisticsPoint } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link, type LinkProps } from '@tanstack/react-router';
@@ -6,7 +7,7 @@ import { useStatistics, type StatisticsSpan } from '../api/statistics.js';
 import { formatCount, formatDuration, hourMs, minuteMs } from '../format.js';
 import { Section } from './page.js';
 import { PartResult } from './query-result.js';
-import { StatusIcon, statusLabel, type TaskStatus } from './task-status.js';
+import { meaningOf, StatusIcon, statusLabel, type TaskStatus } from './task-status.js';
 import type { TimeSpan } from './time-axis.js';
 import {
   TimeChart,
@@ -36,15 +37,23 @@ const Tile = ({ label, status, value, link, isDimmed = false }: TileProps) => {
       </span>
       <span className="tile-value" data-dimmed={isDimmed} data-status={status}>
         {value}
+        {status === 'waiting' && <small> in threads</small>}
       </span>
     </>
   );
+  const meaning = status && meaningOf(status);
   return link === undefined ? (
     <div className="tile">{content}</div>
   ) : (
-    <Link {...link} className="tile">
-      {content}
-    </Link>
+    <Tooltip
+      label={meaning}
+      disabled={meaning === undefined}
+      events={{ hover: true, focus: true, touch: false }}
+    >
+      <Link {...link} className="tile">
+        {content}
+      </Link>
+    </Tooltip>
   );
 };
 
@@ -176,9 +185,9 @@ interface ChartsProps {
 }
 
 const throughputLines = [
-  { name: 'enqueued', color: 'var(--state-scheduled)', isDashed: true },
-  { name: 'completed', color: 'var(--state-done)' },
-  { name: 'failed', color: 'var(--state-dead)' },
+  { name: 'enqueued', count: 'enqueued', color: 'var(--state-scheduled)', isDashed: true },
+  { name: 'completed', count: 'completed', color: 'var(--state-done)' },
+  { name: 'failed attempts', count: 'failed', color: 'var(--state-dead)' },
 ] as const;
 
 /** The part of a step that has passed. Less than a minute would turn a few tasks into a peak. */
@@ -186,10 +195,10 @@ const elapsedMs = ({ at }: StatisticsPoint, stepMs: number): number =>
   Math.min(stepMs, Math.max(minuteMs, Date.now() - Date.parse(at)));
 
 const throughputOf = (points: readonly StatisticsPoint[], stepMs: number): ChartSeries[] =>
-  throughputLines.map((line) => ({
+  throughputLines.map(({ count, ...line }) => ({
     ...line,
-    total: points.length === 0 ? undefined : points.reduce((sum, point) => sum + point[line.name], 0),
-    values: points.map((point) => (point[line.name] * minuteMs) / elapsedMs(point, stepMs)),
+    total: points.length === 0 ? undefined : points.reduce((sum, point) => sum + point[count], 0),
+    values: points.map((point) => (point[count] * minuteMs) / elapsedMs(point, stepMs)),
   }));
 
 const quantileSeries = (
@@ -210,7 +219,7 @@ const Throughput = ({ points, ...chart }: ChartsProps) => (
   <TimeChart
     {...chart}
     kind="count"
-    title="Tasks per minute"
+    title={`Tasks per minute, and totals of ${formatDuration(chart.steps.toMs - chart.steps.fromMs)}`}
     series={throughputOf(points, chart.steps.stepMs)}
   />
 );

@@ -1,11 +1,10 @@
 import { Radio, TextInput } from '@mantine/core';
 import { limits, type TakeBackResult, type TaskSummary } from '@spool/contracts';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useMissingPermission } from '../api/session.js';
 import { useTakeBack, useTakeBackPreview } from '../api/tasks.js';
 import { DialogAction, DialogForm, type ActionButtonProps } from './buttons.js';
 import { TaskLink } from './links.js';
-import { restoreFocus } from './page.js';
 import { PartResult } from './query-result.js';
 import { UntrustedText } from './text.js';
 import { RelativeTime, useNow } from './time.js';
@@ -107,16 +106,21 @@ interface TakeBackActionProps extends Pick<ActionButtonProps, 'size'> {
 export const TakeBackAction = ({ task, size = 'xs' }: TakeBackActionProps) => {
   const missing = useMissingPermission('operate');
   const { lease } = task;
-  // The button goes with the lease.
-  useEffect(() => restoreFocus, []);
   return (
     <DialogAction
       label="Take back"
       title={`Take task ${task.id} back?`}
       size={size}
-      disabledReason={missing ?? (lease === undefined ? 'No worker holds this task.' : null)}
+      disabledReason={missing}
+      isHidden={lease === undefined}
     >
-      {(close) => lease !== undefined && <TakeBackForm task={{ ...task, lease }} onClose={close} />}
+      {(close) =>
+        lease === undefined ? (
+          <p className="dialog-text">No worker holds this task any longer.</p>
+        ) : (
+          <TakeBackForm task={{ ...task, lease }} onClose={close} />
+        )
+      }
     </DialogAction>
   );
 };

@@ -5,31 +5,29 @@ import { useState } from 'react';
 import { useRestartWithPayload } from '../api/dead-tasks.js';
 import { useCancelOrRestore } from '../api/operations.js';
 import { useMissingPermission } from '../api/session.js';
-import { useDeleteTask, useReschedule, useSetPriority } from '../api/tasks.js';
-import { toDateField } from '../format.js';
-import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from './buttons.js';
+import { useDeleteTask, useReschedule, useSetPriority, useTask } from '../api/tasks.js';
+import { fromDateField, toDateField } from '../format.js';
+import { ActionMenu } from './action-menu.js';
+import {
+  ActionButton,
+  ConfirmedAction,
+  DialogAction,
+  DialogForm,
+  type ActionButtonProps,
+} from './buttons.js';
 import { DeletionWarning } from './death-hold.js';
 import { Forecast } from './forecast.js';
 import { PageActions } from './page.js';
+import { PartResult } from './query-result.js';
 import { TakeBackAction } from './take-back.js';
 import { RestartButton, RestartedTask } from './task-restart.js';
 import { TimeField, type TypedTime } from './time-field.js';
-import { zoneName } from './time.js';
+import { useZone, zoneName } from './time.js';
 import { showFailure, showRefusals, showSuccess, showUndoable } from './toasts.js';
 
 interface TaskProps {
   readonly task: TaskDetail;
 }
-
-const notDeadReasons: Record<TaskDetail['state'], string | null> = {
-  ENQUEUED: 'Only a dead task can be restarted: this one is still in its queue.',
-  IN_PROGRESS: 'Only a dead task can be restarted: this one is running.',
-  COMPLETED: 'Only a dead task can be restarted: this one is completed.',
-  DEAD: null,
-  RESTARTED: 'It is already restarted: see “Restarted as”.',
-  FORWARDED: 'It is forwarded: see “Forwarded as”.',
-  CANCELLED: 'Only a dead task can be restarted: this one is cancelled, and can be restored.',
-};
 
 /** Why a payload that was typed cannot be sent. The service checks its numbers, which a browser would round. */
 export const findPayloadIssue = (text: string): string | null => {
@@ -81,26 +79,36 @@ const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly 
   );
 };
 
-const RestartWithPayloadAction = ({ task }: TaskProps) => {
-  const missing = useMissingPermission('operate');
-  return (
-    <DialogAction
-      label="Edit and restart"
-      title={`Edit and restart task ${task.id}`}
-      dialogSize="lg"
-      disabledReason={missing ?? notDeadReasons[task.state]}
-    >
-      {(close) => <PayloadForm task={task} onClose={close} />}
-    </DialogAction>
-  );
-};
+const LoadedPayloadForm = ({ id, onClose }: { readonly id: string; readonly onClose: () => void }) => (
+  <PartResult query={useTask(id)} name="Payload">
+    {(task) => <PayloadForm task={task} onClose={onClose} />}
+  </PartResult>
+);
+
+interface RestartWithPayloadProps extends Pick<ActionButtonProps, 'isHidden'> {
+  readonly id: string;
+}
+
+/** Restarts a dead task with another payload. */
+export const RestartWithPayloadAction = ({ id, ...button }: RestartWithPayloadProps) => (
+  <DialogAction
+    {...button}
+    label="Edit and restart"
+    title={`Edit and restart task ${id}`}
+    dialogSize="lg"
+    disabledReason={useMissingPermission('operate')}
+  >
+    {(close) => <LoadedPayloadForm id={id} onClose={close} />}
+  </DialogAction>
+);
 
 const ScheduleForm = ({
   task: { id, scheduledAt },
   onClose,
 }: TaskProps & { readonly onClose: () => void }) => {
-  const [value, setValue] = useState<TypedTime>(toDateField(scheduledAt));
-  const typedAt = value === null || value === '' ? null : new Date(value).toISOString();
+  const zone = useZone();
+  const [value, setValue] = useState<TypedTime>(toDateField(scheduledAt, zone));
+  const typedAt = value === null || value === '' ? null : fromDateField(value, zone);
   const reschedule = useReschedule(id);
   const submit = (at: string) =>
     reschedule.run(at, {
@@ -124,7 +132,7 @@ const ScheduleForm = ({
     >
       <TimeField
         label="Run at"
-        description={`Local time, ${zoneName('local')}`}
+        description={zoneName(zone)}
         required
         withAsterisk={false}
         data-autofocus
@@ -146,12 +154,12 @@ const ScheduleForm = ({
 
 const RescheduleAction = ({ task }: TaskProps) => {
   const missing = useMissingPermission('operate');
-  const notEnqueued = task.state === 'ENQUEUED' ? null : 'Only an enqueued task can be rescheduled.';
   return (
     <DialogAction
       label="Reschedule"
       title={`Reschedule task ${task.id}`}
-      disabledReason={missing ?? notEnqueued}
+      disabledReason={missing}
+      isHidden={task.state !== 'ENQUEUED'}
     >
       {(close) => <ScheduleForm task={task} onClose={close} />}
     </DialogAction>
@@ -197,12 +205,12 @@ const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonl
 
 const PriorityAction = ({ task }: TaskProps) => {
   const missing = useMissingPermission('operate');
-  const notEnqueued = task.state === 'ENQUEUED' ? null : 'Only an enqueued task can get another priority.';
   return (
     <DialogAction
       label="Prioritize"
       title={`Prioritize task ${task.id}`}
-      disabledReason={missing ?? notEnqueued}
+      disabledReason={missing}
+      isHidden={task.state !== 'ENQUEUED'}
     >
       {(close) => <PriorityForm task={task} onClose={close} />}
     </DialogAction>
@@ -278,21 +286,26 @@ const DuplicateAction = ({ task: { id, queue } }: TaskProps) => {
   );
 };
 
-/** The actions on a task. An action that is not possible is disabled and shows why. */
-export const TaskActions = ({ task, onDeleted }: TaskActionsProps) => (
-  <PageActions>
-    <RestartButton
-      id={task.id}
-      label={task.holds === undefined ? 'Restart' : 'Restart in front'}
-      variant={task.state === 'DEAD' ? 'filled' : 'default'}
-      notDeadReason={notDeadReasons[task.state]}
-    />
-    <RestartWithPayloadAction task={task} />
-    <RescheduleAction task={task} />
-    <PriorityAction task={task} />
-    <TakeBackAction task={task} />
-    <CancelOrRestoreAction task={task} />
-    <DuplicateAction task={task} />
-    <DeleteAction task={task} onDeleted={onDeleted} />
-  </PageActions>
-);
+/** The actions that apply to a task in its state: the likely ones as buttons, the others in a menu. */
+export const TaskActions = ({ task, onDeleted }: TaskActionsProps) => {
+  const { id, state, holds } = task;
+  return (
+    <PageActions key={id}>
+      <RestartButton
+        id={id}
+        label={holds === undefined ? 'Restart' : 'Restart in front'}
+        variant="filled"
+        isHidden={state !== 'DEAD'}
+      />
+      <RestartWithPayloadAction id={id} isHidden={state !== 'DEAD'} />
+      <RescheduleAction task={task} />
+      <TakeBackAction task={task} />
+      <CancelOrRestoreAction task={task} />
+      <ActionMenu>
+        <PriorityAction task={task} />
+        <DuplicateAction task={task} />
+        <DeleteAction task={task} onDeleted={onDeleted} />
+      </ActionMenu>
+    </PageActions>
+  );
+};

@@ -45,22 +45,20 @@ export const showRestart = (restart: RestartResult): void =>
     undo: async () => describeUndo(await undoRestart(restart.operation.id), restart.ids),
   });
 
-interface RestartButtonProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size'> {
+interface RestartButtonProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size' | 'isHidden'> {
   readonly id: string;
   readonly label?: string;
-  /** Why the task cannot be restarted; null when it can. */
-  readonly notDeadReason?: string | null;
 }
 
 /** Restarts one dead task without a dialog; the toast offers an undo. */
-export const RestartButton = ({ id, notDeadReason = null, ...button }: RestartButtonProps) => {
+export const RestartButton = ({ id, ...button }: RestartButtonProps) => {
   const missing = useMissingPermission('operate');
   const restart = useRestartTasks();
   return (
     <ActionButton
       label="Restart"
       {...button}
-      disabledReason={missing ?? notDeadReason}
+      disabledReason={missing}
       isBusy={restart.isPending}
       onClick={() =>
         restart.run([id], {

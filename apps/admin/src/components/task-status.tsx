@@ -28,6 +28,20 @@ export const statusOf = ({ state, phase }: StatefulTask): TaskStatus =>
 /** The word for a status. */
 export const statusLabel = (status: TaskStatus): string => (status === 'done' ? 'completed' : status);
 
+/** What the phases of an enqueued task mean. */
+export const phaseMeanings: Readonly<Record<TaskPhase, string>> = {
+  ready: 'Due, and free for a worker to take.',
+  waiting: 'Behind another task of the same thread, or in a held thread.',
+  scheduled: 'Not due yet, and never tried.',
+  backoff: 'Failed, and waiting for the time of the next attempt.',
+  paused: 'In a paused queue.',
+};
+
+const meanings: Readonly<Partial<Record<TaskStatus, string>>> = phaseMeanings;
+
+/** What a status means, unless its word says it. */
+export const meaningOf = (status: TaskStatus): string | undefined => meanings[status];
+
 /** Icons on a 16-unit grid that differ in shape, not only in colour. */
 const shapes: Record<TaskStatus, ReactNode> = {
   ready: <circle cx="8" cy="8" r="5.25" />,
@@ -68,7 +82,7 @@ interface StatusBadgeProps {
 
 /** A status as icon and text. */
 export const StatusBadge = ({ status, label = statusLabel(status) }: StatusBadgeProps) => (
-  <span className="status" data-status={status}>
+  <span className="status" data-status={status} title={label === status ? meaningOf(status) : undefined}>
     <StatusIcon status={status} />
     {label}
   </span>

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { formatRelativeTime, formatTime, type TimeZone } from '../format.js';
+import { formatRelativeTime, formatTime, fromDateField, type TimeZone } from '../format.js';
 import { storedObservable, useObservable } from '../observable.js';
 import { Dash } from './text.js';
 
@@ -40,6 +40,9 @@ export const setZone = (zone: TimeZone): void => selectedZone.set(zone);
 
 /** The selected zone. */
 export const useZone = (): TimeZone => useObservable(selectedZone);
+
+/** The time that the text of a date field means in the selected zone. */
+export const timeOfField = (text: string): string => fromDateField(text, selectedZone.get());
 
 /** The IANA name of a zone: `UTC`, `Europe/Berlin`. */
 export const zoneName = (zone: TimeZone): string => (zone === 'utc' ? 'UTC' : localZoneName);

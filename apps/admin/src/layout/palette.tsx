@@ -6,13 +6,20 @@ import {
   type SpotlightActionData,
   type SpotlightActionGroupData,
 } from '@mantine/spotlight';
-import { formatFilterPart, type SuggestedThread, type TaskSummary } from '@spool/contracts';
+import {
+  formatFilterPart,
+  parseFilter,
+  type FoundTask,
+  type SuggestedThread,
+  type TaskSummary,
+} from '@spool/contracts';
 import { IconSearch } from '@tabler/icons-react';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { filterOf, useFirstMatches, useSuggestions } from '../api/tasks.js';
 import { restoreFocus, usePageCommands } from '../components/page.js';
-import { statusOf } from '../components/task-status.js';
+import { describeError } from '../components/query-result.js';
+import { statusLabel, statusOf } from '../components/task-status.js';
 import { IsolatedText, showMarks } from '../components/text.js';
 import { setZone, useZone, zoneName } from '../components/time.js';
 import { formatCounted } from '../format.js';
@@ -61,20 +68,38 @@ const useOpenActions = () => {
 };
 
 const describeTask = (task: TaskSummary): string =>
-  [`${statusOf(task)} in ${task.queue}`, task.type, task.threadId, task.error?.type, ...(task.tags ?? [])]
+  [
+    `${statusLabel(statusOf(task))} in ${task.queue}`,
+    task.type,
+    task.threadId,
+    task.error?.type,
+    ...(task.tags ?? []),
+  ]
     .filter(Boolean)
     .join(' · ');
 
 const isMeantTag = (tag: string, text: string): boolean =>
   [text, text.replace(' ', ':')].includes(tag) || tag.endsWith(`:${text}`);
 
+const useWhenPaused = (text: string): string => {
+  const [paused] = useDebouncedValue(text, typingPauseMs);
+  return paused === text ? text : '';
+};
+
+/** A thread without members is not suggested, but its tasks are found. */
+const threadsOf = (tasks: readonly TaskSummary[], text: string): Map<string, string> =>
+  new Map(
+    tasks.flatMap(({ threadId, queue }) =>
+      threadId?.toLowerCase().includes(text.toLowerCase()) === true ? [[threadId, queue] as const] : [],
+    ),
+  );
+
 /** The results of the service for a text: those that it names, threads that it may mean, and tasks that match it. */
 const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', Action[]> => {
   const opening = useOpenActions();
-  const [paused] = useDebouncedValue(text, typingPauseMs);
-  const searched = paused === text ? text : '';
+  const searched = useWhenPaused(text);
   const { data: suggested } = useSuggestions(searched);
-  const { data: matches } = useFirstMatches(searched);
+  const { data: matches } = useFirstMatches(searched === '' ? null : filterOf(searched));
   if (suggested === undefined) return { found: [], meant: [], matching: [] };
   const ofTask = (task: TaskSummary) => action(`Task ${task.id}`, opening.task(task.id), describeTask(task));
   const ofThread = ({ threadId, queue, size }: SuggestedThread) =>
@@ -88,6 +113,9 @@ const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', A
   const tags = new Set(tagged.flatMap((one) => one.tags ?? []).filter((tag) => isMeantTag(tag, text)));
   const ofTag = (value: string) =>
     action(`Tasks with tag ${value}`, opening.tasks(formatFilterPart({ key: 'tag', value })));
+  const ofMatches = [...threadsOf(matches?.items ?? [], text)]
+    .filter(([id]) => threads.every(({ threadId }) => threadId !== id))
+    .map(([id, queue]) => action(`Thread ${id}`, opening.thread(id, queue)));
   return {
     found: [
       ...named.map(ofTask),
@@ -95,8 +123,34 @@ const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', A
       ...queues.map((name) => action(`Queue ${name}`, opening.queue(name))),
       ...threads.filter(({ match }) => match === 'prefix').map(ofThread),
     ],
-    meant: threads.filter(({ match }) => match !== 'prefix').map(ofThread),
+    meant: [...ofMatches, ...threads.filter(({ match }) => match !== 'prefix').map(ofThread)],
     matching: (matches?.items ?? []).filter(({ id }) => named.every((one) => one.id !== id)).map(ofTask),
+  };
+};
+
+/** A shorter text is in nearly every payload. */
+const minPayloadText = 3;
+
+const describeMatch = ({ payloadMatch }: FoundTask): string =>
+  payloadMatch === undefined ? '' : payloadMatch.before + payloadMatch.text + payloadMatch.after;
+
+/** The newest tasks with a text in their payloads, and the offer to search all. A filter with keys is no such text. */
+const usePayloadActions = (text: string): Record<'tasks' | 'offer', Action[]> => {
+  const opening = useOpenActions();
+  const isText = text !== '' && parseFilter(filterOf(text)).every(({ key }) => key === '');
+  const q = formatFilterPart({ key: 'payload', value: text });
+  const isSearched = useWhenPaused(text).length >= minPayloadText && isText;
+  const { data, error } = useFirstMatches(isSearched ? q : null);
+  const ofTask = (task: FoundTask) =>
+    action(
+      `Task ${task.id}, ${statusLabel(statusOf(task))} in ${task.queue}`,
+      opening.task(task.id),
+      describeMatch(task),
+    );
+  const refusal = error === null ? undefined : describeError(error);
+  return {
+    tasks: (data?.items ?? []).map(ofTask),
+    offer: isText ? [action(`Search payloads for ${text}`, opening.tasks(q), refusal)] : [],
   };
 };
 
@@ -151,7 +205,7 @@ const useCommandActions = (): Group[] => {
   ];
 };
 
-const maxActions = 30;
+const maxActions = 40;
 
 const filterCommands = (groups: readonly Group[], text: string): Group[] => {
   const query = text.toLowerCase();
@@ -182,7 +236,10 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
   const text = query.trim();
   const { found, meant, matching } = useFoundActions(text);
   const commands = useCommandActions();
-  const ids = useIdActions(text, found);
+  const { tasks: inPayloads, offer } = usePayloadActions(text);
+  const ids = useIdActions(text, [...found, ...meant]);
+  // What an id or a tag names may not be what was meant, so the offer stands right below it.
+  const isOfferEarly = found.length + inPayloads.length > 0;
   useEffect(() => {
     if (opening > 0) spotlight.open();
   }, [opening]);
@@ -190,8 +247,9 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
     { group: 'Found', actions: found },
     ...filterCommands(commands, text),
     { group: 'Did you mean', actions: meant },
+    { group: 'In payloads', actions: isOfferEarly ? [...offer, ...inPayloads] : [] },
     { group: 'Matching tasks', actions: matching },
-    { group: 'Go to', actions: ids },
+    { group: 'Go to', actions: isOfferEarly ? ids : [...ids, ...offer] },
   ];
   useFirstSelected(text === '' ? '' : groups.flatMap(({ actions }) => actions.map(({ id }) => id)).join());
   return (

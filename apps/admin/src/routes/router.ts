@@ -26,7 +26,6 @@ const lazyPage: typeof lazyRouteComponent = (load, name) =>
 
 const rootRoute = createRootRouteWithContext<{ readonly queryClient: QueryClient }>()({
   component: Root,
-  notFoundComponent: NotFoundPage,
   errorComponent: ErrorPage,
 });
 
@@ -183,6 +182,8 @@ const settingsRoute = createRoute({
   component: lazyPage(() => import('../pages/settings/settings-page.js'), 'SettingsPage'),
 });
 
+const unknownRoute = createRoute({ getParentRoute: () => consoleRoute, path: '$', component: NotFoundPage });
+
 const routeTree = rootRoute.addChildren([
   signInRoute,
   providerResponseRoute,
@@ -205,6 +206,7 @@ const routeTree = rootRoute.addChildren([
     alertsRoute,
     auditRoute,
     settingsRoute,
+    unknownRoute,
   ]),
 ]);
 

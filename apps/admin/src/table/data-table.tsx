@@ -18,6 +18,7 @@ import {
   type MouseEvent,
   type ReactNode,
 } from 'react';
+import { Term } from '../components/term.js';
 import { Count } from '../components/text.js';
 import { RelativeTime } from '../components/time.js';
 import { useKeyCommands, type KeyCommand } from '../keys.js';
@@ -28,6 +29,8 @@ import './table.css';
 /** A column of a table. Widths are in pixels and do not depend on the content. */
 export interface Column<Row> {
   readonly name: string;
+  /** Explains a name that a newcomer would have to guess. */
+  readonly meaning?: string;
   readonly cell: (row: Row) => ReactNode;
   /** Columns without a width share the remaining width. */
   readonly width?: number;
@@ -362,7 +365,11 @@ export const DataTable = <Row,>(props: DataTableProps<Row>) => {
           {columns.map((column) => (
             <th scope="col" className={cellClasses(column)} key={column.name}>
               <span className={column.isHeaderHidden === true ? 'screen-reader-only' : undefined}>
-                {column.name}
+                {column.meaning === undefined ? (
+                  column.name
+                ) : (
+                  <Term meaning={column.meaning}>{column.name}</Term>
+                )}
               </span>
             </th>
           ))}

@@ -127,21 +127,32 @@ const expectRefused = async (page: Page, name: string, permission: string): Prom
   await expectGone(tooltip);
 };
 
+/** Expects a disabled entry of the menu that names the missing permission, and does nothing. */
+const expectRefusedInMenu = async (page: Page, label: string, permission: string): Promise<void> => {
+  await page.getByRole('button', { name: 'More actions' }).click();
+  const name = `${label} This needs the permission “${permission}”.`;
+  const entry = page.getByRole('menuitem', { name, disabled: true });
+  await entry.press('Enter');
+  expect([await entry.isVisible(), await page.getByRole('dialog').count()]).toEqual([true, 0]);
+  await page.keyboard.press('Escape');
+  await expectGone(entry);
+};
+
 describe('a viewer', () => {
   it('sees all pages but those of administrators, and which permission an action needs', async () => {
     const viewer = await signInNew(stage.spool, { role: 'viewer' });
     const page = await stage.open('/queues/watched', viewer);
     await expectRefused(page, 'Pause watched', 'operate');
     await expectRefused(page, 'Configure', 'admin');
-    await expectRefused(page, 'Delete', 'admin');
+    await expectRefusedInMenu(page, 'Delete', 'admin');
     await stage.open('/queues', viewer);
     await expectRefused(page, 'Create a queue', 'admin');
     await expectRefused(page, 'Pause watched', 'operate');
     await stage.open('/dlq?view=tasks', viewer);
     await expectRefused(page, `Restart ${deadId}`, 'operate');
     await stage.open(`/tasks/${deadId}?tab=audit`, viewer);
-    for (const name of ['Restart', 'Edit and restart', 'Reschedule', 'Delete'])
-      await expectRefused(page, name, 'operate');
+    for (const name of ['Restart', 'Edit and restart']) await expectRefused(page, name, 'operate');
+    await expectRefusedInMenu(page, 'Delete', 'operate');
     await expectShown(page.getByText('This needs the permission “admin”.'));
     for (const path of ['/audit', '/settings?part=operators', '/settings?part=keys']) {
       await stage.open(path, viewer);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { rowsOf, setUpConsole, toast } from '../support/console.js';
+import { makeDeadTask } from '../support/picture.js';
 import { makeDead } from '../support/operation-calls.js';
 import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
 import { TaskCalls } from '../support/task-calls.js';
@@ -57,5 +58,20 @@ describe('alerts', () => {
     ]);
     await page.getByRole('button', { name: 'End the silence of orders' }).click();
     await expectGone(page.getByText('A known outage'));
+  });
+});
+
+describe('the problems on the page of alerts', () => {
+  it('are those of the Overview, and are counted alike', async () => {
+    await stage.client.queues.put('counted', { onDeath: 'hold' });
+    await makeDeadTask(stage.client, 'counted', { payload: 1, threadId: 'counted' }, { message: 'Away' });
+    const page = await stage.open('/');
+    await expectShown(page.getByRole('link', { name: 'counted has 1 held thread' }));
+    const heading = await page.getByRole('region', { name: 'Health' }).locator('h2').innerText();
+
+    await page.getByRole('link', { name: 'Alerts' }).click();
+
+    await expectShown(page.getByRole('region', { name: 'Problems' }).getByText(heading.replace('\n', ' ')));
+    expect(await rowsOf(page, 'Problems').filter({ hasText: 'counted' }).count()).toBe(1);
   });
 });

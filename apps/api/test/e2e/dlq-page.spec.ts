@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
 import { operationPreview } from '@spool/contracts';
 import type { Page } from 'playwright-core';
-import { movePointerAway, rowsOf, rowWith, setUpConsole, toast } from '../support/console.js';
+import { chooseAction, movePointerAway, rowsOf, rowWith, setUpConsole, toast } from '../support/console.js';
 import { makeDead } from '../support/operation-calls.js';
 import { enqueue, takeOne, makeDeadBatch, makeDeadTask, makeDeadThreads } from '../support/picture.js';
 import { freshName } from '../support/spool.js';
@@ -492,7 +492,7 @@ describe('R23: a dead task that holds its thread', () => {
     const page = await stage.open(`/tasks/${held.id}`);
     await expectShown(page.getByRole('region', { name: 'Hold' }).getByText(held.text));
     await expectShown(page.getByRole('button', { name: 'Restart in front' }));
-    await page.getByRole('button', { name: 'Delete' }).click();
+    await chooseAction(page, 'Delete');
     await expectShown(page.getByRole('dialog').getByText(held.text));
 
     await page.getByRole('button', { name: `Drop task ${held.id}` }).click();
@@ -549,7 +549,7 @@ describe('R23: a dead task that holds its thread', () => {
     const { queue, id, next } = await makeHeld();
     const page = await stage.open(`/threads/line?threadId=${queue}`);
     const hold = page.getByRole('region', { name: 'Hold' });
-    await expectCount(hold.getByRole('button'), 3);
+    await expectCount(hold.getByRole('button'), 4);
 
     await stage.client.deadTasks.delete([id]);
 

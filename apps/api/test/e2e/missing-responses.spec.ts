@@ -24,6 +24,8 @@ const falseWords = [
   'No other member waits',
   'No member waits',
   'has no members',
+  'No task of this thread waits or runs',
+  'No task with this thread id',
   'not been dequeued',
   'enqueued0',
   'Not in this list',
@@ -34,7 +36,7 @@ const falseWords = [
 
 /** Words that the response of one call makes true here. */
 const trueWords: Readonly<Record<string, string>> = {
-  '/v1/threads/ended': 'has no members',
+  '/v1/threads/ended': 'No task of this thread waits or runs',
   '/v1/operations': 'No later member',
 };
 
@@ -154,7 +156,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'threads/customer-42/history',
     'threads/customer-42/members',
   ],
-  '/threads/line?threadId=ended': ['thread-holds', 'threads/ended', 'threads/ended/history'],
+  '/threads/line?threadId=ended': ['tasks', 'thread-holds', 'threads/ended', 'threads/ended/history'],
   '/dlq': ['dead-tasks/groups'],
   '/dlq?group={group}&open={deadId}': [
     'dead-tasks',

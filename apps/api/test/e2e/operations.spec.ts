@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
-import { rowWith, setUpConsole } from '../support/console.js';
+import { chooseAction, rowWith, setUpConsole } from '../support/console.js';
 import { until } from '../support/eventually.js';
 import { makeDead, OperationCalls } from '../support/operation-calls.js';
 import { repeat, TaskCalls } from '../support/task-calls.js';
@@ -202,7 +202,7 @@ describe('an operation on live tasks', () => {
     await action(page, 'Restore').click();
     await expectShown(page.getByText(`${id} is restored`));
     await page.getByRole('link', { name: queue }).first().click();
-    await action(page, 'Purge').click();
+    await chooseAction(page, 'Purge');
     await action(page, 'Delete 4 tasks').click();
     await expectShown(status(page).getByText('4 tasks are deleted.'));
   });
@@ -221,7 +221,7 @@ describe('an operation on threads', () => {
     expect(await action(page, 'Hold 2 threads').isDisabled()).toBe(true);
     await page.getByLabel('Until').fill('2099-01-02T03:04');
     await action(page, 'Hold 2 threads').click();
-    await expectShown(page.getByText('2099-01-02 08:04:00.000 UTC'));
+    await expectShown(page.getByText('2099-01-02 03:04:00.000 UTC'));
   });
 
   it('retries the held threads of one error group', async () => {

@@ -266,3 +266,14 @@ describe('the layout', () => {
     expect(stage.tab.faults.splice(0)).toEqual([expect.stringContaining('This page could not be loaded.')]);
   });
 });
+
+describe('an unknown address', () => {
+  it('keeps the navigation', async () => {
+    const page = await stage.load('/queues/one/too-many');
+    await expectShown(page.getByRole('heading', { name: 'Page not found' }));
+
+    await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Workers' }).click();
+
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
+  });
+});

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { signInNew } from '../support/callers.js';
-import { rowWith, setUpConsole, toast } from '../support/console.js';
+import { chooseAction, rowWith, setUpConsole, toast } from '../support/console.js';
 import { setUpRecordingReceiver } from '../support/recording-receiver.js';
 import {
   expectGone,
@@ -69,7 +69,7 @@ describe('the push of a queue', () => {
     });
     await click(page, 'Cancel');
 
-    await click(page, 'Remove push');
+    await chooseAction(page, 'Remove push', 'More push actions');
     await click(page, 'Remove it');
     await expectShown(page.getByRole('button', { name: 'Set up push' }));
     expect(await stage.client.queues.get('posted')).toMatchObject({ push: null });
@@ -83,7 +83,7 @@ describe('the push of a queue', () => {
     await expectShown(toast(page, 'Changed kept'));
     await expectShown(page.getByRole('region', { name: 'Configuration' }).getByText('9', { exact: true }));
 
-    await click(page, 'Change push');
+    await chooseAction(page, 'Change push', 'More push actions');
     await expectValue(page.getByLabel('URL', { exact: true }), `${receiver().url}?(hidden)`);
     await expectValue(page.getByLabel('Headers'), 'Authorization: (hidden)\nX-Old: (hidden)');
     await page.getByLabel('Headers').fill('Authorization: (hidden)');
@@ -100,11 +100,11 @@ describe('the push of a queue', () => {
     await pushWithSecrets('signed');
     const { secret } = await stage.client.queues.pushSecret('signed');
     const page = await stage.open('/queues/signed');
-    await click(page, 'Show secret');
+    await chooseAction(page, 'Show secret', 'More push actions');
     await expectText(page, secret);
     await click(page, 'Done');
     await expectGone(page.getByText(secret));
-    await click(page, 'Rotate secret');
+    await chooseAction(page, 'Rotate secret', 'More push actions');
     await click(page, 'Rotate it');
     await expectText(page, 'The secret before it expires');
     await expectText(page, (await stage.client.queues.pushSecret('signed')).secret);
@@ -120,7 +120,7 @@ describe('the push of a queue', () => {
     const session = await signInNew(stage.spool, { role: 'admin', queues: ['shared'] });
     const page = await stage.open('/queues/shared', session);
     await expectSoundPage(page, '10 per replica');
-    await page.getByRole('button', { name: 'Change push' }).hover();
+    await click(page, 'More push actions');
     await expectText(page, 'This needs an administrator of every queue.');
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Locator } from 'playwright-core';
-import { holdRequests, rowWith, setUpConsole, toast } from '../support/console.js';
-import { makeDeadTask, takeOne } from '../support/picture.js';
+import { chooseAction, holdRequests, rowWith, setUpConsole, toast } from '../support/console.js';
+import { takeOne } from '../support/picture.js';
 import {
   expectGone,
   expectParameter,
@@ -188,7 +188,7 @@ describe('a queue', () => {
     await expectShown(
       page.getByText(`key acme is at its limit of 1 in progress (${first.id} on limited-worker)`),
     );
-    await page.getByRole('button', { name: 'Prioritize' }).click();
+    await chooseAction(page, 'Prioritize');
     await page.getByRole('combobox', { name: 'Priority' }).selectOption('0');
     await page.getByRole('button', { name: 'Set priority' }).click();
     await expectShown(page.getByText(`${second.id} has priority 0`));
@@ -224,6 +224,19 @@ describe('a queue', () => {
     await tasks.deleteBatch([id]);
   });
 
+  it('gets strict order by one tick', async () => {
+    await stage.client.queues.put('strict', { retryOrder: 'block' });
+    const page = await stage.open('/queues/strict?edit=yes');
+    const strictOrder = page.getByRole('checkbox', { name: 'Strict order' });
+    expect(await strictOrder.isChecked()).toBe(false);
+
+    await strictOrder.check();
+    await page.getByRole('button', { name: 'Save' }).click();
+
+    await expectShown(toast(page, 'Changed strict'));
+    expect(await stage.client.queues.get('strict')).toMatchObject({ retryOrder: 'block', onDeath: 'hold' });
+  });
+
   it('is configured, unless it was changed meanwhile', async () => {
     await stage.client.queues.put('configured', {});
     const page = await stage.open('/queues/configured');
@@ -249,10 +262,12 @@ describe('a queue', () => {
     await stage.client.queues.put('unwanted', {});
     const { tasks } = await stage.client.tasks.enqueueBatch('unwanted', [{ payload: 1 }]);
     const page = await stage.open('/queues/unwanted');
-    await page.getByRole('button', { name: 'Delete' }).hover();
-    await expectShown(page.getByRole('tooltip', { name: 'It still has live or dead tasks.' }));
+    await page.getByRole('button', { name: 'More actions' }).click();
+    await expectShown(
+      page.getByRole('menuitem', { name: 'It still has live or dead tasks.', disabled: true }),
+    );
     await stage.client.tasks.deleteBatch(tasks.map(({ id }) => id));
-    await page.getByRole('button', { name: 'Delete', disabled: false }).click();
+    await page.getByRole('menuitem', { name: 'Delete', disabled: false }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete queue' }).click();
 
     await expectShown(toast(page, 'Deleted unwanted'));
@@ -269,23 +284,6 @@ describe('a queue', () => {
 
     await expectShown(toast(page, 'Resumed undone'));
     expect(await stage.client.queues.get('undone')).toMatchObject({ paused: false });
-  });
-});
-
-describe('a phone', () => {
-  it('shows the actions that are not possible only on request', async () => {
-    await stage.client.queues.put('pocket', {});
-    const id = await makeDeadTask(stage.client, 'pocket', { payload: 1 }, { message: 'Away' });
-    const page = await stage.open(`/tasks/${id}`);
-    await page.setViewportSize({ width: 390, height: 844 });
-    await expectShown(page.getByRole('button', { name: 'Restart', exact: true }));
-    const unavailable = page.getByRole('button', { name: 'Reschedule' });
-    expect(await unavailable.isVisible()).toBe(false);
-
-    await page.getByRole('button', { name: 'More', exact: true }).click();
-
-    await unavailable.hover();
-    await expectShown(page.getByRole('tooltip'));
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { rowsOf, setUpConsole, takePicture, toast } from '../support/console.js';
+import { chooseAction, rowsOf, setUpConsole, takePicture, toast } from '../support/console.js';
 import { expectGone, expectShown } from './page-checks.js';
 
 const stage = setUpConsole(async ({ client }) => {
@@ -44,7 +44,7 @@ describe('schedules', () => {
     await page.getByRole('button', { name: 'Trigger' }).click();
     await expectShown(toast(page, /Enqueued/));
 
-    await page.getByRole('button', { name: 'Backfill' }).click();
+    await chooseAction(page, 'Backfill');
     const dialog = page.getByRole('dialog', { name: 'Backfill nightly-report' });
     await dialog.getByLabel('From').fill('2026-01-01T00:00:00');
     await dialog.getByLabel('To').fill('2025-01-01T00:00:00');
@@ -187,7 +187,7 @@ describe('schedules', () => {
     });
     const page = await stage.open('/schedules/brief');
     await expectShown(page.getByText('Every 1 d'));
-    await page.getByRole('button', { name: 'Delete' }).click();
+    await chooseAction(page, 'Delete');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete schedule' }).click();
     await expectShown(rowsOf(page, 'Schedules').filter({ hasText: 'nightly-report' }));
     await expectGone(rowsOf(page, 'Schedules').filter({ hasText: 'brief' }));

@@ -1,9 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { signInNew } from '../support/callers.js';
-import { paletteField, rowsOf, rowWith, setUpConsole, toast } from '../support/console.js';
+import { chooseAction, paletteField, rowsOf, rowWith, setUpConsole, toast } from '../support/console.js';
 import { enqueue, makeDeadTask, takeOne } from '../support/picture.js';
-import { expectCount, expectGone, expectParameter, expectRowCount, expectShown } from './page-checks.js';
+import {
+  expectCount,
+  expectGone,
+  expectNoBarrier,
+  expectParameter,
+  expectRowCount,
+  expectShown,
+} from './page-checks.js';
 
 const stage = setUpConsole();
 
@@ -82,6 +89,33 @@ describe('the filter of tasks', () => {
       await expectShown(rowWith(page, 'Tasks', id));
     },
   );
+
+  it('finds an order whose number is also the id of a task, a part of a thread and in a payload', async () => {
+    const { client } = stage;
+    await client.queues.put('ordered', {});
+    const { tasks } = await client.tasks.enqueueBatch(
+      'ordered',
+      Array.from({ length: 100 }, () => ({ payload: 0 })),
+    );
+    const number = tasks.at(-1)?.id ?? '';
+    await client.queues.put('shipped', {});
+    await makeDeadTask(client, 'shipped', { payload: 0, threadId: `order-${number}` }, failure);
+    const paid = await enqueue(client, 'shipped', { payload: { order: number, note: '<b>paid</b>' } });
+    const excerpt = `{"order":"${number}","note":"<b>paid</b>"}`;
+    const page = await stage.open('/queues');
+    await expectShown(page.getByRole('heading', { name: 'Queues' }));
+
+    await page.keyboard.press('ControlOrMeta+k');
+    await paletteField(page).fill(number);
+    await expectShown(page.getByRole('button', { name: `Task ${number} ready in ordered` }));
+    await expectShown(page.getByRole('button', { name: `Thread order-${number}` }));
+    await expectShown(page.getByRole('button', { name: `Task ${paid}, ready in shipped ${excerpt}` }));
+    await page.getByRole('button', { name: `Search tasks for ${number}` }).click();
+    await expectShown(panel(page, number));
+    await page.getByRole('link', { name: `Search payloads for ${number}` }).click();
+
+    await expectShown(rowWith(page, 'Tasks', paid).getByTitle(excerpt).locator('mark', { hasText: number }));
+  });
 
   it('is saved under a name, and is there for another operator', async () => {
     const page = await stage.open('/tasks?q=state:backoff');
@@ -193,17 +227,16 @@ describe('a task', () => {
     expect(new URL(page.url()).searchParams.get('tab')).toBe('payload');
   });
 
-  it('shows the error of its death on the first screen of a phone, without the actions that are not possible', async () => {
+  it('shows the error of its death on the first screen of a phone', async () => {
     await stage.client.queues.put('pocket', {});
     const id = await makeDeadTask(stage.client, 'pocket', { payload: 1 }, failure);
     const page = await stage.open(`/tasks/${id}`);
-    await expectShown(page.getByRole('button', { name: 'Reschedule' }));
+    await expectShown(page.getByRole('button', { name: 'Edit and restart' }));
 
     await page.setViewportSize({ width: 390, height: 600 });
 
     await expectCount(page.getByText(failure.message), 2);
     expect((await page.getByText(failure.message).first().boundingBox())?.y).toBeLessThan(400);
-    expect(await page.getByRole('button', { name: 'Reschedule' }).isVisible()).toBe(false);
   });
 
   it('shows the lines of its log as they come', async () => {
@@ -245,7 +278,7 @@ describe('a task', () => {
     const payload = { order: 7 };
     const id = await enqueue(stage.client, 'doubled', { payload, type: 'send', threadId: 'doubled' });
     const page = await stage.open(`/tasks/${id}`);
-    await page.getByRole('button', { name: 'Duplicate' }).click();
+    await chooseAction(page, 'Duplicate');
     const form = page.getByRole('complementary', { name: 'Enqueue to doubled' });
     const typed = await form.getByLabel('Payload').inputValue();
     await form.getByLabel('Payload').fill('{ "order": 1e-400 }');
@@ -268,7 +301,7 @@ describe('a task', () => {
     await stage.client.queues.put('deleted', {});
     const id = await enqueue(stage.client, 'deleted', { payload: 1 });
     const page = await stage.open(`/tasks/${id}`);
-    await page.getByRole('button', { name: 'Delete' }).click();
+    await chooseAction(page, 'Delete');
     await page.getByRole('button', { name: 'Delete task' }).click();
     await expectShown(toast(page, `Deleted task ${id}`));
 
@@ -278,15 +311,53 @@ describe('a task', () => {
     await expectShown(entry.filter({ hasText: 'task.delete' }).getByText('admin'));
   });
 
-  it('shows why it cannot be restarted', async () => {
+  it('offers the actions of its state, and opens on its result when it is completed', async () => {
     await stage.client.queues.put('alive', {});
     const id = await enqueue(stage.client, 'alive', { payload: 1 });
     const page = await stage.open(`/tasks/${id}`);
+    const buttons = page.locator('.page-heading-actions').getByRole('button');
+    await expectShown(buttons.first());
+    expect(await buttons.allInnerTexts()).toEqual(['Reschedule', 'Cancel task', 'More']);
+    const { leaseToken } = await takeOne(stage.client, 'alive');
+    await expectCount(buttons, 2);
+    expect(await buttons.allInnerTexts()).toEqual(['Take back', 'More']);
 
-    await page.getByRole('button', { name: 'Edit and restart' }).press('Shift+Tab');
+    await stage.client.tasks.complete(id, { leaseToken, result: { receipt: 'R-17' } });
 
-    await expectShown(page.getByRole('button', { name: 'Restart', exact: true }).and(page.locator(':focus')));
-    await expectShown(page.getByRole('tooltip', { name: /Only a dead task can be restarted/ }).first());
+    await expectShown(page.getByRole('tabpanel', { name: 'Result' }).getByText('R-17'));
+    expect(await buttons.allInnerTexts()).toEqual(['More']);
+  });
+
+  it('has a menu that the keyboard uses, that returns the focus, and whose actions are in the palette', async () => {
+    await stage.client.queues.put('menu', {});
+    const id = await enqueue(stage.client, 'menu', { payload: 1 });
+    const page = await stage.open(`/tasks?q=queue:menu&open=${id}`);
+    const more = page.getByRole('button', { name: 'More actions' });
+    const expectFocus = (element: Locator) => expectShown(element.and(page.locator(':focus')));
+    const entry = (name: string) => page.getByRole('menuitem', { name });
+    await more.press('Enter');
+    await expectFocus(entry('Prioritize'));
+    await expectNoBarrier(page);
+    await page.keyboard.press('Escape');
+    await expectFocus(more);
+    await expectShown(panel(page, id));
+
+    await page.keyboard.press('Space');
+    await expectFocus(entry('Prioritize'));
+    await page.keyboard.press('ArrowUp');
+    await expectFocus(entry('Delete'));
+    await page.keyboard.press('Enter');
+    await expectShown(
+      page.locator('[role=dialog]:focus-within').getByRole('button', { name: 'Delete task' }),
+    );
+    await page.keyboard.press('Escape');
+    await expectGone(page.getByRole('dialog'));
+    await expectFocus(more);
+
+    await page.keyboard.press('ControlOrMeta+k');
+    await paletteField(page).fill('Prioritize');
+    await page.keyboard.press('Enter');
+    await expectShown(page.getByRole('dialog', { name: `Prioritize task ${id}` }));
   });
 
   it('is rescheduled, and has its previous time again after Undo', async () => {

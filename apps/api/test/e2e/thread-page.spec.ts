@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { rowWith, setUpConsole, takePicture, toast } from '../support/console.js';
+import { chooseAction, rowsOf, rowWith, setUpConsole, takePicture, toast } from '../support/console.js';
 import { enqueue, makeBusyThread, makeDeadTask, takeOne, type BusyThread } from '../support/picture.js';
 import {
   expectCount,
@@ -85,16 +85,30 @@ describe('a thread', () => {
     await expectShown(page.getByRole('heading', { name: /^Task \d+/ }));
   });
 
-  it('keeps its address and history when it has no members', async () => {
-    await stage.client.queues.put('ended', {});
-    await enqueue(stage.client, 'ended', { payload: 1, threadId: 'ended' });
-    const [task] = (await stage.client.tasks.dequeue('ended', { workerId: 'worker-1' })).tasks;
-    await stage.client.tasks.complete(task?.id ?? '', { leaseToken: task?.leaseToken ?? '' });
+  it('lists the outcomes of its tasks in every queue that shares it, when it has no members', async () => {
+    const { client } = stage;
+    for (const queue of ['ended', 'ended-too']) await client.queues.put(queue, {});
+    await client.queues.put('ended-apart', { threadScope: 'queue' });
+    const task = { payload: 1, threadId: 'ended*' };
+    await enqueue(client, 'ended', task);
+    const { id, leaseToken } = await takeOne(client, 'ended');
+    await client.tasks.complete(id, { leaseToken });
+    const dead = await makeDeadTask(client, 'ended-too', task, { message: 'Card declined' });
+    await makeDeadTask(client, 'ended-apart', task, { message: 'Of another thread' });
+    await makeDeadTask(
+      client,
+      'ended',
+      { payload: 1, threadId: 'ended-2' },
+      { message: 'Of another thread' },
+    );
 
-    const page = await stage.open(pathOf('ended'));
+    const page = await stage.open(`${pathOf('ended*')}&queue=ended`);
 
-    await expectShown(page.getByText('The thread has no members, so it does not exist now.'));
-    await expectShown(part(page, 'History').getByText(`Task ${task?.id ?? ''}, attempt 1`));
+    const table = 'Finished tasks of the thread';
+    await expectShown(rowWith(page, table, id).getByText('completed'));
+    await expectShown(rowWith(page, table, dead).getByText('Card declined'));
+    expect(await rowsOf(page, table).count()).toBe(2);
+    await expectShown(part(page, 'History').getByText(`Task ${dead}, attempt 1`));
   });
 
   it('is found by its prefix and opened from the list', async () => {
@@ -148,8 +162,26 @@ describe('a ledger whose task died', () => {
     await confirm('Release');
 
     await stage.open('/queues/ledger');
-    await page.getByRole('button', { name: 'Look ahead' }).click();
+    await chooseAction(page, 'What runs next');
     await expectShown(dialog.getByText(`${next} of ledger-7 is behind another member`));
+  });
+});
+
+describe('a thread that a death holds', () => {
+  it('R23: runs its dead task first, with an edited payload', async () => {
+    const { client } = stage;
+    await client.queues.put('mended', { onDeath: 'hold' });
+    await makeDeadTask(client, 'mended', { payload: 'wrong', threadId: 'mended' }, { message: 'No' });
+    const next = await enqueue(client, 'mended', { payload: 2, threadId: 'mended' });
+    const page = await stage.open(pathOf('mended'));
+    await expectShown(part(page, 'Head').getByText(`Task ${next} waits until the hold ends.`));
+
+    await part(page, 'Hold').getByRole('button', { name: 'Edit and restart' }).click();
+    await page.getByRole('dialog').getByRole('textbox', { name: 'Payload' }).fill('"right"');
+    await page.getByRole('button', { name: 'Restart with this payload' }).click();
+
+    await expectGone(part(page, 'Hold'));
+    expect(await takeOne(client, 'mended')).toMatchObject({ payload: 'right' });
   });
 });
 

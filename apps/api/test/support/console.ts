@@ -44,6 +44,13 @@ const emptyConsole = `(async () => {
   if (router === undefined) return false;
   const hasSettings = localStorage.length > 0;
   localStorage.clear();
+  // Every address of the console has a page, so the tests add one without.
+  if (router.routesByPath['/no-page'] === undefined) {
+    const root = router.routeTree;
+    const Route = root.children[0].constructor;
+    root.addChildren([...root.children, new Route({ getParentRoute: () => root, path: '/no-page' })]);
+    router.setRoutes(router.buildRouteTree());
+  }
   await router.navigate({ href: '/no-page' });
   for (const button of document.querySelectorAll('.mantine-Notification-closeButton')) button.click();
   while (document.querySelector('.app-layout, .mantine-Notification-root')) await new Promise(requestAnimationFrame);
@@ -244,6 +251,12 @@ export const rowWith = (page: Page, table: string, text: string): Locator =>
 /** A message at the edge of the page, or in a form. */
 export const toast = (page: Page, text: string | RegExp): Locator =>
   page.getByRole('alert').filter({ hasText: text });
+
+/** Chooses an entry of the menu beside the buttons of a page. */
+export const chooseAction = async (page: Page, name: string, menu = 'More actions'): Promise<void> => {
+  await page.getByRole('button', { name: menu }).click();
+  await page.getByRole('menuitem', { name }).click();
+};
 
 /** The field of the command palette. */
 export const paletteField = (page: Page): Locator =>

@@ -1,4 +1,4 @@
-import type { AlertChannel, AlertSilence, HealthProblem } from '@spool/contracts';
+import type { AlertChannel, AlertSilence } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import {
   useAlertChannels,
@@ -15,6 +15,7 @@ import { Dash, IsolatedText } from '../../components/text.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { actionsColumn, DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { ChannelPanel, typeLabels } from './channel-panel.js';
+import { ProblemTable } from './problem-table.js';
 import { SilencePanel } from './silence-panel.js';
 
 const route = getRouteApi('/console/alerts');
@@ -109,16 +110,6 @@ const silenceColumns: readonly Column<AlertSilence>[] = [
   actionsColumn(60, (silence) => <EndSilence silence={silence} />),
 ];
 
-const problemColumns: readonly Column<HealthProblem>[] = [
-  { name: 'Severity', width: 90, showsOnPhone: false, cell: ({ severity }) => severity },
-  { name: 'Problem', cell: ({ message }) => textOrDash(message) },
-  actionsColumn(80, ({ kind, queue }) => (
-    <Link to="/alerts" search={{ silence: queue, kind }} aria-label={`Silence ${kind} in ${queue}`}>
-      Silence
-    </Link>
-  )),
-];
-
 interface ListProps<Row> {
   readonly label: string;
   readonly columns: readonly Column<Row>[];
@@ -160,15 +151,7 @@ const Sections = ({ channels }: { readonly channels: readonly AlertChannel[] }) 
     </Section>
     <Section title="Problems">
       <PartResult query={useProblems()} name="Problems">
-        {({ items }) => (
-          <List
-            label="Problems"
-            columns={problemColumns}
-            rows={items}
-            rowKey={({ kind, queue, subject, severity }) => `${kind} ${queue} ${subject.id} ${severity}`}
-            emptyText="There are no problems."
-          />
-        )}
+        {(problems) => <ProblemTable problems={problems} />}
       </PartResult>
     </Section>
   </>

@@ -18,7 +18,7 @@ import { ActionButton } from '../../components/buttons.js';
 import { Section } from '../../components/page.js';
 import { priorityChoices } from '../../components/task-actions.js';
 import { incompleteTimeText, TimeField } from '../../components/time-field.js';
-import { zoneName } from '../../components/time.js';
+import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 import { actionWords } from './operation-text.js';
@@ -66,7 +66,7 @@ const defaultValues = ({ action }: NewOperation, { eligible }: OperationPreview)
 const parameterOf = ({ parameter }: ActionTraits, value: string | null): Partial<NewOperation> => {
   if (parameter === undefined || value === null || value === '') return {};
   if (parameter === 'priority') return { priority: Number(value) };
-  return parameter === 'toQueue' ? { toQueue: value } : { [parameter]: new Date(value).toISOString() };
+  return parameter === 'toQueue' ? { toQueue: value } : { [parameter]: timeOfField(value) };
 };
 
 const withOptions = (
@@ -87,6 +87,7 @@ interface ValueFieldProps {
 
 const ValueField = ({ parameter, control }: ValueFieldProps) => {
   const queues = useQueueNames();
+  const zone = useZone();
   const { field, fieldState } = useController({ control, name: 'value' });
   const error = fieldState.error?.message;
   const input = { ...field, value: field.value ?? '', error };
@@ -114,7 +115,7 @@ const ValueField = ({ parameter, control }: ValueFieldProps) => {
       onChange={field.onChange}
       error={error}
       label={parameter === 'until' ? 'Until (optional)' : 'Run at'}
-      description={`Local time, ${zoneName('local')}`}
+      description={zoneName(zone)}
     />
   );
 };

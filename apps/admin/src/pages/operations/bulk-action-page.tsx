@@ -122,12 +122,7 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
     width: 90,
     align: 'end',
     cell: ({ ranPast }) => (
-      <span
-        className={ranPast === 0 ? 'faint' : 'overtaken'}
-        title="Later members that have completed since the first of these tasks died"
-      >
-        {formatBounded(ranPast)}
-      </span>
+      <span className={ranPast === 0 ? 'faint' : 'overtaken'}>{formatBounded(ranPast)}</span>
     ),
   },
 ];
@@ -169,6 +164,11 @@ interface AffectedThreadsProps {
 
 const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => (
   <Section title="Affected threads">
+    <p className="section-text faint">
+      <strong>Ahead</strong> counts the tasks of the thread that run before the restarted ones, and{' '}
+      <strong>Behind</strong> those that run after them. <strong>Overtaken</strong> counts the later tasks
+      that have already completed since the first of these tasks died.
+    </p>
     <DataTable
       label="Affected threads"
       columns={threadColumns}

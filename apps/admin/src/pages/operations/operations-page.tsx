@@ -21,7 +21,10 @@ const columns: readonly Column<Operation>[] = [
   countColumn('Tasks', ({ total }) => total),
   countColumn('Completed', ({ verified }) => verified.passed, { width: 90, showsOnPhone: false }),
   countColumn('Failed again', ({ verified }) => verified.failedAgain, { width: 96, showsOnPhone: false }),
-  countColumn('Waiting', ({ verified }) => verified.waiting, { showsOnPhone: false }),
+  countColumn('Waiting', ({ verified }) => verified.waiting, {
+    meaning: 'Restarted tasks that have neither completed nor died again yet.',
+    showsOnPhone: false,
+  }),
   {
     name: 'Reason',
     showsOnPhone: false,

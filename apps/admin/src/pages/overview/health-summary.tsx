@@ -4,12 +4,12 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { QueueLink } from '../../components/links.js';
+import { countProblems } from '../../components/problem-count.js';
 import { groupByQueue, type ProblemGroup } from '../../components/problem-groups.js';
 import { ProblemItem, ProblemList } from '../../components/problem-list.js';
 import { PartResult } from '../../components/query-result.js';
 import { StatusIcon } from '../../components/task-status.js';
 import { IsolatedText } from '../../components/text.js';
-import { formatCounted } from '../../format.js';
 
 const FailingChannels = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (
   <div className="health-group">
@@ -38,22 +38,19 @@ const allLines = (groups: readonly ProblemGroup[]) => groups.flatMap(({ lines })
 
 /** The problems that need an operator, and the notes of deliberate states such as a pause, by queue. */
 const Problems = ({ problems }: { readonly problems: HealthProblems }) => {
-  const { items, more, complete, failingChannels = [] } = problems;
+  const { items, failingChannels = [] } = problems;
   const [isExpanded, setExpanded] = useState(false);
   const groups = groupByQueue(items);
   const shown = isExpanded ? groups : firstOf(groups);
   const lines = allLines(groups);
   const hiddenCount = lines.length - allLines(shown).length;
-  const noteCount = lines.filter(({ problem }) => problem.severity === 'info').length;
-  const count = lines.length - noteCount + failingChannels.length;
-  const isHealthy = count === 0 && complete;
+  const { isHealthy, problemsText, notesText } = countProblems(problems);
   return (
     <section className="health-summary" aria-label="Health" data-healthy={isHealthy}>
       <h2>
         {isHealthy && <StatusIcon status="done" />}
-        {count === 0 ? 'No problems' : formatCounted(count + more, 'problem')}
-        {!complete && ' among the oldest leases and the latest errors'}
-        {noteCount > 0 && <span className="faint">and {formatCounted(noteCount, 'note')}</span>}
+        {problemsText}
+        {notesText !== '' && <span className="faint">{notesText}</span>}
       </h2>
       {failingChannels.length > 0 && <FailingChannels channels={failingChannels} />}
       {shown.map((group) => (

@@ -55,7 +55,7 @@ const oldestReadyMs = (queues: readonly Queue[]): number | null => {
 
 const threadColumns: readonly Column<ThreadSummary>[] = [
   threadColumn(),
-  countColumn('Members', ({ size }) => size),
+  countColumn('Members', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   {
     name: 'In progress',
     width: 170,

@@ -18,7 +18,7 @@ import { TaskLink } from '../../components/links.js';
 import { SidePanel } from '../../components/page.js';
 import { QueryResult } from '../../components/query-result.js';
 import { findPayloadIssue, priorityChoices } from '../../components/task-actions.js';
-import { zoneName } from '../../components/time.js';
+import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
 
@@ -37,8 +37,6 @@ const attempts = z
   .transform(Number)
   .pipe(z.int().min(1).max(limits.attempts));
 
-const localTime = z.string().transform((text) => new Date(text).toISOString());
-
 /** The issue of any tag is that of the whole field. */
 const tagLines = z.string().transform((text, context) => {
   const { data, error } = tags.safeParse(text.split('\n').filter((line) => line !== ''));
@@ -51,7 +49,7 @@ const enqueueForm = z.object({
   payload: payloadText,
   type: optional(taskType),
   threadId: optional(threadId),
-  scheduledAt: optional(localTime),
+  scheduledAt: optional(z.string().transform(timeOfField)),
   maxAttempts: optional(attempts),
   dedupKey: optional(dedupKey),
   priority: priorityText,
@@ -88,7 +86,7 @@ const OptionFields = ({ queue: { maxAttempts, dedupWindowMs, threadScope }, fiel
     />
     <TextInput
       label="Run at"
-      description={`Empty for now; ${zoneName('local')}`}
+      description={`${zoneName(useZone())}; empty for now`}
       type="datetime-local"
       step={1}
       {...field('scheduledAt')}

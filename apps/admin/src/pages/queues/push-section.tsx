@@ -3,6 +3,7 @@ import type { PushSecret, QueuePush } from '@spool/contracts';
 import { useProblems } from '../../api/monitoring.js';
 import { usePushSecret, useRemovePush } from '../../api/push.js';
 import { useMissingPermission, useSession } from '../../api/session.js';
+import { ActionMenu } from '../../components/action-menu.js';
 import { ActionButton, ConfirmedAction, CopyText, DialogAction } from '../../components/buttons.js';
 import { Facts, PageActions, Section } from '../../components/page.js';
 import { IsolatedText, UntrustedBlock } from '../../components/text.js';
@@ -122,14 +123,18 @@ interface PushSectionProps extends QueueProps {
 /** The push of a queue with its actions, or the offer to set it up. */
 export const PushSection = ({ queue, push, onConfigure }: PushSectionProps) => {
   const disabledReason = useMissingForPush();
+  const configure = (
+    <ActionButton
+      label={push === null ? 'Set up push' : 'Change push'}
+      disabledReason={disabledReason}
+      onClick={onConfigure}
+    />
+  );
   const actions = (
     <PageActions>
-      <ActionButton
-        label={push === null ? 'Set up push' : 'Change push'}
-        disabledReason={disabledReason}
-        onClick={onConfigure}
-      />
-      {push !== null && (
+      {push === null ? (
+        configure
+      ) : (
         <>
           <DialogAction
             label="Test push"
@@ -139,8 +144,11 @@ export const PushSection = ({ queue, push, onConfigure }: PushSectionProps) => {
           >
             {(close) => <PushTestForm queue={queue} onClose={close} />}
           </DialogAction>
-          <SecretActions key={queue} queue={queue} />
-          <RemoveAction queue={queue} />
+          <ActionMenu name="More push actions">
+            {configure}
+            <SecretActions key={queue} queue={queue} />
+            <RemoveAction queue={queue} />
+          </ActionMenu>
         </>
       )}
     </PageActions>

@@ -55,6 +55,7 @@ export const Configuration = ({ queue }: QueueProps) => (
         'Cancelled tasks': `kept ${formatExactDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)}`,
         'Dedup window': formatExactDuration(queue.dedupWindowMs),
         Order: queue.ordering === 'fair' ? 'fair: threads take turns' : 'earliest first',
+        'Strict order': queue.retryOrder === 'block' && queue.onDeath === 'hold' ? 'on' : 'off',
         'A retry': queue.retryOrder === 'block' ? 'blocks its thread' : 'may be passed',
         'A death': queue.onDeath === 'hold' ? 'holds its thread' : 'lets its thread go on',
         'Scope of thread ids': queue.threadScope === 'queue' ? 'this queue' : 'the whole installation',

@@ -1,4 +1,5 @@
 import {
+  Checkbox,
   NativeSelect,
   SimpleGrid,
   Textarea,
@@ -212,6 +213,23 @@ const OrderFold = () => (
   </FieldFold>
 );
 
+/** Sets the two fields that strict order consists of. */
+const StrictOrderField = () => {
+  const { control, setValue } = useFormContext<ConfigurationValues>();
+  const [retryOrder, onDeath] = useWatch({ control, name: ['retryOrder', 'onDeath'] });
+  return (
+    <Checkbox
+      label="Strict order"
+      description="No task runs before the earlier tasks of its thread have completed: a retry blocks the thread, and a death holds it."
+      checked={retryOrder === 'block' && onDeath === 'hold'}
+      onChange={({ currentTarget: { checked } }) => {
+        setValue('retryOrder', checked ? 'block' : 'compete', { shouldDirty: true });
+        setValue('onDeath', checked ? 'hold' : 'advance', { shouldDirty: true });
+      }}
+    />
+  );
+};
+
 /** The fields of a queue's configuration: the common ones, then the others in folds. */
 export const ConfigurationFields = () => (
   <>
@@ -219,13 +237,16 @@ export const ConfigurationFields = () => (
     <Fields>
       <TextField name="maxAttempts" label="Attempts" description="Before a task is dead" />
       <TextField name="maxRunMs" label="Maximum run time" description="0 s for no limit" />
-      <ChoiceField name="retryOrder" label="A retry" data={retryOrders} />
-      <ChoiceField name="onDeath" label="A death" data={deathEffects} />
       <TextField
         name="keepaliveTimeoutMs"
         label="Keepalive timeout"
         description="How long a worker may be silent"
       />
+    </Fields>
+    <StrictOrderField />
+    <Fields>
+      <ChoiceField name="retryOrder" label="A retry" data={retryOrders} />
+      <ChoiceField name="onDeath" label="A death" data={deathEffects} />
     </Fields>
     <div>
       <BackoffFold />

@@ -16,9 +16,10 @@ import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useAllWorkers, useProblems } from '../../api/monitoring.js';
 import { useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
+import { ActionMenu } from '../../components/action-menu.js';
 import { ActionButton, ConfirmedAction, PauseButton } from '../../components/buttons.js';
 import { ErrorGroupTable } from '../../components/error-groups.js';
-import { LookAheadAction } from '../../components/forecast.js';
+import { NextTasksAction } from '../../components/forecast.js';
 import { Page, PageActions, Section } from '../../components/page.js';
 import { FactSkeletons, PartResult, QueryResult } from '../../components/query-result.js';
 import { QueueStatistics, TaskCountTiles } from '../../components/statistics.js';
@@ -42,7 +43,8 @@ interface QueueProps {
 }
 
 /** Shown while the breaker of a queue is open. */
-const BreakerBanner = ({ queue: { breaker, breakerStatus } }: QueueProps) => {
+const BreakerBanner = ({ queue }: QueueProps) => {
+  const { breaker, breakerStatus } = queue;
   if (!breakerStatus?.since || !breakerStatus.nextProbeAt) return null;
   const { since, reason, nextProbeAt } = breakerStatus;
   return (
@@ -60,6 +62,7 @@ const BreakerBanner = ({ queue: { breaker, breakerStatus } }: QueueProps) => {
       <span>
         Next probe due <RelativeTime at={nextProbeAt} />
       </span>
+      <BreakerControl queue={queue} />
     </section>
   );
 };
@@ -179,12 +182,14 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
     {queue.pauseReason !== null && <IsolatedText className="faint" text={queue.pauseReason} />}
     <PageActions>
       <ActionButton label="Enqueue" disabledReason={useMissingPermission('enqueue')} onClick={onEnqueue} />
-      <LookAheadAction queue={queue.name} />
       <PauseControl queue={queue} variant="default" size="xs" />
-      <BreakerControl queue={queue} />
       <ActionButton label="Configure" disabledReason={useMissingPermission('admin')} onClick={onConfigure} />
-      <PurgeAction queue={queue.name} />
-      <DeleteAction queue={queue} />
+      <ActionMenu>
+        <NextTasksAction queue={queue.name} />
+        <BreakerControl queue={queue} />
+        <PurgeAction queue={queue.name} />
+        <DeleteAction queue={queue} />
+      </ActionMenu>
     </PageActions>
   </>
 );

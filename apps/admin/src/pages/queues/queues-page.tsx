@@ -10,7 +10,7 @@ import { QueueLink } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
 import { PartUnknown } from '../../components/query-result.js';
 import { DepthSparkline } from '../../components/statistics.js';
-import { StatusBadge } from '../../components/task-status.js';
+import { phaseMeanings, StatusBadge } from '../../components/task-status.js';
 import { Count, Dash, IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
@@ -108,11 +108,22 @@ const activityColumns = (extras: QueueExtras): readonly Column<Queue>[] => [
 const columnsOf = (extras: QueueExtras): readonly Column<Queue>[] => [
   nameColumn(extras),
   ...activityColumns(extras),
-  countColumn('Ready', ({ counts }) => counts.ready, { width: countWidth }),
+  countColumn('Ready', ({ counts }) => counts.ready, { meaning: phaseMeanings.ready, width: countWidth }),
   countColumn('Running', ({ counts }) => counts.inProgress, { width: countWidth, showsOnPhone: false }),
-  countColumn('Waiting', ({ counts }) => counts.waiting, { width: countWidth }),
-  countColumn('Scheduled', ({ counts }) => counts.scheduled, { width: 80, showsOnPhone: false }),
-  countColumn('Backoff', ({ counts }) => counts.backoff, { width: countWidth, showsOnPhone: false }),
+  countColumn('Waiting', ({ counts }) => counts.waiting, {
+    meaning: phaseMeanings.waiting,
+    width: countWidth,
+  }),
+  countColumn('Scheduled', ({ counts }) => counts.scheduled, {
+    meaning: phaseMeanings.scheduled,
+    width: 80,
+    showsOnPhone: false,
+  }),
+  countColumn('Backoff', ({ counts }) => counts.backoff, {
+    meaning: phaseMeanings.backoff,
+    width: countWidth,
+    showsOnPhone: false,
+  }),
   deadColumn,
   timeColumn('Oldest ready', ({ oldestReadyAt }) => oldestReadyAt, { showsOnPhone: false }),
   actionsColumn(84, (queue) => <PauseControl queue={queue} />),

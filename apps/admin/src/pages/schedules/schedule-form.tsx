@@ -51,7 +51,13 @@ const MoreFields = ({ field, zone }: FieldsProps) => (
         step={1}
         {...field('startAt')}
       />
-      <TextInput label="To" description="Not included" type="datetime-local" step={1} {...field('endAt')} />
+      <TextInput
+        label="To"
+        description={`${zoneName(zone)}; not included`}
+        type="datetime-local"
+        step={1}
+        {...field('endAt')}
+      />
       <TextInput label="Thread" autoComplete="off" {...field('task.threadId')} />
       <NativeSelect label="Priority" data={priorityChoices} {...field('task.priority')} />
       <TextInput

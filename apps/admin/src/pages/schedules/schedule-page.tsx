@@ -13,6 +13,7 @@ import {
   useTrigger,
 } from '../../api/schedules.js';
 import { useMissingPermission } from '../../api/session.js';
+import { ActionMenu } from '../../components/action-menu.js';
 import {
   ActionButton,
   ConfirmedAction,
@@ -21,7 +22,7 @@ import {
   PauseButton,
 } from '../../components/buttons.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
-import { Facts, Page, Section } from '../../components/page.js';
+import { Facts, Page, PageActions, Section } from '../../components/page.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { BelowProblems } from '../../components/subject-problems.js';
 import { StatusBadge } from '../../components/task-status.js';
@@ -114,7 +115,7 @@ const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonl
       />
       <TextInput
         label="To"
-        description="Not included"
+        description={`${zoneName(zone)}; not included`}
         type="datetime-local"
         step={1}
         required
@@ -139,7 +140,7 @@ const ScheduleActions = ({ schedule }: ScheduleProps) => {
   const deletion = useDeleteSchedule(name);
   const disabledReason = useMissingPermission('operate');
   return (
-    <div className="page-heading-actions">
+    <PageActions>
       <ActionButton
         label="Edit"
         disabledReason={useMissingPermission('admin')}
@@ -158,28 +159,30 @@ const ScheduleActions = ({ schedule }: ScheduleProps) => {
         }
       />
       <SchedulePauseControl schedule={schedule} variant="default" size="xs" />
-      <DialogAction label="Backfill" title={`Backfill ${name}`} disabledReason={disabledReason}>
-        {(close) => <BackfillForm schedule={schedule} onClose={close} />}
-      </DialogAction>
-      <ConfirmedAction
-        label="Delete"
-        isDestructive
-        disabledReason={useMissingPermission('admin')}
-        title={`Delete schedule ${name}?`}
-        confirmLabel="Delete schedule"
-        isBusy={deletion.isPending}
-        onConfirm={(close) =>
-          deletion.run(undefined, {
-            onSuccess: () => void navigate({ to: '/schedules' }),
-            notify: () => showSuccess(`Deleted ${name}`),
-            notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
-            onSettled: close,
-          })
-        }
-      >
-        The schedule and its runs are deleted permanently. The tasks that it enqueued stay.
-      </ConfirmedAction>
-    </div>
+      <ActionMenu>
+        <DialogAction label="Backfill" title={`Backfill ${name}`} disabledReason={disabledReason}>
+          {(close) => <BackfillForm schedule={schedule} onClose={close} />}
+        </DialogAction>
+        <ConfirmedAction
+          label="Delete"
+          isDestructive
+          disabledReason={useMissingPermission('admin')}
+          title={`Delete schedule ${name}?`}
+          confirmLabel="Delete schedule"
+          isBusy={deletion.isPending}
+          onConfirm={(close) =>
+            deletion.run(undefined, {
+              onSuccess: () => void navigate({ to: '/schedules' }),
+              notify: () => showSuccess(`Deleted ${name}`),
+              notifyFailure: (error) => showFailure(`${name} was not deleted`, error),
+              onSettled: close,
+            })
+          }
+        >
+          The schedule and its runs are deleted permanently. The tasks that it enqueued stay.
+        </ConfirmedAction>
+      </ActionMenu>
+    </PageActions>
   );
 };
 

@@ -1,6 +1,7 @@
 import { Checkbox, NativeSelect, TextInput } from '@mantine/core';
 import { newApiKey, permission, type ApiKey, type CreatedApiKey, type Permission } from '@spool/contracts';
 import { useState } from 'react';
+import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
@@ -8,7 +9,7 @@ import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { CreateSecretPanel, SecretDialog, useSchemaForm } from '../../components/form-panel.js';
 import { Section } from '../../components/page.js';
 import { IsolatedText } from '../../components/text.js';
-import { RelativeTime } from '../../components/time.js';
+import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { dayMs, hourMs } from '../../format.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
@@ -20,7 +21,7 @@ const keyForm = z
   .object({ name: z.string(), scopes: z.array(z.string()), queues: queuePatternsText, expiresAt: z.string() })
   .transform(({ expiresAt, ...key }): unknown => ({
     ...key,
-    ...(expiresAt === '' ? {} : { expiresAt: new Date(expiresAt).toISOString() }),
+    ...(expiresAt === '' ? {} : { expiresAt: timeOfField(expiresAt) }),
   }))
   .pipe(
     newApiKey.transform(({ expiresAt, ...key }) => ({
@@ -43,6 +44,15 @@ const scopeLabels: Record<Permission, string> = {
   operate: 'operate: pause, restart, delete',
   admin: 'admin: configure queues and keys',
 };
+
+const SharedThreadsNote = ({ queues }: { readonly queues: string }) =>
+  queues.split(',').every((pattern) => pattern.trim() !== '*') && (
+    <p className="section-text" role="note">
+      <strong>A key for some queues can still block other queues.</strong> Threads span queues by default, so
+      a task that this key enqueues or holds stops the tasks with the same thread id in every queue. To
+      prevent that, set “Scope of thread ids” to “this queue” on the queues of the key.
+    </p>
+  );
 
 const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedApiKey | null>(null);
@@ -76,9 +86,10 @@ const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
         {form.formState.errors.scopes !== undefined && <p className="form-failure">Select at least one.</p>}
       </fieldset>
       <QueuesField field={field('queues')} />
+      <SharedThreadsNote queues={useWatch({ control: form.control, name: 'queues' })} />
       <TextInput
         label="Expires"
-        description="Local time; empty for never"
+        description={`${zoneName(useZone())}; empty for never`}
         type="datetime-local"
         {...field('expiresAt')}
       />

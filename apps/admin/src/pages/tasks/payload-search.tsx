@@ -1,11 +1,11 @@
-import { formatFilter, parseFilter, type FilterPart } from '@spool/contracts';
+import { formatFilter, parseFilter, type FilterPart, type PayloadMatch } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { UntrustedText } from '../../components/text.js';
+import { IsolatedText, showMarks, UntrustedText } from '../../components/text.js';
 import '../../components/filters.css';
 
 const isWordOrTag = ({ key }: FilterPart): boolean => key === '' || key === 'tag';
 
-/** Offers to look in the payloads for the words and tags of a filter that has no match. */
+/** Offers to look in the payloads for the words and tags of a filter. */
 export const PayloadSearchOffer = ({ q }: { readonly q: string }) => {
   const parts = parseFilter(q);
   const words = parts.filter(isWordOrTag).map(({ value }) => value);
@@ -22,3 +22,18 @@ export const PayloadSearchOffer = ({ q }: { readonly q: string }) => {
     </p>
   );
 };
+
+/** The part of a payload around a match. In a narrow cell the text before the match gives way. */
+export const PayloadExcerpt = ({ match: { before, text, after } }: { readonly match: PayloadMatch }) => (
+  <span className="payload-excerpt" title={showMarks(before + text + after)}>
+    <span>
+      <IsolatedText text={before} />
+    </span>
+    <mark>
+      <IsolatedText text={text} />
+    </mark>
+    <span>
+      <IsolatedText text={after} />
+    </span>
+  </span>
+);

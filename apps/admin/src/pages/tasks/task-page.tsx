@@ -213,6 +213,13 @@ const PayloadTab = ({ task }: TaskProps) => (
   />
 );
 
+const ResultTab = ({ result }: { readonly result: unknown }) =>
+  result === undefined || result === null ? (
+    <p className="section-text">The task completed without a result.</p>
+  ) : (
+    <JsonView label="Result" value={result} />
+  );
+
 const logAsText = ({ lines }: TaskLog): string =>
   lines
     .map(({ at, attempt, level, message }) => `${at}  attempt ${attempt}  ${level.padEnd(5)}  ${message}`)
@@ -256,16 +263,19 @@ interface TabContent {
 }
 
 const tabsOf = (task: TaskDetail): TabContent[] => {
-  const { id, result, history } = task;
+  const { id, state, result, history } = task;
   const error = lastErrorOf(task);
   const tabs: TabContent[] = [];
-  if (error !== undefined) tabs.push({ tab: 'error', label: 'Error', body: <ErrorTab error={error} /> });
+  if (state === 'COMPLETED')
+    tabs.push({ tab: 'result', label: 'Result', body: <ResultTab result={result} /> });
+  if (error !== undefined) {
+    const label = state === 'COMPLETED' ? 'Earlier error' : 'Error';
+    tabs.push({ tab: 'error', label, body: <ErrorTab error={error} /> });
+  }
   tabs.push({ tab: 'payload', label: 'Payload', body: <PayloadTab task={task} /> });
   const label = history.length === 0 ? 'Attempts' : `Attempts ${history.length}`;
   tabs.push({ tab: 'attempts', label, body: <AttemptTable attempts={history} /> });
   tabs.push({ tab: 'log', label: 'Log', body: <LogTab task={task} /> });
-  if (result !== undefined)
-    tabs.push({ tab: 'result', label: 'Result', body: <JsonView label="Result" value={result} /> });
   tabs.push({ tab: 'audit', label: 'Audit', body: <AuditTab id={id} /> });
   return tabs;
 };

@@ -1,51 +1,29 @@
-import { compileFilter, filterStates, formatFilter, parseFilter, type TaskSummary } from '@spool/contracts';
+import {
+  compileFilter,
+  filterStates,
+  formatFilter,
+  parseFilter,
+  type FoundTask,
+  type TaskSummary,
+} from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { useWorkerIds } from '../../api/monitoring.js';
 import { useQueueNames } from '../../api/queues.js';
 import { useSuggestions, useTasks } from '../../api/tasks.js';
-import { queueColumn, threadColumn } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
 import { FilterIssues } from '../../components/query-result.js';
-import { StatusBadge, statusOf } from '../../components/task-status.js';
-import { Dash, UntrustedText } from '../../components/text.js';
+import { UntrustedText } from '../../components/text.js';
+import type { LiveList } from '../../live/live-list.js';
 import type { TasksSearch } from '../../routes/search.js';
-import { timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { TaskBulkMenu } from '../operations/bulk-menu.js';
 import { PayloadSearchOffer } from './payload-search.js';
+import { taskColumns } from './task-columns.js';
 import { FilterBar, ViewsMenu, type FilterField } from './task-filter.js';
 import { TaskPanel } from './task-page.js';
 
 const route = getRouteApi('/console/tasks');
-
-const OpenLink = ({ id }: { readonly id: string }) => (
-  <Link to="/tasks" search={(before) => ({ ...before, open: id })} className="untrusted">
-    {id}
-  </Link>
-);
-
-const columns: readonly Column<TaskSummary>[] = [
-  { name: 'Task', width: 92, cell: ({ id }) => <OpenLink id={id} /> },
-  { name: 'State', width: 108, cell: (task) => <StatusBadge status={statusOf(task)} /> },
-  queueColumn(130),
-  {
-    name: 'Type',
-    showsOnPhone: false,
-    showsWhenNarrow: true,
-    cell: ({ type }) => (type === null ? <Dash /> : <UntrustedText text={type} />),
-  },
-  threadColumn(),
-  {
-    name: 'Attempt',
-    width: 76,
-    align: 'end',
-    showsOnPhone: false,
-    cell: ({ attempt, maxAttempts }) => `${attempt} of ${maxAttempts}`,
-  },
-  timeColumn('Scheduled', ({ scheduledAt }) => scheduledAt, { showsOnPhone: false }),
-  timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt),
-];
 
 /** Links to the same filter with the threads that its first thread or word may mean. */
 const SuggestedThreads = ({ q }: { readonly q: string }) => {
@@ -103,6 +81,41 @@ const useFilterFields = (types: readonly string[]): FilterField[] => [
   },
 ];
 
+interface TaskListProps {
+  readonly list: LiveList<FoundTask>;
+  readonly search: TasksSearch;
+  readonly onOpen: (id: string) => void;
+}
+
+const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
+  const filter = compileFilter(q ?? '');
+  if (filter.issues.length > 0)
+    return <FilterIssues messages={filter.issues.map(({ message }) => message)} />;
+  const hasWords = filter.texts.some(({ field }) => field === 'word');
+  const payloadOffer = <PayloadSearchOffer q={q ?? ''} />;
+  return (
+    <>
+      {hasWords && <div className="payload-offer">{payloadOffer}</div>}
+      <LiveTable
+        isFullHeight
+        label="Tasks"
+        columns={taskColumns(filter, list.rows)}
+        list={list}
+        isFiltered={q !== undefined}
+        emptyText="No task was enqueued yet."
+        openKey={open}
+        onOpen={({ id }) => onOpen(id)}
+        noMatchHint={
+          <>
+            {!hasWords && payloadOffer}
+            <SuggestedThreads q={q ?? ''} />
+          </>
+        }
+      />
+    </>
+  );
+};
+
 /** Tasks, newest first. */
 export const TasksPage = () => {
   const { q, open, tab } = route.useSearch();
@@ -144,26 +157,7 @@ export const TasksPage = () => {
         />
         <ViewsMenu filter={q} onSelect={(filter) => show({ q: filter }, false)} />
       </div>
-      {issues.length > 0 ? (
-        <FilterIssues messages={issues.map(({ message }) => message)} />
-      ) : (
-        <LiveTable
-          isFullHeight
-          label="Tasks"
-          columns={columns}
-          list={list}
-          isFiltered={q !== undefined}
-          emptyText="No task was enqueued yet."
-          openKey={open}
-          onOpen={({ id }) => show({ open: id }, open !== undefined)}
-          noMatchHint={
-            <>
-              <PayloadSearchOffer q={q ?? ''} />
-              <SuggestedThreads q={q ?? ''} />
-            </>
-          }
-        />
-      )}
+      <TaskList list={list} search={{ q, open }} onOpen={(id) => show({ open: id }, open !== undefined)} />
     </Page>
   );
 };

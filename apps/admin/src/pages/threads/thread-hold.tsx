@@ -1,5 +1,5 @@
 import { Group, TextInput } from '@mantine/core';
-import { limits, resolution, type ThreadHold } from '@spool/contracts';
+import { limits, type ThreadHold } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
 import { useEmptyThreadHold, useHold, type ThreadKey } from '../../api/threads.js';
@@ -8,9 +8,10 @@ import { EndHoldAction } from '../../components/death-hold.js';
 import { Forecast } from '../../components/forecast.js';
 import { TaskLink } from '../../components/links.js';
 import { PartUnknown } from '../../components/query-result.js';
+import { RestartWithPayloadAction } from '../../components/task-actions.js';
 import { IsolatedText } from '../../components/text.js';
 import { TimeField, type TypedTime } from '../../components/time-field.js';
-import { RelativeTime, zoneName } from '../../components/time.js';
+import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 
 interface ThreadProps {
@@ -27,7 +28,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
   const hold = useHold(thread);
   const submit = () =>
     hold.run(
-      { reason, until: until ? new Date(until).toISOString() : null },
+      { reason, until: until ? timeOfField(until) : null },
       { onSuccess: onClose, notifyFailure: (error) => showFailure('The thread was not held', error) },
     );
   return (
@@ -50,7 +51,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
       />
       <TimeField
         label="Until"
-        description={`Local time, ${zoneName('local')}; optional`}
+        description={`${zoneName(useZone())}; optional`}
         step={60}
         mt="xs"
         value={until}
@@ -66,7 +67,8 @@ export const HoldAction = ({ thread, isHeld }: ThreadProps & { readonly isHeld: 
   <DialogAction
     label="Hold"
     title="Hold the thread"
-    disabledReason={useMissingPermission('operate') ?? (isHeld ? 'It is held.' : null)}
+    disabledReason={useMissingPermission('operate')}
+    isHidden={isHeld}
   >
     {(close) => <HoldForm thread={thread} onClose={close} />}
   </DialogAction>
@@ -84,7 +86,14 @@ const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone } }: HoldProps) =
         text={`The thread goes on without task ${deadTaskId}, which is gone.`}
       />
     );
-  return resolution.options.map((action) => <EndHoldAction key={action} {...hold} action={action} />);
+  return (
+    <>
+      <EndHoldAction {...hold} action="retry" />
+      <RestartWithPayloadAction id={deadTaskId} />
+      <EndHoldAction {...hold} action="skip" />
+      <EndHoldAction {...hold} action="drop" />
+    </>
+  );
 };
 
 /** Why a thread is held, and the ways to end that (R22, R23). */

@@ -1,5 +1,6 @@
+import { Group } from '@mantine/core';
 import { SpoolProblem, type ThreadView } from '@spool/client';
-import type { TaskSummary, ThreadMember } from '@spool/contracts';
+import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMemo, type ReactNode } from 'react';
 import { useExplanation } from '../../api/tasks.js';
@@ -17,13 +18,14 @@ import { BelowProblems } from '../../components/subject-problems.js';
 import { TakeBackAction } from '../../components/take-back.js';
 import { RestartRowButton } from '../../components/task-restart.js';
 import { StatusBadge, TaskBadge } from '../../components/task-status.js';
-import { UntrustedText } from '../../components/text.js';
+import { ErrorSummary, UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { RelativeTime, useNow, useZone, zoneName } from '../../components/time.js';
 import { formatCounted, formatDuration } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
 import { actionsColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
+import { FinishedTasks } from './finished-tasks.js';
 import { HistorySection } from './history-section.js';
 import { EmptyThreadHold, HoldAction, HoldBanner } from './thread-hold.js';
 import {
@@ -65,14 +67,21 @@ const columns: readonly Column<ThreadTaskRow>[] = [
   },
   {
     name: 'Queue',
-    width: 150,
+    width: 120,
     showsOnPhone: false,
     cell: (row) => row.kind !== 'hidden' && <QueueLink queue={row.task.queue} />,
   },
   {
     name: 'Type',
+    width: 150,
     showsOnPhone: false,
     cell: (row) => row.kind !== 'hidden' && row.task.type !== null && <UntrustedText text={row.task.type} />,
+  },
+  {
+    name: 'Error',
+    showsOnPhone: false,
+    cell: (row) =>
+      row.kind !== 'hidden' && row.task.error !== undefined && <ErrorSummary {...row.task.error} />,
   },
   {
     name: 'Attempt',
@@ -134,11 +143,16 @@ const ThreadTasks = ({ thread, members, view: { deadCount = 0, hold, pinned } }:
     <Section
       title="Tasks"
       aside={
-        deadCount > 0 && (
-          <Link to="/dlq" search={{ thread: thread.threadId, queue: thread.queue }}>
-            {formatCounted(deadCount, 'dead task')} of this thread
+        <Group gap="md">
+          {deadCount > 0 && (
+            <Link to="/dlq" search={{ thread: thread.threadId, queue: thread.queue }}>
+              {formatCounted(deadCount, 'dead task')} of this thread
+            </Link>
+          )}
+          <Link to="/tasks" search={{ q: formatFilterPart({ key: 'thread', value: thread.threadId }) }}>
+            Show finished tasks too
           </Link>
-        )
+        </Group>
       }
     >
       {dead === undefined && deadError !== null && <PartUnknown name="Dead tasks" error={deadError} />}
@@ -291,8 +305,12 @@ const HeadSection = ({ thread, members }: ThreadProps & Pick<HeadReasonProps, 'm
       {head !== null && (
         <>
           <p className="state-line">
-            Task <TaskLink id={head.id} /> is next. <TaskBadge task={head} />
+            Task <TaskLink id={head.id} /> {thread.hold === null ? 'is next' : 'waits until the hold ends'}.{' '}
+            <TaskBadge task={head} />
           </p>
+          {thread.hold?.deadTaskId !== undefined && thread.hold.deadTaskGone !== true && (
+            <p className="state-line">A restart puts task {thread.hold.deadTaskId} in front of it.</p>
+          )}
           {thread.pinned && thread.inProgress === null ? (
             <p className="state-line">It stays in front: no task overtakes it.</p>
           ) : (
@@ -416,9 +434,8 @@ export const ThreadPage = () => {
       {isNotFound(query.error) ? (
         <>
           <EmptyThreadHold thread={threadKey} />
-          <p className="page-text">
-            The thread has no members, so it does not exist now. The next task with its id begins it again.
-          </p>
+          <p className="page-text">No task of this thread waits or runs.</p>
+          <FinishedTasks thread={threadKey} />
           {history}
         </>
       ) : (

@@ -30,7 +30,7 @@ const Head = ({ thread: { head, inProgress } }: { readonly thread: ThreadSummary
 
 const columns: readonly Column<ThreadSummary>[] = [
   threadColumn(),
-  countColumn('Members', ({ size }) => size),
+  countColumn('Members', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   timeColumn('Began', ({ since }) => since),
   {
     name: 'In progress',
@@ -45,7 +45,13 @@ const columns: readonly Column<ThreadSummary>[] = [
       );
     },
   },
-  { name: 'Head', width: 260, showsOnPhone: false, cell: (thread) => <Head thread={thread} /> },
+  {
+    name: 'Head',
+    meaning: 'The task that is next in the thread.',
+    width: 260,
+    showsOnPhone: false,
+    cell: (thread) => <Head thread={thread} />,
+  },
   {
     name: 'Keeps order in',
     width: 140,

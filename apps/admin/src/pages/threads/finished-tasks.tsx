@@ -1,0 +1,74 @@
+import type { Queue, TaskSummary } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { useAllQueues } from '../../api/queues.js';
+import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
+import { queueColumn, TaskLink } from '../../components/links.js';
+import { Section } from '../../components/page.js';
+import { PartResult } from '../../components/query-result.js';
+import { TaskBadge } from '../../components/task-status.js';
+import { timeColumn, type Column } from '../../table/data-table.js';
+import { LiveTable } from '../../table/live-table.js';
+import { attemptColumn, errorColumn, typeColumn } from '../tasks/task-columns.js';
+
+const Outcome = ({ task }: { readonly task: TaskSummary }) => {
+  const successor = task.restartedAs ?? task.forwardedAs;
+  return (
+    <span className="member">
+      <TaskBadge task={task} />
+      {successor !== undefined && (
+        <span>
+          as <TaskLink id={successor} />
+        </span>
+      )}
+    </span>
+  );
+};
+
+const columns: readonly Column<TaskSummary>[] = [
+  { name: 'Task', width: 92, cell: ({ id }) => <TaskLink id={id} /> },
+  { name: 'Outcome', width: 170, cell: (task) => <Outcome task={task} /> },
+  queueColumn(120),
+  { ...typeColumn, showsOnPhone: true },
+  { ...errorColumn, showsOnPhone: false },
+  attemptColumn,
+  timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt, { showsOnPhone: false }),
+  timeColumn('Finished', ({ finishedAt }) => finishedAt, { showsOnPhone: false }),
+];
+
+interface ThreadProps {
+  readonly thread: ThreadKey;
+}
+
+const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: readonly Queue[] }) => {
+  const ownScopes = new Set(
+    queues.filter(({ threadScope }) => threadScope === 'queue').map(({ name }) => name),
+  );
+  const scopeOf = (queue = '') => (ownScopes.has(queue) ? queue : null);
+  const list = useKeptTasks(thread, ({ queue }) => scopeOf(queue) === scopeOf(thread.queue));
+  return (
+    <Section
+      title="Tasks, newest first"
+      aside={
+        list.rows.some(({ state }) => state === 'DEAD') && (
+          <Link to="/dlq" search={{ thread: thread.threadId, view: 'tasks' }}>
+            Dead tasks of this thread
+          </Link>
+        )
+      }
+    >
+      <LiveTable
+        label="Finished tasks of the thread"
+        columns={columns}
+        list={list}
+        emptyText="No task with this thread id is kept. Check the id, or the retention of the queue."
+      />
+    </Section>
+  );
+};
+
+/** What became of the tasks of a thread that has no members. */
+export const FinishedTasks = ({ thread }: ThreadProps) => (
+  <PartResult query={useAllQueues()} name="Tasks">
+    {({ items }) => <KeptTasks thread={thread} queues={items} />}
+  </PartResult>
+);
