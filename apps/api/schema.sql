@@ -254,6 +254,7 @@ CREATE TABLE finished_tasks (
   `tags` TEXT,
   `refunded_attempts` SMALLINT UNSIGNED NOT NULL DEFAULT 0,
   `pinned` TINYINT,
+  `first_token` BIGINT,
   PRIMARY KEY (id),
   KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key)
 );

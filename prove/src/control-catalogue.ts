@@ -354,6 +354,26 @@ export const controls: readonly Control[] = [
     trouble: 'none',
   },
   {
+    name: 'a bulk restart goes by the times of the last retries',
+    layers: wrongApi('store/operation-subjects.js', "byFirstRun('c')", "'c.scheduled_at, c.id'"),
+    reason: /^model: [^]*R29: /,
+    trouble: 'none',
+    workload: 'commands',
+    needsMinutes: true,
+  },
+  {
+    name: 'a restart by ids reverses the first runs',
+    layers: wrongEngine(
+      'restart-order.js',
+      'compareTaskIds(left.firstToken, right.firstToken)',
+      'compareTaskIds(right.firstToken, left.firstToken)',
+    ),
+    reason: /^model: [^]*R29: /,
+    trouble: 'none',
+    workload: 'commands',
+    needsMinutes: true,
+  },
+  {
     name: 'an undo takes back restarts that have failed once',
     layers: wrongApi(
       'core/change/restart.js',

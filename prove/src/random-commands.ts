@@ -479,6 +479,39 @@ const ledger = fc.record({ queue: choice, thread: fc.nat(2) }).map(({ queue, thr
   ];
 });
 
+/** Two members of a thread die in the reverse order of their first runs, and come back: too rare among single commands. */
+const overtakenRetry = fc
+  .record({ queue: choice, thread: fc.nat(2), isByIds: fc.boolean() })
+  .map(({ queue, thread, isByIds }): RandomCommand[] => {
+    const change = { retryOrder: 'compete', onDeath: 'advance', deadLetter: { mode: 'retain' } } as const;
+    const sentIn = (world: ModelWorld): SentTask[] =>
+      [2, 1].map((maxAttempts) => ({ marker: newMarker(), threadId: world.thread(thread), maxAttempts }));
+    const failNext = [
+      dequeueFour(queue),
+      failAll({ retryable: true, retryAfterMs: 0, errorType: 'Timeout' }),
+    ];
+    const restartByIds: RandomCommand = {
+      name: 'restart all by their ids',
+      toAction: (world) =>
+        call({
+          items: world.model.tasks
+            .filter(({ id, state }) => state === 'DEAD' && !world.expired.has(id))
+            .map(({ id }) => ({ verb: 'restart', id })),
+        }),
+    };
+    return [
+      {
+        name: 'let retries compete',
+        toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change }),
+      },
+      { name: 'enqueue 2', toAction: (world) => call({ queue: world.queue(queue), sent: sentIn(world) }) },
+      ...failNext,
+      ...failNext,
+      ...failNext,
+      isByIds ? restartByIds : restartAll(queue),
+    ];
+  });
+
 /** Commands and reports meet a reservation within its second: too rare among single commands. */
 const hotThread = fc
   .record({
@@ -519,6 +552,7 @@ const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbit
     { weight: 1, arbitrary: outage },
     { weight: 1, arbitrary: longRun },
     { weight: 2, arbitrary: ledger },
+    { weight: 2, arbitrary: overtakenRetry },
     { weight: 2, arbitrary: hotThread },
   );
   return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());

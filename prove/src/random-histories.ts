@@ -281,7 +281,7 @@ class HistoryRun {
   private compare(entry: Entry): string[] {
     const { model } = this.world;
     const { request, response } = entry;
-    const disorder = findRestartDisorder(model, restartsIn(request.items, response?.results ?? []));
+    const disorder = this.findDisorder(restartsIn(request.items, response?.results ?? []));
     const expected = performOnModel(this.world, entry);
     const times = compareTimes(model, entry, expected);
     this.adjustExpiries(entry);
@@ -294,6 +294,10 @@ class HistoryRun {
       ...compareResponse(model, response, expected),
       ...times,
     ];
+  }
+
+  private findDisorder(restarts: Parameters<typeof findRestartDisorder>[1]): string | null {
+    return findRestartDisorder(this.world.model, restarts, (id) => this.world.expired.has(id));
   }
 
   /** Restarts or deletes dead tasks by an operation, and waits until it has ended. */
@@ -333,7 +337,7 @@ class HistoryRun {
     const atMs = Math.floor(nowMs());
     const pairs = [...newIds].map(([oldId, newId]) => ({ id: oldId, newId }));
     if (action === 'delete') perform(model, { kind: 'delete-dead', ids: [...newIds.keys()] }, atMs);
-    const disorder = action === 'delete' ? null : findRestartDisorder(model, pairs);
+    const disorder = action === 'delete' ? null : this.findDisorder(pairs);
     for (const pair of action === 'delete' ? [] : pairs.toSorted((one, other) => one.newId - other.newId)) {
       model.nextId = pair.newId;
       perform(model, { kind: 'restart', ids: [pair.id] }, atMs);

@@ -39,6 +39,7 @@ export const operationAction = z.enum([
   'retry',
   'skip',
   'drop',
+  'retry-now',
 ]);
 export type OperationAction = z.infer<typeof operationAction>;
 
@@ -85,6 +86,7 @@ export const actionTraits: Readonly<Record<OperationAction, ActionTraits>> = {
     audit: 'task.reschedule',
     parameter: 'scheduledAt',
   },
+  'retry-now': { subject: 'enqueued task', done: 'made due', audit: 'task.reschedule' },
   prioritize: {
     subject: 'enqueued task',
     done: 'prioritized',
@@ -126,6 +128,7 @@ export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> 
 /**
  * The subjects of an operation: the filters of their list, or ids. `from` and `to` bound the time at which one became
  * such a subject: its death, enqueue, cancellation or hold. `hold` selects the threads of the live tasks that match.
+ * `retry-now` selects the matching tasks that have failed, with the other failed members of their threads (R30).
  */
 export const operationFilter = z.strictObject({ ...deadTaskSelection.shape, ...liveTaskFilter.shape });
 export type OperationFilter = z.output<typeof operationFilter>;
@@ -365,6 +368,16 @@ export const operationPreview = z.object({
     .meta({
       description:
         'For `delete`: the threads that these deaths hold, if any, with up to ten of the largest. They stay held.',
+    }),
+  earlierDead: z
+    .object({
+      threadCount: count,
+      sample: z.array(z.object({ id: taskId, queue: queueName, threadId: z.string() })),
+    })
+    .optional()
+    .meta({
+      description:
+        'For `restart`, on the first page: the threads in which a task stays dead that first ran before a restarted one, if any. `sample` has the earliest such task of up to ten threads.',
     }),
 });
 export type OperationPreview = z.infer<typeof operationPreview>;

@@ -95,6 +95,8 @@ export interface Task {
   /** The time from which its retention counts: its end, restart or forwarding. */
   retainedFromMs: number | null;
   failures: readonly { attempt: number; errorType: string; endedAtMs: number }[];
+  /** The token of its first attempt that failed, or once it is RESTARTED the token that it passes on (R29). */
+  firstToken: number | null;
   restartedFrom: number | null;
   forwardedFrom: number | null;
   /** The task that replaces a RESTARTED or FORWARDED one. */

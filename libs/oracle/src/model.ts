@@ -14,6 +14,7 @@ import {
   type Settlement,
   type Task,
 } from './installation.js';
+import { firstTokenOf, inOrderOfFirstRuns } from './first-runs.js';
 import {
   type HeldTask,
   holderOf,
@@ -280,6 +281,7 @@ function arrive(installation: Installation, arrival: Arrival): Task {
     endedAtMs: null,
     retainedFromMs: null,
     failures: [],
+    firstToken: null,
     restartedFrom: null,
     forwardedFrom: null,
     replacedBy: null,
@@ -371,7 +373,7 @@ function restart(
   request: { ids: readonly number[]; scheduledAtMs?: number; payload?: unknown },
   nowMs: number,
 ): ItemResult[] {
-  return request.ids.map((id): ItemResult => {
+  return inOrderOfFirstRuns(installation, request.ids, (id): ItemResult => {
     const dead = visibleTask(installation, id);
     if (dead?.state === 'RESTARTED' && dead.replacedBy !== null) {
       return { id, status: 'error', code: 'already_restarted', newId: dead.replacedBy };
@@ -397,6 +399,7 @@ function restart(
         if (restarted.scheduledAtMs === nowMs) restarted.scheduledAtMs = dead.scheduledAtMs;
         endHold(installation, thread);
       }
+      dead.firstToken = firstTokenOf(installation, dead);
       dead.state = 'RESTARTED';
       dead.replacedBy = newId;
       dead.retainedFromMs = nowMs;
@@ -634,6 +637,7 @@ function failAttempt(
   nowMs: number,
 ): { outcome: 'retrying' | 'dead'; scheduledAtMs?: number } {
   const errorType = failure.errorType ?? 'Error';
+  task.firstToken ??= failure.token;
   task.failures = [...task.failures, { attempt: task.attempt, errorType, endedAtMs: nowMs }];
   if (failure.retryable === false || task.attempt >= task.maxAttempts) {
     die(installation, task, nowMs);

@@ -10,4 +10,5 @@ export * from './operation.js';
 export * from './ordering.js';
 export * from './recurrence.js';
 export * from './repair.js';
+export * from './restart-order.js';
 export * from './thread.js';

@@ -26,6 +26,7 @@ import type {
 export type Engine = Pick<
   typeof threadEngine,
   | 'backoffDelayMs'
+  | 'compareFirstRuns'
   | 'decideAdvance'
   | 'decideReport'
   | 'decideReservation'
@@ -54,6 +55,7 @@ interface TaskRow extends LiveTask {
   readonly leaseStartedAtMs: number | null;
   readonly leaseTimeoutMs?: number;
   readonly reservedUntilMs?: number;
+  readonly firstToken: string | null;
   readonly type: string | null;
   readonly limitKey: string | null;
 }
@@ -63,7 +65,8 @@ interface EndedRow extends EndedTask {
   readonly task: TaskRow;
 }
 
-type TaskInsert = Pick<TaskRow, 'queue' | 'thread' | 'maxAttempts' | 'backoff' | 'type' | 'limitKey'>;
+type TaskInsert = Pick<TaskRow, 'queue' | 'thread' | 'maxAttempts' | 'backoff' | 'type' | 'limitKey'> &
+  Partial<Pick<TaskRow, 'firstToken'>>;
 
 /** The rows of an installation. They are immutable, so that a copy is cheap. */
 class Tables {
@@ -106,7 +109,7 @@ class Tables {
   insertTask(task: TaskInsert, scheduledAtMs: number, eligibleAtMs: number | null): number {
     const id = this.nextId;
     this.nextId += 1;
-    const { queue, thread, maxAttempts, backoff, type, limitKey } = task;
+    const { queue, thread, maxAttempts, backoff, type, limitKey, firstToken = null } = task;
     this.tasks.set(id, {
       id,
       queue,
@@ -122,6 +125,7 @@ class Tables {
       leaseExpiresAtMs: null,
       type,
       limitKey,
+      firstToken,
       reservedIds: [],
       isPossiblyRun: false,
     });
@@ -461,7 +465,10 @@ class Transaction {
   }
 
   /** Fails an attempt (R5, R6). */
-  #fail(task: TaskRow, { retryable = true, retryAfterMs }: Failure): Partial<Accepted> {
+  #fail(row: TaskRow, { token, retryable = true, retryAfterMs }: Failure): Partial<Accepted> {
+    const firstToken = row.firstToken ?? String(token);
+    this.tables.updateTask(row.id, { firstToken });
+    const task = { ...row, firstToken };
     const { attempt, maxAttempts, backoff } = task;
     const failed = { attempt, maxAttempts, backoff, retryable, nowMs: this.nowMs, random: 0 };
     const end = this.engine.decideFailure({ ...failed, retryAfterMs: retryAfterMs ?? null });
@@ -477,7 +484,10 @@ class Transaction {
     this.end(task, state);
     if (policy.mode === 'forward' && state === 'FORWARDED') {
       const { name: queue, maxAttempts, backoff } = this.tables.queueNamed(policy.queue);
-      this.arrive({ ...task, queue, thread: null, maxAttempts, backoff: { jitter: 0, ...backoff } }, null);
+      this.arrive(
+        { ...task, queue, thread: null, firstToken: null, maxAttempts, backoff: { jitter: 0, ...backoff } },
+        null,
+      );
     }
     return state;
   }
@@ -573,6 +583,8 @@ function restart(transaction: Transaction, command: CommandOf<'restart'>): ItemR
     const row = tables.ended.get(id);
     return row?.state === 'DEAD' ? [row] : [];
   });
+  const firstRunOf = ({ id, task }: EndedRow) => ({ id: String(id), firstToken: task.firstToken });
+  dead.sort((left, right) => engine.compareFirstRuns(firstRunOf(left), firstRunOf(right)));
   for (const { task } of dead) {
     transaction.lock(task.thread);
     transaction.arrive(task, engine.scheduleRestart(command.scheduledAtMs ?? null, nowMs));

@@ -149,6 +149,10 @@ const wrongLeaseDecisions: Readonly<Record<string, Engine>> = {
 
 /** Engines with one wrong decision that needs a clock that steps back or several kinds of queues to show. */
 const wrongQueueDecisions: Readonly<Record<string, Engine>> = {
+  'dead tasks come back in the order of their ids': {
+    ...engine,
+    compareFirstRuns: (left, right) => Number(left.id) - Number(right.id),
+  },
   'arrivals follow a clock that steps back': {
     ...engine,
     scheduleArrival: (arrival) => engine.scheduleArrival({ ...arrival, lastArrivalMs: null }),

@@ -1,3 +1,4 @@
+import { firstTokenOf } from '@spool/oracle/first-runs.js';
 import { type Installation, isLive, membersOf, type Task, visibleTask } from '@spool/oracle/installation.js';
 import { type Command, type ItemResult as ModelResult, perform, retryDelayMs } from '@spool/oracle/model.js';
 import type { Item, ServiceResult } from '../history.js';
@@ -234,24 +235,31 @@ const replayBatch = (
   return null;
 };
 
+/** Whether a record of one of the task's earlier lives may be gone, so that its first run is not certain. */
+const hasDoubtfulPast = (model: Installation, task: Task, isExpired: (id: number) => boolean): boolean => {
+  if (task.restartedFrom === null) return false;
+  const earlier = visibleTask(model, task.restartedFrom);
+  return earlier === undefined || isExpired(earlier.id) || hasDoubtfulPast(model, earlier, isExpired);
+};
+
 /**
- * R9: the tasks of one thread that a request restarts keep their order. Call it before they are restarted on the
- * model. Returns what is wrong; null if nothing is.
+ * R29: the tasks of one thread that a request restarts come back in the order of their first runs. Call it before
+ * they are restarted on the model. Returns what is wrong; null if nothing is.
  */
 export const findRestartDisorder = (
   model: Installation,
   restarts: readonly { readonly id: number; readonly newId: number }[],
+  isExpired: (id: number) => boolean = () => false,
 ): Contradiction => {
   const dead = restarts.flatMap(({ id, newId }) => {
     const task = model.tasks.find((one) => one.id === id && one.state === 'DEAD');
-    return task === undefined || task.scheduledAtMs === unknownTimeMs ? [] : [{ task, newId }];
+    if (task === undefined || task.thread === null || hasDoubtfulPast(model, task, isExpired)) return [];
+    return [{ task, newId, token: firstTokenOf(model, task) ?? 0 }];
   });
-  for (const { task: first, newId } of dead)
-    for (const { task: later, newId: laterId } of dead) {
-      const isFirst = (first.scheduledAtMs - later.scheduledAtMs || first.id - later.id) < 0;
-      if (first.thread !== null && first.thread === later.thread && isFirst && laterId < newId)
-        return `task ${later.id} was restarted before task ${first.id}, which was first in their thread`;
-    }
+  for (const first of dead)
+    for (const later of dead)
+      if (first.task.thread === later.task.thread && first.token < later.token && later.newId < first.newId)
+        return `R29: task ${later.task.id} was restarted before task ${first.task.id}, which first ran before it`;
   return null;
 };
 

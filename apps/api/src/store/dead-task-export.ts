@@ -1,3 +1,4 @@
+import type { FirstRun } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { groupBy, indexBy } from '../shared/collections.js';
 import {
@@ -8,14 +9,15 @@ import {
 } from './dead-task-search.js';
 import { readDeadPayloads } from './dead-tasks.js';
 import { type FailedAttempt, readFailedAttemptsOfTasks } from './failed-attempts.js';
-import { type Condition, idValues, valuesOf, whereOf } from './sql.js';
+import { firstTokenOfDead } from './first-runs.js';
+import { type Condition, hexOrNull, idValues, type Prepared, valuesOf, whereOf } from './sql.js';
 import { selectView, type TaskRecord, type TaskViewRow, toRecords } from './task-views.js';
 
 const windowEntries = 500;
 
 /** A dead task with the size of its payload and its errors. */
 export interface SizedTask extends DeadTaskPosition {
-  readonly scheduledAtMs: number;
+  readonly threadKey: string | null;
   readonly bytes: number;
 }
 
@@ -58,6 +60,22 @@ const textBytes = `t.payload_bytes + (
   SELECT COALESCE(SUM(LENGTH(a.error_message) + COALESCE(LENGTH(a.error_stack), 0)), 0)
   FROM failed_attempts a FORCE INDEX (PRIMARY) WHERE a.task_id = t.id)`;
 
+const sizedColumns = `t.id, t.died_at, t.thread_key, ${textBytes} AS bytes`;
+
+interface SizedRow {
+  id: string;
+  died_at: Date;
+  thread_key: Buffer | null;
+  bytes: string | number;
+}
+
+const sizedOf = (row: SizedRow): SizedTask => ({
+  id: row.id,
+  diedAtMs: row.died_at.getTime(),
+  threadKey: hexOrNull(row.thread_key),
+  bytes: Number(row.bytes),
+});
+
 /** Reads the window after a position. Its work is bounded however few tasks match. */
 export const readExportWindow = async (
   sql: Sql,
@@ -68,18 +86,60 @@ export const readExportWindow = async (
   const end = await findEnd(sql, selection, after);
   const { index, condition, parameters } = deadTaskSearch(selection);
   const conditions: Condition[] = [[condition, ...parameters], ...laterThan(after), ...upTo(end)];
-  const rows = await sql.rows<{ id: string; died_at: Date; scheduled_at: Date; bytes: string | number }>(
-    `SELECT /* scan: a window of the index */ t.id, t.died_at, t.scheduled_at, ${textBytes} AS bytes
+  const rows = await sql.rows<SizedRow>(
+    `SELECT /* scan: a window of the index */ ${sizedColumns}
      FROM dead_tasks t FORCE INDEX (${index}) WHERE ${whereOf(conditions)} ORDER BY t.died_at, t.id`,
     valuesOf(conditions),
   );
-  const tasks = rows.map((row) => ({
-    id: row.id,
-    diedAtMs: row.died_at.getTime(),
-    scheduledAtMs: row.scheduled_at.getTime(),
-    bytes: Number(row.bytes),
+  return { tasks: rows.map(sizedOf), end };
+};
+
+/** The tasks that an export has not passed yet. */
+export interface ExportedRange {
+  readonly selection: Omit<DeadTaskSelection, 'rows'>;
+  readonly after: DeadTaskPosition | null;
+}
+
+const inThreads = ({ selection, after }: ExportedRange, threadKeys: readonly string[]): Prepared => {
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, threadKeys });
+  const conditions: Condition[] = [[condition, ...parameters], ...laterThan(after)];
+  return [
+    `/* scan: the dead tasks of the threads */ FROM dead_tasks t FORCE INDEX (${index}) WHERE ${whereOf(conditions)}`,
+    valuesOf(conditions),
+  ];
+};
+
+/** Counts the tasks of a range in each of these threads. */
+export const countInThreads = async (
+  sql: Sql,
+  range: ExportedRange,
+  threadKeys: readonly string[],
+): Promise<{ key: string; count: number }[]> => {
+  if (threadKeys.length === 0) return [];
+  const [from, parameters] = inThreads(range, [...new Set(threadKeys)]);
+  const rows = await sql.rows<{ thread_key: Buffer; count: string | number }>(
+    `SELECT t.thread_key, COUNT(*) AS count ${from} GROUP BY t.thread_key`,
+    parameters,
+  );
+  return rows.map((row) => ({ key: row.thread_key.toString('hex'), count: Number(row.count) }));
+};
+
+/** The tasks of a range in these threads, in no order. */
+export const readThreadTasks = async (
+  sql: Sql,
+  range: ExportedRange,
+  threadKeys: readonly string[],
+): Promise<(SizedTask & FirstRun & { readonly threadKey: string })[]> => {
+  const [from, parameters] = inThreads(range, threadKeys);
+  const rows = await sql.rows<SizedRow & { thread_key: Buffer; first_token: string | null }>(
+    `SELECT ${sizedColumns}, ${firstTokenOfDead} AS first_token ${from}`,
+    parameters,
+  );
+  return rows.map((row) => ({
+    ...sizedOf(row),
+    threadKey: row.thread_key.toString('hex'),
+    firstToken: row.first_token,
   }));
-  return { tasks, end };
 };
 
 /** A dead task with its payload as JSON text, and its attempts. */

@@ -1,3 +1,4 @@
+import type { FirstRun } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
@@ -65,10 +66,10 @@ const copyCompletedToFinished = `
     ON l.slot = ${leaseKeyOfTask('t')}
   WHERE t.id IN (?)`;
 const copyDeadToFinished = `
-  INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns})
+  INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns}, first_token)
   SELECT d.id, ${carriedFrom('d')}, ${finishedState.RESTARTED}, j.ended, NULL, NULL, NULL, d.settled_token, j.successor,
-    d.error_type, d.error_message
-  FROM ${rowTable({ id: 'BIGINT', ended: 'DATETIME(3)', successor: 'BIGINT' })} j
+    d.error_type, d.error_message, j.token
+  FROM ${rowTable({ id: 'BIGINT', ended: 'DATETIME(3)', successor: 'BIGINT', token: 'BIGINT' })} j
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
@@ -146,10 +147,15 @@ export const insertFinished = async (sql: Sql, tasks: readonly FinishedInsert[])
 /** Inserts restarted dead tasks, with their new ids (R9). */
 export const insertRestarted = async (
   sql: Sql,
-  restarted: readonly { readonly id: string; readonly newId: string }[],
+  restarted: readonly (FirstRun & { readonly newId: string })[],
   nowMs: number,
 ): Promise<void> => {
-  const rows = restarted.map(({ id, newId }) => ({ id, ended: sqlTime(nowMs), successor: newId }));
+  const rows = restarted.map(({ id, newId, firstToken }) => ({
+    id,
+    ended: sqlTime(nowMs),
+    successor: newId,
+    token: firstToken,
+  }));
   for (const list of rowLists(rows)) await sql.change(copyDeadToFinished, [list]);
 };
 

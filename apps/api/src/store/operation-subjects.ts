@@ -8,7 +8,9 @@ import {
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
+import { byFirstRun, firstTokenOfDead } from './first-runs.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
+import { selectRetried } from './retried-members.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
 import { liveConditions, sharedConditions } from './task-search.js';
 import { fromView } from './task-views.js';
@@ -18,6 +20,8 @@ export interface OperationSelection extends Omit<OperationFilter, 'queue' | 'thr
   readonly action: OperationAction;
   /** Null for every queue. */
   readonly queueIds: readonly number[] | null;
+  /** The queues that the caller covers, whatever the filter names; null for every queue. */
+  readonly coveredQueueIds: readonly number[] | null;
   /** Null for any thread. */
   readonly threadKeys: readonly string[] | null;
 }
@@ -34,7 +38,7 @@ const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at
 const deadTasks = (selection: OperationSelection): Prepared => {
   const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
   return [
-    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned
+    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned, t.restarted_from
      FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}`,
     parameters,
   ];
@@ -80,6 +84,13 @@ const liveTasks = (selection: OperationSelection, further: readonly Condition[])
     further,
   );
 
+const enqueuedTasks = (selection: OperationSelection): Prepared => {
+  const enqueued = liveConditions({ state: 'ENQUEUED', phase: selection.phase });
+  return selection.action === 'retry-now'
+    ? selectRetried(liveTasks(selection, [...enqueued, ['t.attempt > 0']]), selection.coveredQueueIds)
+    : liveTasks(selection, enqueued);
+};
+
 /** The index has the cancelled tasks of each queue side by side, so the join begins with the queues. */
 const cancelledTasks = (selection: OperationSelection): Prepared => {
   const from =
@@ -124,7 +135,7 @@ const selectSubjects = (selection: OperationSelection): Prepared => {
     case 'dead task':
       return deadTasks(selection);
     case 'enqueued task':
-      return liveTasks(selection, liveConditions({ state: 'ENQUEUED', phase: selection.phase }));
+      return enqueuedTasks(selection);
     case 'cancelled task':
       return cancelledTasks(selection);
     case 'thread':
@@ -136,8 +147,9 @@ const selectSubjects = (selection: OperationSelection): Prepared => {
   }
 };
 
-/** No row has this queue, and SQL has no empty list. */
-const noQueueId = -1;
+/** SQL has no empty list, and no row has the queue -1. */
+const orNoQueue = (ids: readonly number[] | null): readonly number[] | null =>
+  ids?.length === 0 ? [-1] : ids;
 
 const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
   restart: isDeadTaskTaken,
@@ -147,8 +159,11 @@ const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
 
 /** The subjects as a derived table `t`, and the condition for those that are left out. */
 const subjectsOf = (selection: OperationSelection) => {
-  const queueIds = selection.queueIds?.length === 0 ? [noQueueId] : selection.queueIds;
-  const [select, parameters] = selectSubjects({ ...selection, queueIds });
+  const [select, parameters] = selectSubjects({
+    ...selection,
+    queueIds: orNoQueue(selection.queueIds),
+    coveredQueueIds: orNoQueue(selection.coveredQueueIds),
+  });
   return {
     table: `/* scan: everything that the filter selects */ (${select}) t`,
     parameters,
@@ -173,9 +188,12 @@ export const countSelected = (sql: Sql, selection: OperationSelection, max: numb
 /**
  * The order of an operation's subjects `c`, in which none passes another member of its thread between two steps (R25).
  * Tasks that leave or are postponed go in reverse running order; tasks that join or are brought forward, in running
- * order.
+ * order. Dead tasks go in the order of their first runs (R29). A retry now goes thread by thread, so that a worker
+ * seldom meets a thread between two steps.
  */
 const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters): Prepared => {
+  if (action === 'restart') return [byFirstRun('c'), []];
+  if (action === 'retry-now') return ['c.thread_key, c.since, c.id', []];
   if (action === 'cancel' || action === 'purge') return ['c.is_pinned, c.scheduled_at DESC, c.id DESC', []];
   if (scheduledAt === undefined) return ['c.is_pinned DESC, c.scheduled_at, c.id', []];
   const time = new Date(scheduledAt);
@@ -194,11 +212,12 @@ export const coverSelected = async (
 ): Promise<number> => {
   const { table, parameters, isExcluded } = subjectsOf(selection);
   const [order, orderValues] = orderOf(selection.action, operation.parameters);
+  const firstToken = selection.action === 'restart' ? firstTokenOfDead : 'NULL';
   const statement = `
     INSERT INTO operation_tasks (operation_id, place, task_id, queue_id, thread_key, thread_id, died_at, error_group, outcome)
     SELECT ?, ROW_NUMBER() OVER (ORDER BY ${order}), c.id, c.queue_id, c.thread_key, c.thread_id, c.since, c.error_group,
       ${outcomeNumber.pending}
-    FROM (SELECT t.* FROM ${table} WHERE NOT ${isExcluded} LIMIT ?) c`;
+    FROM (SELECT t.*, ${firstToken} AS first_token FROM ${table} WHERE NOT ${isExcluded} LIMIT ?) c`;
   return (await sql.change(statement, [operation.id, ...orderValues, ...parameters, max])).affectedRows;
 };
 

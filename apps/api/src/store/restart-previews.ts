@@ -1,12 +1,15 @@
+import type { OperationPreview } from '@spool/contracts';
 import { hasRunPast } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState } from './finished-tasks.js';
+import { byFirstRun, firstTokenOfDead } from './first-runs.js';
 import { isDeadTaskTaken, type OperationSelection } from './operation-subjects.js';
 import { keyValues } from './sql.js';
 
 /** How many of a thread's dead tasks a dry run names. */
 const tasksAThread = 10;
+const threadsInSample = 10;
 
 /** A thread of which tasks would be restarted. */
 export interface SelectedThread {
@@ -66,7 +69,7 @@ interface TaskRow {
   died_at: Date;
 }
 
-/** The first dead tasks of these threads, in the order in which they would come back. */
+/** The first dead tasks of these threads, in the order in which they would run: one that holds its thread leads (R23). */
 export const selectFirstOfThreads = async (
   sql: Sql,
   selection: OperationSelection,
@@ -76,10 +79,11 @@ export const selectFirstOfThreads = async (
   const { condition, parameters } = deadTaskSearch({ ...selection, before: null });
   const statement = `
     SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at FROM (
-      SELECT t.thread_key, t.id, t.queue_id, t.scheduled_at, t.died_at,
-        ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY t.scheduled_at, t.id) AS place
-      FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
-      WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isDeadTaskTaken}) c
+      SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.holds DESC, ${byFirstRun('d')}) AS place FROM (
+        SELECT t.thread_key, t.id, t.queue_id, t.scheduled_at, t.died_at, ${firstTokenOfDead} AS first_token,
+          (SELECT h.dead_task_id FROM thread_holds h WHERE h.thread_key = t.thread_key) <=> t.id AS holds
+        FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
+        WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isDeadTaskTaken}) d) c
     JOIN queues q ON q.id = c.queue_id WHERE c.place <= ${tasksAThread} ORDER BY c.thread_key, c.place`;
   const keys = threadKeys.map((key) => Buffer.from(key, 'hex'));
   return (await sql.rows<TaskRow>(statement, [keys, ...parameters])).map((row) => ({
@@ -89,6 +93,51 @@ export const selectFirstOfThreads = async (
     scheduledAtMs: row.scheduled_at.getTime(),
     diedAtMs: row.died_at.getTime(),
   }));
+};
+
+interface EarlierRow {
+  id: string;
+  name: string;
+  thread_id: Buffer;
+  threads: string | number;
+}
+
+/** The threads in which a restart would leave a task dead that first ran before a restarted one; undefined for none. */
+export const findEarlierDead = async (
+  sql: Sql,
+  selection: OperationSelection,
+): Promise<OperationPreview['earlierDead']> => {
+  const { queueIds, coveredQueueIds } = selection;
+  if (queueIds?.length === 0) return undefined;
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const covered = deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
+  const isRestarted = `(${condition} AND NOT ${isDeadTaskTaken}) IS TRUE`;
+  const joinDead = `STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key`;
+  // Most threads come back whole, and cost no look at their attempts.
+  const splitThreads = `
+    SELECT DISTINCT t.thread_key FROM (
+      SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
+    ${joinDead} WHERE ${covered.condition} AND NOT (${isRestarted})`;
+  const statement = `
+    SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.thread_id, e.threads FROM (
+      SELECT g.id, COUNT(*) OVER () AS threads FROM (
+        SELECT MIN(IF(p.place = 1, p.id, NULL)) AS id FROM (
+          SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.is_restarted, ${byFirstRun('d')}) AS place FROM (
+            SELECT t.thread_key, t.id, ${firstTokenOfDead} AS first_token, ${isRestarted} AS is_restarted
+            FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}) d) p
+        GROUP BY p.thread_key
+        HAVING MIN(IF(p.is_restarted, NULL, p.first_token)) < MAX(IF(p.is_restarted, p.first_token, NULL))) g
+      ORDER BY g.id LIMIT ${threadsInSample}) e
+    STRAIGHT_JOIN dead_tasks t FORCE INDEX (PRIMARY) ON t.id = e.id
+    STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id ORDER BY t.id`;
+  const splitValues = [...parameters, ...covered.parameters, ...parameters];
+  const rows = await sql.rows<EarlierRow>(statement, [...parameters, ...splitValues, ...covered.parameters]);
+  const sample = rows.map((row) => ({
+    id: row.id,
+    queue: row.name,
+    threadId: row.thread_id.toString('utf8'),
+  }));
+  return rows[0] && { threadCount: Number(rows[0].threads), sample };
 };
 
 /** The most members of a thread that are counted. */

@@ -97,7 +97,7 @@ const ownColumns: Readonly<Record<TaskTable, string>> = {
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
     t.started_at, t.successor_id`,
 };
-const joinLease = `LEFT JOIN leases l
+export const joinLease = `LEFT JOIN leases l
   ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id`;
 
 /**

@@ -185,7 +185,7 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
       );
   });
 
-  it('restarts its dead tasks under ids and tokens above the old ones', async () => {
+  it('restarts its dead tasks in the order of their first runs, under ids and tokens above the old ones', async () => {
     const highest = (column: string, ...tables: string[]): number =>
       Math.max(...tables.flatMap(rowsOf).map((row) => Number(row[column])));
     await post('/v1/dead-tasks/restart', { ids: rowsOf('dead_tasks').map((row) => String(row['id'])) });
@@ -195,6 +195,10 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
       await complete(held);
     }
     expect(leased).toHaveLength(rowsOf('dead_tasks').length);
+    const hasOutage = rowsOf('queues').some((row) => row['name'] === 'outage');
+    expect(leased.filter(({ queue }) => queue === 'outage').map(({ type }) => type)).toEqual(
+      hasOutage ? ['create', 'pay', 'ship'] : [],
+    );
     for (const { id, leaseToken } of leased) {
       expect(Number(id)).toBeGreaterThan(highest('id', 'tasks', 'dead_tasks', 'finished_tasks'));
       expect(Number(leaseToken)).toBeGreaterThan(highest('token', 'leases'));

@@ -61,6 +61,29 @@ describe('The command line: the DLQ and operations', () => {
     expect((await cli.json<Page<unknown>>('dead', '-q', 'by-ids')).items).toEqual([]);
   });
 
+  it('warns when an earlier task of the thread stays dead', async () => {
+    const { queue, threadId, first, second } = await tasks.makePair({ maxAttempts: 1 });
+    for (const _id of [first, second]) await tasks.fail([await tasks.takeOne(queue)]);
+    const warning = expect.stringContaining(`an earlier task stays dead: task ${first} of ${threadId}.`);
+    for (const options of [['--dry-run'], []])
+      expect(await cli.run(['dead', 'restart', second, ...options])).toMatchObject({
+        code: 0,
+        stderr: warning,
+      });
+    expect(await cli.run(['dead', 'restart', first])).toMatchObject({ code: 0, stderr: '' });
+  });
+
+  it('R30: retries the tasks of a queue now', async () => {
+    const { queue, first } = await tasks.makePair();
+    await tasks.fail([await tasks.takeOne(queue)], { retryAfterMs: 3_600_000 });
+    const retry = ['bulk', 'retry-now', '--queue', queue];
+    expect((await cli.run([...retry, '--dry-run'])).stdout).toBe(
+      `This would retry 1 enqueued task (1 of ${queue}).\n`,
+    );
+    expect((await cli.run([...retry, '--yes'])).stdout).toMatch(/: 1 task made due\./);
+    expect(await tasks.takeOne(queue)).toMatchObject({ id: first, attempt: 2 });
+  });
+
   it('restarts the tasks of a filter by an operation, follows, verifies and undoes it', async () => {
     await makeDead('by-filter', 30);
     const filter = ['--queue', 'by-filter', '--error-type', 'HTTP_503'];

@@ -13,7 +13,13 @@ import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
 import { formatCounted, formatError, formatTime, truncate, type Column } from '../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
-import { runOperation, withRunOptions, withVerifyOptions, type RunOptions } from './operations.js';
+import {
+  runOperation,
+  warnOfEarlierDead,
+  withRunOptions,
+  withVerifyOptions,
+  type RunOptions,
+} from './operations.js';
 import { printResults, showTask } from './tasks.js';
 
 interface DeadFilterOptions {
@@ -141,6 +147,8 @@ const addRestart = (dead: Command): void => {
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
         if (options.dryRun === true)
           return await runOperation(context, { action: 'restart', filter: { ids } }, options);
+        const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
+        warnOfEarlierDead(context, await context.client.operations.preview(restart, { limit: 1 }));
         const request = { ids: [...ids], scheduledAt, payload };
         const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');

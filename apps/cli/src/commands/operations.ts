@@ -12,6 +12,7 @@ import {
   type OperationAction,
   type OperationDetail,
   type OperationOutcome,
+  type OperationPreview,
   type OperationState,
   type OperationTask,
   type RepeatedFailure,
@@ -284,6 +285,17 @@ export const withVerifyOptions = (command: Command): Command =>
     .option('--canary <number>', 'so many first; the others if all of these passed', wholeNumberArgument)
     .option('--verify', 'follow until every restarted task has completed or failed again');
 
+/** Warns of a restart that passes a dead task of its thread. */
+export const warnOfEarlierDead = ({ output }: CommandContext, { earlierDead }: OperationPreview): void => {
+  if (earlierDead === undefined) return;
+  const { threadCount, sample } = earlierDead;
+  const tasks = sample.map(({ id, threadId }) => `task ${id} of ${threadId}`).join(', ');
+  output.warning(
+    `In ${formatCounted(threadCount, 'thread')}, an earlier task stays dead: ${tasks}${threadCount > sample.length ? ', …' : ''}. ` +
+      'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.',
+  );
+};
+
 /** Previews an operation, asks for confirmation, creates it and follows it. Subjects that come after the preview stay out. */
 export const runOperation = async (
   context: CommandContext,
@@ -293,18 +305,20 @@ export const runOperation = async (
   const { client, output } = context;
   const { action, filter } = request;
   const { subject, isFinal } = actionTraits[action];
+  const doing = action === 'retry-now' ? 'retry' : action;
   if (Object.keys(filter).length === 0 && options.all !== true)
     throw usageError(
-      `Say which ${subject}s to ${action}: ${subject === 'dead task' ? 'ids, ' : ''}a filter such as --queue, or --all.`,
+      `Say which ${subject}s to ${doing}: ${subject === 'dead task' ? 'ids, ' : ''}a filter such as --queue, or --all.`,
     );
   const preview = await client.operations.preview(request, { limit: 1 });
   const { eligible, queues, takenAt } = preview;
   const byQueue = queues.map(({ queue, count }) => `${count} of ${queue}`).join(', ');
   const subjects = `${formatCounted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
   for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
-  if (options.dryRun === true) return await output.result(preview, `This would ${action} ${subjects}.`);
+  warnOfEarlierDead(context, preview);
+  if (options.dryRun === true) return await output.result(preview, `This would ${doing} ${subjects}.`);
   if (eligible === 0) return await output.result(preview, 'There are none.');
-  const verb = action.charAt(0).toUpperCase() + action.slice(1);
+  const verb = doing.charAt(0).toUpperCase() + doing.slice(1);
   await context.output.confirm(`${verb}${isFinal === true ? ' for good' : ''} ${subjects}?`, options);
   const operation = await client.operations.create({
     ...request,
@@ -382,6 +396,7 @@ export const addBulk = (program: Command): void => {
   addAction(bulk, 'restore', 'Return cancelled tasks to their places');
   addAction(bulk, 'purge', 'Delete ENQUEUED tasks for good');
   addAction(bulk, 'reschedule', 'Give ENQUEUED tasks another time');
+  addAction(bulk, 'retry-now', 'End the backoff of failed tasks; their threads keep their order');
   addAction(bulk, 'prioritize', 'Give ENQUEUED tasks another priority');
   addAction(bulk, 'move', 'Move ENQUEUED tasks to another queue; threads keep their order');
   addAction(bulk, 'hold', 'Hold the threads of the live tasks that match; needs --reason');

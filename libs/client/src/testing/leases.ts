@@ -240,6 +240,7 @@ const failAttempt = (
   const { retryable, retryAfterMs = null } = failure;
   const { type = null, message, stack } = failure.error;
   const error = { type, message, stack: stack ?? undefined };
+  task.firstToken ??= lease.token;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
   // Jitter takes nothing off, so that tests are repeatable.
   const decided = decideFailure({ attempt, maxAttempts, backoff, retryable, retryAfterMs, nowMs, random: 1 });

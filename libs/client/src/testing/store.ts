@@ -83,6 +83,8 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
+  /** The token of its first failed attempt, or that of the task which it restarts (R29). */
+  firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
 }

@@ -7,7 +7,7 @@ import {
   type RestartRequest,
 } from '@spool/contracts';
 import {
-  compareMembers,
+  compareFirstRuns,
   decideReplacement,
   decideReturn,
   deduplicate,
@@ -79,6 +79,7 @@ export const insert = (
     eligibleAtMs: null,
     lease: null,
     isPossiblyRun: false,
+    firstToken: store.tasks.get(links.restartedFrom ?? '')?.firstToken ?? null,
     end: null,
     history: [],
     log: { lines: [], dropped: 0 },
@@ -223,11 +224,11 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   return dead.links.restartedAs;
 };
 
-/** Tasks of one thread keep their order, whatever the order of the ids is. */
+/** Tasks come back in the order of their first runs, whatever the order of the ids is (R29). */
 const restartAll = (store: Store, { ids, ...request }: RestartRequest) =>
   ids
-    .map((id, index) => ({ id, index, scheduledAtMs: store.find(id)?.scheduledAtMs ?? 0 }))
-    .sort(compareMembers)
+    .map((id, index) => ({ id, index, firstToken: store.find(id)?.firstToken ?? null }))
+    .sort(compareFirstRuns)
     .map(({ id, index }) => ({
       index,
       result: toItemResult(id, () => ({ id, status: 'ok' as const, newId: restart(store, id, request) })),

@@ -19,6 +19,11 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
     noun: 'Reschedule',
     effect: 'A thread runs its members by time, and those of one time in the order of their arrival.',
   },
+  'retry-now': {
+    verb: 'Retry now',
+    noun: 'Retry',
+    effect: 'The failed tasks of each thread run in the order in which they first ran.',
+  },
   prioritize: { verb: 'Prioritize', noun: 'Priority', effect: 'The order within threads does not change.' },
   move: { verb: 'Move', noun: 'Move', effect: 'The tasks keep their ids and their places in their threads.' },
   restore: { verb: 'Restore', noun: 'Restore', effect: 'The tasks return to their places in their threads.' },

@@ -1,4 +1,4 @@
-import type { Member } from '@spool/thread-engine';
+import type { FirstRun, Member } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
@@ -17,6 +17,7 @@ import {
   readFinished,
   returnToDead,
 } from '../../store/finished-tasks.js';
+import { readFirstTokens } from '../../store/first-runs.js';
 import { type CoveredTask, storeUndone } from '../../store/operation-tasks.js';
 import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues.js';
 import { knownIds } from '../../store/task-inserts.js';
@@ -27,15 +28,17 @@ import { changeTasks, holdOfDeath } from './change-tasks.js';
 import { type Arrival, joinThreads, placeTasks, threadIn } from './insert.js';
 import { insertCopies } from './task-copies.js';
 
+export type RestartableTask = DeadTaskRecord & FirstRun;
+
 /** Dead tasks that are about to be restarted, locked with their queues. */
 export interface LockedDead {
-  readonly dead: ReadonlyMap<string, DeadTaskRecord>;
+  readonly dead: ReadonlyMap<string, RestartableTask>;
   readonly queues: ReadonlyMap<number, QueueRecord>;
 }
 
 /** Locks dead tasks and their queues for a restart. A task that is not returned is not dead any more. */
 export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<LockedDead> => {
-  const seen = await readDead(sql, ids);
+  const [seen, firstTokens] = await Promise.all([readDead(sql, ids), readFirstTokens(sql, ids)]);
   const records = await readQueues(
     sql,
     [...seen.values()].map(({ queueId }) => queueId),
@@ -45,7 +48,10 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
     const queue = await lockQueueShared(sql, name);
     if (queue !== null) queues.set(queue.id, queue);
   }
-  return { dead: await lockDead(sql, [...seen.keys()]), queues };
+  const dead = new Map<string, RestartableTask>();
+  for (const [id, task] of await lockDead(sql, [...seen.keys()]))
+    dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
+  return { dead, queues };
 };
 
 /** Reads what became of tasks that were not in the DLQ. Throws {@link TransactionConflict} when an undo has returned one. */
@@ -81,7 +87,7 @@ export interface RestartedTask {
  */
 export const restartDead = async (
   transaction: TaskTransaction,
-  dead: readonly DeadTaskRecord[],
+  dead: readonly RestartableTask[],
   queues: ReadonlyMap<number, QueueRecord>,
   options: RestartOptions,
 ): Promise<RestartedTask[]> => {
@@ -101,6 +107,7 @@ export const restartDead = async (
   const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({
     id,
     newId: ids[index] ?? '',
+    firstToken: dead[index]?.firstToken ?? null,
     scheduledAtMs,
   }));
   await insertRestarted(sql, restarted, placement.schedule.nowMs);

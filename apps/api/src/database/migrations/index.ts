@@ -38,6 +38,7 @@ import { ReserveMembers1764770000000 } from './1764770000000-reserve-members.js'
 import { CreatePushTargets1764771000000 } from './1764771000000-create-push-targets.js';
 import { CreateAlerts1764772000000 } from './1764772000000-create-alerts.js';
 import { KeepSketchesOfDurations1764773000000 } from './1764773000000-keep-sketches-of-durations.js';
+import { KeepFirstRuns1764779000000 } from './1764779000000-keep-first-runs.js';
 import { CreateRecentAttempts1764780000000 } from './1764780000000-create-recent-attempts.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
@@ -84,5 +85,6 @@ export const migrations: readonly Migration[] = [
   CreatePushTargets1764771000000,
   CreateAlerts1764772000000,
   KeepSketchesOfDurations1764773000000,
+  KeepFirstRuns1764779000000,
   CreateRecentAttempts1764780000000,
 ];

@@ -9,7 +9,7 @@ import {
   type RestartRequest,
   type RestartResult,
 } from '@spool/contracts';
-import { compareMembers } from '@spool/thread-engine';
+import { compareFirstRuns } from '@spool/thread-engine';
 import { deleteDeadTasks } from '../../core/change/delete.js';
 import { lockForRestart, readDeparted, restartDead } from '../../core/change/restart.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
@@ -59,7 +59,7 @@ export class DeadTasksService {
   }
 
   /**
-   * Restarts dead tasks, each at most once however many requests race (R9), those of one thread in their old order.
+   * Restarts dead tasks, each at most once however many requests race (R9), in the order of their first runs (R29).
    * Returns one result an id: that of a second restart names the new id of the first.
    */
   restart(request: RestartRequest, audit: AuditContext): Promise<(RestartResult | ItemRefusal)[]> {
@@ -83,7 +83,7 @@ export class DeadTasksService {
     const queueNameOf = ({ queueId }: { queueId: number }): string => queues.get(queueId)?.name ?? '';
     const visible = [...dead.values()]
       .filter((task) => queues.has(task.queueId) && coversQueue(audit.caller, queueNameOf(task)))
-      .toSorted(compareMembers);
+      .toSorted(compareFirstRuns);
     if (request.scheduledAt !== undefined) await checkPostponement(sql, visible, audit.caller);
     const inserted =
       visible.length === 0

@@ -1,7 +1,6 @@
 import { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
 import { type DeadTaskExportQuery, limits } from '@spool/contracts';
-import { compareMembers } from '@spool/thread-engine';
 import type { FastifyRequest } from 'fastify';
 import { Database } from '../../database/database.js';
 import { StreamCallers } from '../../http/access-control.js';
@@ -12,10 +11,16 @@ import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError, unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
-import { type ExportWindow, readExportWindow, readWholeDeadTasks } from '../../store/dead-task-export.js';
+import {
+  type ExportedRange,
+  type ExportWindow,
+  readExportWindow,
+  readWholeDeadTasks,
+} from '../../store/dead-task-export.js';
 import { deadSelectionOf, type DeadTaskSelection, narrowByTag } from '../../store/dead-task-search.js';
 import { readClock } from '../../store/sql.js';
 import { type ExportWriter, exportWriters, toExported, withOpenEnds } from './export-formats.js';
+import { ExportOrder } from './export-order.js';
 
 /** The payloads and errors that are read at once. */
 const partBytes = 1024 * 1024;
@@ -123,22 +128,21 @@ export class DeadTaskExportService {
 
   private async *partsOf({ selection, writer, check }: Export): AsyncGenerator<string> {
     yield writer.head;
+    const order = new ExportOrder();
     let after: ExportWindow['end'] = null;
     do {
       await check();
-      const { tasks, end }: ExportWindow = await this.database.read((sql) =>
-        readExportWindow(sql, selection, after),
-      );
-      // Members of a thread that die in one millisecond keep their running order.
-      const ordered = tasks.toSorted(
-        (left, right) => left.diedAtMs - right.diedAtMs || compareMembers(left, right),
-      );
-      for (const batch of batchesWithin(ordered, partBytes, ({ bytes }) => bytes)) {
+      const range: ExportedRange = { selection, after };
+      const { window, threads } = await this.database.readSnapshot(async (sql) => {
+        const found = await readExportWindow(sql, selection, range.after);
+        return { window: found, threads: await order.readNewThreads(sql, range, found) };
+      });
+      for (const batch of batchesWithin(order.linesOf(window, threads), partBytes, ({ bytes }) => bytes)) {
         await check();
         const whole = await this.database.readSnapshot((sql) => readWholeDeadTasks(sql, idsOf(batch)));
         yield whole.map((task) => writer.lineOf(toExported(task, this.redaction))).join('');
       }
-      after = end;
+      after = window.end;
     } while (after !== null);
   }
 }

@@ -209,20 +209,25 @@ type FieldWrite = (
   changes: readonly (Enqueued & { readonly value: number })[],
 ) => Promise<unknown>;
 
-/** Sets a field of tasks to a parameter of the operation. The undo passes tasks whose field has changed since. */
-const fieldAction = (
-  field: 'scheduledAtMs' | 'priority',
-  parameter: 'scheduledAt' | 'priority',
-  write: FieldWrite,
-): Action => ({
+/** The value that an operation gives a field of one of its tasks. */
+type NewValue = (operation: OperationRecord, covered: CoveredTask) => number;
+
+const parameterOf =
+  (name: 'scheduledAt' | 'priority'): NewValue =>
+  ({ id, parameters }) => {
+    const value = parameters?.[name];
+    if (value === undefined) throw new Error(`Operation ${id} has no "${name}".`);
+    return value;
+  };
+
+/** Sets a field of tasks. The undo passes tasks whose field has changed since. */
+const fieldAction = (field: 'scheduledAtMs' | 'priority', valueOf: NewValue, write: FieldWrite): Action => ({
   async apply({ transaction, operation }, pending) {
-    const value = operation.parameters?.[parameter];
-    if (value === undefined) throw new Error(`Operation ${operation.id} has no "${parameter}".`);
     const { locked, enqueued, failures } = await lockEnqueued(transaction, pending);
     await write(
       transaction,
       locked,
-      enqueued.map((one) => ({ ...one, value })),
+      enqueued.map((one) => ({ ...one, value: valueOf(operation, one.covered) })),
     );
     const done = enqueued.map(({ covered, task }) => ({
       ...outcomeOf(covered, 'done'),
@@ -234,7 +239,7 @@ const fieldAction = (
     const { locked, enqueued } = await lockEnqueued(transaction, done);
     const reverted = enqueued.flatMap((one) => {
       const value = one.covered.previous?.[field];
-      return value !== undefined && one.task[field] === operation.parameters?.[parameter]
+      return value !== undefined && one.task[field] === valueOf(operation, one.covered)
         ? { ...one, value }
         : [];
     });
@@ -243,7 +248,7 @@ const fieldAction = (
   },
 });
 
-const reschedule = fieldAction('scheduledAtMs', 'scheduledAt', (transaction, locked, changes) =>
+const writeTimes: FieldWrite = (transaction, locked, changes) =>
   changeTasks(
     transaction,
     locked,
@@ -253,10 +258,14 @@ const reschedule = fieldAction('scheduledAtMs', 'scheduledAt', (transaction, loc
       scheduledAtMs: value,
       attempt,
     })),
-  ),
-);
+  );
 
-const prioritize = fieldAction('priority', 'priority', (transaction, _locked, changes) =>
+const reschedule = fieldAction('scheduledAtMs', parameterOf('scheduledAt'), writeTimes);
+
+/** Each task got its time when it was selected, so the steps keep the order of a thread (R30). */
+const retryNow = fieldAction('scheduledAtMs', (_operation, { sinceMs }) => sinceMs, writeTimes);
+
+const prioritize = fieldAction('priority', parameterOf('priority'), (transaction, _locked, changes) =>
   changePriorities(
     transaction,
     changes.map(({ task, queue, value }) => ({ task, queue, priority: value })),
@@ -336,6 +345,7 @@ export const liveTaskActions = {
   restore: transitionAction(toEnqueued, toCancelled),
   purge,
   reschedule,
+  'retry-now': retryNow,
   prioritize,
   move,
 };

@@ -23,9 +23,10 @@ import {
   type SelectedOfQueue,
   selectSample,
 } from '../../store/operation-subjects.js';
-import { listQueues, visibleQueueIds } from '../../store/queues.js';
+import { listQueues } from '../../store/queues.js';
 import {
   countRanPast,
+  findEarlierDead,
   readSurroundings,
   type SelectedThread,
   selectFirstOfThreads,
@@ -65,8 +66,7 @@ export class OperationPreviewService {
         (thread) => thread,
         ({ key }) => [key],
       );
-      const queueIds =
-        (await visibleQueueIds(sql, caller, undefined)) ?? (await listQueues(sql)).map(({ id }) => id);
+      const queueIds = selection.coveredQueueIds ?? (await listQueues(sql)).map(({ id }) => id);
       const { threads, lookedBackTo } = await previewThreads(sql, { selection, queueIds, nowMs }, items);
       const hasEveryThread = page.after === null && nextCursor === null;
       return {
@@ -75,6 +75,8 @@ export class OperationPreviewService {
         lookedBackTo,
         threads: { items: threads, nextCursor },
         heldThreads: action === 'delete' ? await countHeldBySelected(sql, selection) : undefined,
+        earlierDead:
+          action === 'restart' && page.after === null ? await findEarlierDead(sql, selection) : undefined,
       };
     });
   }

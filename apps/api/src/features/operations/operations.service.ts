@@ -231,6 +231,7 @@ export const selectionOf = async (
     ...filters,
     action,
     queueIds: await visibleQueueIds(sql, caller, queue),
+    coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
   });
   const max = limits.operationTasks;
@@ -249,7 +250,7 @@ export const selectionOf = async (
 
 /** Whether an action decides about the tasks of other queues, in threads that span queues. */
 const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
-  unitOf(action) === 'thread' || ['reschedule', 'restore', 'move'].includes(action);
+  unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move'].includes(action);
 
 /** The queues in which a selection has members of threads. */
 const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
