@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { markAsText, unmarkText } from './spreadsheet.js';
+import { escapeFormulasInJson, markAsText, unmarkText } from './spreadsheet.js';
 
 describe('a cell of a spreadsheet', () => {
   it.each([
@@ -7,8 +7,6 @@ describe('a cell of a spreadsheet', () => {
     '+49 30',
     '-1',
     '@SUM(A1)',
-    '\t=1',
-    '\r=1',
     ' =1',
     '＝1',
     'padded ',
@@ -30,6 +28,24 @@ describe('a cell of a spreadsheet', () => {
   ])('marks %j as text, and reads it again', (text) => {
     expect(markAsText(text)).toBe(`'${text}`);
     expect(unmarkText(markAsText(text))).toBe(text);
+  });
+
+  it.each([
+    ['x;=1+2;y', "x;'=1+2;y"],
+    ['x\r\n@SUM(A1)\n-1', "x\r\n'@SUM(A1)\n'-1"],
+    ['x; "+1', `x;' "+1`],
+    ["x;'=1", "x;''=1"],
+    ['\t=1', "'\t'=1"],
+    ['\r=1', "'\r'=1"],
+    ["x;'y\nz", "x;'y\nz"],
+  ])('has no formula within %j, and reads it again', (text, cell) => {
+    expect([markAsText(text), unmarkText(cell)]).toEqual([cell, text]);
+  });
+
+  it('keeps the value of JSON without an apostrophe', () => {
+    const value = { 'a;=1': ['\\;+1', ";'=1", 'x\n=1', 'a;b'] };
+    const cell = markAsText(escapeFormulasInJson(JSON.stringify(value)));
+    expect([JSON.parse(cell), cell.match(/;./g)]).toEqual([value, [';b']]);
   });
 
   it.each([

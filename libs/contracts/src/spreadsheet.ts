@@ -16,9 +16,28 @@ const needsMark = (text: string): boolean => {
   return !keptNumber.test(bare) && changedForms.some((form) => form.test(bare));
 };
 
-/** A text for a cell of a CSV file. It gets a leading apostrophe if a spreadsheet would change it. */
-export const markAsText = (text: string): string => (needsMark(text) ? `'${text}` : text);
+/**
+ * A spreadsheet that separates cells by semicolons or tabs does not see the quotes of a file with commas. It begins a cell
+ * behind each of these characters and behind each line break, and may drop quotes and spaces there.
+ */
+const innerBreak = String.raw`[;\t\r\n]`;
+const beforeFormula = String.raw`(?=['" ]*[=+\-@＝＋－＠])`;
+const innerFormula = new RegExp(`(${innerBreak})${beforeFormula}`, 'g');
+const markedInnerFormula = new RegExp(`(${innerBreak})'${beforeFormula}`, 'g');
+const semicolonBeforeFormula = new RegExp(`;${beforeFormula}`, 'g');
+
+/** Puts an apostrophe before each formula that follows a semicolon, a tab or a line break within a text. */
+export const markInnerFormulas = (text: string): string => text.replace(innerFormula, "$1'");
+
+/** The same JSON value, written so that it needs no apostrophe within. `json` is compact. */
+export const escapeFormulasInJson = (json: string): string => json.replace(semicolonBeforeFormula, '\\u003b');
+
+/** A text for a cell of a CSV file. It gets an apostrophe wherever a spreadsheet would run or change what follows. */
+export const markAsText = (text: string): string => {
+  const marked = markInnerFormulas(text);
+  return needsMark(marked) ? `'${marked}` : marked;
+};
 
 /** The inverse of {@link markAsText}. */
 export const unmarkText = (cell: string): string =>
-  cell.startsWith("'") && needsMark(cell) ? cell.slice(1) : cell;
+  (cell.startsWith("'") && needsMark(cell) ? cell.slice(1) : cell).replace(markedInnerFormula, '$1');

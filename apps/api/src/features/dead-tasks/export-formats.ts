@@ -1,4 +1,5 @@
 import {
+  escapeFormulasInJson,
   type ExportColumn,
   exportColumns,
   type ExportedTask,
@@ -30,7 +31,7 @@ const cellsOf = (task: Exported): Record<ExportColumn, string | number | null | 
   type: task.type,
   priority: task.priority,
   limitKey: task.limitKey,
-  tags: task.tags && JSON.stringify(task.tags),
+  tags: task.tags && escapeFormulasInJson(JSON.stringify(task.tags)),
   attempt: task.attempt,
   maxAttempts: task.maxAttempts,
   scheduledAt: task.scheduledAt,
@@ -40,8 +41,8 @@ const cellsOf = (task: Exported): Record<ExportColumn, string | number | null | 
   errorType: task.error.type,
   errorMessage: task.error.message,
   redacted: task.redacted ? 'yes' : 'no',
-  payload: task.payload.text,
-  history: JSON.stringify(task.history),
+  payload: escapeFormulasInJson(task.payload.text),
+  history: escapeFormulasInJson(JSON.stringify(task.history)),
 });
 
 const csvLineOf = (cells: readonly (string | number | null | undefined)[]): string =>
