@@ -70,6 +70,7 @@ import { OperationStepper, StepOperations } from './features/operations/step-ope
 import { PushController } from './features/push/push.controller.js';
 import { PushTasks } from './features/push/push.job.js';
 import { PushService } from './features/push/push.service.js';
+import { QueueCheckService } from './features/queues/queue-check.service.js';
 import { QueueCountsService } from './features/queues/queue-counts.service.js';
 import { QueuesController } from './features/queues/queues.controller.js';
 import { QueuesService } from './features/queues/queues.service.js';
@@ -172,6 +173,7 @@ const services: Provider[] = [
   PushService,
   QueueCountsService,
   QueueStatsRecorder,
+  QueueCheckService,
   QueuesService,
   RateLimits,
   Readiness,

@@ -34,6 +34,11 @@ export class Queues {
     return this.transport.call(routes.patchQueue, { params: { queue }, body: part }, options);
   }
 
+  /** What would come of a `put`, or of a `delete` for the configuration null. It changes nothing. */
+  check(queue: string, request: BodyOf<typeof routes.checkQueue>, options?: CallOptions) {
+    return this.transport.call(routes.checkQueue, { params: { queue }, body: request }, options);
+  }
+
   /** Lists queues with their counts, at most 5 s old. */
   list(query: QueryOf<typeof routes.listQueues> = {}, options?: CallOptions) {
     return this.transport.call(routes.listQueues, { query }, options);

@@ -73,6 +73,8 @@ const idempotentRoutes = new Set<Route>([
   routes.restartDeadTasks,
   routes.backfillSchedule,
   routes.previewSchedule,
+  routes.checkQueue,
+  routes.checkSchedule,
 ]);
 
 /** A repeated `replace` or `debounce` enqueues a second task once the first has started. */

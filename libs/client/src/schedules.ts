@@ -67,4 +67,9 @@ export class Schedules {
   preview(request: BodyOf<typeof routes.previewSchedule>, options?: CallOptions) {
     return this.transport.call(routes.previewSchedule, { body: request }, options);
   }
+
+  /** What would come of a `put`. It changes nothing. */
+  check(name: string, request: BodyOf<typeof routes.checkSchedule>, options?: CallOptions) {
+    return this.transport.call(routes.checkSchedule, { params: { name }, body: request }, options);
+  }
 }

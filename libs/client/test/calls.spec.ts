@@ -103,6 +103,11 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   backfillSchedule: () =>
     client.schedules.backfill('nightly', { from: '2026-11-30T00:00:00Z', to: '2026-12-01T00:00:00Z' }),
   deleteSchedule: () => client.schedules.delete('nightly'),
+  checkQueue: () => client.queues.check('orders', { configuration: {} }),
+  checkSchedule: () =>
+    client.schedules.check('nightly', {
+      configuration: { queue: 'orders', task: { payload: 1 }, specs: [{ cron: '@daily' }] },
+    }),
   previewSchedule: () => client.schedules.preview({ specs: [{ cron: '@daily' }] }),
   searchTasks: () => client.search.tasks({ q: 'state:dead order-7' }),
   getSuggestions: () => client.search.suggestions('order-7'),

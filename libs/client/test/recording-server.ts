@@ -87,10 +87,9 @@ export const accept =
       fail: resultsOf(body['fail']),
       results: resultsOf(body['items'] ?? body['ids']),
       ...Object.fromEntries(
-        ['items', 'causes', 'lost', 'lines', 'runs', 'points', 'buckets', 'releasedIds'].map((name) => [
-          name,
-          [],
-        ]),
+        ['items', 'issues', 'causes', 'lost', 'lines', 'runs', 'points', 'buckets', 'releasedIds'].map(
+          (name) => [name, []],
+        ),
       ),
       nextCursor: null,
       local: true,

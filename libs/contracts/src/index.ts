@@ -1,6 +1,7 @@
 export * from './alert.js';
 export * from './api-key.js';
 export * from './audit.js';
+export * from './configuration-check.js';
 export * from './dead-task.js';
 export * from './error-summary.js';
 export * from './forecast.js';

@@ -1,6 +1,7 @@
 import { alertRoutes } from './alert.js';
 import { apiKeyRoutes } from './api-key.js';
 import { auditRoutes } from './audit.js';
+import { configurationCheckRoutes } from './configuration-check.js';
 import { deadTaskRoutes } from './dead-task.js';
 import { forecastRoutes } from './forecast.js';
 import { leaseRoutes } from './lease.js';
@@ -29,6 +30,7 @@ export const routes = {
   ...deadTaskRoutes,
   ...operationRoutes,
   ...scheduleRoutes,
+  ...configurationCheckRoutes,
   ...searchRoutes,
   ...savedViewRoutes,
   ...sessionRoutes,

@@ -45,6 +45,10 @@ export const coversQueue = (caller: Caller, queueName: string): boolean =>
 /** Whether a caller covers every queue, so that no filter is needed. */
 export const coversEveryQueue = (caller: Caller): boolean => caller.queuePatterns.includes('*');
 
+/** Whether a caller may set every secret of queues and schedules, so that it may learn whether one would change. */
+export const mayCompareSecrets = (caller: Caller): boolean =>
+  caller.permissions.has('admin') && coversEveryQueue(caller);
+
 /** A call that changes something, as the audit log records it: the action, its caller and its request. */
 export interface AuditContext {
   readonly action: AuditAction;

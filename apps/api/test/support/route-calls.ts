@@ -232,6 +232,11 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
     body: { from: '2026-01-01T00:00:00Z', to: '2026-01-02T00:00:00Z', dryRun: true },
   },
   deleteSchedule: { params: { name: 'nowhere' } },
+  checkQueue: {
+    params: byQueue,
+    body: { configuration, assumedQueues: [{ name: 'parked', forwardsTo: 'orders' }] },
+  },
+  checkSchedule: { params: bySchedule, body: { configuration: schedule, assumedThreadScope: 'queue' } },
   previewSchedule: {
     body: { specs: schedule.specs, startAt: '2090-01-01T00:00:00Z', endAt: '2100-01-01T00:00:00Z' },
   },

@@ -1,10 +1,15 @@
 /** Divides the push settings of a request into the part that a queue shows and the secrets, and checks them. */
 import { isDeepStrictEqual } from 'node:util';
-import { hiddenValue, type QueueConfiguration, type QueuePush } from '@spool/contracts';
+import {
+  type ConfigurationCheck,
+  hiddenValue,
+  type QueueConfiguration,
+  type QueuePush,
+} from '@spool/contracts';
 import { type AddressGuard, hostOf, portOf } from '../../core/outbound/address-guard.js';
 import { newSigningSecret } from '../../core/outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Caller, coversEveryQueue } from '../../shared/caller.js';
+import { type Caller, coversEveryQueue, mayCompareSecrets } from '../../shared/caller.js';
 import { type RequestIssue, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import {
   type PushAddress,
@@ -89,16 +94,50 @@ const pushSettingsOf = (
 };
 
 /** An address reaches the network of the whole installation. Throws `forbidden`. */
-const checkMayChangePush = (
-  caller: Caller,
-  before: PushSettings | null,
-  after: PushSettings | null,
-): void => {
+const checkMayChangePush = <Push>(caller: Caller, before: Push, after: Push): void => {
   if (coversEveryQueue(caller) || isDeepStrictEqual(before, after)) return;
   throw new SpoolError(
     'forbidden',
     'Only an admin of every queue sets, changes or removes "push": send it back as it is.',
   );
+};
+
+const readPushSettings = async (sql: Sql, queue: QueueRecord | null): Promise<PushSettings | null> => {
+  const shown = queue?.configuration.push ?? null;
+  const target = queue === null || shown === null ? null : await readPushTarget(sql, queue.id);
+  return shown === null || target === null
+    ? null
+    : { shown, address: { url: target.url, headers: target.headers } };
+};
+
+const unchangedPartsOf = (before: PushAddress, after: PushAddress): string[] => [
+  ...(before.url === after.url ? ['/push/url'] : []),
+  ...Object.keys(after.headers)
+    .filter((name) => before.headers[name] === after.headers[name])
+    .map((name) => `/push/headers/${name}`),
+];
+
+const givesSecrets = ({ url, headers = {} }: QueuePush): boolean =>
+  shownUrlOf(url) !== new URL(url).href || Object.values(headers).some((value) => value !== hiddenValue);
+
+/**
+ * Throws as {@link separateSecrets} does, and compares the secrets. For a caller who may not set them, nothing in the
+ * result depends on their values.
+ */
+export const checkPush = async (
+  sql: Sql,
+  current: QueueRecord | null,
+  given: QueueConfiguration,
+  caller: Caller,
+): Promise<Omit<ConfigurationCheck, 'issues'>> => {
+  const before = await readPushSettings(sql, current);
+  const after = pushSettingsOf(given, before?.address ?? null);
+  checkMayChangePush(caller, before?.shown, after?.shown);
+  if (before === null || after === null) return { warnings: [], unchangedSecrets: [] };
+  if (mayCompareSecrets(caller))
+    return { warnings: [], unchangedSecrets: unchangedPartsOf(before.address, after.address) };
+  const warning = `Only an admin of every queue compares or changes the secrets of a push. "${hiddenValue}" keeps a secret.`;
+  return { warnings: given.push !== null && givesSecrets(given.push) ? [warning] : [], unchangedSecrets: [] };
 };
 
 /**
@@ -114,13 +153,8 @@ export const separateSecrets = async (
   readonly configuration: QueueConfiguration;
   readonly storeSecrets: (queueId: number) => void;
 }> => {
-  const shown = current?.configuration.push ?? null;
-  const target = current === null || shown === null ? null : await readPushTarget(sql, current.id);
-  const before =
-    shown === null || target === null
-      ? null
-      : { shown, address: { url: target.url, headers: target.headers } };
-  const after = pushSettingsOf(given, target);
+  const before = await readPushSettings(sql, current);
+  const after = pushSettingsOf(given, before?.address ?? null);
   checkMayChangePush(caller, before, after);
   return {
     configuration: { ...given, push: after?.shown ?? null },

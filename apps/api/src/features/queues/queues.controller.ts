@@ -2,12 +2,16 @@ import { Controller } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { entityTagOf, readPrecondition } from '../../http/responses.js';
 import { type Call, Serves } from '../../http/serves.js';
+import { QueueCheckService } from './queue-check.service.js';
 import { QueuesService } from './queues.service.js';
 
 /** The routes of queues. */
 @Controller()
 export class QueuesController {
-  constructor(private readonly queues: QueuesService) {}
+  constructor(
+    private readonly queues: QueuesService,
+    private readonly checks: QueueCheckService,
+  ) {}
 
   @Serves(routes.putQueue)
   async put(call: Call<typeof routes.putQueue>) {
@@ -24,6 +28,11 @@ export class QueuesController {
     const queue = await this.queues.patch(params.queue, body, readPrecondition(headers), audit);
     reply.header('etag', entityTagOf(queue.version));
     return queue;
+  }
+
+  @Serves(routes.checkQueue)
+  check({ params, body, caller }: Call<typeof routes.checkQueue>) {
+    return this.checks.check(params.queue, body, caller);
   }
 
   @Serves(routes.listQueues)

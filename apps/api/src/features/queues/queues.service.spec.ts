@@ -3,7 +3,8 @@ import { queueConfiguration, type QueueConfiguration, type QueuePatch } from '@s
 import { testCaller } from '../../../test/support/callers.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import type { QueueRecord } from '../../store/queues.js';
-import { checkForwarding, checkNoForwardingTo, mergeConfiguration } from './queues.service.js';
+import { checkForwarding, checkNoForwardingTo } from './queue-rules.js';
+import { mergeConfiguration } from './queues.service.js';
 
 const current = queueConfiguration.parse({
   maxAttempts: 3,

@@ -19,7 +19,7 @@ import { checkPrecondition, type Precondition } from '../../http/responses.js';
 import { validate } from '../../http/serves.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
-import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
 import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../../store/breakers.js';
@@ -32,8 +32,6 @@ import {
   createQueue,
   findQueue,
   hasLimits,
-  hasLiveTasks,
-  hasTasks,
   listQueues,
   lockAllQueues,
   lockQueue,
@@ -46,11 +44,18 @@ import {
 } from '../../store/queues.js';
 import { removeRecentAttempts } from '../../store/recent-attempts.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
-import { findScheduleOfQueue } from '../../store/schedules.js';
 import { deleteHoldsOfScope } from '../../store/thread-holds.js';
 import { readUnhandledTypes } from '../../store/workers.js';
 import { checkPushUrl, separateSecrets } from './push-settings.js';
 import { QueueCountsService } from './queue-counts.service.js';
+import {
+  checkEmpty,
+  checkForwarding,
+  checkNoForwardingTo,
+  checkNoSchedule,
+  checkThreadScope,
+  targetOf,
+} from './queue-rules.js';
 
 /** Configures, pauses, lists and deletes queues. */
 @Injectable()
@@ -177,12 +182,7 @@ export class QueuesService {
       const queues = await lockAllQueues(sql);
       const current = findIn(queues, name);
       checkNoForwardingTo(name, queues, audit.caller);
-      if (await hasTasks(sql, current.id)) {
-        throw new SpoolError(
-          'queue_not_empty',
-          `Queue "${name}" has live or dead tasks: work or delete them first.`,
-        );
-      }
+      await checkEmpty(sql, current);
       await checkNoSchedule(sql, current);
       await removeQueue(sql, current.id);
       if (current.configuration.push !== null) removePushTarget(sql, current.id);
@@ -307,14 +307,9 @@ const replaceConfiguration = async (
   current: QueueRecord,
   configuration: QueueConfiguration,
 ): Promise<void> => {
-  const changesScope = current.configuration.threadScope !== configuration.threadScope;
-  if (changesScope && (await hasLiveTasks(sql, current.id))) {
-    throw new SpoolError(
-      'conflict',
-      '"threadScope" can change only while the queue has no live tasks: their threads would be torn apart.',
-    );
-  }
-  if (changesScope) await deleteHoldsOfScope(sql, current.id);
+  await checkThreadScope(sql, current, configuration);
+  if (current.configuration.threadScope !== configuration.threadScope)
+    await deleteHoldsOfScope(sql, current.id);
   await storeConfiguration(sql, current, configuration);
   raiseFloorFor(sql, configuration);
   if (hasBreaker(current) !== (configuration.breaker !== null)) removeBreaker(sql, current.id);
@@ -367,56 +362,4 @@ const mergeDeadLetter = (current: QueueConfiguration['deadLetter'], patch: Queue
   if (patch === undefined || patch['mode'] === undefined || patch['mode'] === 'forward')
     return { ...current, ...patch };
   return patch;
-};
-
-const targetOf = ({ deadLetter }: QueueConfiguration): string | null =>
-  deadLetter.mode === 'forward' ? (deadLetter.queue ?? null) : null;
-
-/**
- * Refuses a queue that would forward its dead tasks to an unknown queue, to itself, or in a cycle. A target that the
- * caller does not cover counts as unknown, unless the queue forwards to it already. Throws `validation_failed`.
- */
-export const checkForwarding = (
-  name: string,
-  configuration: QueueConfiguration,
-  queues: readonly QueueRecord[],
-  caller: Caller,
-): void => {
-  const target = targetOf(configuration);
-  if (target === null) return;
-  const targets = new Map(queues.map((queue) => [queue.name, targetOf(queue.configuration)]));
-  const isKnown = targets.has(target) && (coversQueue(caller, target) || targets.get(name) === target);
-  if (!isKnown && target !== name) {
-    const message = `There is no queue "${target}" to forward to: create it first.`;
-    throw validationFailed([{ path: '/deadLetter/queue', message }]);
-  }
-  targets.set(name, target);
-  const visited = new Set<string>();
-  for (let next: string | null = name; next !== null; next = targets.get(next) ?? null) {
-    if (visited.has(next)) {
-      const message = `Forwarding to "${target}" would lead back: dead tasks would go round for ever.`;
-      throw validationFailed([{ path: '/deadLetter/queue', message }]);
-    }
-    visited.add(next);
-  }
-};
-
-/** Refuses to delete the queue of a schedule, whose tasks would have no place. Throws `conflict`. */
-const checkNoSchedule = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
-  const schedule = await findScheduleOfQueue(sql, id);
-  if (schedule === null) return;
-  throw new SpoolError(
-    'conflict',
-    `Schedule "${schedule}" enqueues into "${name}": delete or change it first.`,
-  );
-};
-
-/** Refuses to delete the target of another queue. Throws `conflict`, which names only queues that the caller covers. */
-export const checkNoForwardingTo = (name: string, queues: readonly QueueRecord[], caller: Caller): void => {
-  const source = queues.find((queue) => queue.name !== name && targetOf(queue.configuration) === name);
-  if (source === undefined) return;
-  const subject = coversQueue(caller, source.name)
-    ? `Queue "${source.name}"`
-    : 'A queue that you do not cover';
-  throw new SpoolError('conflict', `${subject} forwards its dead tasks to "${name}": change that first.`);
 };

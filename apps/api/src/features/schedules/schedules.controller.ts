@@ -29,6 +29,11 @@ export class SchedulesController {
     return schedule;
   }
 
+  @Serves(routes.checkSchedule)
+  check({ params, body, caller }: Call<typeof routes.checkSchedule>) {
+    return this.schedules.check(params.name, body, caller);
+  }
+
   @Serves(routes.listSchedules)
   list({ query, caller }: Call<typeof routes.listSchedules>) {
     return this.schedules.list(query, caller);

@@ -1,9 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import {
+  type ConfigurationCheck,
   limits,
   type Page,
   type PreviewRequest,
+  type QueueConfiguration,
   type Schedule,
+  type ScheduleCheckRequest,
   scheduleConfiguration,
   type ScheduleConfiguration,
   type SchedulePatch,
@@ -17,17 +21,24 @@ import { RedactedJson } from '../../http/json.js';
 import { Redaction } from '../../http/redaction.js';
 import { checkPrecondition, type Precondition } from '../../http/responses.js';
 import { validate } from '../../http/serves.js';
-import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import {
+  type AuditContext,
+  type Caller,
+  coversQueue,
+  mayCompareSecrets,
+  requireSharedThreads,
+} from '../../shared/caller.js';
 import { issuesOfSpecs, warningsOfSpecs } from '../../shared/cron/schedule-checks.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
+import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
 import {
+  findQueue,
   lockQueueShared,
   type QueueRecord,
   readQueues,
-  threadScopeOf,
   visibleQueueIds,
 } from '../../store/queues.js';
 import {
@@ -86,8 +97,7 @@ export class SchedulesService {
       requireSpecs(configuration, current);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
       const before = current === null ? null : await wholeOf(sql, current);
-      if (before !== null && !coversQueue(audit.caller, before.queue))
-        throw new SpoolError('forbidden', 'You do not cover the queue of the schedule of that name.');
+      requireCovered(before, audit.caller);
       checkPrecondition(precondition, { noun: 'schedule', version: current?.version ?? null });
       await this.store(sql, { name, before, configuration, queue, audit });
       return { schedule: toScheduleResponse(await readAgain(sql, name)), isNew: current === null };
@@ -112,12 +122,52 @@ export class SchedulesService {
     });
   }
 
+  /** Finds what would refuse a {@link put}. It only reads, and takes no lock. */
+  async check(name: string, request: ScheduleCheckRequest, caller: Caller): Promise<ConfigurationCheck> {
+    const { configuration, assumedThreadScope } = request;
+    const { found, queue } = await this.database.readSnapshot(async (sql) => {
+      const record = await findSchedule(sql, name);
+      return {
+        found: record && (await wholeOf(sql, record)),
+        queue: await findQueue(sql, configuration.queue),
+      };
+    });
+    const before = found !== null && coversQueue(caller, found.queue) ? found : null;
+    const refusals = new Refusals();
+    await refusals.of('/specs', () => requireSpecs(configuration, before?.record ?? null));
+    await refusals.of('/queue', () => {
+      const threadScope = assumedThreadScope ?? queue?.configuration.threadScope;
+      if (threadScope === undefined || !coversQueue(caller, configuration.queue))
+        throw queueNotFound(configuration.queue);
+      requireThread(name, configuration, threadScope, caller);
+    });
+    let isPayloadKept = false;
+    // A reader must learn nothing of a schedule that it does not cover, nor the size of a redacted value.
+    if (caller.permissions.has('admin')) {
+      // As in a put, only an otherwise valid request learns that the name is taken.
+      if (refusals.issues.length === 0) await refusals.of('', () => requireCovered(found, caller));
+      const stored = before?.payload ?? 'null';
+      const payload = await refusals.of('/task/payload', () =>
+        this.restorePayload(configuration.task.payload, stored),
+      );
+      isPayloadKept =
+        before !== null &&
+        payload !== undefined &&
+        isDeepStrictEqual(JSON.parse(payload), JSON.parse(stored));
+    }
+    return {
+      issues: refusals.issues,
+      warnings: refusals.issues.length === 0 ? (warningsOfSpecs(configuration.specs).warnings ?? []) : [],
+      unchangedSecrets: isPayloadKept && mayCompareSecrets(caller) ? ['/task/payload'] : [],
+    };
+  }
+
   private async store(sql: Sql, change: ScheduleChange): Promise<void> {
     const { name, before, configuration, queue, audit } = change;
     const { queue: _queue, task, paused, note, ...times } = configuration;
     const { payload: given, ...taskSettings } = task;
     const stored = { ...times, task: taskSettings };
-    requireThread(queue, scheduledThreadId({ name, overlap: times.overlap }, task.threadId), audit.caller);
+    requireThread(name, configuration, queue.configuration.threadScope, audit.caller);
     const payload = await this.restorePayload(given, before?.payload ?? 'null');
     const current = before?.record ?? null;
     const pause = pauseAfter({ paused, note }, current);
@@ -254,8 +304,19 @@ const lockVisibleQueue = async (
 };
 
 /** Checks that a caller may use the thread of a schedule's tasks. Throws `forbidden`. */
-const requireThread = (queue: QueueRecord, threadId: string | null, caller: Caller): void => {
-  if (threadId !== null && threadScopeOf(queue) === 0) requireSharedThreads(caller);
+const requireThread = (
+  name: string,
+  { overlap, task }: ScheduleConfiguration,
+  threadScope: QueueConfiguration['threadScope'],
+  caller: Caller,
+): void => {
+  if (scheduledThreadId({ name, overlap }, task.threadId) !== null && threadScope !== 'queue')
+    requireSharedThreads(caller);
+};
+
+const requireCovered = (before: WholeSchedule | null, caller: Caller): void => {
+  if (before !== null && !coversQueue(caller, before.queue))
+    throw new SpoolError('forbidden', 'You do not cover the queue of the schedule of that name.');
 };
 
 const neverTick: ScheduleTick = { tickAtMs: null, runAtMs: null };

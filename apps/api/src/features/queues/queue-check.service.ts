@@ -1,0 +1,79 @@
+import { Injectable } from '@nestjs/common';
+import type { ConfigurationCheck, QueueCheckRequest, QueueConfiguration } from '@spool/contracts';
+import { AddressGuard } from '../../core/outbound/address-guard.js';
+import { Database } from '../../database/database.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { Refusals } from '../../shared/refusals.js';
+import { queueNotFound } from '../../shared/spool-error.js';
+import { listQueues, type QueueRecord } from '../../store/queues.js';
+import { checkPush, checkPushUrl } from './push-settings.js';
+import {
+  checkEmpty,
+  checkForwarding,
+  checkNoForwardingTo,
+  checkThreadScope,
+  type Forwarding,
+} from './queue-rules.js';
+
+interface Subject {
+  readonly name: string;
+  readonly current: QueueRecord | null;
+  /** Every queue, after the changes that the request assumes. */
+  readonly queues: readonly Forwarding[];
+  readonly caller: Caller;
+}
+
+const nothingToNote = { warnings: [], unchangedSecrets: [] };
+
+/** Finds what would refuse the change of a queue. It only reads, and takes no lock. */
+@Injectable()
+export class QueueCheckService {
+  constructor(
+    private readonly database: Database,
+    private readonly guard: AddressGuard,
+  ) {}
+
+  async check(name: string, request: QueueCheckRequest, caller: Caller): Promise<ConfigurationCheck> {
+    const stored = await this.database.read((sql) => listQueues(sql));
+    const queues = new Map<string, Forwarding>(stored.map((queue) => [queue.name, queue]));
+    for (const { name: other, forwardsTo: queue } of request.assumedQueues) {
+      const deadLetter = queue === null ? { mode: 'retain' as const } : { mode: 'forward' as const, queue };
+      if (other !== name && coversQueue(caller, other))
+        queues.set(other, { name: other, configuration: { deadLetter } });
+    }
+    const current = stored.find((queue) => queue.name === name) ?? null;
+    const subject = { name, current, queues: [...queues.values()], caller };
+    return request.configuration === null
+      ? await this.checkDeletion(subject)
+      : await this.checkPut(subject, request.configuration);
+  }
+
+  private async checkPut(
+    { name, current, queues, caller }: Subject,
+    given: QueueConfiguration,
+  ): Promise<ConfigurationCheck> {
+    const refusals = new Refusals();
+    const url = given.push?.url;
+    // The guard resolves the name, which would show a reader the network of the service.
+    if (url !== current?.configuration.push?.url && caller.permissions.has('admin'))
+      await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
+    await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));
+    const push = await refusals.of('/push', () =>
+      this.database.read((sql) => checkPush(sql, current, given, caller)),
+    );
+    if (current !== null)
+      await refusals.of('/threadScope', () =>
+        this.database.read((sql) => checkThreadScope(sql, current, given)),
+      );
+    return { issues: refusals.issues, ...(push ?? nothingToNote) };
+  }
+
+  /** The queue's schedules do not count: the caller sees them all, and may delete them first. */
+  private async checkDeletion({ name, current, queues, caller }: Subject): Promise<ConfigurationCheck> {
+    if (current === null) throw queueNotFound(name);
+    const refusals = new Refusals();
+    await refusals.of('', () => checkNoForwardingTo(name, queues, caller));
+    await refusals.of('', () => this.database.read((sql) => checkEmpty(sql, current)));
+    return { issues: refusals.issues, ...nothingToNote };
+  }
+}

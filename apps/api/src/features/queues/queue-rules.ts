@@ -1,0 +1,87 @@
+/** What refuses the change or the deletion of a queue. The change itself and its check both use these rules. */
+import type { QueueConfiguration } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { hasLiveTasks, hasTasks, type QueueRecord } from '../../store/queues.js';
+import { findScheduleOfQueue } from '../../store/schedules.js';
+
+/** A queue, as far as forwarding depends on it. */
+export interface Forwarding {
+  readonly name: string;
+  readonly configuration: Pick<QueueConfiguration, 'deadLetter'>;
+}
+
+export const targetOf = ({ deadLetter }: Forwarding['configuration']): string | null =>
+  deadLetter.mode === 'forward' ? (deadLetter.queue ?? null) : null;
+
+/**
+ * Refuses a queue that would forward its dead tasks to an unknown queue, to itself, or in a cycle. A target that the
+ * caller does not cover counts as unknown, unless the queue forwards to it already. Throws `validation_failed`.
+ */
+export const checkForwarding = (
+  name: string,
+  configuration: QueueConfiguration,
+  queues: readonly Forwarding[],
+  caller: Caller,
+): void => {
+  const target = targetOf(configuration);
+  if (target === null) return;
+  const targets = new Map(queues.map((queue) => [queue.name, targetOf(queue.configuration)]));
+  const isKnown = targets.has(target) && (coversQueue(caller, target) || targets.get(name) === target);
+  if (!isKnown && target !== name) {
+    const message = `There is no queue "${target}" to forward to: create it first.`;
+    throw validationFailed([{ path: '/deadLetter/queue', message }]);
+  }
+  targets.set(name, target);
+  const visited = new Set<string>();
+  for (let next: string | null = name; next !== null; next = targets.get(next) ?? null) {
+    if (visited.has(next)) {
+      const message = `Forwarding to "${target}" would lead back: dead tasks would go round for ever.`;
+      throw validationFailed([{ path: '/deadLetter/queue', message }]);
+    }
+    visited.add(next);
+  }
+};
+
+/** Refuses to delete the queue of a schedule, whose tasks would have no place. Throws `conflict`. */
+export const checkNoSchedule = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
+  const schedule = await findScheduleOfQueue(sql, id);
+  if (schedule === null) return;
+  throw new SpoolError(
+    'conflict',
+    `Schedule "${schedule}" enqueues into "${name}": delete or change it first.`,
+  );
+};
+
+/** Refuses to delete the target of another queue. Throws `conflict`, which names only queues that the caller covers. */
+export const checkNoForwardingTo = (name: string, queues: readonly Forwarding[], caller: Caller): void => {
+  const source = queues.find((queue) => queue.name !== name && targetOf(queue.configuration) === name);
+  if (source === undefined) return;
+  const subject = coversQueue(caller, source.name)
+    ? `Queue "${source.name}"`
+    : 'A queue that you do not cover';
+  throw new SpoolError('conflict', `${subject} forwards its dead tasks to "${name}": change that first.`);
+};
+
+/** Throws `queue_not_empty`. */
+export const checkEmpty = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
+  if (!(await hasTasks(sql, id))) return;
+  throw new SpoolError(
+    'queue_not_empty',
+    `Queue "${name}" has live or dead tasks: work or delete them first.`,
+  );
+};
+
+/** Throws `conflict` when live tasks would lose their threads. */
+export const checkThreadScope = async (
+  sql: Sql,
+  current: QueueRecord,
+  { threadScope }: QueueConfiguration,
+): Promise<void> => {
+  if (current.configuration.threadScope === threadScope || !(await hasLiveTasks(sql, current.id))) return;
+  throw new SpoolError(
+    'conflict',
+    '"threadScope" can change only while the queue has no live tasks: their threads would be torn apart.',
+  );
+};
