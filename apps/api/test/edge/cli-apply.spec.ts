@@ -1,8 +1,11 @@
+import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { commandLineOf } from '../support/command-line.js';
+import { commandLine, commandLineOf } from '../support/command-line.js';
 import { forAllTests, setUpSpool } from '../support/spool.js';
 
 const environment = { SPOOL_PUSH_ALLOW: '127.0.0.1', SPOOL_REDACTED_PATHS: '/card' };
@@ -13,12 +16,24 @@ const folder = forAllTests(
   (made) => rm(made, { recursive: true }),
 );
 
-const applyTo = async (target: typeof spool, text: string, ...options: string[]) => {
+const applyWith = async (variables: Record<string, string>, text: string, ...options: string[]) => {
   const file = path.join(folder(), 'spool.yaml');
   await writeFile(file, text);
-  const { code, stdout, stderr } = await commandLineOf(target).run(['apply', file, ...options]);
-  return { code, stdout, lines: stderr.replaceAll(`spool: ${file}: `, '').split('\n').slice(0, -1) };
+  const cli = commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: spool.apiKey, ...variables });
+  const { code, stdout, stderr } = await cli.run(['apply', file, ...options]);
+  const lines = stderr
+    .replaceAll(`spool: ${file}: `, '')
+    .replaceAll(`${file}: `, '')
+    .split('\n')
+    .slice(0, -1);
+  return { code, stdout, lines };
 };
+const applyTo = (target: typeof spool, text: string, ...options: string[]) =>
+  applyWith({ SPOOL_URL: target.url, SPOOL_API_KEY: target.apiKey }, text, ...options);
+const keyWith = async (request: object) => ({
+  SPOOL_API_KEY: (await spool.call<{ key: string }>('POST', '/v1/api-keys', { name: 'apply', ...request }))
+    .body.key,
+});
 const apply = (text: string, ...options: string[]) => applyTo(spool, text, ...options);
 const exported = (...queues: string[]) => commandLineOf(spool).run(['export', ...queues]);
 
@@ -91,7 +106,7 @@ describe('spool apply', () => {
   busy: { threadScope: queue }`;
     expect((await apply(wrong, '--yes')).lines).toEqual([
       expect.stringMatching(/^line 3: queue lost: deadLetter.queue: There is no queue "nosuch"/),
-      expect.stringMatching(/^line 4: queue loop: deadLetter.queue: Forwarding leads back/),
+      expect.stringMatching(/^line 4: queue loop: deadLetter.queue: Forwarding to "loop" would lead back/),
       expect.stringMatching(/^line 5: queue busy: threadScope: /),
       'spool: Nothing was changed.',
     ]);
@@ -114,12 +129,122 @@ schedules:
     expect([applied.code, stderr.match(/^Warning/gm)?.length]).toEqual([0, 2]);
     expect(JSON.stringify([applied, stdout])).not.toMatch(/s3cret|4111/);
 
-    expect((await apply(stdout)).stdout).toBe('0 changes applied.\n');
+    for (const text of [stdout, withSecrets]) expect((await apply(text)).stdout).toBe('0 changes applied.\n');
+    expect((await apply(withSecrets.replace('4111', '4242'), '--dry-run')).lines[0]).toBe(
+      '~ schedule charge',
+    );
     expect((await applyTo(other, stdout, '--yes')).lines).toEqual([
-      expect.stringContaining('queue hooks: push.url: '),
+      expect.stringMatching(/queue hooks: push.url: .*Spool itself/),
+      expect.stringContaining('queue hooks: push.url: There is no stored value'),
       expect.stringContaining('queue hooks: push.headers.Authorization: '),
       expect.stringContaining('schedule charge: task.payload: '),
       'spool: Nothing was changed.',
     ]);
+  });
+});
+
+describe('The check of spool apply', () => {
+  const pushing = (name: string, headers: string) =>
+    `queues:\n  ${name}: { push: { url: '${other.url}/nowhere'${headers} } }\n`;
+  const auditLog = async () => (await spool.call('GET', '/v1/audit')).body;
+
+  it('finds what the service would refuse, also for a reader, and stores and audits nothing', async () => {
+    const reader = await keyWith({ scopes: ['read'] });
+    const before = await auditLog();
+    const text = `queues:\n  fresh: {}\n  short: { maxRunMs: 30s, push: { url: '${other.url}' } }`;
+    const lines = [
+      expect.stringMatching(/^line 3: queue short: maxRunMs: .* 35000/),
+      'spool: Nothing was changed.',
+    ];
+    expect(await apply(text, '--yes')).toMatchObject({ code: 2, lines });
+    expect(await applyWith(reader, text, '--dry-run')).toMatchObject({ code: 2, lines });
+    expect((await spool.call('GET', '/v1/queues/fresh')).status).toBe(404);
+    expect(await auditLog()).toEqual(before);
+  });
+
+  it('finds what the key may not do', async () => {
+    await apply(
+      'queues: { team-dlq: {}, foreign: { deadLetter: { mode: forward, queue: team-dlq } } }',
+      '--yes',
+    );
+    const team = await keyWith({ scopes: ['read', 'admin'], queues: ['team-*'], sharesThreads: false });
+    const schedule = (queue: string) =>
+      `  ${queue}: { queue: ${queue}, task: { payload: 1, threadId: t }, specs: [{ cron: '@yearly' }] }\n`;
+    const text = `${pushing('team-a', '')}  team-b: { threadScope: queue }\n  alien: {}\nschedules:\n${schedule('team-a')}${schedule('team-b')}`;
+    expect(await applyWith(team, text, '--yes', '--prune')).toMatchObject({
+      code: 4,
+      lines: [
+        expect.stringContaining('queue team-a: push: Only an admin of every queue'),
+        expect.stringContaining('queue alien: The key does not cover it'),
+        expect.stringContaining('schedule team-a: queue: This key may not use threads'),
+        expect.stringContaining('cannot delete queue team-dlq. A queue that you do not cover forwards'),
+        'spool: Nothing was changed.',
+      ],
+    });
+  });
+
+  it('shows a secret as a change only if it differs, and says which headers stay', async () => {
+    const text = pushing('paid', ", headers: { Authorization: { env: TOKEN, prefix: 'Bearer ' }, Team: a }");
+    expect((await applyWith({ TOKEN: 'one' }, text, '--yes')).code).toBe(0);
+    expect(await apply(pushing('paid', ', headers: { Authorization: Bearer one, Team: a }'))).toEqual({
+      code: 0,
+      stdout: '0 changes applied.\n',
+      lines: [],
+    });
+    expect((await applyWith({ TOKEN: 'two' }, text, '--yes')).lines).toEqual([
+      '~ queue paid',
+      '    push.headers.Authorization: "(hidden)" -> "(given)"',
+    ]);
+    expect(await apply(pushing('paid', ''))).toMatchObject({
+      stdout: '0 changes applied.\n',
+      lines: [
+        expect.stringMatching(/^Warning: line 2: .* still sent: Authorization, Team\. .* headers: \{\}/),
+      ],
+    });
+    expect((await apply(pushing('paid', ', headers: {}'), '--yes')).lines).toHaveLength(3);
+    expect((await apply(pushing('paid', ''))).lines).toEqual([]);
+  });
+
+  it('gives a key that may not set a secret the same result for the right and a wrong value', async () => {
+    const withSecret = (secret: string) =>
+      `${pushing('guarded', `, headers: { Key: ${secret} }`)}schedules:\n  guarded: { queue: guarded, task: { payload: { card: ${secret} } }, specs: [{ cron: '@yearly' }] }`;
+    await apply(withSecret('right'), '--yes');
+    for (const request of [{ scopes: ['read'] }, { scopes: ['read', 'admin'], queues: ['guarded'] }]) {
+      const key = await keyWith(request);
+      const right = await applyWith(key, withSecret('right'), '--dry-run');
+      const wrong = await applyWith(key, withSecret('wrong'), '--dry-run');
+      expect(right).toMatchObject({ code: 0, stdout: '2 changes would be applied.\n' });
+      expect(JSON.stringify(wrong).replaceAll('wrong', 'right')).toBe(JSON.stringify(right));
+    }
+  });
+
+  it('changes nothing in a dry run against a service that has no checks', async () => {
+    const calls: string[] = [];
+    const older = createServer(({ method, url = '' }, response) => {
+      calls.push(`${method} ${url.replace(/\?.*/, '')}`);
+      const notFound = {
+        type: 'about:blank',
+        title: 'Not found',
+        status: 404,
+        code: 'not_found',
+        detail: 'No such route.',
+      };
+      if (method === 'GET')
+        response.writeHead(200, { 'content-type': 'application/json' }).end('{"items":[],"nextCursor":null}');
+      else
+        response.writeHead(404, { 'content-type': 'application/problem+json' }).end(JSON.stringify(notFound));
+    });
+    await once(older.listen(0, '127.0.0.1'), 'listening');
+    try {
+      const SPOOL_URL = `http://127.0.0.1:${(older.address() as AddressInfo).port}`;
+      const { stdout, lines } = await applyWith({ SPOOL_URL }, shop, '--dry-run');
+      expect([stdout, lines[0]]).toEqual([
+        '3 changes would be applied.\n',
+        expect.stringContaining('too old to check'),
+      ]);
+      expect(calls).toEqual(['GET /v1/queues', 'GET /v1/schedules', 'POST /v1/queues/orders/check']);
+    } finally {
+      older.close().closeAllConnections();
+    }
   });
 });

@@ -26,8 +26,9 @@ const drain = async (queue: string): Promise<Partial<NewTaskInput>[]> => {
 
 describe('spool dead export', () => {
   it.each(['jsonl', 'csv'])('writes %s that spool enqueue --tasks reads again unchanged', async (format) => {
-    const [queue, target] = [await here.makeQueue(), await here.makeQueue()];
+    const [queue, target] = [await here.makeQueue(), await here.makeQueue({ threadScope: 'queue' })];
     const payloads = [
+      "x;=1;'=2\n=3",
       '=1+1',
       -1.5,
       true,
@@ -41,19 +42,20 @@ describe('spool dead export', () => {
       threadId: `=${format}`,
       type: '007',
       priority: 2,
-      limitKey: "'=1",
-      tags: ['a,b'],
+      limitKey: "'=1;=2",
+      tags: ['a,b;@c'],
     }));
     const many = Array.from({ length: 1_100 }, (_, payload) => ({ payload }));
-    await makeDead(here, queue, [...inThread, ...many], { error: { message: 'One\n"two"\u0000' } });
+    await makeDead(here, queue, [...inThread, ...many], { error: { message: 'One\n"two"\u0000;=1+2\n-3' } });
     const file = path.join(folder(), `dead.${format}`);
     expect((await cli.run(['dead', 'export', '-q', queue, '-o', file])).stdout).toBe(
-      `Exported 1,107 dead tasks to ${file}.\n`,
+      `Exported 1,108 dead tasks to ${file}.\n`,
     );
     expect(
       (await cli.run(['dead', 'export', '-q', queue, '--format', format])).stdout.replace(/^\ufeff/, ''),
     ).toBe((await readFile(file, 'utf8')).replace(/^\ufeff/, ''));
     expect((await readFile(file, 'utf8')).startsWith('\ufeff')).toBe(format === 'csv');
+    expect(/[;\t\n][" ]*[=+@-]/.test(await readFile(file, 'utf8'))).toBe(format !== 'csv');
 
     expect(await cli.run(['enqueue', target, '--tasks', '--file', file])).toMatchObject({
       code: 0,

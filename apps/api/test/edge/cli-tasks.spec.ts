@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import type { DeadTaskGroup, LeasedTask, Operation, Page, RestartResult } from '@spool/contracts';
@@ -259,7 +259,7 @@ describe('The command line: enqueue', () => {
     expect(await payloadsIn('streamed')).toEqual(numbers(1, 1_200));
   });
 
-  it('ends at an invalid line, prints the accepted ones, and continues after them', async () => {
+  it('sends nothing of a file with an invalid line, a pipe up to that line, and continues behind it', async () => {
     await cli.json('queues', 'create', 'bad');
     const file = path.join(folder(), 'bad.ndjson');
     await writeFile(file, `${lines(1, 14)}{"n":15\n${lines(16, 30)}`);
@@ -270,12 +270,18 @@ describe('The command line: enqueue', () => {
       stderr: expect.stringMatching(/bad\.ndjson: line 15: It is no JSON: .*\nspool: Bad: 1 line\.\n$/),
     });
 
-    const ended = await cli.run(['enqueue', 'bad', '--file', file, '--batch', '10']);
+    expect(await cli.run(['enqueue', 'bad', '--file', file, '--batch', '10'])).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(
+        /^spool: .*bad\.ndjson: line 15: It is no JSON: .*\nspool: Nothing was accepted\.\n$/,
+      ),
+    });
+    const ended = await cli.run(['enqueue', 'bad', '--batch', '10'], await readFile(file, 'utf8'));
     expect(ended).toMatchObject({ code: 2, stdout: '' });
     expect(ended.stderr).toMatch(
-      /^spool: .*bad\.ndjson: line 15: It is no JSON: .*\nspool: Accepted: 14 tasks, lines 1 to 14\. Go on with --skip 14\.\n$/,
+      /^spool: line 15: It is no JSON: .*\nspool: Accepted: 14 tasks, lines 1 to 14\. Go on with --skip 14\.\n$/,
     );
-    await writeFile(file, lines(1, 30));
+    await writeFile(file, `skipped\n${lines(2, 30)}`);
     expect(await cli.run(['enqueue', 'bad', '--file', file, '--skip', '14'])).toMatchObject({ code: 0 });
     expect(await payloadsIn('bad')).toEqual(numbers(1, 30));
   });

@@ -1,7 +1,9 @@
 import { isObject, issueMessage } from '@spool/contracts';
 import type { z } from 'zod';
+import { readSettings, type Path } from '../input/settings.js';
 import { fileError } from '../input/text.js';
-import { parseYaml } from '../input/yaml.js';
+import { parseYaml, type ParsedYaml } from '../input/yaml.js';
+import { findVariableWarning, readSecret, type Environment } from './apply-variables.js';
 import type { Describe } from './changes.js';
 
 type Section = 'queues' | 'schedules';
@@ -20,18 +22,20 @@ const isExtension = (name: string): boolean => name.startsWith('x-');
 export class ApplyFile {
   /** Every issue of the entries that have been read, with its line. */
   readonly issues: string[] = [];
+  readonly warnings: string[] = [];
   readonly #members: Readonly<Record<string, unknown>>;
-  readonly #lineOf: (path: readonly PropertyKey[]) => number;
+  readonly #yaml: ParsedYaml;
 
   /** Throws a usage error unless the file has at least one of the sections, and nothing else. */
   constructor(
     text: string,
     private readonly file: string,
     sections: readonly Section[],
+    private readonly environment: Environment = {},
   ) {
-    const { value, lineOf } = parseYaml(text, file);
+    this.#yaml = parseYaml(text, file);
+    const { value, lineOf } = this.#yaml;
     this.#members = isObject(value) ? value : {};
-    this.#lineOf = lineOf;
     const names = Object.keys(this.#members).filter((name) => !isExtension(name));
     const isSection = (name: string): boolean => sections.some((section) => section === name);
     const wrong = names.find((name) => !isSection(name) || !isObject(this.#members[name]));
@@ -54,15 +58,31 @@ export class ApplyFile {
     const entries = this.#members[section];
     return Object.entries(isObject(entries) ? entries : {}).flatMap(([name, written]) => {
       const describe: Describe = (path, message) =>
-        `${this.file}: line ${this.#lineOf([section, name, ...path])}: ${section.slice(0, -1)} ${name}: ${path.length === 0 ? '' : `${path.join('.')}: `}${message}`;
+        `${this.file}: line ${this.#yaml.lineOf([section, name, ...path])}: ${section.slice(0, -1)} ${name}: ${path.length === 0 ? '' : `${path.join('.')}: `}${message}`;
       const named = names.safeParse(name);
+      const issuesBefore = this.issues.length;
       // A name alone has every default.
-      const parsed = schema.safeParse(written ?? {}, { error: issueMessage });
+      const settings = readSettings(written ?? {}, {
+        textOf: (_, path) => this.#yaml.sourceOf([section, name, ...path]),
+        resolve: (value, path) => this.#resolve(value, path, describe),
+      });
+      if (this.issues.length > issuesBefore) return [];
+      const parsed = schema.safeParse(settings, { error: issueMessage });
       for (const issue of [...(named.error?.issues ?? []), ...(parsed.error?.issues ?? [])]) {
         const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
         this.issues.push(describe([...issue.path, ...key], issue.message));
       }
       return parsed.success ? [{ name, settings: parsed.data, describe }] : [];
     });
+  }
+
+  #resolve(value: unknown, path: Path, describe: Describe): unknown {
+    const warning = findVariableWarning(value, path);
+    if (warning !== null) this.warnings.push(describe(path, warning));
+    const read = readSecret(value, path, this.environment);
+    if (read === null) return value;
+    if ('secret' in read) return read.secret;
+    this.issues.push(describe(path, read.issue));
+    return null;
   }
 }

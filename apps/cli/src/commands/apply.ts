@@ -1,9 +1,10 @@
 import type { Command } from 'commander';
 import { readAll, subcommand } from '../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../context.js';
-import { CommandError, endedEarly, isOutcomeUnknown, usageError } from '../errors.js';
+import { CommandError, endedEarly, isOutcomeUnknown } from '../errors.js';
 import { readTextFile } from '../input/text.js';
 import { formatCounted, type ConfirmOptions } from '../terminal.js';
+import { ApplyCheck, unchanged } from './apply-check.js';
 import { ApplyFile } from './apply-file.js';
 import { linesOf, type Step } from './changes.js';
 import { QueueApply, readQueues } from './queues-apply.js';
@@ -15,31 +16,28 @@ interface ApplyOptions extends ConfirmOptions {
   readonly dryRun?: true;
 }
 
-const unchanged = 'Nothing was changed.';
-
-const refuseAny = (issues: readonly string[]): void => {
-  if (issues.length > 0) throw usageError([...issues, unchanged].join('\n'));
-};
-
 /** The steps that give Spool what the file has, in their order. Throws a usage error with every issue. */
 const planSteps = async (context: CommandContext, file: ApplyFile, prune: boolean): Promise<Step[]> => {
   const { client } = context;
   const [wantedQueues, wantedSchedules] = [readQueues(file), readSchedules(file)];
-  refuseAny(file.issues);
+  const check = new ApplyCheck(context);
+  for (const warning of file.warnings) check.warn(warning);
+  check.issues.push(...file.issues);
+  check.refuseAny();
   const currentQueues = await readAll((paging) => whenAllowed(context, () => client.queues.list(paging)));
   const currentSchedules = await readAll((paging) =>
     whenAllowed(context, () => client.schedules.list(paging)),
   );
   // A section that the file lacks is not the file's to prune.
   const queues = new QueueApply(context, wantedQueues, currentQueues, prune && file.has('queues'));
-  const schedules = new ScheduleApply(
-    context,
-    wantedSchedules,
-    currentSchedules,
-    prune && file.has('schedules'),
-  );
-  refuseAny([...queues.issues(), ...(await schedules.issues(new Set(queues.result.keys())))]);
-  return [...queues.puts, ...schedules.steps, ...queues.deletions];
+  const schedules = new ScheduleApply(context, check, currentSchedules, queues.result);
+  const steps = [
+    ...(await queues.planPuts(check)),
+    ...(await schedules.plan(wantedSchedules, prune && file.has('schedules'))),
+    ...(await queues.planDeletions(check)),
+  ];
+  check.refuseAny();
+  return steps;
 };
 
 /** Throws a CommandError that says how far it came. */
@@ -64,7 +62,7 @@ const applying =
   async (context: CommandContext, path: string, options: ApplyOptions): Promise<void> => {
     const { output, signal } = context;
     output.terminal.ending.describe = () => unchanged;
-    const file = new ApplyFile(await readTextFile(path), path, sections);
+    const file = new ApplyFile(await readTextFile(path), path, sections, output.terminal.environment);
     const steps = await planSteps(context, file, options.prune === true).catch((error: unknown) => {
       throw error instanceof CommandError
         ? error

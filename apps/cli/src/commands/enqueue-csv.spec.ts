@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';
 import { readTasks } from './enqueue-csv.js';
-import { parseTask } from './enqueue-input.js';
+import { parseTask } from './enqueue-task.js';
 
 /** Reads a text byte by byte, so that every place is the end of a chunk. */
 const read = async (text: string, encoding: BufferEncoding = 'utf8') => {
@@ -53,6 +53,60 @@ describe('CSV as the input of whole tasks', () => {
     ]);
   });
 
+  it.each([
+    ['thread,payload\nc1,1', { threadId: 'c1', payload: 1 }],
+    ['payload,tag\nhello world,vip', { payload: 'hello world', tags: ['vip'] }],
+    ['payload,tags\n2027-03-04,4711', { payload: '2027-03-04', tags: ['4711'] }],
+    ['payload,Scheduled at\n1,2031-05-06T07:00:00Z', { payload: 1, scheduledAt: '2031-05-06T07:00:00Z' }],
+    [
+      'payload,dedupKey,dedupMode,delayMs,dedupWindowMs,maxAttempts,awaited,backoff\n1,7,debounce,30s,500,3.0,TRUE,"{""initialMs"":""1m""}"',
+      {
+        payload: 1,
+        dedupKey: '7',
+        dedupMode: 'debounce',
+        delayMs: 30_000,
+        dedupWindowMs: 500,
+        maxAttempts: 3,
+        awaited: true,
+        backoff: { initialMs: 60_000 },
+      },
+    ],
+    ['payload,scheduledAt,maxAttempts,diedAt\n1,2031-05-06T07:00:00Z,9,', { payload: 1 }],
+    [`threadId,payload\na;'=1,"[""a;'=1""]"`, { threadId: 'a;=1', payload: ["a;'=1"] }],
+  ])('reads %j', async (text, expected) => {
+    expect(await read(text)).toEqual([expected]);
+  });
+
+  it.each(['id', 'attempt', 'enqueuedAt'])(
+    'is an export with the column %s, and says what that leaves out',
+    async (mark) => {
+      expect(await read(`${mark},payload,scheduledAt\n1,1,2031-05-06T07:00:00Z`)).toEqual([
+        expect.stringContaining(`ignored: ${mark}, scheduledAt. The column ${mark} makes the file an export`),
+        { payload: 1 },
+      ]);
+    },
+  );
+
+  it('prefers threadId to thread', async () => {
+    expect(await read('thread,threadId,payload\na,b,1')).toEqual([
+      'These columns are ignored: thread.',
+      { threadId: 'b', payload: 1 },
+    ]);
+  });
+
+  it.each([
+    ...['{a:1}', "'a'", 'a: 1}', '007', '"1,5"', 'TRUE', 'None', '#NAME?'].map((payload) => [
+      `payload,type\n${payload},t`,
+      'payload: It is no JSON',
+    ]),
+    ['payload,diedAt\nhello,', 'payload: It is no JSON'],
+    ['payload,tags\n1,a;b', 'one tag or several'],
+    ['payload,delayMs\n1,5.000', 'decimals or thousands'],
+    ['payload,scheduledAt\n1,05/06/2031', 'ISO 8601'],
+  ])('refuses %j, which has no certain reading', async (text, issue) => {
+    expect(await read(text)).toEqual([expect.stringContaining(issue)]);
+  });
+
   it('is refused with a column twice, and where it breaks off', async () => {
     await expect(read('payload,payload\n1,2\n')).rejects.toThrow('here twice');
     await expect(read('payload,history\n1,"[]')).rejects.toThrow('may be incomplete');
@@ -63,5 +117,24 @@ describe('CSV as the input of whole tasks', () => {
       expect.stringMatching(/^1: It is no JSON/),
       { payload: ['a', 'payload', 'b'] },
     ]);
+  });
+});
+
+describe('A JSON line as a whole task', () => {
+  it('may have whole numbers for texts, one tag and a duration, but its payload stays as it is', async () => {
+    const payload = { threadId: 1, delayMs: '1s' };
+    const line = { payload, threadId: 4711, type: 2, limitKey: 3, dedupKey: 4, tags: 'vip', delayMs: '2m' };
+    expect(await read(JSON.stringify(line))).toEqual([
+      { payload, threadId: '4711', type: '2', limitKey: '3', dedupKey: '4', tags: ['vip'], delayMs: 120_000 },
+    ]);
+  });
+
+  it.each([
+    ['{"payload":1,"threadId":1.10}', '/threadId: This must be a string'],
+    ['{"payload":1} // first', 'remove the comment'],
+    ['[{"payload":1}]', 'add --array'],
+    ['order;amount', 'CSV without a column "payload"'],
+  ])('such as %j is refused with its cause', async (text, issue) => {
+    expect(await read(text)).toEqual([expect.stringContaining(issue)]);
   });
 });

@@ -1,19 +1,18 @@
-import { exportColumns, unmarkText } from '@spool/contracts';
-import { CsvSplitter, type CsvRow } from '../input/csv.js';
+import { exportColumns, newTask, unmarkText } from '@spool/contracts';
+import { CsvSplitter, delimiters, type CsvRow } from '../input/csv.js';
 import { parseJson } from '../input/json.js';
-import { decode, findTextIssue } from '../input/text.js';
-import { checkLength, InputError, keptMembers, splitLines, type InputItem } from './enqueue-input.js';
+import { isOneTag } from '../input/settings.js';
+import { findTextIssue } from '../input/text.js';
+import { InputError, splitLines, type InputItem } from './enqueue-input.js';
+import { findRoundingIssue, invalidRow, isSearched, keyOf, readChosen, readTable } from './enqueue-table.js';
+import { keptMembers } from './enqueue-task.js';
 
-const delimiters = [',', ';', '\t', '|'];
-/** A title or notes may stand above the header. */
-const headerSearchLines = 20;
-const headerSearchCharacters = 64 * 1024;
+type Warn = (message: string) => void;
 
-const readColumns = [...keptMembers, 'redacted'] as const;
-type Column = (typeof readColumns)[number];
-
-/** People write `Thread ID` or `thread_id` for `threadId`. */
-const keyOf = (name: string): string => name.toLowerCase().replaceAll(/[\s_-]/g, '');
+const taskMembers = Object.keys(newTask.shape);
+const exportMarks = ['id', 'attempt', 'enqueuedAt', 'diedAt'];
+/** The short names count only where the file lacks the member's own name. */
+const shortNames: Readonly<Record<string, string>> = { threadId: 'thread', tags: 'tag' };
 
 const isHeader = ({ cells }: CsvRow): boolean => cells.some((cell) => keyOf(cell) === 'payload');
 
@@ -24,112 +23,106 @@ const delimiterOf = (start: string): string | null | undefined => {
   const found = delimiters.find((delimiter) =>
     [...new CsvSplitter(delimiter).rowsOf(beforeJson)].some(isHeader),
   );
-  const isSearched =
-    json !== undefined ||
-    start.length > headerSearchCharacters ||
-    start.split(/\r\n?|\n/).length > headerSearchLines;
-  return found ?? (isSearched ? null : undefined);
+  return found ?? (json !== undefined || isSearched(start) ? null : undefined);
 };
 
-/** The places of the columns that are read. */
-const placesOf = ({ line, cells }: CsvRow, warn: (message: string) => void): Map<Column, number> => {
+/** The columns of a file. */
+interface Columns {
+  /** The places of those that are read, by member. */
+  readonly places: ReadonlyMap<string, number>;
+  /** Whether Spool has written the file, so that every payload was JSON. */
+  readonly isOfSpool: boolean;
+  readonly queue: number;
+  readonly history: number;
+}
+
+const columnsOf = ({ line, cells }: CsvRow, warn: Warn): Columns => {
   const keys = cells.map(keyOf);
-  const twice = readColumns.find((name) => keys.indexOf(keyOf(name)) !== keys.lastIndexOf(keyOf(name)));
-  if (twice !== undefined) throw new InputError(line, `The column ${twice} is here twice: remove one.`);
-  const known = new Set(['', ...(keys.includes('diedat') ? exportColumns : readColumns).map(keyOf)]);
-  const ignored = cells.filter((cell) => !known.has(keyOf(cell)));
-  if (ignored.length > 0) warn(`These columns are ignored: ${ignored.join(', ')}.`);
-  const present = readColumns.filter((name) => keys.includes(keyOf(name)));
-  return new Map(present.map((name) => [name, keys.indexOf(keyOf(name))]));
+  const mark = exportMarks.find((name) => keys.includes(keyOf(name)));
+  const places = new Map<string, number>();
+  for (const name of [...(mark === undefined ? taskMembers : keptMembers), 'redacted']) {
+    const key = keys.includes(keyOf(name)) ? keyOf(name) : shortNames[name];
+    if (key === undefined || !keys.includes(key)) continue;
+    if (keys.indexOf(key) !== keys.lastIndexOf(key))
+      throw new InputError(line, `The column ${name} is here twice: remove one.`);
+    places.set(name, keys.indexOf(key));
+  }
+  const isOfSpool = keys.includes('diedat');
+  const read = new Set(places.values());
+  const known = new Set(['', ...(isOfSpool ? exportColumns : []).map(keyOf)]);
+  const ignored = cells.filter((cell, place) => !read.has(place) && !known.has(keyOf(cell)));
+  const hasMember = ignored.some((cell) => taskMembers.some((name) => keyOf(name) === keyOf(cell)));
+  const reason = hasMember ? ` The column ${mark} makes the file an export, whose tasks start anew.` : '';
+  if (ignored.length > 0) warn(`These columns are ignored: ${ignored.join(', ')}.${reason}`);
+  return { places, isOfSpool, queue: keys.indexOf('queue'), history: keys.indexOf('history') };
 };
 
-/** An export marks a text of this form, so without the mark it is a number that a spreadsheet has rounded. */
-const roundedNumber = /^\d(?:[.,]\d+)?E\+\d+$/;
+/** Broken JSON, and a number, a truth value or a null as a spreadsheet or another language writes it. */
+const mayBeOtherValue =
+  /^[{["']|[}\]]$|^[+-]?[\d.,\s]+(?:e[+-]?\d+)?%?$|^(?:true|false|null|none|nan|undefined)$|^#[A-Z/0]+[!?]?$/i;
 
-const valueOf = (name: Column, cell: string): { readonly value: unknown } | { readonly issue: string } => {
-  const issue = findTextIssue(cell);
+type Cell = { readonly value: unknown } | { readonly issue: string };
+
+const payloadOf = (text: string, { isOfSpool }: Columns): Cell => {
+  if (isOfSpool || mayBeOtherValue.test(text)) return parseJson(text);
+  return { value: text };
+};
+
+const tagsOf = (text: string): Cell => {
+  if (/^["[{]|^null$/.test(text)) return parseJson(text);
+  return isOneTag(text)
+    ? { value: [text] }
+    : { issue: 'This may be one tag or several: write a JSON array, such as ["a","b"].' };
+};
+
+const jsonColumns = new Set(['payload', 'tags', 'backoff']);
+const numberColumns = new Set(['priority', 'maxAttempts', 'delayMs', 'dedupWindowMs']);
+const wholeNumber = /^\d+(?:[.,]0+)?$/;
+const thousands = /^[1-9]\d{0,2}[.,]000$/;
+
+const valueOf = (name: string, cell: string, columns: Columns): Cell => {
+  const issue = findTextIssue(cell) ?? findRoundingIssue(cell);
   if (issue !== null) return { issue };
-  const unmarked = unmarkText(cell);
+  // JSON has no marks within: an apostrophe there belongs to a string.
+  const unmarked = jsonColumns.has(name) && !cell.startsWith("'") ? cell : unmarkText(cell);
   const text = unmarked === cell ? cell.trim() : unmarked;
-  if (roundedNumber.test(cell))
-    return { issue: `A spreadsheet has rounded this to ${cell}: take the value from the original export.` };
   if (text === '') return name === 'payload' ? { issue: 'It is empty; null is a value.' } : { value: null };
-  if (name === 'payload' || name === 'tags') return parseJson(text);
-  if (name === 'priority') return { value: /^\d+(?:[.,]0+)?$/.test(text) ? Number.parseInt(text, 10) : text };
+  if (name === 'payload') return payloadOf(text, columns);
+  if (name === 'tags') return tagsOf(text);
+  if (name === 'backoff') return parseJson(text);
+  if (name === 'awaited' && /^(?:true|false)$/i.test(text)) return { value: text.toLowerCase() === 'true' };
+  if (name.endsWith('Ms') && thousands.test(text))
+    return { issue: `${text} may have decimals or thousands: write digits only.` };
+  if (numberColumns.has(name) && wholeNumber.test(text)) return { value: Number.parseInt(text, 10) };
   return { value: name === 'redacted' ? text.toLowerCase() !== 'no' : text };
 };
 
-const itemOf = (
-  { line: number, cells }: CsvRow,
-  places: ReadonlyMap<Column, number>,
-  width: number,
-): InputItem => {
-  if (cells.slice(width).some((cell) => cell.trim() !== ''))
-    return {
-      number,
-      text: '',
-      issue: `It has more cells than the ${width} of the header: put a cell with a delimiter in quotes.`,
-    };
-  const task: Partial<Record<Column, unknown>> = {};
-  for (const [name, place] of places) {
-    const parsed = valueOf(name, cells[place] ?? '');
-    if ('issue' in parsed) return { number, text: '', issue: `column ${name}: ${parsed.issue}` };
-    task[name] = parsed.value;
+const itemOf = (row: CsvRow, columns: Columns): InputItem => {
+  const members: Record<string, unknown> = {};
+  for (const [name, place] of columns.places) {
+    const parsed = valueOf(name, row.cells[place] ?? '', columns);
+    if ('issue' in parsed) return invalidRow(row, `column ${name}: ${parsed.issue}`);
+    members[name] = parsed.value;
   }
-  return { number, text: JSON.stringify(task), isExported: true };
+  const { redacted, ...task } = members;
+  // A spreadsheet cuts a long history, which is then no JSON.
+  const [, startedAt] = /"startedAt":\s*"([^"]+)"/.exec(row.cells[columns.history] ?? '') ?? [];
+  const queue = unmarkText(row.cells[columns.queue] ?? '').trim();
+  return {
+    number: row.line,
+    text: JSON.stringify(task),
+    exported: { redacted, queue, history: [{ startedAt }] },
+  };
 };
 
-async function* readRows(texts: AsyncIterable<string>, delimiter: string): AsyncGenerator<CsvRow> {
-  const splitter = new CsvSplitter(delimiter);
-  for await (const text of texts) {
-    yield* splitter.rowsOf(text);
-    checkLength(splitter.rowLine, splitter.rowCharacters);
-  }
-  if (splitter.isQuoted)
-    throw new InputError(splitter.rowLine, 'A quote is not closed: the file may be incomplete.');
-  yield splitter.endRow();
-}
-
-/** Files that were joined have a header each. */
-async function* readItems(
-  rows: AsyncIterable<CsvRow>,
-  warn: (message: string) => void,
-): AsyncGenerator<InputItem> {
-  let header:
-    | { readonly text: string; readonly width: number; readonly places: Map<Column, number> }
-    | undefined;
-  const textOf = ({ cells }: CsvRow): string => keyOf(cells.join('').replaceAll('"', ''));
-  for await (const row of rows) {
-    if (header === undefined) {
-      if (isHeader(row)) header = { text: textOf(row), width: row.cells.length, places: placesOf(row, warn) };
-    } else if (
-      row.cells.some((cell) => cell.trim() !== '') &&
-      !(isHeader(row) && textOf(row) === header.text)
-    )
-      yield itemOf(row, header.places, header.width);
-  }
-}
-
 /** Reads whole tasks: CSV if a header with the column `payload` comes first, else JSON Lines. It holds one task at most. */
-export async function* readTasks(
-  source: AsyncIterable<Uint8Array>,
-  warn: (message: string) => void,
-): AsyncGenerator<InputItem> {
-  const texts = decode(source);
-  let start = '';
-  let delimiter: string | null | undefined;
-  while (delimiter === undefined) {
-    const next = await texts.next();
-    if (next.done !== true) start += next.value;
-    delimiter = next.done === true ? (delimiterOf(`${start}\n`) ?? null) : delimiterOf(start);
-  }
-  const whole = async function* (): AsyncGenerator<string> {
-    yield start;
-    yield* texts;
-  };
-  try {
-    yield* delimiter === null ? splitLines(whole()) : readItems(readRows(whole(), delimiter), warn);
-  } finally {
-    await texts.return(undefined);
-  }
-}
+export const readTasks = (source: AsyncIterable<Uint8Array>, warn: Warn): AsyncGenerator<InputItem> =>
+  readChosen(source, (start, isWhole) => {
+    const delimiter = delimiterOf(start);
+    if (typeof delimiter !== 'string') return delimiter === null || isWhole ? splitLines : undefined;
+    const readerOf = (header: CsvRow) => {
+      const columns = columnsOf(header, warn);
+      return (row: CsvRow) => itemOf(row, columns);
+    };
+    return (texts) => readTable(texts, { delimiter, isHeader, readerOf });
+  });

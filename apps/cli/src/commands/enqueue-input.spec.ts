@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { type InputItem, parseTask, readElements, readLines } from './enqueue-input.js';
+import { type InputItem, readElements, readLines } from './enqueue-input.js';
+import { parseTask } from './enqueue-task.js';
 
 /** A file in chunks of a number of bytes. */
 async function* chunksOf(content: string | Uint8Array, size: number): AsyncGenerator<Uint8Array> {

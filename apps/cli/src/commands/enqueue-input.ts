@@ -1,8 +1,5 @@
 import { addAbortSignal } from 'node:stream';
-import type { NewTask } from '@spool/client';
-import { isObject, issueMessage, newTask, redactionMark, type NewTaskInput } from '@spool/contracts';
-import { parseJson } from '../input/json.js';
-import { decode, findTextIssue, lineAt, openFile } from '../input/text.js';
+import { decode, openFile } from '../input/text.js';
 import type { Terminal } from '../terminal.js';
 
 /** An input and the number of its bytes that were read. */
@@ -40,8 +37,8 @@ export interface InputItem {
   readonly text: string;
   /** The line at which the text of an element begins. */
   readonly line?: number;
-  /** Set for a row of CSV, which stands for a task of an export. */
-  readonly isExported?: true;
+  /** The members of an export that a row of CSV has beside its task. */
+  readonly exported?: Readonly<Record<string, unknown>>;
   /** Why a row of CSV is no task. */
   readonly issue?: string;
 }
@@ -153,100 +150,3 @@ export async function* readElements(source: AsyncIterable<Uint8Array>): AsyncGen
   for await (const text of decode(source)) yield* splitter.split(text);
   splitter.end();
 }
-
-/** How items become tasks. */
-export interface ItemFormat {
-  /** Whether an item is a whole task, or only a payload. */
-  readonly isWholeTask: boolean;
-  /** The fields of tasks that do not set them. */
-  readonly defaults: Omit<NewTaskInput, 'payload'>;
-  /** The prefix of dedup keys, which end with the item's number; null for none. */
-  readonly dedupPrefix: string | null;
-  /** Whether an exported task may have marks in place of hidden values. */
-  readonly allowsRedacted?: boolean;
-}
-
-/** A valid task. */
-export interface ValidTask {
-  readonly number: number;
-  readonly task: NewTask;
-  /** Its size in a request. */
-  readonly bytes: number;
-  /** Whether its dedup key comes from an option, and nothing names a `dedupMatch`. */
-  readonly hasKeyOfOption: boolean;
-}
-
-/** The issue of an invalid item, with its line where the item is an element. */
-export interface InvalidItem {
-  readonly number: number;
-  readonly issue: string;
-  readonly line?: number | undefined;
-}
-
-/** The advice for a line that is no JSON, where the input seems to have another form. */
-const adviceFor = (line: string): string => {
-  if (line.startsWith('[') && !line.endsWith(']'))
-    return ' For one JSON array over several lines, use --array.';
-  if (line === '{') return ' Put each value on one line, for example with jq -c.';
-  return line.includes('\r') ? ' Lines end with LF or CR LF, not with CR alone.' : '';
-};
-
-/** Null is the same as no member, and leaves it to the option. For a thread, a type and a limit key it means none. */
-const isUnset = (name: string, member: unknown, defaults: object): boolean =>
-  member === null && Object.hasOwn(defaults, name) && !['threadId', 'type', 'limitKey'].includes(name);
-
-/** The members that a task of an export keeps. It is a new arrival, with the attempts and the backoff of its new queue. */
-export const keptMembers = ['payload', 'threadId', 'type', 'priority', 'limitKey', 'tags'] as const;
-
-type Fields = Readonly<Record<string, unknown>>;
-
-const keptOf = (exported: Fields): Fields =>
-  Object.fromEntries(keptMembers.filter((name) => name in exported).map((name) => [name, exported[name]]));
-
-/** A payload whose marks were replaced by hand is whole again. */
-const isRedacted = ({ redacted, payload = null }: Fields): boolean =>
-  redacted !== false && JSON.stringify(payload).includes(JSON.stringify(redactionMark));
-
-/** Parses an item and validates it as the service does. */
-export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | InvalidItem => {
-  const { number, text, line } = item;
-  if (item.issue !== undefined) return { number, issue: item.issue };
-  const refuse = (issue: string, lineInText = lineAt(text, Math.max(0, text.search(/\S/)))): InvalidItem => ({
-    number,
-    issue,
-    line: line === undefined ? undefined : line + lineInText - 1,
-  });
-  const textIssue = findTextIssue(text);
-  if (textIssue !== null) return refuse(textIssue, text.split('\n').findIndex(findTextIssue) + 1);
-  // Files that were joined have a byte order mark each.
-  const parsed = parseJson(text.replace(/^\ufeff/, ''));
-  if ('issue' in parsed)
-    return refuse(`${parsed.issue}${line === undefined ? adviceFor(text.trim()) : ''}`, parsed.line);
-  const { value } = parsed;
-  if (format.isWholeTask && !isObject(value))
-    return refuse('It is no task: an object with a payload. Leave --tasks out if it is a payload.');
-  const whole = format.isWholeTask && isObject(value) ? value : { payload: value };
-  const isExported = item.isExported === true || 'diedAt' in whole;
-  if (isExported && format.allowsRedacted !== true && isRedacted(whole))
-    return refuse(
-      `The payload has "${redactionMark}" in place of a hidden value: put the value in, or use --allow-redacted.`,
-    );
-  const fields = isExported ? keptOf(whole) : whole;
-  const dedup = format.dedupPrefix === null ? {} : { dedupKey: `${format.dedupPrefix}${number}` };
-  const defaults = { ...format.defaults, ...dedup };
-  const own = Object.fromEntries(
-    Object.entries(fields).filter(([name, member]) => !isUnset(name, member, defaults)),
-  );
-  const given = { ...defaults, ...own };
-  const checked = newTask.safeParse(given, { error: issueMessage });
-  if (!checked.success) {
-    const [issue] = checked.error.issues;
-    const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
-    return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is no task.'}`);
-  }
-  // The schema has validated it. The service takes a null that is left as a member that is not set.
-  const task = given as NewTask;
-  const hasKeyOfOption =
-    typeof task.dedupKey === 'string' && !('dedupKey' in own) && task.dedupMatch === undefined;
-  return { number, task, bytes: Buffer.byteLength(JSON.stringify(task)), hasKeyOfOption };
-};

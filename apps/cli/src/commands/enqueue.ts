@@ -1,4 +1,3 @@
-import { SpoolProblem, type NewTask } from '@spool/client';
 import { dedupMatch, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
@@ -8,27 +7,23 @@ import {
   timeArgument,
   wholeNumberArgument,
 } from '../arguments.js';
-import { whenAllowed, withContext, type CommandContext } from '../context.js';
-import { CommandError, endedEarly, exitCodes, isOutcomeUnknown, messageOf, usageError } from '../errors.js';
-import { formatCounted, ProgressBar, type Output } from '../terminal.js';
+import { withContext, type CommandContext } from '../context.js';
+import { CommandError, exitCodes, usageError } from '../errors.js';
+import { formatCounted } from '../terminal.js';
+import { checkInput, describeIssue, type Input, type Pass } from './enqueue-check.js';
 import { readTasks } from './enqueue-csv.js';
-import {
-  InputError,
-  openSource,
-  parseTask,
-  readElements,
-  readLines,
-  type InputItem,
-  type InvalidItem,
-  type ItemFormat,
-  type Source,
-  type ValidTask,
-} from './enqueue-input.js';
+import { openSource, readElements, readLines, type Source } from './enqueue-input.js';
+import { readRowsAsPayloads } from './enqueue-rows.js';
+import { BulkEnqueue } from './enqueue-send.js';
+import type { ItemFormat } from './enqueue-task.js';
+import { EnqueueWarnings } from './enqueue-warnings.js';
 
 interface EnqueueOptions {
   readonly file?: string;
   readonly tasks?: true;
   readonly array?: true;
+  readonly rows?: true;
+  readonly threadFrom?: string;
   readonly allowRedacted?: true;
   readonly thread?: string;
   readonly type?: string;
@@ -48,195 +43,12 @@ interface EnqueueOptions {
   readonly dryRun?: true;
 }
 
-/** The items to enqueue, and how they become tasks. */
-interface Input {
-  readonly items: AsyncIterable<InputItem> | Iterable<InputItem>;
-  readonly noun: 'line' | 'element' | 'argument';
-  /** Null for arguments and standard input. */
-  readonly file: string | null;
-  readonly source: Source | null;
-  readonly format: ItemFormat;
-}
-
-/** Well below the 16 MiB of a request. */
-const maxBatchBytes = 8 * 1024 * 1024;
-const maxShownIds = 10;
-
-const describeIssue = ({ file, noun }: Input, { number, line, issue }: InvalidItem): string =>
-  `${file === null ? '' : `${file}: `}${noun} ${number}${line === undefined ? '' : ` (line ${line})`}: ${issue}`;
-
-/**
- * Enqueues items in their order, in batches; it reads the next batch after the last one was accepted. Thus all items up
- * to a number are accepted when it ends early, and the CommandError names that number.
- */
-class BulkEnqueue {
-  /** The number of accepted tasks. */
-  accepted = 0;
-  deduplicated = 0;
-  invalid = 0;
-  /** The ids of the accepted tasks, if these are few. */
-  readonly ids: string[] = [];
-  #lastAccepted: number;
-  #batch: ValidTask[] = [];
-  #isSending = false;
-  #batchBytes = 0;
-  readonly #bar: ProgressBar;
-
-  constructor(
-    private readonly context: CommandContext,
-    private readonly queue: string,
-    private readonly input: Input,
-    private readonly options: EnqueueOptions,
-  ) {
-    this.#lastAccepted = options.skip;
-    this.#bar = new ProgressBar(context.output.terminal.stderr);
-  }
-
-  async run(): Promise<void> {
-    const { ending } = this.context.output.terminal;
-    ending.describe = () => this.#describeProgress(this.#isSending);
-    try {
-      await this.#addAll();
-      await this.#send();
-    } finally {
-      this.#bar.clear();
-    }
-    ending.describe = () => `Accepted: ${formatCounted(this.accepted, 'task')}. The whole input is done.`;
-  }
-
-  async #addAll(): Promise<void> {
-    try {
-      for await (const item of this.input.items) if (item.number > this.options.skip) await this.#add(item);
-    } catch (error) {
-      if (error instanceof CommandError) throw error;
-      if (this.context.signal.aborted) throw endedEarly(null, this.#describeProgress(false));
-      if (error instanceof InputError) await this.#failAt({ number: error.number, issue: error.message });
-      const unreadable = usageError(`${this.input.file ?? 'The input'} cannot be read: ${messageOf(error)}`);
-      throw endedEarly(unreadable, this.#describeProgress(false));
-    }
-  }
-
-  async #add(item: InputItem): Promise<void> {
-    const parsed = parseTask(item, this.input.format);
-    if ('issue' in parsed) {
-      if (this.options.keepGoing !== true) await this.#failAt(parsed);
-      this.invalid += 1;
-      this.context.output.problem(describeIssue(this.input, parsed));
-      return;
-    }
-    if (this.#batchBytes + parsed.bytes > maxBatchBytes) await this.#send();
-    this.#batch.push(parsed);
-    this.#batchBytes += parsed.bytes;
-    if (this.#batch.length >= this.options.batch) await this.#send();
-  }
-
-  /** Enqueues the items before an invalid one, and fails. */
-  async #failAt(item: InvalidItem): Promise<never> {
-    await this.#send();
-    const message = `${describeIssue(this.input, item)}\n${this.#describeAccepted(item.number - 1)}`;
-    throw new CommandError(message, exitCodes.usage);
-  }
-
-  async #send(): Promise<void> {
-    const { output } = this.context;
-    const numbers = this.#batch.map(({ number }) => number);
-    const [first] = numbers;
-    const last = numbers.at(-1);
-    if (first === undefined || last === undefined) return;
-    const response = await this.#enqueue().catch((error: unknown) => this.#fail(error, numbers));
-    const deduplicated = response.tasks.filter((task) => task.deduplicated === true).length;
-    const ids = response.tasks.map(({ id }) => id);
-    this.#batch = [];
-    this.#batchBytes = 0;
-    this.#lastAccepted = last;
-    this.accepted += ids.length;
-    this.deduplicated += deduplicated;
-    if (this.ids.length + ids.length <= maxShownIds) this.ids.push(...ids);
-    if (output.isJson) await output.jsonLine({ first, last, tasks: ids.length, deduplicated, ids });
-    const { source } = this.input;
-    const text = formatCounted(this.accepted, 'task');
-    this.#bar.show({ done: source?.readBytes() ?? 0, total: source?.size ?? null, text });
-  }
-
-  /** A key from an option stands for its line, whatever the line has. The first call finds out whether one has changed. */
-  async #enqueue() {
-    try {
-      return await this.#call(this.#batch.map(({ task }) => task));
-    } catch (error) {
-      const isConflict = error instanceof SpoolProblem && error.code === 'dedup_conflict';
-      if (!isConflict || !this.#batch.some(({ hasKeyOfOption }) => hasKeyOfOption)) throw error;
-      const response = await this.#call(
-        this.#batch.map(({ task, hasKeyOfOption }) =>
-          hasKeyOfOption ? { ...task, dedupMatch: 'key' } : task,
-        ),
-      );
-      const conflict = error.detail.replace(/: send another key.*/, '');
-      this.context.output.warning(
-        `${conflict}. That task stays as it is, and so does any other whose ${this.input.noun} has changed.`,
-      );
-      return response;
-    }
-  }
-
-  #call(tasks: NewTask[]) {
-    return whenAllowed(this.context, () => {
-      this.#isSending = true;
-      return this.context.client.tasks
-        .enqueueBatch(this.queue, tasks)
-        .finally(() => (this.#isSending = false));
-    });
-  }
-
-  #fail(error: unknown, numbers: readonly number[]): never {
-    if (error === this.context.signal.reason) throw endedEarly(null, this.#describeProgress(false));
-    if (isOutcomeUnknown(error)) throw endedEarly(error, this.#describeProgress(true));
-    const issues = error instanceof SpoolProblem ? this.#issuesOf(error, numbers) : [];
-    const refused = `Not accepted: ${this.#describeBatch()}. A batch is all or nothing.`;
-    throw endedEarly(error, [...issues, this.#describeProgress(false), refused].join('\n'));
-  }
-
-  #describeProgress(isBatchUnknown: boolean): string {
-    const accepted = this.#describeAccepted(this.#lastAccepted);
-    if (!isBatchUnknown) return accepted;
-    const unknown = `It is unknown whether ${this.#describeBatch()} took effect: check before you send them again, unless each has a dedup key.`;
-    return this.accepted === 0 ? unknown : `${accepted}\n${unknown}`;
-  }
-
-  #describeBatch(): string {
-    return this.#describeRange(this.#batch[0]?.number ?? 0, this.#batch.at(-1)?.number ?? 0);
-  }
-
-  /** The issues of the response, with the items' numbers instead of their places in the batch. */
-  #issuesOf({ errors }: SpoolProblem, numbers: readonly number[]): string[] {
-    return errors.flatMap(({ path, message }) => {
-      const [, place, rest = ''] = /^\/tasks\/(\d+)(.*)$/.exec(path) ?? [];
-      const number = numbers[Number(place)];
-      if (number === undefined) return [];
-      return [`${this.#place(number)}${rest === '' ? '' : ` ${rest}`}: ${message}`];
-    });
-  }
-
-  #describeAccepted(last: number): string {
-    if (this.accepted === 0) return 'Nothing was accepted.';
-    const range = this.#describeRange(this.options.skip + 1, last);
-    return `Accepted: ${formatCounted(this.accepted, 'task')}, ${range}. Go on with --skip ${last}.`;
-  }
-
-  #describeRange(first: number, last: number): string {
-    return first === last ? this.#place(first) : `${this.input.noun}s ${first} to ${last}`;
-  }
-
-  #place(number: number): string {
-    return `${this.input.noun} ${number}`;
-  }
-}
-
 const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFormat => {
   const { thread, type, delay, at, maxAttempts, priority, limitKey, dedupKey, dedupPrefix } = options;
   if (dedupKey !== undefined && payloads.length !== 1)
     throw usageError('--dedup-key goes with one payload: give many a --dedup-prefix.');
   return {
-    isWholeTask: options.tasks === true,
+    isWholeTask: options.tasks === true || options.rows === true,
     dedupPrefix: dedupPrefix ?? null,
     allowsRedacted: options.allowRedacted === true,
     defaults: {
@@ -255,28 +67,26 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
   };
 };
 
-const openInput = async (
-  payloads: readonly string[],
+/** Throws a usage error for options that do not go together. */
+const checkOptions = (payloads: readonly string[], options: EnqueueOptions): void => {
+  if (options.batch < 1 || options.batch > limits.batchItems)
+    throw usageError(`--batch is 1 to ${limits.batchItems}.`);
+  if (payloads.length > 0 && options.file !== undefined)
+    throw usageError('Give payloads or --file, not both.');
+  if (payloads.length > 0 && options.rows === true)
+    throw usageError('--rows reads --file or standard input, not payloads.');
+  if (options.threadFrom !== undefined && options.rows !== true)
+    throw usageError('--thread-from goes with --rows.');
+};
+
+const itemsOf = (
+  { bytes }: Source,
   options: EnqueueOptions,
-  output: Output,
-): Promise<Input> => {
-  const { terminal } = output;
-  const format = formatOf(payloads, options);
-  if (payloads.length > 0) {
-    if (options.file !== undefined) throw usageError('Give payloads or --file, not both.');
-    const items = payloads.map((text, index) => ({ number: index + 1, text }));
-    return { items, noun: 'argument', file: null, source: null, format };
-  }
-  if (options.file === undefined && terminal.stdin.isTTY === true)
-    throw usageError('Give a payload, --file, or something on standard input.');
-  const source = await openSource(options.file ?? '-', terminal);
-  const file = options.file === '-' ? null : (options.file ?? null);
-  if (options.array === true)
-    return { items: readElements(source.bytes), noun: 'element', file, source, format };
-  const items = format.isWholeTask
-    ? readTasks(source.bytes, (message) => output.warning(message))
-    : readLines(source.bytes);
-  return { items, noun: 'line', file, source, format };
+  warn: (message: string) => void,
+): Input['items'] => {
+  if (options.array === true) return readElements(bytes);
+  if (options.rows === true) return readRowsAsPayloads(bytes, options.threadFrom, warn);
+  return options.tasks === true ? readTasks(bytes, warn) : readLines(bytes);
 };
 
 const printSummary = async (
@@ -292,31 +102,66 @@ const printSummary = async (
   if (invalid > 0) throw new CommandError(`${invalid} of them are bad and were left out.`, exitCodes.usage);
 };
 
-/** Reads and validates everything, prints the issues, and sends nothing. */
-const checkAll = async ({ output, signal }: CommandContext, input: Input): Promise<void> => {
-  const { items, noun, format } = input;
-  output.terminal.ending.describe = () => 'Nothing was sent.';
-  let good = 0;
-  const issues: { readonly number: number; readonly flaw: string }[] = [];
-  const report = (item: InvalidItem): void => {
-    issues.push({ number: item.number, flaw: item.issue });
-    output.note(describeIssue(input, item));
+const dryRun = async (context: CommandContext, pass: Pass): Promise<void> => {
+  const { output } = context;
+  const flaws: { readonly number: number; readonly flaw: string }[] = [];
+  const good = await checkInput(context, pass, (item) => {
+    flaws.push({ number: item.number, flaw: item.issue });
+    output.note(describeIssue(pass.input, item));
+  });
+  await output.result(
+    { good, bad: flaws.length, flaws },
+    `Good: ${formatCounted(good, 'task')}; nothing was sent.`,
+  );
+  if (flaws.length > 0) throw usageError(`Bad: ${formatCounted(flaws.length, pass.input.noun)}.`);
+};
+
+const maxShownIssues = 10;
+
+/** Throws a usage error with the first issues, unless every item is valid. */
+const requireValid = async (context: CommandContext, pass: Pass): Promise<void> => {
+  const issues: string[] = [];
+  let bad = 0;
+  await checkInput(context, pass, (item) => {
+    bad += 1;
+    if (bad <= maxShownIssues) issues.push(describeIssue(pass.input, item));
+  });
+  if (bad > issues.length)
+    issues.push(`Bad: ${formatCounted(bad, pass.input.noun)}. --dry-run lists them all.`);
+  if (bad > 0) throw usageError([...issues, 'Nothing was accepted.'].join('\n'));
+};
+
+const enqueueAll = async (
+  context: CommandContext,
+  queue: string,
+  payloads: readonly string[],
+  options: EnqueueOptions,
+): Promise<void> => {
+  const { terminal } = context.output;
+  checkOptions(payloads, options);
+  const format = formatOf(payloads, options);
+  if (payloads.length === 0 && options.file === undefined && terminal.stdin.isTTY === true)
+    throw usageError('Give a payload, --file, or something on standard input.');
+  const noun = payloads.length > 0 ? 'argument' : options.array === true ? 'element' : 'line';
+  const file = options.file === '-' ? null : (options.file ?? null);
+  const warnings = new EnqueueWarnings(context, { queue, noun, isWholeTask: format.isWholeTask });
+  const open = async (): Promise<Input> => {
+    const source = noun === 'argument' ? null : await openSource(file ?? '-', terminal);
+    const items =
+      source === null
+        ? payloads.map((text, index) => ({ number: index + 1, text }))
+        : itemsOf(source, options, (message) => warnings.warn(message));
+    return { items, noun, file, source, format };
   };
-  try {
-    for await (const item of items) {
-      const parsed = parseTask(item, format);
-      if ('issue' in parsed) report(parsed);
-      else good += 1;
-    }
-  } catch (error) {
-    if (signal.aborted) throw endedEarly(null, 'Interrupted. Nothing was sent.');
-    if (!(error instanceof InputError)) throw error;
-    report({ number: error.number, issue: error.message });
-  }
-  const summary = { good, bad: issues.length, flaws: issues };
-  await output.result(summary, `Good: ${formatCounted(good, 'task')}; nothing was sent.`);
-  if (issues.length > 0)
-    throw new CommandError(`Bad: ${formatCounted(issues.length, noun)}.`, exitCodes.usage);
+  const first = { ...options, input: await open(), warnings };
+  if (options.dryRun === true) return await dryRun(context, first);
+  // A pipe can be read only once.
+  const isCheckedFirst = first.input.source?.size !== null && options.keepGoing !== true;
+  if (isCheckedFirst) await requireValid(context, first);
+  const pass = isCheckedFirst ? { ...options, input: await open(), warnings: null } : first;
+  const enqueue = new BulkEnqueue(context, queue, pass);
+  await enqueue.run();
+  await printSummary(context, queue, enqueue);
 };
 
 const examples = `
@@ -326,7 +171,9 @@ Examples:
   psql … | spool enqueue orders --tasks          each line: { "payload": …, "threadId": …, "dedupKey": … }
   spool enqueue orders --tasks --file dead.csv   a file of spool dead export
   spool enqueue orders --array < orders.json
+  spool enqueue orders --rows --thread-from customer --file orders.csv
 
+A file is checked whole before anything is sent; a pipe is sent up to its first invalid line.
 After a failure, --skip continues behind the last accepted line.`;
 
 /** `spool enqueue …` */
@@ -340,6 +187,13 @@ export const addEnqueue = (program: Command): void => {
     .option('--tasks', 'each is a whole task as in the REST API or in an export, and not only a payload')
     .option('--allow-redacted', 'enqueue exported payloads although values of them are hidden')
     .option('--array', 'the input is one JSON array, not lines')
+    .addOption(
+      new Option('--rows', 'the input is CSV, and each row is a payload with a text per column').conflicts([
+        'tasks',
+        'array',
+      ]),
+    )
+    .option('--thread-from <column>', 'with --rows: the column that has the thread')
     .option('--thread <id>', 'the default thread')
     .option('--type <type>', 'the default type')
     .option('--delay <duration>', 'not before so long from now', durationArgument)
@@ -361,15 +215,5 @@ export const addEnqueue = (program: Command): void => {
     .option('--keep-going', 'report invalid lines and enqueue the others')
     .option('--dry-run', 'validate everything and send nothing')
     .addHelpText('after', examples)
-    .action(
-      withContext(async (context, queue: string, payloads: readonly string[], options: EnqueueOptions) => {
-        if (options.batch < 1 || options.batch > limits.batchItems)
-          throw usageError(`--batch is 1 to ${limits.batchItems}.`);
-        const input = await openInput(payloads, options, context.output);
-        if (options.dryRun === true) return await checkAll(context, input);
-        const enqueue = new BulkEnqueue(context, queue, input, options);
-        await enqueue.run();
-        await printSummary(context, queue, enqueue);
-      }),
-    );
+    .action(withContext(enqueueAll));
 };

@@ -8,6 +8,7 @@ import {
   type QueuePush,
 } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
+import type { ApplyCheck } from './apply-check.js';
 import type { ApplyFile, Entry } from './apply-file.js';
 import { differs, type SettingChange, type Step } from './changes.js';
 
@@ -22,10 +23,14 @@ export const configurationOf = (queue: Queue): QueueConfiguration =>
     Object.fromEntries(Object.entries(queue).filter(([name]) => name in queueConfiguration.shape)),
   );
 
-/** Spool does not show a stored secret, so a secret of the file always counts as a change. */
+/** Stands for a secret of the file that Spool does not have, or does not compare. */
 const givenValue = '(given)';
 
-const withoutSecrets = (push: QueuePush, present: QueuePush | null): QueuePush => {
+const withoutSecrets = (
+  push: QueuePush,
+  present: QueuePush | null,
+  unchanged: readonly string[],
+): QueuePush => {
   const shown = (value: string): string => (value === hiddenValue ? value : givenValue);
   const url = new URL(push.url);
   url.hash = '';
@@ -35,8 +40,13 @@ const withoutSecrets = (push: QueuePush, present: QueuePush | null): QueuePush =
   const headers = Object.entries(push.headers ?? present?.headers ?? {});
   return {
     ...push,
-    url: url.href,
-    headers: Object.fromEntries(headers.map(([name, value]) => [name, shown(value)])),
+    url: present !== null && unchanged.includes('/push/url') ? present.url : url.href,
+    headers: Object.fromEntries(
+      headers.map(([name, value]) => [
+        name,
+        unchanged.includes(`/push/headers/${name}`) ? hiddenValue : shown(value),
+      ]),
+    ),
   };
 };
 
@@ -47,30 +57,19 @@ const changesAt = (path: readonly string[], before: unknown, after: unknown): Se
   return [...names].flatMap((name) => changesAt([...path, name], before[name], after[name]));
 };
 
-const settingChanges = (present: Queue, wanted: QueueConfiguration): SettingChange[] =>
+const settingChanges = (
+  present: Queue,
+  wanted: QueueConfiguration,
+  unchangedSecrets: readonly string[] = [],
+): SettingChange[] =>
   changesAt([], configurationOf(present), {
     ...wanted,
-    push: wanted.push && withoutSecrets(wanted.push, present.push),
+    push: wanted.push && withoutSecrets(wanted.push, present.push, unchangedSecrets),
   });
 
-const liveCount = ({ counts }: Queue): number =>
-  counts.ready + counts.scheduled + counts.backoff + counts.waiting + counts.inProgress;
-
-const hiddenSecretIssues = ({ settings: { push }, describe }: WantedQueue, present?: Queue): string[] => {
-  if (push === null) return [];
-  const url = new URL(push.url);
-  const stored = present?.push && new URL(present.push.url).origin === url.origin ? present.push : null;
-  const storedNames = new Set(Object.keys(stored?.headers ?? {}).map((name) => name.toLowerCase()));
-  const hidesUrl = url.username === hiddenValue || url.search === `?${hiddenValue}`;
-  return [
-    ...(hidesUrl && stored === null ? [['push', 'url']] : []),
-    ...Object.entries(push.headers ?? {})
-      .filter(([name, value]) => value === hiddenValue && !storedNames.has(name.toLowerCase()))
-      .map(([name]) => ['push', 'headers', name]),
-  ].map((path) =>
-    describe(path, `Spool has no secret here that "${hiddenValue}" could keep: write the value itself.`),
-  );
-};
+/** A push without `headers` keeps the stored ones, unlike every other setting that a file lacks. */
+const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
+  push === null || push.headers !== undefined ? [] : Object.keys(present?.push?.headers ?? {});
 
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
@@ -92,64 +91,72 @@ export class QueueApply {
   }
 
   /** A queue comes after the one that it forwards to. */
-  get puts(): Step[] {
+  async planPuts(check: ApplyCheck): Promise<Step[]> {
     const depthOf = (name: string): number => chainOf(name, this.result).length;
-    return this.wanted
-      .toSorted((left, right) => depthOf(left.name) - depthOf(right.name))
-      .flatMap(({ name, settings: wanted }): Step[] => {
-        const present = this.#present.get(name);
-        const settings = present === undefined ? [] : settingChanges(present, wanted);
-        if (present !== undefined && settings.length === 0) return [];
-        // The queue is as the difference showed it, or the call is refused.
-        const condition =
-          present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-        const run = () => this.context.client.queues.put(name, wanted, { condition });
-        return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
-      });
+    const steps: Step[] = [];
+    for (const queue of this.wanted) steps.push(...(await this.#planPut(queue, check)));
+    return steps.toSorted((left, right) => depthOf(left.name) - depthOf(right.name));
   }
 
   /** A queue comes before the one that it forwards to. */
-  get deletions(): Step[] {
+  async planDeletions(check: ApplyCheck): Promise<Step[]> {
+    const { queues } = this.context.client;
+    for (const { name } of this.#unwanted) {
+      const sources = [...this.#present, ...this.result].filter(
+        ([, { deadLetter }]) => deadLetter.queue === name,
+      );
+      const assumedQueues = this.#assume(sources.map(([source]) => source));
+      await check.ask(
+        (_, message) => `--prune cannot delete queue ${name}. ${message} Or add the queue to the file.`,
+        () => queues.check(name, { configuration: null, assumedQueues }),
+      );
+    }
     const depthOf = (name: string): number => chainOf(name, this.#present).length;
     return this.#unwanted
       .toSorted((left, right) => depthOf(right.name) - depthOf(left.name))
-      .map(({ name }) => {
-        const run = () => this.context.client.queues.delete(name);
-        return { kind: 'queue', name, change: 'delete', settings: [], run };
-      });
+      .map(({ name }) => ({
+        kind: 'queue',
+        name,
+        change: 'delete',
+        settings: [],
+        run: () => queues.delete(name),
+      }));
   }
 
-  /** What Spool would refuse, as far as that can be known before. */
-  issues(): string[] {
-    const busy = this.#unwanted.filter((queue) => liveCount(queue) + queue.counts.dead > 0);
-    return [
-      ...this.wanted.flatMap((queue) => this.#issuesOf(queue)),
-      ...busy.map(
-        ({ name }) =>
-          `--prune cannot delete queue ${name}, which has live or dead tasks: add it to the file.`,
-      ),
-    ];
-  }
-
-  #issuesOf(queue: WantedQueue): string[] {
-    const { name, settings, describe } = queue;
+  async #planPut({ name, settings: wanted, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
+    const { queues } = this.context.client;
     const present = this.#present.get(name);
-    const issues = hiddenSecretIssues(queue, present);
-    const target = settings.deadLetter.queue;
-    // The key may not cover a target that the queue has already.
-    const isUncovered =
-      target !== undefined && target === present?.deadLetter.queue && !this.#present.has(target);
-    if (target !== undefined && !this.result.has(target) && !isUncovered)
-      issues.push(
-        describe(['deadLetter', 'queue'], `There is no queue "${target}" to forward to: add it to the file.`),
+    const kept = keptHeadersOf(wanted, present);
+    if (kept.length > 0)
+      check.warn(
+        describe(
+          ['push'],
+          `These stored headers are kept and still sent: ${kept.join(', ')}. To remove them, write headers: {}.`,
+        ),
       );
-    if (chainOf(name, this.result).includes(name))
-      issues.push(
-        describe(['deadLetter', 'queue'], 'Forwarding leads back here: dead tasks would go round for ever.'),
-      );
-    if (present !== undefined && present.threadScope !== settings.threadScope && liveCount(present) > 0)
-      issues.push(describe(['threadScope'], 'This can change only while the queue has no live tasks.'));
-    return issues;
+    if (present !== undefined && settingChanges(present, wanted).length === 0) return [];
+    const assumedQueues = this.#assume(
+      chainOf(name, this.result).filter((target) => this.result.has(target)),
+    );
+    const { warnings, unchangedSecrets } = await check.ask(describe, () =>
+      queues.check(name, { configuration: wanted, assumedQueues }),
+    );
+    for (const warning of warnings) check.warn(describe([], warning));
+    const settings = present === undefined ? [] : settingChanges(present, wanted, unchangedSecrets);
+    if (present !== undefined && settings.length === 0) return [];
+    // The queue is as the difference showed it, or the call is refused.
+    const condition =
+      present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
+    const run = () => queues.put(name, wanted, { condition });
+    return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
+  }
+
+  /** How queues forward after the file is applied. */
+  #assume(names: readonly string[]) {
+    return [...new Set(names)].map((name) => ({
+      name,
+      forwardsTo: this.result.get(name)?.deadLetter.queue ?? null,
+    }));
   }
 }
 

@@ -23,6 +23,7 @@ import {
 import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
 import { readJsonFile } from '../input/json.js';
+import { readMembers, wholeNumbersAsText } from '../input/settings.js';
 import { formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addPurge } from './operations.js';
 import { addPush, pushDetails } from './push.js';
@@ -273,8 +274,9 @@ const configure = async (
 ): Promise<Queue> => {
   const { config: file } = options;
   if (file === undefined) return await send(configurationOf({}, options));
-  const { value: settings, lineOf } = await readJsonFile(file);
-  if (!isObject(settings)) throw usageError(`${file} is no JSON object.`);
+  const { value: written, lineOf } = await readJsonFile(file);
+  if (!isObject(written)) throw usageError(`${file} is no JSON object.`);
+  const settings = readMembers(written, wholeNumbersAsText);
   const configuration = configurationOf(settings, options);
   return await send(configuration).catch((error: unknown) => {
     const issues = (error instanceof SpoolProblem ? error.errors : []).flatMap(({ path, message }) => {

@@ -71,3 +71,8 @@ export class CsvSplitter {
     }
   }
 }
+
+/** The characters that may separate cells, the most usual first. */
+export const delimiters = [',', ';', '\t', '|'];
+
+export const isBlank = ({ cells }: CsvRow): boolean => cells.every((cell) => cell.trim() === '');

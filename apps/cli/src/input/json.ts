@@ -76,12 +76,36 @@ const offsetOf = (text: string, message: string): number => {
   return low;
 };
 
+const stringsAndComments = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+
+/** The offset of the first comment of a text that is JSON without its comments, or nothing else; otherwise null. */
+export const findJsonComment = (text: string): number | null => {
+  let first: number | null = null;
+  const rest = text.replace(stringsAndComments, (token: string, offset: number) => {
+    if (token.startsWith('"')) return token;
+    first ??= offset;
+    return ' ';
+  });
+  try {
+    if (first !== null && rest.trim() !== '') JSON.parse(rest);
+    return first;
+  } catch {
+    return null;
+  }
+};
+
 /** Parses JSON as the service does: it refuses a number that would change, and a member that is there twice. */
 export const parseJson = (text: string): ParsedJson => {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (error) {
+    const comment = findJsonComment(text);
+    if (comment !== null)
+      return {
+        issue: 'It is no JSON, which has no comments: remove the comment.',
+        line: lineAt(text, comment),
+      };
     const message = messageOf(error);
     return {
       issue: `It is no JSON: ${message.replaceAll(/\s+/g, ' ')}.`,

@@ -104,7 +104,9 @@ export const openFile = async (file: string): Promise<{ stream: Readable; size: 
     if (found.isDirectory()) throw new Error('it is a directory. Name a file in it.');
     const fd = await promisify(open)(file, 'r');
     // No signal ends a read of a file, and a pipe can be silent for ever.
-    const stream = found.isFIFO() ? new Socket({ fd, writable: false }) : createReadStream(file, { fd });
+    if (found.isFIFO()) return { stream: new Socket({ fd, writable: false }), size: null };
+    // On macOS, a second opening of /dev/stdin continues where the first has stopped.
+    const stream = createReadStream(file, { fd, ...(found.isFile() && { start: 0 }) });
     return { stream, size: found.isFile() ? found.size : null };
   } catch (error) {
     throw unreadable(file, error);

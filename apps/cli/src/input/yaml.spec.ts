@@ -34,12 +34,22 @@ describe('A YAML text', () => {
     ['cron: @daily', 'Put the cron expression in quotes'],
     ['b: !Ref queue', 'Remove the tag'],
     ['b: !!binary aGk=', 'Remove the tag'],
+    ['// the queues\nb: 1', 'comment of another language'],
+    ['```yaml\nb: 1', 'fence of Markdown'],
+    ['b:\u00a01\nc: 2', 'no-break space'],
     ['---\nb: 1', 'second document'],
   ])('with %j is refused with its line and the remedy', (text, issue) => {
     const parse = () => parseYaml(`first: 1\n${text}\n`, 'f');
     expect(parse).toThrow(/^f: line 2: .*$/);
     expect(parse).toThrow(issue);
   });
+
+  it.each(['\n// note\n{"a":1}', '{"a":\n1 // note\n}', '{"url":"http://a",\n/* note */ "b":1}'])(
+    'that is JSON with a comment, such as %j, is refused',
+    (text) => {
+      expect(() => parseYaml(text, 'f')).toThrow(/^f: line 2: This is a comment/);
+    },
+  );
 
   it('has the line of a part, also behind an alias', () => {
     const { lineOf } = parseYaml('a: &list\n  - 1\n  - b: 2\nc: *list\n', 'f');

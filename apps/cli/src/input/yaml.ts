@@ -11,7 +11,7 @@ import {
   type YAMLError,
 } from 'yaml';
 import { messageOf, usageError } from '../errors.js';
-import { findNumberTextIssue } from './json.js';
+import { findJsonComment, findNumberTextIssue } from './json.js';
 import { fileError, lineAt, type ParsedFile } from './text.js';
 
 /** Room for a file in which every schedule uses the same anchors, and none for aliases that multiply each other. */
@@ -60,19 +60,34 @@ const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
 const isEmpty = ({ contents, errors }: Document): boolean =>
   errors.length === 0 && (contents === null || (isScalar(contents) && contents.source === ''));
 
+const commentIssue = 'This is a comment of another language: remove it, or begin it with # as in YAML.';
+const commentLine = /^[ \t]*\/[/*]/;
+
+export interface ParsedYaml extends ParsedFile {
+  /** The scalar at a path as it is written; undefined behind an alias or a merge key. */
+  readonly sourceOf: (path: readonly PropertyKey[]) => string | undefined;
+}
+
 /** Parses YAML with merge keys to the values of JSON. Throws a usage error with the line of anything that would change. */
-export const parseYaml = (written: string, file: string): ParsedFile => {
+export const parseYaml = (written: string, file: string): ParsedYaml => {
   const text = written.replaceAll(/\r\n?/g, '\n');
   const refuse = (offset: number | undefined, issue: string): never => {
     throw fileError(file, lineAt(text, offset ?? 0), issue);
   };
   const refuseSyntax = (offset: number | undefined, issue: string): never => {
     const line = text.split('\n')[lineAt(text, offset ?? 0) - 1] ?? '';
+    if (commentLine.test(line)) return refuse(offset, commentIssue);
+    if (line.startsWith('```')) return refuse(offset, 'This is a fence of Markdown: remove it.');
+    if (line.includes('\u00a0'))
+      return refuse(offset, `${issue} The line has a no-break space: type a plain one.`);
     return refuse(offset, unquotedCron.test(line) ? `${issue} ${quoteCron}` : issue);
   };
+  // YAML would read such a comment as a part of the key or the value beside it.
+  const comment = findJsonComment(text);
+  if (comment !== null) refuse(comment, commentIssue);
   const options = { merge: true, stringKeys: true, resolveKnownTags: false, prettyErrors: false };
   const [document, second] = parseAllDocuments(text, options).filter((one) => !isEmpty(one));
-  if (document === undefined) return { value: null, lineOf: () => 1 };
+  if (document === undefined) return { value: null, lineOf: () => 1, sourceOf: () => undefined };
   const error = document.errors[0] ?? document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED');
   if (error !== undefined) refuseSyntax(error.pos[0], syntaxIssueOf(error));
   if (second !== undefined) refuse(second.range[0], 'A second document begins here: join it with the first.');
@@ -91,7 +106,11 @@ export const parseYaml = (written: string, file: string): ParsedFile => {
   });
   try {
     const value: unknown = document.toJS({ maxAliasCount });
-    return { value, lineOf: (path) => lineAt(text, offsetOf(document, path)) };
+    const sourceOf = (path: readonly PropertyKey[]): string | undefined => {
+      const node = document.getIn(path, true);
+      return isScalar(node) ? node.source : undefined;
+    };
+    return { value, lineOf: (path) => lineAt(text, offsetOf(document, path)), sourceOf };
   } catch (cause) {
     throw usageError(`${file}: ${messageOf(cause)}.`);
   }

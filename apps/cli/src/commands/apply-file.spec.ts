@@ -1,0 +1,79 @@
+import { describe, expect, it } from '@jest/globals';
+import { ApplyFile } from './apply-file.js';
+import { readQueues } from './queues-apply.js';
+import { readSchedules } from './schedules-file.js';
+
+const read = (text: string) => {
+  const file = new ApplyFile(text, 'f', ['queues', 'schedules'], {
+    TOKEN: 's3cret\n',
+    URL: 'https://shop.example/',
+    EMPTY: '',
+  });
+  const [entry] = [...readQueues(file), ...readSchedules(file)];
+  return { settings: entry?.settings, issues: file.issues, warnings: file.warnings };
+};
+const withHeader = (value: string) =>
+  read(`queues:\n  q:\n    push:\n      url: { env: URL }\n      headers:\n        Key: ${value}`);
+const withTask = (task: string) =>
+  read(`schedules: { s: { queue: 7, task: ${task}, specs: [{ everyMs: 1h }] } }`);
+
+describe('A file of queues and schedules', () => {
+  it('may have durations, and numbers for texts, but not within a payload', () => {
+    expect(
+      read(
+        'queues: { q: { maxAttempts: "3", maxRunMs: 30s, limits: { perKey: { rate: { tasks: 1, perMs: 1m } } } } }',
+      ).settings,
+    ).toMatchObject({
+      maxAttempts: 3,
+      maxRunMs: 30_000,
+      limits: { perKey: { rate: { perMs: 60_000 } } },
+    });
+    expect(
+      withTask('{ threadId: 1.10, tags: vip, payload: { waitMs: 1s, type: 1, url: { env: URL } } }').settings,
+    ).toMatchObject({
+      queue: '7',
+      specs: [{ everyMs: 3_600_000 }],
+      task: { threadId: '1.10', tags: ['vip'], payload: { waitMs: '1s', type: 1, url: { env: 'URL' } } },
+    });
+    expect(read('queues: { q: { maxRunMs: soon } }').issues).toEqual([expect.stringContaining('maxRunMs: ')]);
+  });
+
+  it.each([
+    ['{ env: TOKEN }', 's3cret'],
+    ["{ env: TOKEN, prefix: 'Bearer ' }", 'Bearer s3cret'],
+    ['2.0', '2.0'],
+    ['pa$$word', 'pa$$word'],
+  ])('reads the header %s', (written, Key) => {
+    expect(withHeader(written)).toMatchObject({
+      settings: { push: { url: 'https://shop.example/', headers: { Key } } },
+      warnings: [],
+    });
+  });
+
+  it.each([
+    ['{ env: MISSING }', 'MISSING is not set'],
+    ['{ env: EMPTY }', 'EMPTY is not set, or empty'],
+    ['{ env: $TOKEN }', 'without "$"'],
+    ['{ file: a }', 'This is a text, { env: NAME }'],
+  ])('refuses the header %s', (written, issue) => {
+    expect(withHeader(written).issues).toEqual([expect.stringContaining(issue)]);
+  });
+
+  it.each(['Bearer ${TOKEN}', '$TOKEN', 'Bearer %TOKEN%', 'Bearer {{ token }}'])(
+    'keeps %s, with a warning',
+    (Key) => {
+      expect(withHeader(Key)).toMatchObject({
+        settings: { push: { headers: { Key } } },
+        warnings: [
+          expect.stringMatching(/^f: line 6: queue q: push.headers.Key: A variable .* \{ env: TOKEN \}/),
+        ],
+      });
+    },
+  );
+
+  it('warns of a variable in a payload', () => {
+    expect(withTask("{ payload: { to: '${MAIL}' } }").warnings).toEqual([
+      expect.stringContaining('task.payload: A variable'),
+    ]);
+  });
+});

@@ -1,0 +1,144 @@
+import type { NewTask } from '@spool/client';
+import {
+  isObject,
+  issueMessage,
+  newTask,
+  queueName,
+  redactionMark,
+  type NewTaskInput,
+} from '@spool/contracts';
+import { parseJson } from '../input/json.js';
+import { readMembers, wholeNumbersAsText } from '../input/settings.js';
+import { findTextIssue, lineAt } from '../input/text.js';
+import type { InputItem } from './enqueue-input.js';
+
+/** How items become tasks. */
+export interface ItemFormat {
+  /** Whether an item is a whole task, or only a payload. */
+  readonly isWholeTask: boolean;
+  /** The fields of tasks that do not set them. */
+  readonly defaults: Omit<NewTaskInput, 'payload'>;
+  /** The prefix of dedup keys, which end with the item's number; null for none. */
+  readonly dedupPrefix: string | null;
+  /** Whether an exported task may have marks in place of hidden values. */
+  readonly allowsRedacted?: boolean;
+}
+
+/** What an export says of the past of a task. */
+export interface Origin {
+  readonly queue: string | null;
+  /** The start of its first attempt. */
+  readonly firstRunMs: number | null;
+}
+
+/** A valid task. */
+export interface ValidTask {
+  readonly number: number;
+  readonly task: NewTask;
+  /** Its size in a request. */
+  readonly bytes: number;
+  /** Whether its dedup key comes from an option, and nothing names a `dedupMatch`. */
+  readonly hasKeyOfOption: boolean;
+  /** Set for a task of an export. */
+  readonly origin: Origin | null;
+}
+
+/** The issue of an invalid item, with its line where the item is an element. */
+export interface InvalidItem {
+  readonly number: number;
+  readonly issue: string;
+  readonly line?: number | undefined;
+}
+
+/** Cells that begin with a word or a number, or the header of a single column. */
+const csvLine = /^(?:"[^"]*"|[^{["/,;\t|][^,;\t|]*)?[,;\t|]|^payload$/i;
+
+/** The issue of a line that is no JSON, with advice where the input seems to have another form. */
+const withAdvice = (issue: string, line: string, { isWholeTask }: ItemFormat): string => {
+  if (line.startsWith('[') && !line.endsWith(']'))
+    return `${issue} For one JSON array over several lines, use --array.`;
+  if (line === '{') return `${issue} Put each value on one line, for example with jq -c.`;
+  if (csvLine.test(line) && issue.startsWith('It is no JSON:'))
+    return isWholeTask
+      ? 'It looks like CSV without a column "payload". Name a column so, or use --rows in place of --tasks to make each row a payload.'
+      : 'It looks like CSV, not JSON. Use --tasks for a file with a column "payload", or --rows to make each row a payload.';
+  return line.includes('\r') ? `${issue} Lines end with LF or CR LF, not with CR alone.` : issue;
+};
+
+/** Null is the same as no member, and leaves it to the option. For a thread, a type and a limit key it means none. */
+const isUnset = (name: string, member: unknown, defaults: object): boolean =>
+  member === null && Object.hasOwn(defaults, name) && !['threadId', 'type', 'limitKey'].includes(name);
+
+/** The members that a task of an export keeps. It is a new arrival, with the attempts and the backoff of its new queue. */
+export const keptMembers = ['payload', 'threadId', 'type', 'priority', 'limitKey', 'tags'] as const;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const keptOf = (exported: Fields): Fields =>
+  Object.fromEntries(keptMembers.filter((name) => name in exported).map((name) => [name, exported[name]]));
+
+/** A payload whose marks were replaced by hand is whole again. */
+const isRedacted = (redacted: unknown, payload: unknown = null): boolean =>
+  redacted !== false && JSON.stringify(payload).includes(JSON.stringify(redactionMark));
+
+const originOf = ({ queue, history }: Fields): Origin => {
+  const first: unknown = Array.isArray(history) ? history[0] : undefined;
+  const ms =
+    isObject(first) && typeof first['startedAt'] === 'string' ? Date.parse(first['startedAt']) : Number.NaN;
+  return { queue: queueName.safeParse(queue).data ?? null, firstRunMs: Number.isNaN(ms) ? null : ms };
+};
+
+/** Parses an item and validates it as the service does. */
+export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | InvalidItem => {
+  const { number, text, line } = item;
+  if (item.issue !== undefined) return { number, issue: item.issue };
+  const refuse = (issue: string, lineInText = lineAt(text, Math.max(0, text.search(/\S/)))): InvalidItem => ({
+    number,
+    issue,
+    line: line === undefined ? undefined : line + lineInText - 1,
+  });
+  const textIssue = findTextIssue(text);
+  if (textIssue !== null) return refuse(textIssue, text.split('\n').findIndex(findTextIssue) + 1);
+  // Files that were joined have a byte order mark each.
+  const parsed = parseJson(text.replace(/^\ufeff/, ''));
+  if ('issue' in parsed)
+    return refuse(
+      line === undefined ? withAdvice(parsed.issue, text.trim(), format) : parsed.issue,
+      parsed.line,
+    );
+  const { value } = parsed;
+  if (format.isWholeTask && !isObject(value))
+    return refuse(
+      `It is no task: an object with a payload. Leave --tasks out if it is a payload.${Array.isArray(value) && line === undefined ? ' For an array of tasks, add --array.' : ''}`,
+    );
+  const whole = format.isWholeTask && isObject(value) ? value : { payload: value };
+  const isExportedLine = 'diedAt' in whole;
+  const exported = isExportedLine ? whole : item.exported;
+  if (
+    exported !== undefined &&
+    format.allowsRedacted !== true &&
+    isRedacted(exported['redacted'], whole['payload'])
+  )
+    return refuse(
+      `The payload has "${redactionMark}" in place of a hidden value: put the value in, or use --allow-redacted.`,
+    );
+  const fields = readMembers(isExportedLine ? keptOf(whole) : whole, wholeNumbersAsText);
+  const dedup = format.dedupPrefix === null ? {} : { dedupKey: `${format.dedupPrefix}${number}` };
+  const defaults = { ...format.defaults, ...dedup };
+  const own = Object.fromEntries(
+    Object.entries(fields).filter(([name, member]) => !isUnset(name, member, defaults)),
+  );
+  const given = { ...defaults, ...own };
+  const checked = newTask.safeParse(given, { error: issueMessage });
+  if (!checked.success) {
+    const [issue] = checked.error.issues;
+    const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
+    return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is no task.'}`);
+  }
+  // The schema has validated it. The service takes a null that is left as a member that is not set.
+  const task = given as NewTask;
+  const hasKeyOfOption =
+    typeof task.dedupKey === 'string' && !('dedupKey' in own) && task.dedupMatch === undefined;
+  const origin = exported === undefined ? null : originOf(exported);
+  return { number, task, bytes: Buffer.byteLength(JSON.stringify(task)), hasKeyOfOption, origin };
+};

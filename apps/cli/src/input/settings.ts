@@ -1,0 +1,58 @@
+import { durationText, isObject } from '@spool/contracts';
+
+export type Path = readonly (string | number)[];
+
+/** What reading the settings of a file needs. Paths begin at one configuration or task. */
+export interface SettingsReader {
+  /** A number as the file has it; undefined where its digits are not certain. */
+  textOf(number: number, path: Path): string | undefined;
+  /** Replaces a value before anything else reads it. */
+  resolve?(value: unknown, path: Path): unknown;
+}
+
+const textSetting =
+  /^(?:(?:task\.)?(?:threadId|type|limitKey|dedupKey|tags\.\d+)|(?:deadLetter\.)?queue|description|note|breaker\.errorTypes\.\d+|push\.headers\.[^.]+)$/;
+const durationSetting = /^(?!push\.headers\.).*Ms$/;
+const countSetting =
+  /^(?:(?:task\.)?(?:priority|maxAttempts)|lookahead|push\.concurrency|breaker\.minAttempts|limits\.(?:perKey\.)?(?:maxInProgress|rate\.tasks|rate\.burst))$/;
+const tagsSetting = /^(?:task\.)?tags$/;
+const payloadSetting = /^(?:task\.)?payload$/;
+/** The deepest settings are such as `limits.perKey.rate.perMs`. */
+const maxDepth = 4;
+
+/** `a,b` may be one tag or two. */
+export const isOneTag = (text: string): boolean => !/[,;|\n]|^\s*[[{]/.test(text);
+
+/**
+ * Rewrites the values that have only one reading to the form of the API: `30s` for milliseconds, a number for a text,
+ * digits for a count, and one tag for a list. Payloads stay as they are, and so does what the schema has to refuse.
+ */
+export const readSettings = (written: unknown, reader: SettingsReader, path: Path = []): unknown => {
+  const value = reader.resolve === undefined ? written : reader.resolve(written, path);
+  const name = path.join('.');
+  if (payloadSetting.test(name) || path.length > maxDepth) return value;
+  if (Array.isArray(value)) return value.map((item, index) => readSettings(item, reader, [...path, index]));
+  if (isObject(value)) return readMembers(value, reader, path);
+  const isTags = tagsSetting.test(name);
+  const isText = isTags || textSetting.test(name);
+  const read = typeof value === 'number' && isText ? (reader.textOf(value, path) ?? value) : value;
+  if (typeof read !== 'string') return read;
+  if (countSetting.test(name) && /^(?:0|[1-9]\d{0,14})$/.test(read)) return Number(read);
+  if (isTags && isOneTag(read)) return [read];
+  return durationSetting.test(name) ? (durationText.safeParse(read).data ?? read) : read;
+};
+
+/** The same for the members of an object. */
+export const readMembers = (
+  members: Readonly<Record<string, unknown>>,
+  reader: SettingsReader,
+  path: Path = [],
+): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(members).map(([key, member]) => [key, readSettings(member, reader, [...path, key])]),
+  );
+
+/** For JSON, whose parser does not keep how a fraction was written. */
+export const wholeNumbersAsText: SettingsReader = {
+  textOf: (number) => (Number.isSafeInteger(number) ? String(number) : undefined),
+};
