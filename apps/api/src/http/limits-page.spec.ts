@@ -51,7 +51,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
 
   batch: ['batchItems', 'requestBodyBytes'],
   'body of a batch item or a fail': ['itemBodyBytes'],
-  'body of an enqueue, complete, restart or schedule': ['taskBodyBytes'],
+  'body of an enqueue, complete, restart, schedule or check': ['taskBodyBytes'],
   'any other body': ['smallBodyBytes'],
   dequeue: ['dequeueTasks', 'dequeueTypes', 'responseBytes'],
   '`lookahead`, reserved members of a response': ['lookahead', 'reservedMembers'],
