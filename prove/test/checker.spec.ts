@@ -123,7 +123,7 @@ describe('A call that restarts several tasks of a thread', () => {
         { status: 'ok', newId: 3 },
         { status: 'ok', newId: 4 },
       ]),
-    ).toBe('task 2 was restarted before task 1, which was first in their thread');
+    ).toBe('R29: task 2 was restarted before task 1, which first ran before it');
   });
 
   it('is rejected if two of them get the same new id', () => {

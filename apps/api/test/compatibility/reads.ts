@@ -73,6 +73,16 @@ export const withoutNewProblems = (path: string, recorded: unknown, read: unknow
   };
 };
 
+/** An export as its lines by id. ec917450 mixed up the lines of a thread, so their order is not compared (R29). */
+export const withoutOrderOfExport = (path: string, body: unknown): unknown =>
+  path.startsWith('/v1/dead-tasks/export')
+    ? String(body)
+        .split('\n')
+        .toSorted()
+        .filter(Boolean)
+        .map((line): unknown => JSON.parse(line))
+    : body;
+
 /** The places where a response lacks or changes a recorded value. It may have more members. */
 export const differences = (recorded: unknown, read: unknown, place: string): string[] => {
   if (typeof recorded !== 'object' || recorded === null || typeof read !== 'object' || read === null)

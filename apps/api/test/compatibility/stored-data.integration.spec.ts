@@ -15,7 +15,7 @@ import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';
 import { forAllTests } from '../support/spool.js';
 import { unexpected } from './exceptions.js';
-import { differences, readerOf, withoutNewProblems } from './reads.js';
+import { differences, readerOf, withoutNewProblems, withoutOrderOfExport } from './reads.js';
 import { readReleases } from './releases.js';
 import { bodyOf } from './scenario.js';
 import { StoredDatabase, type Tables } from './stored-database.js';
@@ -130,8 +130,10 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     for (const path of ['/v1/queues', '/v1/session']) await read(path);
     await runJobs();
     const found: string[] = [];
-    for (const [path, body] of Object.entries(stored.reads))
-      found.push(...differences(body, withoutNewProblems(path, body, await read(path)), path));
+    for (const [path, body] of Object.entries(stored.reads)) {
+      const now = withoutNewProblems(path, body, await read(path));
+      found.push(...differences(withoutOrderOfExport(path, body), withoutOrderOfExport(path, now), path));
+    }
     expect(unexpected(name, 'reads', found)).toEqual([]);
   });
 
