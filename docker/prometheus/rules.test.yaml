@@ -41,6 +41,22 @@ tests:
               description: The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.
               runbook: docs/running/runbooks.md#a-breaker-is-open
 
+  - name: an outage alerts, and one task that keeps failing does not
+    interval: 1m
+    input_series:
+      - { series: 'spool_problems{kind="failing-attempts", severity="critical"}', values: '0x4 1x5' }
+      - { series: 'spool_problems{kind="failing-attempts", severity="warning"}', values: '1x10' }
+    alert_rule_test:
+      - { alertname: SpoolAttemptsFail, eval_time: 4m, exp_alerts: [] }
+      - alertname: SpoolAttemptsFail
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: The attempts of a queue fail
+              description: spool problems names the queue and the last error.
+              runbook: docs/running/runbooks.md#attempts-fail
+
   - name: a refused push alerts, and other problems do not
     interval: 1m
     input_series:

@@ -71,6 +71,15 @@ groups:
           description: 'The queue hands out only probes, and none has completed for two minutes. Repair what its tasks depend on.'
           runbook: docs/running/runbooks.md#a-breaker-is-open
 
+      - alert: SpoolAttemptsFail
+        expr: max(spool_problems{kind="failing-attempts", severity="critical"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: 'The attempts of a queue fail'
+          description: 'spool problems names the queue and the last error.'
+          runbook: docs/running/runbooks.md#attempts-fail
+
       - alert: SpoolPushRefused
         expr: max(spool_problems{kind="refused-push"}) > 0
         for: 1m

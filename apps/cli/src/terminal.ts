@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import type { Readable, Writable } from 'node:stream';
 import { styleText } from 'node:util';
+import { errorSummary } from '@spool/contracts';
 import stringWidth from 'fast-string-width';
 import type { Ending } from './ending.js';
 import { CommandError, exitCodes, usageError } from './errors.js';
@@ -66,7 +67,7 @@ export const formatCounted = (count: number, noun: string): string =>
 
 /** The type, if any, and the message of an error. */
 export const formatError = (type: string | null, message: string | null): string =>
-  `${type ?? ''} ${message ?? ''}`.trim();
+  `${type ?? ''} ${errorSummary(message ?? '')}`.trim();
 
 const durationUnits = [
   ['d', 86_400_000],

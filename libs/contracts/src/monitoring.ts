@@ -17,6 +17,7 @@ export const healthProblemKind = z.enum([
   'no-workers',
   'refused-push',
   'open-breaker',
+  'failing-attempts',
   'silent-worker',
   'blocked-thread',
   'held-threads',

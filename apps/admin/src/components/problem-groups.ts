@@ -28,6 +28,10 @@ const sizeNames = [
 const sizeOf = ({ numbers }: HealthProblem): number =>
   Math.max(0, ...sizeNames.map((name) => numbers[name] ?? 0));
 
+/** A queue that forwards its dead tasks or keeps none has the problem too, but nothing to list. */
+export const hasDeadTasks = ({ kind, numbers }: HealthProblem): boolean =>
+  kind === 'dead-tasks' && numbers['deadTasks'] !== 0;
+
 const rankOf = ({ severity }: HealthProblem): number => healthProblemSeverity.options.indexOf(severity);
 
 const worstFirst = (left: HealthProblem, right: HealthProblem): number =>
@@ -39,7 +43,7 @@ const worstFirst = (left: HealthProblem, right: HealthProblem): number =>
  */
 export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
   const ofKind = (wanted: HealthProblem['kind']) => problems.filter(({ kind }) => kind === wanted);
-  const [dead] = ofKind('dead-tasks');
+  const dead = problems.find(hasDeadTasks);
   const deadCount = dead?.numbers['deadTasks'] ?? Infinity;
   const holding = ofKind('held-threads').find(({ numbers }) => (numbers['deaths'] ?? 0) >= deadCount);
   const [rising, recurring] = [ofKind('rising-error'), ofKind('regressed-error')];

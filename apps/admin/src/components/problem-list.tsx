@@ -2,12 +2,13 @@ import { formatFilterPart, type HealthProblem, type HealthProblemSeverity } from
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { TaskLink } from './links.js';
-import type { ProblemLine } from './problem-groups.js';
+import { hasDeadTasks, type ProblemLine } from './problem-groups.js';
 import { IsolatedText } from './text.js';
 import './problem-list.css';
 
 /** The sentence of a problem, as a link to what has it. */
-const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly problem: HealthProblem }) => {
+const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => {
+  const { kind, subject, queue, message } = problem;
   const sentence = <IsolatedText text={message} />;
   if (kind === 'held-threads')
     return (
@@ -15,7 +16,7 @@ const ProblemLink = ({ problem: { kind, subject, queue, message } }: { readonly 
         {sentence}
       </Link>
     );
-  if (kind === 'dead-tasks')
+  if (hasDeadTasks(problem))
     return (
       <Link to="/dlq" search={{ queue }}>
         {sentence}

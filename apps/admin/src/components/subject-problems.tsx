@@ -1,7 +1,7 @@
 import type { HealthProblem } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { useProblems } from '../api/monitoring.js';
-import { linesOf } from './problem-groups.js';
+import { hasDeadTasks, linesOf } from './problem-groups.js';
 import { ProblemList } from './problem-list.js';
 import { FactSkeletons, PartUnknown } from './query-result.js';
 
@@ -33,7 +33,7 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   const distinct = [...new Map(own.map((problem) => [problem.message, problem])).values()];
   if (distinct.length === 0) return null;
   const isHere = (problem: HealthProblem): boolean =>
-    isSame(problem, subject) && problem.kind !== 'held-threads' && problem.kind !== 'dead-tasks';
+    isSame(problem, subject) && problem.kind !== 'held-threads' && !hasDeadTasks(problem);
   return (
     <section className="subject-problems" aria-label="Problems">
       <ProblemList lines={linesOf(distinct)} isHere={isHere} />

@@ -21,6 +21,9 @@ const selectByQueues = `
   SELECT queue_id, last_completed_at, failures, responses FROM recent_attempts FORCE INDEX (PRIMARY)
   WHERE queue_id IN (?)`;
 const updateLists = 'UPDATE recent_attempts SET failures = ?, responses = ? WHERE queue_id = ?';
+const selectOrphans = `
+  SELECT /* scan: one row per queue */ r.queue_id FROM recent_attempts r LEFT JOIN queues q ON q.id = r.queue_id
+  WHERE q.id IS NULL ORDER BY r.queue_id LIMIT ?`;
 const deleteByQueue = 'DELETE FROM recent_attempts WHERE queue_id = ?';
 
 const summaryOf = (row: SummaryRow): AttemptSummary => ({
@@ -62,4 +65,11 @@ export const addRecentAttempts = async (
 
 export const removeRecentAttempts = (sql: Sql, queueId: number): void => {
   sql.defer(deleteByQueue, [queueId]);
+};
+
+/** Deletes the rows that a replica wrote after their queue was deleted; returns how many. */
+export const pruneRecentAttempts = async (sql: Sql, limit: number): Promise<number> => {
+  const rows = await sql.rows<{ queue_id: number }>(selectOrphans, [limit]);
+  for (const row of rows) removeRecentAttempts(sql, row.queue_id);
+  return rows.length;
 };

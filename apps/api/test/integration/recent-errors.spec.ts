@@ -1,7 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits, pushResponses, recentErrors } from '@spool/contracts';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
+import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { callerForQueues } from '../support/callers.js';
+import { commandLineOf } from '../support/command-line.js';
 import { byHand, readRows } from '../support/database-faults.js';
 import { eventually } from '../support/eventually.js';
 import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
@@ -65,14 +67,26 @@ describe('The recent errors', () => {
         expect(await call('GET', path)).toMatchObject({ status: 404, body: { code: 'queue_not_found' } });
   });
 
-  it('go with their queue', async () => {
+  it('go with their queue, also where a replica writes them after it', async () => {
+    const [early, late] = [await here.makeQueue({ backoff }), await here.makeQueue({ backoff })];
+    const readLeft = () =>
+      readRows(spool, "SELECT 1 FROM recent_attempts WHERE failures LIKE '%deleted queue%'");
+    await here.delete([await failOne(here, early, 'Of a deleted queue')]);
+    expect(await errorsOf(early)).toHaveLength(1);
+    await spool.call('DELETE', `/v1/queues/${early}`);
+    expect(await readLeft()).toEqual([]);
+    await here.delete([await failOne(here, late, 'Of a deleted queue')]);
+    await spool.call('DELETE', `/v1/queues/${late}`);
+    await spool.application.app.get(QueueStatsRecorder).flushIfStale();
+    await spool.application.app.get(PruneHousekeeping).run();
+    expect(await readLeft()).toEqual([]);
+  });
+
+  it('are shown by the command line, with a page as its title', async () => {
     const queue = await here.makeQueue({ backoff });
-    await here.delete([await failOne(here, queue, 'Of a deleted queue')]);
-    expect(await errorsOf(queue)).toHaveLength(1);
-    await spool.call('DELETE', `/v1/queues/${queue}`);
-    expect(
-      await readRows(spool, "SELECT 1 FROM recent_attempts WHERE failures LIKE '%deleted queue%'"),
-    ).toEqual([]);
+    const id = await failOne(here, queue, pageOf('Maintenance'));
+    const { stdout } = await commandLineOf(spool).run(['queues', 'show', queue]);
+    expect(stdout).toContain(`Refused Maintenance (1 attempt, last of task ${id} at `);
   });
 });
 

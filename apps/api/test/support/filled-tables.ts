@@ -81,6 +81,7 @@ const copies = [
    SELECT t.queue_id, t.id, 1, NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO task_tags (tag, task_id) SELECT CONCAT('order:', t.id % 5000), t.id FROM tasks t`,
   'INSERT INTO breakers (queue_id) SELECT t.id FROM tasks t',
+  'INSERT INTO recent_attempts (queue_id) SELECT t.id FROM tasks t',
   // In front of the ready tasks: urgent ones that are not due, and parked ones.
   'UPDATE tasks SET priority = 0, ready_priority = 0 WHERE ready_at > NOW(3)',
   `UPDATE tasks SET limit_key = 'a', lane = 'a' WHERE ready_at <= NOW(3) AND id % 3 = 0`,
@@ -115,6 +116,7 @@ const filledTables = [
   'schedule_runs',
   'task_tags',
   'breakers',
+  'recent_attempts',
   'lanes',
   'rate_buckets',
 ];

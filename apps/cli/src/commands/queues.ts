@@ -7,6 +7,7 @@ import {
   type QueueDetail,
   type QueueLimits,
   type QueuePatch,
+  type RecentError,
   type UnhandledType,
 } from '@spool/contracts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
@@ -24,7 +25,14 @@ import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
 import { readJsonFile } from '../input/json.js';
 import { readMembers, wholeNumbersAsText } from '../input/settings.js';
-import { formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import {
+  formatCounted,
+  formatDuration,
+  formatError,
+  formatTime,
+  type Column,
+  type ConfirmOptions,
+} from '../terminal.js';
 import { addPurge } from './operations.js';
 import { addPush, pushDetails } from './push.js';
 
@@ -327,9 +335,26 @@ const describeLimit = ({ maxInProgress, rate }: QueueLimits = {}): string =>
 const describeUnhandled = (types: readonly UnhandledType[]): string =>
   types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
 
+const describeRecentError = ({ error, count, lastAt, taskId }: RecentError): string =>
+  `${formatError(error.type, error.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
+
+/** An older service does not have the route. */
+const readRecentErrors = async (
+  { client, output }: CommandContext,
+  queue: string,
+): Promise<RecentError[]> => {
+  try {
+    return output.isJson ? [] : (await client.problems.recentErrors({ queue })).items;
+  } catch (error) {
+    if (error instanceof SpoolProblem && error.status === 404) return [];
+    throw error;
+  }
+};
+
 const showQueue = async (
   { output }: CommandContext,
   queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
+  errors: readonly RecentError[] = [],
 ): Promise<void> => {
   if (output.isJson) return await output.document(queue);
   const { counts, deadLetter, unhandledTypes = [] } = queue;
@@ -350,6 +375,7 @@ const showQueue = async (
     ...(unhandledTypes.length === 0
       ? []
       : [['types without a worker', describeUnhandled(unhandledTypes)] as const]),
+    ...errors.map((one) => ['recent error', describeRecentError(one)] as const),
     ['attempts', queue.maxAttempts],
     ['backoff', describeBackoff(queue.backoff)],
     ['keepalive timeout', formatDuration(queue.keepaliveTimeoutMs)],
@@ -386,7 +412,9 @@ const addReadCommands = (queues: Command): void => {
     ),
   );
   subcommand(queues, 'show <queue>', 'Show a queue: its counts and its configuration').action(
-    withContext(async (context, name: string) => showQueue(context, await context.client.queues.get(name))),
+    withContext(async (context, name: string) =>
+      showQueue(context, await context.client.queues.get(name), await readRecentErrors(context, name)),
+    ),
   );
 };
 

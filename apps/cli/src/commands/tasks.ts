@@ -1,4 +1,5 @@
 import {
+  errorSummary,
   taskPhase,
   taskState,
   type Cause,
@@ -44,7 +45,7 @@ export const taskColumns: readonly Column<TaskSummary>[] = [
   },
   { title: 'TRIES', value: ({ attempt, maxAttempts }) => `${attempt}/${maxAttempts}` },
   { title: 'SCHEDULED', value: ({ scheduledAt }) => formatTime(scheduledAt) },
-  { title: 'ERROR', value: ({ error }) => error && (error.type ?? error.message) },
+  { title: 'ERROR', value: ({ error }) => error && (error.type ?? errorSummary(error.message)) },
 ];
 
 const attemptColumns: readonly Column<TaskAttempt>[] = [
@@ -79,7 +80,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['worker', lease?.workerId],
     ['lease until', formatTime(lease?.expiresAt)],
     ['progress', lease?.progress === undefined ? null : escapedJson(lease.progress)],
-    ['error', error && formatError(error.type, error.message)],
+    ['error', error && `${error.type ?? ''} ${error.message}`.trim()],
     ['restarted from', task.restartedFrom],
     ['restarted as', task.restartedAs],
     ['forwarded as', task.forwardedAs],

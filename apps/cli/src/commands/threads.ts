@@ -1,4 +1,5 @@
 import {
+  errorSummary,
   type FailureForecast,
   type HeldThread,
   type Resolution,
@@ -53,7 +54,7 @@ const runColumns: readonly Column<ThreadRun>[] = [
   { title: 'TRY', value: ({ attempt }) => attempt, align: 'right' },
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: ({ error }) => error?.message },
+  { title: 'ERROR', value: ({ error }) => error && errorSummary(error.message) },
   { title: 'PASSED', value: ({ overtook }) => overtook && `${overtook.taskId} (${overtook.reason})` },
 ];
 

@@ -1,14 +1,15 @@
 import type { HealthProblem, HealthProblemKind } from '@spool/contracts';
 import { IconAlertTriangle } from '@tabler/icons-react';
-import { linesOf } from '../../components/problem-groups.js';
+import { hasDeadTasks, linesOf } from '../../components/problem-groups.js';
 import { showMarks } from '../../components/text.js';
 import '../../components/problem-list.css';
 
-/** Null for what the row of a queue shows anyway. */
+/** Null for what the row of a queue shows anyway. It also shows the dead tasks that the queue keeps. */
 const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'no-workers': 'no worker',
   'refused-push': 'push refused',
   'open-breaker': null,
+  'failing-attempts': 'attempts fail',
   'silent-worker': 'silent worker',
   'blocked-thread': 'blocked',
   'held-threads': 'held threads',
@@ -20,7 +21,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'long-wait': 'long wait',
   'long-lease': 'long run',
   'regressed-error': 'error recurred',
-  'dead-tasks': null,
+  'dead-tasks': 'tasks die',
   'paused-queue': null,
 };
 
@@ -28,7 +29,9 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
 export const ProblemBadge = ({ problems }: { readonly problems: readonly HealthProblem[] }) => {
   const shown = linesOf(problems)
     .map(({ problem }) => problem)
-    .filter(({ kind, severity }) => severity !== 'info' && labels[kind] !== null);
+    .filter(
+      (problem) => problem.severity !== 'info' && labels[problem.kind] !== null && !hasDeadTasks(problem),
+    );
   const [worst] = shown;
   if (worst === undefined) return null;
   return (

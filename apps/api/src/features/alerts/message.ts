@@ -45,6 +45,7 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'no-workers': 'Tasks have no worker',
   'refused-push': 'Pushes are refused',
   'open-breaker': 'The breaker is open',
+  'failing-attempts': 'Attempts are failing',
   'silent-worker': 'A worker is silent',
   'blocked-thread': 'A thread is blocked',
   'held-threads': 'Threads are held',
@@ -75,7 +76,7 @@ const withQuery = (path: string, query: Record<string, string>): string =>
 
 /** The page of the console that shows an alert. */
 const pathOf = ({ kind, queue, problems: [first] }: NewsItem): string => {
-  if (kind === 'dead-tasks') return withQuery('/dlq', { queue });
+  if (kind === 'dead-tasks' && first?.numbers['deadTasks'] !== 0) return withQuery('/dlq', { queue });
   if (kind === 'held-threads') return withQuery('/threads', { queue, show: 'held' });
   if (first === undefined) return `/queues/${queue}`;
   const { type, id, scope } = first.subject;

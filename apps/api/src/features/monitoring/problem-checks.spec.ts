@@ -1,6 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
+import { noAttempts } from '../../shared/attempt-summary.js';
 import type { ErrorFacts, ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
-import { findProblems, leaseBoundsOf } from './problem-checks.js';
+import { leaseBoundsOf } from './lease-problems.js';
+import { findProblems } from './problem-checks.js';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -23,6 +25,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   deadToLookAt: 0,
   holds: { threads: 0, deaths: 0, sinceMs: 0 },
   oldestDeadAtMs: null,
+  attempts: noAttempts,
   ...given,
 });
 
@@ -52,6 +55,8 @@ const problemsOf = (facts: Partial<ProblemFacts>) =>
     queues: [],
     leases: [],
     retries: [],
+    stalls: [],
+    failing: new Map(),
     errors: [],
     lateSchedules: [],
     invalidSchedules: [],
@@ -151,6 +156,8 @@ it('A long wait names only the time that its histogram proves', () => {
     lateSchedules: [],
     invalidSchedules: [],
     operations: [],
+    stalls: [],
+    failing: new Map(),
     isComplete: true,
   };
   expect(findProblems(facts)[0]?.message).toContain('waited for more than 5 min.');
@@ -218,6 +225,8 @@ it.each([
     lateSchedules: [],
     invalidSchedules: [],
     operations: [],
+    stalls: [],
+    failing: new Map(),
     isComplete: true,
   };
   expect(findProblems(facts)).toMatchObject([

@@ -1,4 +1,25 @@
+import { listedMessage, type ListedError } from '../../shared/attempt-summary.js';
+
+export const secondMs = 1_000;
+export const minuteMs = 60 * secondMs;
+export const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
+
 export const formatCount = (count: number): string => count.toLocaleString('en');
 
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${formatCount(count)} ${count === 1 ? one : many}`;
+
+/** A duration in its largest whole unit. */
+export const inWords = (ms: number): string => {
+  if (ms >= 2 * dayMs) return `${Math.floor(ms / dayMs)} days`;
+  if (ms >= 2 * hourMs) return `${Math.floor(ms / hourMs)} hours`;
+  return ms >= 2 * minuteMs ? `${Math.floor(ms / minuteMs)} min` : `${Math.floor(ms / secondMs)} s`;
+};
+
+export const errorText = ({ type, message }: ListedError): string =>
+  [type ?? '', listedMessage(message)].filter((part) => part !== '').join(': ') || 'no message';
+
+/** It ends a message, because an error has no full stop of its own, and alerts truncate the end. */
+export const lastErrorText = (error: ListedError | null | undefined): string =>
+  error === null || error === undefined ? '' : ` Last error: ${errorText(error)}`;

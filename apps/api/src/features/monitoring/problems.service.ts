@@ -5,10 +5,16 @@ import { Database } from '../../database/database.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { type ProblemFacts, readProblemFacts, readRunP95 } from '../../store/problem-facts.js';
+import {
+  type ProblemFacts,
+  type QueueFacts,
+  readProblemFacts,
+  readRunP95,
+} from '../../store/problem-facts.js';
 import { findQueue, listQueues } from '../../store/queues.js';
 import { InvalidSchedules } from './invalid-schedules.js';
-import { findFailingChannels, findProblems, leaseBoundsOf } from './problem-checks.js';
+import { leaseBoundsOf } from './lease-problems.js';
+import { findFailingChannels, findProblems } from './problem-checks.js';
 
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
 const freshFactor = 20;
@@ -82,9 +88,19 @@ const visibleFacts = (facts: ProblemFacts, caller: Caller, queueName: string | u
     queues,
     leases: facts.leases.filter(({ queueId }) => ids.has(queueId)),
     retries: facts.retries.filter(({ queueId }) => ids.has(queueId)),
+    stalls: facts.stalls.map((stall) => {
+      const { named } = stall.blocker;
+      const isShown = named === null || coversQueue(caller, named.queue);
+      return isShown ? stall : { ...stall, blocker: { ...stall.blocker, named: null } };
+    }),
     errors: facts.errors.filter(({ group }) => isVisible(group.queue)),
     operations: facts.operations.filter((one) => one.queues.every((name) => coversQueue(caller, name))),
   };
+};
+
+const lastDeathMsOf = ({ newestDeadAtMs, attempts }: QueueFacts): number | null => {
+  const unkept = attempts.failures?.unkeptDeath ?? null;
+  return unkept === null ? newestDeadAtMs : Math.max(unkept.atMs, newestDeadAtMs ?? 0);
 };
 
 /** Finds problems in all queues, threads, leases and error groups. */
@@ -117,7 +133,7 @@ export class ProblemsService {
   /** The problems of all queues, for alerts. */
   async findings() {
     const facts = await this.cache.read();
-    const lastDeathsMs = new Map(facts.queues.map(({ name, newestDeadAtMs }) => [name, newestDeadAtMs]));
+    const lastDeathsMs = new Map(facts.queues.map((queue) => [queue.name, lastDeathMsOf(queue)]));
     return { nowMs: facts.nowMs, problems: findProblems(facts), lastDeathsMs };
   }
 

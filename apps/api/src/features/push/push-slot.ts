@@ -27,11 +27,6 @@ export interface SlotHost {
 
 /** A reserved member starts only this long after its confirmation (A4). */
 const freshMs = 100;
-/** The time for the report after the grace, within the lease. */
-const reportMs = 5_000;
-
-/** The lease that covers a delivery without a keepalive. */
-export const leaseMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs + reportMs;
 
 /** The number of members that will all start in time. None while the duration of deliveries is unknown. */
 export const lookaheadFor = (averageMs: number | null): number =>

@@ -3,19 +3,13 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type CompleteItem, type ExchangeRequest, limits } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { ClaimedTask } from '../../core/claim/claim.js';
+import { leaseMsOf } from '../../core/outbound/push-lease.js';
 import { toLeasedTaskResponse } from '../../http/task-presenter.js';
 import { listedMessage, type PushAnswer } from '../../shared/attempt-summary.js';
 import { systemCaller } from '../../shared/caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { type DeliveryOutcome, outcomeOf } from './delivery-outcome.js';
-import {
-  deliverLease,
-  emptyReport,
-  leaseMsOf,
-  lookaheadFor,
-  type SlotHost,
-  type SlotReport,
-} from './push-slot.js';
+import { deliverLease, emptyReport, lookaheadFor, type SlotHost, type SlotReport } from './push-slot.js';
 import type { Receiver } from './receiver.js';
 
 /** What the pushers of a replica share. */

@@ -25,6 +25,7 @@ import { pruneIdempotencyKeys } from '../../store/idempotency-keys.js';
 import { pruneBuckets } from '../../store/limit-usage.js';
 import { pruneOperations } from '../../store/operations.js';
 import { pruneStatistics } from '../../store/queue-stats.js';
+import { pruneRecentAttempts } from '../../store/recent-attempts.js';
 import { listQueuesAfter, type QueueRecord } from '../../store/queues.js';
 import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/sign-ins.js';
 import { readClock } from '../../store/sql.js';
@@ -162,6 +163,7 @@ export class PruneHousekeeping implements Job {
       pruneGroups,
       pruneOperations,
       pruneStatistics,
+      pruneRecentAttempts,
       pruneSignInAttempts,
       pruneKnownAddresses,
       (sql: Sql, limit: number) => pruneAudit(sql, this.config.auditRetentionDays, limit),

@@ -1,0 +1,33 @@
+/** What the checks of several kinds share. */
+import type { HealthProblem } from '@spool/contracts';
+import { isoTime } from '../../shared/time.js';
+import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import { hourMs } from './problem-words.js';
+
+/** A long wait is critical after this time. */
+export const criticalWaitMs = hourMs;
+/** A pause or a hold is a problem after this time, if tasks wait. */
+export const longPauseMs = hourMs;
+
+export type Check = (facts: ProblemFacts) => readonly HealthProblem[];
+
+export const ofQueue = (
+  { name }: QueueFacts,
+  given: Omit<HealthProblem, 'queue' | 'subject' | 'taskId'>,
+): HealthProblem => ({
+  ...given,
+  queue: name,
+  subject: { type: 'queue', id: name, scope: null },
+  taskId: null,
+});
+
+/** A pause and an open breaker explain a backlog by themselves. */
+export const isFlowing = ({ pausedSinceMs, openBreaker }: QueueFacts): boolean =>
+  pausedSinceMs === null && openBreaker === null;
+
+/** No problem of a queue is older than the queue, although its tasks may be scheduled earlier. */
+export const sinceOf = ({ ageMs }: QueueFacts, nowMs: number, lastedMs: number): string =>
+  isoTime(nowMs - Math.min(ageMs, lastedMs));
+
+export const sumOf = <Item>(items: readonly Item[], read: (item: Item) => number): number =>
+  items.reduce((sum, item) => sum + read(item), 0);

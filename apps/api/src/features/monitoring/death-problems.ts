@@ -1,0 +1,96 @@
+/** The problems of tasks that have died. */
+import type { HealthProblem } from '@spool/contracts';
+import { dyingMs } from '../../shared/attempt-summary.js';
+import { isoTime } from '../../shared/time.js';
+import type { ErrorFacts } from '../../store/problem-facts.js';
+import { type Check, ofQueue, sumOf } from './check-parts.js';
+import { counted, errorText, hourMs, inWords, lastErrorText, minuteMs } from './problem-words.js';
+
+/** An error that has not occurred for this long has stopped. */
+const stoppedErrorMs = 10 * minuteMs;
+const recentHours = 2;
+const minRisingDeaths = 3;
+const risingFactor = 2;
+
+export const findDeadTasks: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    const { deadToLookAt, oldestDeadAtMs } = queue;
+    if (deadToLookAt === 0) return [];
+    return ofQueue(queue, {
+      kind: 'dead-tasks',
+      severity: 'warning',
+      since: isoTime(oldestDeadAtMs ?? nowMs),
+      message: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.${lastErrorText(queue.newestDeadError)}`,
+      numbers: { deadTasks: deadToLookAt },
+    });
+  });
+
+/** Where a queue has unresolved dead tasks too, their problem stands for these deaths. */
+export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    const death = queue.attempts.failures?.unkeptDeath ?? null;
+    if (death === null || nowMs - death.atMs >= dyingMs || queue.deadToLookAt > 0) return [];
+    const recentDeaths = Math.max(1, queue.flow.died);
+    return ofQueue(queue, {
+      kind: 'dead-tasks',
+      severity: 'warning',
+      since: isoTime(death.atMs),
+      message:
+        `${counted(recentDeaths, 'task')} of ${queue.name} died in the last ten minutes. The queue forwards its ` +
+        `dead tasks or does not keep them.${lastErrorText(death)}`,
+      numbers: { deadTasks: 0, recentDeaths },
+    });
+  });
+
+const ofGroup = (
+  { group: { group, queue, sampleTaskId } }: ErrorFacts,
+  given: Omit<HealthProblem, 'queue' | 'subject' | 'taskId'>,
+): HealthProblem => ({
+  ...given,
+  queue,
+  subject: { type: 'dead-task-group', id: group, scope: null },
+  taskId: sampleTaskId,
+});
+
+const nameOf = ({ group: { errorType, message } }: ErrorFacts): string =>
+  errorType ?? errorText({ type: null, message });
+
+/** An error without a type is named by its text already. */
+const textOf = ({ group: { errorType: type, message } }: ErrorFacts): string =>
+  type === null ? '' : lastErrorText({ type, message });
+
+const isResolved = ({ group: { resolvedAtMs, lastSeenAtMs } }: ErrorFacts): boolean =>
+  resolvedAtMs !== null && lastSeenAtMs <= resolvedAtMs;
+
+/** An error rises while it still occurs, and the last two hours had more than twice the usual deaths. */
+export const findRisingErrors: Check = ({ errors, nowMs }) =>
+  errors.flatMap((error) => {
+    const { group, deathsPerHour } = error;
+    const recent = sumOf(deathsPerHour.slice(-recentHours), Number);
+    const before = deathsPerHour.slice(0, -recentHours);
+    const usual = (sumOf(before, Number) / Math.max(1, before.length)) * recentHours;
+    const isRising = recent >= minRisingDeaths && recent > usual * risingFactor;
+    if (!isRising || isResolved(error) || nowMs - group.lastSeenAtMs > stoppedErrorMs) return [];
+    return ofGroup(error, {
+      kind: 'rising-error',
+      severity: 'critical',
+      since: isoTime(Math.max(group.firstSeenAtMs, nowMs - recentHours * hourMs)),
+      message:
+        `${nameOf(error)} is rising in ${group.queue}: ${counted(recent, 'task')} died of it in the last ` +
+        `${recentHours} hours, the latest ${inWords(Math.max(0, nowMs - group.lastSeenAtMs))} ago.${textOf(error)}`,
+      numbers: { recentDeaths: recent, usualDeaths: usual, deadTasks: group.count },
+    });
+  });
+
+export const findRegressedErrors: Check = ({ errors }) =>
+  errors.flatMap((error) => {
+    const { group } = error;
+    if (group.resolvedAtMs === null || isResolved(error)) return [];
+    return ofGroup(error, {
+      kind: 'regressed-error',
+      severity: 'warning',
+      since: isoTime(group.lastSeenAtMs),
+      message: `${nameOf(error)} recurred in ${group.queue} after it was resolved.${textOf(error)}`,
+      numbers: { deadTasks: group.count },
+    });
+  });

@@ -1,0 +1,111 @@
+/** The problem of a queue whose attempts fail, long before its tasks die. */
+import type { HealthProblem } from '@spool/contracts';
+import { type Streak, streakOf } from '../../shared/attempt-summary.js';
+import { isoTime } from '../../shared/time.js';
+import type { FailingTask, FailingWork } from '../../store/failing-tasks.js';
+import type { QueueFacts } from '../../store/problem-facts.js';
+import { type Check, ofQueue, sumOf } from './check-parts.js';
+import { counted, formatCount, inWords, lastErrorText, minuteMs, secondMs } from './problem-words.js';
+
+const leastFailures = 5;
+/** Retries get over a shorter outage by themselves. */
+const leastOutageMs = 30 * secondMs;
+/** One task may just be a bad one, so it is given longer, unless tasks may wait behind it. */
+const loneTaskMs = 5 * minuteMs;
+/** A queue whose tasks all succeed at the second attempt fails half of its attempts, and is healthy. */
+const mostPart = 0.6;
+const leastAttempts = 10;
+
+interface Verdict {
+  readonly severity: HealthProblem['severity'];
+  readonly count: number;
+  readonly sinceMs: number;
+  readonly text: string;
+  readonly task: FailingTask;
+}
+
+type Rule = (queue: QueueFacts, work: FailingWork, nowMs: number) => Verdict | null;
+
+const hasFailedSince = ({ lastAtMs }: FailingTask, { lastCompletedAtMs }: FailingWork): boolean =>
+  lastAtMs > (lastCompletedAtMs ?? -Infinity);
+
+/** The tasks also know of failures that were not recorded: those of an older release, or of a replica that was killed. */
+const longestStreakOf = (queue: QueueFacts, work: FailingWork, tasks: readonly FailingTask[]): Streak => {
+  const recorded = streakOf(queue.attempts.failures, work.lastCompletedAtMs);
+  const ofTasks = tasks.map(({ failures, firstAtMs, lastAtMs }) =>
+    firstAtMs > (work.lastCompletedAtMs ?? -Infinity)
+      ? { count: failures, sinceMs: firstAtMs }
+      : { count: 1, sinceMs: lastAtMs },
+  );
+  return {
+    count: Math.max(
+      recorded?.count ?? 0,
+      sumOf(ofTasks, ({ count }) => count),
+    ),
+    sinceMs: Math.min(recorded?.sinceMs ?? Infinity, ...ofTasks.map(({ sinceMs }) => sinceMs)),
+  };
+};
+
+const everyAttemptFails: Rule = (queue, work, nowMs) => {
+  const tasks = work.tasks.filter((task) => hasFailedSince(task, work));
+  const [task] = tasks;
+  if (task === undefined) return null;
+  const { count, sinceMs } = longestStreakOf(queue, work, tasks);
+  if (count < leastFailures || nowMs - sinceMs < leastOutageMs) return null;
+  const recorded = queue.attempts.failures?.latest ?? [];
+  const isOfSeveral =
+    tasks.length > 1 || recorded.some(({ taskId, atMs }) => atMs >= sinceMs && taskId !== task.id);
+  if (!isOfSeveral && queue.tasks.waiting === 0) return null;
+  const text =
+    `${counted(count, 'attempt')} of ${queue.name} failed in ${inWords(nowMs - sinceMs)}, ` +
+    'and no task has completed since.';
+  return { severity: isOfSeveral ? 'critical' : 'warning', count, sinceMs, text, task };
+};
+
+/** A busy queue is judged by its last minutes, so that the problem begins and ends soon. */
+const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
+  const period = periods.find(({ failed, completed }) => failed + completed >= leastAttempts);
+  const [task] = tasks;
+  if (period === undefined || task === undefined || tasks.length < 2) return null;
+  const { failed, completed, firstFailureAtMs, lastFailureAtMs } = period;
+  const sinceMs = Math.min(firstFailureAtMs, ...tasks.map(({ firstAtMs }) => firstAtMs));
+  const isLasting =
+    lastFailureAtMs - firstFailureAtMs >= leastOutageMs ||
+    tasks.some(({ firstAtMs }) => nowMs - firstAtMs >= leastOutageMs);
+  if (failed < (failed + completed) * mostPart || !isLasting) return null;
+  const text = `Most attempts of ${queue.name} fail: ${formatCount(failed)} of the last ${formatCount(failed + completed)}.`;
+  return { severity: 'warning', count: failed, sinceMs, text, task };
+};
+
+/** One failure and a long backoff are an ordinary retry, where other tasks have completed since. */
+const taskKeepsFailing: Rule = (queue, work, nowMs) => {
+  const [task, ...others] = work.tasks
+    .filter((one) => nowMs - one.firstAtMs >= loneTaskMs && (one.failures > 1 || hasFailedSince(one, work)))
+    .sort((left, right) => left.firstAtMs - right.firstAtMs);
+  if (task === undefined) return null;
+  const text =
+    `Task ${task.id} of ${queue.name} first failed ${inWords(nowMs - task.firstAtMs)} ago, and has not completed ` +
+    `after ${counted(task.failures, 'attempt')}.${others.length > 0 ? ' Other tasks fail too.' : ''}`;
+  return { severity: 'warning', count: task.failures, sinceMs: task.firstAtMs, text, task };
+};
+
+/** It follows from tasks that are still in the queue, so it outlasts any backoff, and ends when they are gone. */
+export const findFailingAttempts: Check = ({ queues, failing, nowMs }) =>
+  queues.flatMap((queue) => {
+    const work = failing.get(queue.id);
+    if (work === undefined) return [];
+    const verdict =
+      everyAttemptFails(queue, work, nowMs) ??
+      mostAttemptsFail(queue, work, nowMs) ??
+      taskKeepsFailing(queue, work, nowMs);
+    if (verdict === null) return [];
+    const { severity, count, sinceMs, text, task } = verdict;
+    const problem = ofQueue(queue, {
+      kind: 'failing-attempts',
+      severity,
+      since: isoTime(sinceMs),
+      message: `${text}${lastErrorText(work.errors.get(task.id))}`,
+      numbers: { failedAttempts: count, failingForMs: Math.max(0, nowMs - sinceMs) },
+    });
+    return { ...problem, taskId: task.id };
+  });

@@ -1,0 +1,148 @@
+/** The problems of tasks that run for too long, or whose worker is silent. */
+import { type HealthProblem, type QueuePush } from '@spool/contracts';
+import { leaseMsOf } from '../../core/outbound/push-lease.js';
+import { groupBy } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
+import type { LeaseBounds, LeaseFacts } from '../../store/long-leases.js';
+import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import { type Check, ofQueue, sumOf } from './check-parts.js';
+import { counted, inWords, minuteMs, secondMs } from './problem-words.js';
+
+/** A lease is long after this many times the 95th percentile of its queue's runs, at least a minute. */
+const longLeaseFactor = 3;
+const shortestLongLeaseMs = minuteMs;
+/** A lease is long after this time in a queue whose usual run is not known. */
+const unknownLongLeaseMs = 10 * minuteMs;
+/** Workers extend a lease at a third of its timeout: after a half, one keepalive is missing. */
+const silentPartOfTimeout = 0.5;
+const shortestSilenceMs = minuteMs;
+const boundStepMs = 5 * secondMs;
+
+/** Rounded up, so that many queues have the same bounds. */
+const roundBound = (ms: number): number => Math.ceil(ms / boundStepMs) * boundStepMs;
+
+/**
+ * The bounds beyond which a lease of a queue is too long, or its worker silent. A push sends no keepalives, and its
+ * timeout says how long a delivery may take.
+ */
+export const leaseBoundsOf = (
+  runP95Ms: number | null,
+  keepaliveTimeoutMs: number,
+  push: QueuePush | null = null,
+): LeaseBounds => {
+  const deliveryMs = push === null ? 0 : leaseMsOf(push);
+  const longMs = runP95Ms === null ? unknownLongLeaseMs : runP95Ms * longLeaseFactor;
+  return {
+    heldMs: roundBound(Math.max(shortestLongLeaseMs, longMs, deliveryMs)),
+    silentMs: roundBound(Math.max(shortestSilenceMs, keepaliveTimeoutMs * silentPartOfTimeout, deliveryMs)),
+  };
+};
+
+const waitingBehind = ({ thread }: LeaseFacts): number => thread?.waiting ?? 0;
+
+/** Those with the most tasks behind them first, then the oldest. */
+const mostUrgentFirst = (left: LeaseFacts, right: LeaseFacts): number =>
+  waitingBehind(right) - waitingBehind(left) || left.startedAtMs - right.startedAtMs;
+
+/** Leases with their queue, in the order of urgency. */
+const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
+  const byId = new Map(queues.map((queue) => [queue.id, queue]));
+  return leases.toSorted(mostUrgentFirst).flatMap((lease) => {
+    const queue = byId.get(lease.queueId);
+    return queue === undefined ? [] : [{ lease, queue }];
+  });
+};
+
+export const findSilentWorkers: Check = (facts) =>
+  [
+    ...groupBy(
+      leasesWithQueues(facts).filter(({ lease }) => lease.isSilent),
+      ({ lease, queue: { name } }) => `${name} ${lease.workerId}`,
+    ).values(),
+  ].flatMap((ofWorker): HealthProblem[] => {
+    const [first] = ofWorker;
+    if (first === undefined) return [];
+    const { lease } = first;
+    const { name } = first.queue;
+    const waiting = sumOf(ofWorker, (one) => waitingBehind(one.lease));
+    const heardAtMs = Math.max(...ofWorker.map((one) => one.lease.heardAtMs));
+    const silentMs = facts.nowMs - heardAtMs;
+    return [
+      {
+        kind: 'silent-worker',
+        severity: waiting > 0 ? 'critical' : 'warning',
+        since: isoTime(heardAtMs),
+        queue: name,
+        subject: { type: 'worker', id: lease.workerId, scope: null },
+        taskId: lease.taskId,
+        message:
+          `Worker ${lease.workerId} holds ${counted(ofWorker.length, 'task')} of ${name} and was last heard ` +
+          `${inWords(silentMs)} ago${waiting === 0 ? '' : `: ${counted(waiting, 'task waits', 'tasks wait')} for it`}.`,
+        numbers: { leases: ofWorker.length, waiting, lastHeardAgeMs: silentMs },
+      },
+    ];
+  });
+
+const usualText = ({ runP95Ms }: QueueFacts): string =>
+  runP95Ms === null
+    ? ''
+    : `, where 19 of 20 runs take ${inWords(Math.ceil(runP95Ms / secondMs) * secondMs)} or less`;
+
+export const findBlockedThreads: Check = (facts) =>
+  leasesWithQueues(facts).flatMap(({ lease, queue }): HealthProblem[] => {
+    const { thread, isSilent } = lease;
+    if (isSilent || thread === null || thread.waiting === 0) return [];
+    const heldMs = facts.nowMs - lease.startedAtMs;
+    return [
+      {
+        kind: 'blocked-thread',
+        severity: 'critical',
+        since: isoTime(lease.startedAtMs),
+        queue: queue.name,
+        // A thread of one queue has all its members there.
+        subject: { type: 'thread', id: thread.id, scope: thread.scopeQueueId === 0 ? null : queue.name },
+        taskId: lease.taskId,
+        message:
+          `Thread ${thread.id} is blocked by task ${lease.taskId} on ${lease.workerId}, running for ` +
+          `${inWords(heldMs)} in ${queue.name}${usualText(queue)}: ` +
+          `${counted(thread.waiting, 'task waits', 'tasks wait')} behind it.`,
+        numbers: {
+          heldMs,
+          waiting: thread.waiting,
+          lastHeardAgeMs: facts.nowMs - lease.heardAtMs,
+          ...(queue.runP95Ms === null ? {} : { runP95Ms: queue.runP95Ms }),
+        },
+      },
+    ];
+  });
+
+export const findLongLeases: Check = (facts) =>
+  [
+    ...groupBy(
+      leasesWithQueues(facts).filter(({ lease }) => !lease.isSilent && waitingBehind(lease) === 0),
+      ({ queue }) => queue.name,
+    ).values(),
+  ].flatMap((ofOne): HealthProblem[] => {
+    const [first] = ofOne;
+    if (first === undefined) return [];
+    const { lease, queue } = first;
+    const longestMs = facts.nowMs - lease.startedAtMs;
+    return [
+      {
+        ...ofQueue(queue, {
+          kind: 'long-lease',
+          severity: 'warning',
+          since: isoTime(lease.startedAtMs),
+          message:
+            `${counted(ofOne.length, 'task')} of ${queue.name} ${ofOne.length === 1 ? 'runs' : 'run'} longer ` +
+            `than usual: ${lease.taskId} on ${lease.workerId} for ${inWords(longestMs)}${usualText(queue)}.`,
+          numbers: {
+            leases: ofOne.length,
+            longestMs,
+            ...(queue.runP95Ms === null ? {} : { runP95Ms: queue.runP95Ms }),
+          },
+        }),
+        taskId: lease.taskId,
+      },
+    ];
+  });

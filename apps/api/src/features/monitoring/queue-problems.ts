@@ -1,0 +1,183 @@
+/** The problems of queues whose ready tasks do not start, or start late. */
+import type { HealthProblemSeverity } from '@spool/contracts';
+import { isoTime } from '../../shared/time.js';
+import type { QueueFacts } from '../../store/problem-facts.js';
+import { lowerBoundOf } from '../../store/queue-stats.js';
+import { longWaitMs } from '../../store/stalled-threads.js';
+import { type Check, criticalWaitMs, isFlowing, longPauseMs, ofQueue, sinceOf } from './check-parts.js';
+import { counted, formatCount, inWords, lastErrorText, minuteMs, secondMs } from './problem-words.js';
+
+/** Workers may take this long to start. */
+const noWorkersAfterMs = 30 * secondMs;
+/** A queue falls behind when, in ten minutes, this many more tasks arrive than end, and they wait. */
+const flowMinutes = 10;
+const leastSurplus = 10;
+const leastSurplusPart = 0.1;
+const leastBacklogWaitMs = minuteMs;
+
+const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
+  pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
+
+/** Members that wait in their threads may be scheduled for much later. They count where dequeued tasks had to wait. */
+const backlogOf = ({ tasks, flow }: QueueFacts): number =>
+  tasks.ready + ((flow.waitP95Ms ?? 0) >= leastBacklogWaitMs ? tasks.waiting : 0);
+
+/** Workers that are busy with long tasks do not dequeue. */
+const hasNoWorkers = (queue: QueueFacts): boolean =>
+  isWaited(queue) && queue.workers === 0 && queue.tasks.in_progress === 0;
+
+export const findNoWorkers: Check = ({ queues, nowMs }) =>
+  queues
+    .filter((queue) => hasNoWorkers(queue) && queue.pushRefusal === undefined)
+    .map((queue) =>
+      ofQueue(queue, {
+        kind: 'no-workers',
+        severity: 'critical',
+        since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
+        message:
+          `${queue.name} has ${counted(queue.tasks.ready, 'ready task')} and no worker: the oldest has been ` +
+          `ready for ${inWords(queue.oldestReadyAgeMs)}.`,
+        numbers: { ready: queue.tasks.ready, oldestReadyAgeMs: queue.oldestReadyAgeMs },
+      }),
+    );
+
+export const findRefusedPushes: Check = ({ queues }) =>
+  queues.flatMap((queue) =>
+    queue.pushRefusal === undefined
+      ? []
+      : ofQueue(queue, {
+          kind: 'refused-push',
+          severity: 'critical',
+          since: isoTime(queue.pushRefusal.sinceMs),
+          message: `${queue.name} cannot push its tasks. ${queue.pushRefusal.reason}`,
+          numbers: { ready: queue.tasks.ready },
+        }),
+  );
+
+export const findUnhandledTypes: Check = ({ queues, nowMs }) =>
+  queues
+    .filter((queue) => isWaited(queue) && queue.unhandledTasks > 0)
+    .map((queue) =>
+      ofQueue(queue, {
+        kind: 'no-workers',
+        severity: 'warning',
+        since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
+        message: `${queue.name} has ${counted(queue.unhandledTasks, 'ready task')} whose type no worker requests.`,
+        numbers: { unhandledTasks: queue.unhandledTasks },
+      }),
+    );
+
+const surplusOf = ({ flow }: QueueFacts): number => flow.enqueued - flow.finished;
+
+/** The longest wait that is seen: of the oldest ready task, or of those that were dequeued lately. */
+const waitOf = (queue: QueueFacts): number => Math.max(queue.oldestReadyAgeMs, queue.flow.waitP95Ms ?? 0);
+
+const waitSeverity = (queue: QueueFacts): HealthProblemSeverity =>
+  waitOf(queue) >= criticalWaitMs ? 'critical' : 'warning';
+
+const fallsBehind = (queue: QueueFacts): boolean =>
+  isFlowing(queue) &&
+  !hasNoWorkers(queue) &&
+  surplusOf(queue) >= Math.max(leastSurplus, queue.flow.enqueued * leastSurplusPart) &&
+  backlogOf(queue) >= leastSurplus &&
+  waitOf(queue) >= leastBacklogWaitMs;
+
+/** The minutes that the flow of a queue covers. */
+const minutesOf = ({ ageMs }: QueueFacts): number => Math.min(flowMinutes, Math.max(1, ageMs / minuteMs));
+
+const waitNumbers = (queue: QueueFacts): Record<string, number> => ({
+  backlog: backlogOf(queue),
+  oldestReadyAgeMs: queue.oldestReadyAgeMs,
+  ...(queue.flow.waitP95Ms === null ? {} : { waitP95Ms: queue.flow.waitP95Ms }),
+  enqueuedPerMinute: queue.flow.enqueued / minutesOf(queue),
+  finishedPerMinute: queue.flow.finished / minutesOf(queue),
+  ...(queue.flow.finished === 0
+    ? {}
+    : { drainMs: Math.round((backlogOf(queue) * minutesOf(queue) * minuteMs) / queue.flow.finished) }),
+});
+
+const drainText = (queue: QueueFacts): string => {
+  const { drainMs } = waitNumbers(queue);
+  const backlog = counted(backlogOf(queue), 'task waits', 'tasks wait');
+  return drainMs === undefined
+    ? `${backlog}, and none has ended.`
+    : `${backlog}. At this rate that takes ${inWords(drainMs)}.`;
+};
+
+export const findFallingBehind: Check = ({ queues, nowMs }) =>
+  queues.filter(fallsBehind).map((queue) =>
+    ofQueue(queue, {
+      kind: 'falling-behind',
+      severity: waitSeverity(queue),
+      since: sinceOf(queue, nowMs, Math.max(queue.oldestReadyAgeMs, flowMinutes * minuteMs)),
+      message:
+        `${queue.name} falls behind: ${formatCount(queue.flow.enqueued)} tasks were enqueued and ${formatCount(queue.flow.finished)} ended ` +
+        `in ${counted(Math.round(minutesOf(queue)), 'minute', 'minutes')}. ${drainText(queue)}`,
+      numbers: waitNumbers(queue),
+    }),
+  );
+
+const waitsLong = (queue: QueueFacts): boolean =>
+  isFlowing(queue) &&
+  !hasNoWorkers(queue) &&
+  !fallsBehind(queue) &&
+  backlogOf(queue) > 0 &&
+  waitOf(queue) > longWaitMs;
+
+const waitText = ({ oldestReadyAgeMs, flow }: QueueFacts): string =>
+  oldestReadyAgeMs > longWaitMs
+    ? `the oldest ready task has waited for ${inWords(oldestReadyAgeMs)}`
+    : `one task in twenty waited for more than ${inWords(lowerBoundOf(flow.waitP95Ms ?? 0))}`;
+
+export const findLongWaits: Check = ({ queues, nowMs }) =>
+  queues.filter(waitsLong).map((queue) =>
+    ofQueue(queue, {
+      kind: 'long-wait',
+      severity: waitSeverity(queue),
+      since: sinceOf(queue, nowMs, waitOf(queue)),
+      message: `Tasks of ${queue.name} wait long: ${waitText(queue)}. ${drainText(queue)}`,
+      numbers: waitNumbers(queue),
+    }),
+  );
+
+/** A member that waits in its thread may be scheduled for much later, so it is named apart. */
+const stoppedText = (count: number, { tasks }: QueueFacts): string =>
+  count === 0
+    ? 'no task is ready'
+    : `${counted(count, 'task')} cannot start${tasks.waiting === 0 ? '' : `, and ${counted(tasks.waiting, 'more waits', 'more wait')} in threads`}`;
+
+export const findPauses: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    if (queue.pausedSinceMs === null) return [];
+    const pausedMs = Math.max(0, nowMs - queue.pausedSinceMs);
+    const backlog = backlogOf(queue);
+    const reason = queue.pauseReason === null ? '' : ` (${queue.pauseReason})`;
+    return ofQueue(queue, {
+      kind: 'paused-queue',
+      severity: pausedMs > longPauseMs && queue.tasks.ready > 0 ? 'warning' : 'info',
+      since: isoTime(queue.pausedSinceMs),
+      message:
+        `${queue.name} has been paused for ${inWords(pausedMs)}${reason}: ` +
+        `${stoppedText(queue.tasks.ready, queue)}.`,
+      numbers: { pausedMs, backlog },
+    });
+  });
+
+export const findOpenBreakers: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    if (queue.openBreaker === null) return [];
+    const { sinceMs, reason } = queue.openBreaker;
+    const openMs = Math.max(0, nowMs - sinceMs);
+    const backlog = backlogOf(queue) + queue.tasks.backoff;
+    const errorOfOutage = queue.attempts.failures?.errors.find(({ atMs }) => atMs >= sinceMs - minuteMs);
+    const stopped = queue.tasks.ready + queue.tasks.backoff;
+    return ofQueue(queue, {
+      kind: 'open-breaker',
+      severity: stopped > 0 ? 'critical' : 'warning',
+      since: isoTime(sinceMs),
+      message:
+        `The breaker of ${queue.name} has been open for ${inWords(openMs)}${reason === null ? '' : ` (${reason})`}: ` +
+        `${stoppedText(stopped, queue)}.${lastErrorText(errorOfOutage)}`,
+      numbers: { openMs, backlog },
+    });
+  });

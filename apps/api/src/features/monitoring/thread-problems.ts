@@ -1,0 +1,144 @@
+/** The problems of due tasks that wait in their threads, behind something that does not run. */
+import type { HealthProblem } from '@spool/contracts';
+import { groupBy, indexBy } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
+import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import { type Blocker, longWaitMs, type StalledThread } from '../../store/stalled-threads.js';
+import {
+  type Check,
+  criticalWaitMs,
+  isFlowing,
+  longPauseMs,
+  ofQueue,
+  sinceOf,
+  sumOf,
+} from './check-parts.js';
+import { counted, formatCount, inWords } from './problem-words.js';
+
+const undecidedText = ({ threads, deaths }: QueueFacts['holds']): string => {
+  if (deaths === 0) return '';
+  const waiting =
+    deaths === 1 ? 'waits for a decision about its dead task' : 'wait for a decision about their dead tasks';
+  return deaths === threads ? `, which ${waiting}` : `. ${formatCount(deaths)} of them ${waiting}`;
+};
+
+export const findHeldThreads: Check = ({ queues, stalls, nowMs }) =>
+  queues.flatMap((queue) => {
+    const { threads, deaths, sinceMs } = queue.holds;
+    if (threads === 0) return [];
+    const isOverdue = stalls.some(
+      ({ queueId, blocker, dueAtMs }) =>
+        queueId === queue.id &&
+        blocker.queueId === queue.id &&
+        blocker.state === 'held' &&
+        nowMs - Math.max(dueAtMs, blocker.atMs) > longPauseMs,
+    );
+    const manualSeverity = isOverdue ? 'warning' : 'info';
+    return ofQueue(queue, {
+      kind: 'held-threads',
+      severity: deaths > 0 ? 'critical' : manualSeverity,
+      since: isoTime(sinceMs),
+      message: `${queue.name} has ${counted(threads, 'held thread')}${undecidedText(queue.holds)}.${isOverdue ? ' A task has waited behind a hold for more than an hour.' : ''}`,
+      numbers: { threads, deaths },
+    });
+  });
+
+export const findBlockingRetries: Check = ({ retries, queues, nowMs }) =>
+  retries.flatMap(({ queueId, taskId, dueAtMs, thread, waitingSinceMs }): HealthProblem[] => {
+    const queue = queues.find(({ id }) => id === queueId);
+    const waitMs = nowMs - waitingSinceMs;
+    if (queue === undefined || !isFlowing(queue) || waitMs <= longWaitMs) return [];
+    const dueInMs = Math.max(0, dueAtMs - nowMs);
+    return [
+      {
+        kind: 'blocked-thread',
+        severity: waitMs >= criticalWaitMs ? 'critical' : 'warning',
+        since: sinceOf(queue, nowMs, waitMs),
+        queue: queue.name,
+        subject: { type: 'thread', id: thread.id, scope: thread.scopeQueueId === 0 ? null : queue.name },
+        taskId,
+        message:
+          `Thread ${thread.id} is blocked by task ${taskId}, which is retried in ${inWords(dueInMs)}: ` +
+          `${counted(thread.waiting, 'task waits', 'tasks wait')} behind it, for up to ${inWords(waitMs)}.`,
+        numbers: { waiting: thread.waiting, waitMs, dueInMs },
+      },
+    ];
+  });
+
+const threadKeyOf = ({ id, scopeQueueId }: StalledThread['thread']): string => `${scopeQueueId} ${id}`;
+
+/** Whether a wait is a problem that the task's own queue would not have otherwise. */
+const isUntold = (
+  { queueId, thread, blocker, dueAtMs }: StalledThread,
+  queue: QueueFacts,
+  { nowMs, retries }: ProblemFacts,
+): boolean => {
+  if (nowMs - dueAtMs <= (queue.pausedSinceMs === null ? longWaitMs : longPauseMs)) return false;
+  if (blocker.queueId === queueId)
+    return (
+      blocker.state === 'not-due' &&
+      !(isFlowing(queue) && retries.some((retry) => threadKeyOf(retry.thread) === threadKeyOf(thread)))
+    );
+  // A run of the usual length is work that gets done, unless the task had waited long before it began.
+  return blocker.state !== 'running' || blocker.atMs - dueAtMs > longWaitMs;
+};
+
+const stateText = ({ state, atMs }: Blocker, nowMs: number): string =>
+  ({
+    held: `which has lasted ${inWords(Math.max(0, nowMs - atMs))}`,
+    paused: 'whose queue is paused',
+    'open-breaker': 'whose queue has an open breaker',
+    'no-workers': 'which has no worker',
+    ready: 'which waits for a worker or a limit',
+    'not-due': `which is due in ${inWords(Math.max(0, atMs - nowMs))}`,
+    running: 'which runs',
+    'running-long': `which has run for ${inWords(Math.max(0, nowMs - atMs))}`,
+  })[state];
+
+const blockerText = ({ blocker }: StalledThread, nowMs: number): string => {
+  const { state, queueId, named } = blocker;
+  if (state === 'held' && queueId === 0) return `a hold, ${stateText(blocker, nowMs)}`;
+  const task = named === null ? 'a task' : `task ${named.taskId}`;
+  return `${state === 'held' ? 'a hold' : task} in ${named?.queue ?? 'another queue'}, ${stateText(blocker, nowMs)}`;
+};
+
+/** One problem for all threads of a queue that another queue blocks. The one that has waited longest stands for them. */
+export const findStalledThreads: Check = (facts) => {
+  const { nowMs } = facts;
+  const queues = indexBy(facts.queues, ({ id }) => id);
+  const untold = facts.stalls
+    .flatMap((stall) => {
+      const queue = queues.get(stall.queueId);
+      return queue !== undefined && isUntold(stall, queue, facts) ? { stall, queue } : [];
+    })
+    .sort((left, right) => left.stall.dueAtMs - right.stall.dueAtMs);
+  const alike = groupBy(untold, ({ stall }) => `${stall.queueId} ${stall.blocker.named?.queue ?? ''}`);
+  return [...alike.values()].flatMap(([first, ...others]): HealthProblem[] => {
+    if (first === undefined) return [];
+    const { stall, queue } = first;
+    const waitMs = nowMs - stall.dueAtMs;
+    const waiting = sumOf([first, ...others], (one) => one.stall.waiting);
+    const more =
+      others.length === 0
+        ? ''
+        : ` ${counted(others.length, 'more thread is', 'more threads are')} blocked too.`;
+    return [
+      {
+        kind: 'blocked-thread',
+        severity: waitMs >= criticalWaitMs ? 'critical' : 'warning',
+        since: sinceOf(queue, nowMs, waitMs),
+        queue: queue.name,
+        subject: {
+          type: 'thread',
+          id: stall.thread.id,
+          scope: stall.thread.scopeQueueId === 0 ? null : queue.name,
+        },
+        taskId: stall.taskId,
+        message:
+          `Thread ${stall.thread.id} is blocked by ${blockerText(stall, nowMs)}.${more} ` +
+          `${counted(waiting, 'task')} of ${queue.name} ${waiting === 1 ? 'has' : 'have'} waited for up to ${inWords(waitMs)}.`,
+        numbers: { waiting, threads: others.length + 1, waitMs },
+      },
+    ];
+  });
+};
