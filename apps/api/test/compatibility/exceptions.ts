@@ -82,7 +82,7 @@ const exceptions: readonly Exception[] = [
     reason: 'The release refused null for these settings of a schedule too, but its document allowed it.',
   },
   {
-    releases: ['465b791'],
+    releases: ['465b791', 'ec917450'],
     guard: 'reads',
     matches: /^\/v1\/problems\S* items \d+ message: /,
     reason: 'A problem’s message is a sentence for people. Programs read its kind and its numbers.',
