@@ -16,11 +16,13 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const { deadToLookAt, oldestDeadAtMs } = queue;
     if (deadToLookAt === 0) return [];
+    // A short retention can remove the dead task between its count and the read of its error.
+    const error = queue.newestDeadError ?? queue.attempts.failures?.unkeptDeath;
     return ofQueue(queue, {
       kind: 'dead-tasks',
       severity: 'warning',
       since: isoTime(oldestDeadAtMs ?? nowMs),
-      message: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.${lastErrorText(queue.newestDeadError)}`,
+      message: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.${lastErrorText(error)}`,
       numbers: { deadTasks: deadToLookAt },
     });
   });
