@@ -18,6 +18,18 @@ export const useProblems = (queue?: string) =>
     meta: { changes: ['queues', 'tasks', 'dead-tasks', 'operations'], queue, minIntervalMs: 3_000 },
   });
 
+/** Other replicas store their errors some seconds after the event. */
+export const storedLateMs = 10_000;
+
+/** The errors of recent failed attempts, of one queue or of all. */
+export const useRecentErrors = (queue?: string) =>
+  useQuery({
+    queryKey: ['recent-errors', queue],
+    queryFn: ({ signal }) => client.problems.recentErrors({ queue }, { signal }),
+    refetchInterval: useLive().state === 'live' && storedLateMs,
+    meta: { changes: ['tasks'], queue, minIntervalMs: 2_000 },
+  });
+
 const workerIdOf = ({ workerId }: Worker): string => workerId;
 
 /** Calls of workers have no event of their own, but most of them change tasks. */

@@ -3,6 +3,7 @@ import { hashKey, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange, useRead } from './client.js';
+import { findEarlierDead, withWholeThreads, type EarlierDead } from './earlier-dead.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
@@ -109,12 +110,30 @@ const restart = async (ids: readonly string[]): Promise<RestartResult> => {
   return { operation, ids, newId: items[0]?.newId ?? null };
 };
 
-/** Restarts selected dead tasks as new arrivals (R9). */
-export const useRestartTasks = () => useChange(restart);
+/** The tasks of a restart, and what to do when earlier tasks of their threads are dead: ask, ignore them or add them. */
+export interface RestartRequest {
+  readonly ids: readonly string[];
+  readonly earlier: 'ask' | 'ignore' | EarlierDead;
+}
 
-/** Makes the tasks of a restart that no worker has taken dead again; resolves when that is done. */
-export const undoRestart = async (id: string): Promise<Operation> =>
+/** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
+export const useRestartTasks = () =>
+  useChange(async ({ ids, earlier }: RestartRequest): Promise<RestartResult | EarlierDead> => {
+    if (earlier === 'ask') return (await findEarlierDead(ids)) ?? (await restart(ids));
+    return await restart(earlier === 'ignore' ? ids : await withWholeThreads(ids, earlier));
+  });
+
+/** Undoes an operation for the tasks that have not changed since; resolves when that is done. */
+export const undoOperation = async (id: string): Promise<Operation> =>
   pollWhile(await client.operations.undo(id), ({ undo }) => undo === 'running');
+
+/** Makes failed tasks due at once, with the other failed tasks of their threads; resolves when that is done. */
+export const useRetryNow = () =>
+  useChange(async (ids: readonly string[]) => {
+    const created = await client.operations.create({ action: 'retry-now', filter: { ids: [...ids] } });
+    if (created.total === 0) throw new Error('No such task waits for a retry any longer.');
+    return await pollWhile(created, ({ state }) => state === 'running');
+  });
 
 /** Cancels or restores one task (R26); resolves when that is done. */
 export const useCancelOrRestore = (id: string) =>

@@ -1,5 +1,8 @@
 import type { QueuePush } from '@spool/contracts';
+import { useQuery } from '@tanstack/react-query';
+import { useLive } from '../live/live-updates.js';
 import { bodyWithPayload, client, useAction, useChange } from './client.js';
+import { storedLateMs } from './monitoring.js';
 
 /** Replaces the push of a queue as it was at `version`; refused when the queue has changed since. */
 export const useConfigurePush = (queue: string, version: number, before: QueuePush | null) =>
@@ -26,4 +29,14 @@ export const usePushSecret = (queue: string) =>
 export const useTestPush = (queue: string) =>
   useAction({
     mutationFn: (payloadText: string) => client.queues.testPush(queue, bodyWithPayload({}, payloadText)),
+  });
+
+/** The last responses to the deliveries of a queue. */
+export const usePushResponses = (queue: string, isPushed = true) =>
+  useQuery({
+    enabled: isPushed,
+    queryKey: ['push-responses', queue],
+    queryFn: ({ signal }) => client.queues.pushResponses(queue, { signal }),
+    refetchInterval: useLive().state === 'live' && storedLateMs,
+    meta: { changes: ['tasks'], queue, minIntervalMs: 2_000 },
   });

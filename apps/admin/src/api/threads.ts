@@ -188,7 +188,7 @@ export const useKeptTasks = ({ threadId, queue }: ThreadKey, isOfThread: (task: 
     { changes: ['tasks', 'dead-tasks'], minIntervalMs: keptTasksRefreshMs },
   );
 
-/** The newest dead tasks of a thread. */
+/** The newest dead tasks of a thread, in the order in which a restart would run them. */
 export const useThreadDeadTasks = ({ threadId, queue }: ThreadKey, isEnabled: boolean) =>
   useQuery({
     queryKey: ['threads', 'dead', threadId, queue],
@@ -196,7 +196,14 @@ export const useThreadDeadTasks = ({ threadId, queue }: ThreadKey, isEnabled: bo
     meta: { changes: ['dead-tasks'] },
     queryFn: async ({ signal }) => {
       const { items } = await client.deadTasks.list({ threadId, limit: pageSize }, { signal });
-      return items.filter((task) => queue === undefined || task.queue === queue);
+      const dead = items.filter((task) => queue === undefined || task.queue === queue);
+      if (dead.length < 2) return dead;
+      const { threads, taskIds } = await client.threads.forecast(
+        { action: 'restart', ids: dead.map(idOf) },
+        { signal },
+      );
+      const order = [...threads.flatMap(({ after }) => after), ...taskIds];
+      return dead.toSorted((left, right) => order.indexOf(left.id) - order.indexOf(right.id));
     },
   });
 

@@ -4,6 +4,7 @@ import { useMissingPermission } from '../api/session.js';
 import { useDropTasks, useEndHold, type HoldingTask, type ThreadKey } from '../api/threads.js';
 import { formatCounted } from '../format.js';
 import { ActionButton, ConfirmedAction, type ActionButtonProps } from './buttons.js';
+import { EarlierDeadNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import { ThreadLink } from './links.js';
 import { showFailure, showSuccess } from './toasts.js';
@@ -76,6 +77,7 @@ export const EndHoldAction = ({
       }
     >
       {text ?? endings[action].text}
+      {action === 'retry' && deadTaskId !== undefined && <EarlierDeadNotice id={deadTaskId} />}
       <Forecast request={{ action, ...thread }} />
     </ConfirmedAction>
   );

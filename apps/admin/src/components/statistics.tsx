@@ -219,7 +219,7 @@ const Throughput = ({ points, ...chart }: ChartsProps) => (
   <TimeChart
     {...chart}
     kind="count"
-    title={`Tasks per minute, and totals of ${formatDuration(chart.steps.toMs - chart.steps.fromMs)}`}
+    title="Tasks per minute; the legend has totals of the whole period"
     series={throughputOf(points, chart.steps.stepMs)}
   />
 );

@@ -16,13 +16,15 @@ import {
   type ActionButtonProps,
 } from './buttons.js';
 import { DeletionWarning } from './death-hold.js';
+import { EarlierDeadNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import { PageActions } from './page.js';
 import { PartResult } from './query-result.js';
+import { awaitsRetry, RetryNowAction } from './retry-now.js';
 import { TakeBackAction } from './take-back.js';
 import { RestartButton, RestartedTask } from './task-restart.js';
 import { TimeField, type TypedTime } from './time-field.js';
-import { useZone, zoneName } from './time.js';
+import { useNow, useZone, zoneName } from './time.js';
 import { showFailure, showRefusals, showSuccess, showUndoable } from './toasts.js';
 
 interface TaskProps {
@@ -74,6 +76,7 @@ const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly 
         value={text}
         onChange={(event) => setText(event.currentTarget.value)}
       />
+      <EarlierDeadNotice id={id} />
       <Forecast request={{ action: 'restart', ids: [id] }} />
     </DialogForm>
   );
@@ -289,15 +292,17 @@ const DuplicateAction = ({ task: { id, queue } }: TaskProps) => {
 /** The actions that apply to a task in its state: the likely ones as buttons, the others in a menu. */
 export const TaskActions = ({ task, onDeleted }: TaskActionsProps) => {
   const { id, state, holds } = task;
+  const isInBackoff = awaitsRetry(task, useNow());
   return (
     <PageActions key={id}>
       <RestartButton
-        id={id}
+        ids={[id]}
         label={holds === undefined ? 'Restart' : 'Restart in front'}
         variant="filled"
         isHidden={state !== 'DEAD'}
       />
       <RestartWithPayloadAction id={id} isHidden={state !== 'DEAD'} />
+      <RetryNowAction ids={[id]} isHidden={!isInBackoff} />
       <RescheduleAction task={task} />
       <TakeBackAction task={task} />
       <CancelOrRestoreAction task={task} />

@@ -1,10 +1,20 @@
+import { Button, Group, Modal } from '@mantine/core';
 import type { Operation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { undoRestart, useRestartTasks, type RestartResult } from '../api/operations.js';
+import { useState } from 'react';
+import type { EarlierDead } from '../api/earlier-dead.js';
+import {
+  undoOperation,
+  useRestartTasks,
+  type RestartRequest,
+  type RestartResult,
+} from '../api/operations.js';
 import { useMissingPermission } from '../api/session.js';
 import { formatCounted } from '../format.js';
 import { ActionButton, type ActionButtonProps } from './buttons.js';
+import { EarlierDeadWarning } from './earlier-dead.js';
 import { TaskLink } from './links.js';
+import { restoreFocusAfterDialog } from './page.js';
 import { showFailure, showUndoable } from './toasts.js';
 
 const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): string => {
@@ -39,38 +49,84 @@ const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
 };
 
 /** Shows the result of a restart, and offers to undo it. */
-export const showRestart = (restart: RestartResult): void =>
+const showRestart = (restart: RestartResult): void =>
   showUndoable({
     message: <RestartMessage {...restart} />,
-    undo: async () => describeUndo(await undoRestart(restart.operation.id), restart.ids),
+    undo: async () => describeUndo(await undoOperation(restart.operation.id), restart.ids),
   });
 
 interface RestartButtonProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size' | 'isHidden'> {
-  readonly id: string;
+  readonly ids: readonly string[];
   readonly label?: string;
+  readonly onRestarted?: () => void;
 }
 
-/** Restarts one dead task without a dialog; the toast offers an undo. */
-export const RestartButton = ({ id, ...button }: RestartButtonProps) => {
+/** Restarts a few dead tasks; the toast offers an undo. It asks only when an earlier task of a thread would stay dead. */
+export const RestartButton = ({ ids, onRestarted, ...button }: RestartButtonProps) => {
   const missing = useMissingPermission('operate');
   const restart = useRestartTasks();
+  const [earlier, setEarlier] = useState<EarlierDead | null>(null);
+  const subject = ids.length === 1 ? `task ${ids.join()}` : formatCounted(ids.length, 'task');
+  const close = () => setEarlier(null);
+  const run = (choice: RestartRequest['earlier']) =>
+    restart.run(
+      { ids, earlier: choice },
+      {
+        onSuccess: (result) => {
+          setEarlier('sample' in result ? result : null);
+          if ('operation' in result) onRestarted?.();
+        },
+        notify: (result) => 'operation' in result && showRestart(result),
+        notifyFailure: (error) =>
+          showFailure(
+            ids.length === 1 ? `Task ${ids.join()} was not restarted` : 'The tasks were not restarted',
+            error,
+          ),
+      },
+    );
   return (
-    <ActionButton
-      label="Restart"
-      {...button}
-      disabledReason={missing}
-      isBusy={restart.isPending}
-      onClick={() =>
-        restart.run([id], {
-          notify: showRestart,
-          notifyFailure: (error) => showFailure(`Task ${id} was not restarted`, error),
-        })
-      }
-    />
+    <>
+      <ActionButton
+        label="Restart"
+        {...button}
+        disabledReason={missing}
+        isBusy={restart.isPending}
+        onClick={() => run('ask')}
+      />
+      <Modal
+        opened={earlier !== null}
+        onClose={close}
+        onExitTransitionEnd={restoreFocusAfterDialog}
+        title={`Restart ${subject} out of order?`}
+        size="lg"
+      >
+        {earlier !== null && (
+          <>
+            <EarlierDeadWarning earlier={earlier} hasLinks={false} />
+            <p className="dialog-text">
+              “Restart all in order” restarts every dead task of{' '}
+              {earlier.threadCount === 1 ? 'that thread' : 'those threads'}, in the order in which they first
+              ran.
+            </p>
+            <Group justify="flex-end" gap="xs" mt="md">
+              <Button variant="default" onClick={close}>
+                Cancel
+              </Button>
+              <Button variant="default" disabled={restart.isPending} onClick={() => run('ignore')}>
+                Restart only {subject}
+              </Button>
+              <Button loading={restart.isPending} onClick={() => run(earlier)}>
+                Restart all in order
+              </Button>
+            </Group>
+          </>
+        )}
+      </Modal>
+    </>
   );
 };
 
 /** The restart button of a row. */
-export const RestartRowButton = ({ id }: Pick<RestartButtonProps, 'id'>) => (
-  <RestartButton id={id} name={`Restart ${id}`} variant="subtle" size="compact-xs" />
+export const RestartRowButton = ({ id }: { readonly id: string }) => (
+  <RestartButton ids={[id]} name={`Restart ${id}`} variant="subtle" size="compact-xs" />
 );

@@ -1,4 +1,4 @@
-import type { TaskError } from '@spool/contracts';
+import { errorSummary, type TaskError } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { formatCount } from '../format.js';
 import './text.css';
@@ -89,7 +89,7 @@ interface ErrorSummaryProps {
   readonly message: string;
 }
 
-/** The type, if any, and the message of an error in one line. */
+/** The type, if any, and the message of an error in one line. An HTML page is shown by its title. */
 export const ErrorSummary = ({ type, message }: ErrorSummaryProps) => (
   <>
     {type !== null && (
@@ -97,7 +97,7 @@ export const ErrorSummary = ({ type, message }: ErrorSummaryProps) => (
         <UntrustedText text={type} />{' '}
       </>
     )}
-    <IsolatedText className="faint" title={message} text={message} />
+    <IsolatedText className="faint" title={errorSummary(message)} text={errorSummary(message)} />
   </>
 );
 

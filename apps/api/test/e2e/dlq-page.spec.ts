@@ -84,6 +84,7 @@ describe('the page of dead tasks', () => {
 
   it('selects all matching tasks and previews their restart', async () => {
     await stage.client.queues.put('many', {});
+    await makeDead(calls, 'many', members(40, 'customer'));
     await makeDead(calls, 'many', members(130, 'customer'), {
       error: { type: 'Many', message: 'The same for all' },
     });
@@ -106,6 +107,8 @@ describe('the page of dead tasks', () => {
     await expectShown(page.getByRole('button', { name: 'Restart 130 tasks' }));
     await expectParameter(page, 'asOf', /./);
     const affected = page.getByRole('table', { name: 'Affected threads' });
+    await expectShown(page.getByText('The same holds for 37 more threads. Widen the filter'));
+    await page.evaluate(`document.querySelector('table[aria-label="Affected threads"]').scrollIntoView()`);
     await expectShown(affected.getByRole('link', { name: 'customer-0', exact: true }));
     await expectShown(page.getByText(/^It is unknown whether .* before 2026-01-02 .* were not searched/));
   });

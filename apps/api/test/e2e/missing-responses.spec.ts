@@ -20,6 +20,7 @@ const falseWords = [
   'Nothing matches',
   'no queue yet',
   'No recent change',
+  'No failed attempt',
   'No run of this thread',
   'No other member waits',
   'No member waits',
@@ -136,9 +137,26 @@ const sessionPath = '/v1/session';
 
 /** Each address, and the paths below `/v1` that it calls besides the queues and the session. */
 const pages: Readonly<Record<string, readonly string[]>> = {
-  '/': ['activity', 'dead-tasks/groups', 'operations', 'problems', 'statistics', 'tasks', 'threads'],
+  '/': [
+    'activity',
+    'dead-tasks/groups',
+    'operations',
+    'problems',
+    'recent-errors',
+    'statistics',
+    'tasks',
+    'threads',
+  ],
   '/queues': ['problems', 'statistics/queues', 'workers'],
-  '/queues/orders': ['activity', 'dead-tasks/groups', 'problems', 'queues/orders', 'statistics', 'workers'],
+  '/queues/orders': [
+    'activity',
+    'dead-tasks/groups',
+    'problems',
+    'queues/orders',
+    'recent-errors',
+    'statistics',
+    'workers',
+  ],
   '/tasks?open={logged}&tab=log': [
     'search',
     'tasks/{logged}',

@@ -1,11 +1,10 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useDeathHistogram, useDeleteDeadTasks } from '../../api/dead-tasks.js';
-import { useRestartTasks } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { DeletionWarning } from '../../components/death-hold.js';
-import { showRestart } from '../../components/task-restart.js';
+import { RestartButton } from '../../components/task-restart.js';
 import { showFailure, showRefusals, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
@@ -94,7 +93,6 @@ interface SelectionBarProps {
 /** The actions on the ticked dead tasks. */
 export const SelectionBar = ({ selection, list, search, filterIssue }: SelectionBarProps) => {
   const disabledReason = useMissingPermission('operate');
-  const restart = useRestartTasks();
   const navigate = useNavigate();
   const { keys } = selection;
   if (keys.length === 0) return null;
@@ -103,20 +101,16 @@ export const SelectionBar = ({ selection, list, search, filterIssue }: Selection
     <div className="selection-bar" role="toolbar" aria-label="Selected tasks">
       <span>{formatCounted(keys.length, 'task')} selected</span>
       {list.hasMore && areAllLoadedSelected && filterIssue === null && <SelectAllMatching search={search} />}
-      <ActionButton
-        label={keys.length > maxWithoutPreview ? 'Plan the restart' : 'Restart selected'}
-        variant="filled"
-        disabledReason={disabledReason}
-        isBusy={restart.isPending}
-        onClick={() => {
-          if (keys.length > maxWithoutPreview) return void navigate(planOf('restart', keys));
-          restart.run(keys, {
-            onSuccess: selection.clear,
-            notify: showRestart,
-            notifyFailure: (error) => showFailure('The tasks were not restarted', error),
-          });
-        }}
-      />
+      {keys.length > maxWithoutPreview ? (
+        <ActionButton
+          label="Plan the restart"
+          variant="filled"
+          disabledReason={disabledReason}
+          onClick={() => void navigate(planOf('restart', keys))}
+        />
+      ) : (
+        <RestartButton ids={keys} label="Restart selected" variant="filled" onRestarted={selection.clear} />
+      )}
       <ExportMenu filter={deadTaskQueryOf(search)} ids={keys} />
       <DeleteSelected selection={selection} list={list} />
       <ActionButton label="Clear" variant="subtle" onClick={selection.clear} />

@@ -21,7 +21,7 @@ import { incompleteTimeText, TimeField } from '../../components/time-field.js';
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
-import { actionWords } from './operation-text.js';
+import { actionTitle } from './operation-text.js';
 
 const optionalInteger = (max: number) =>
   z
@@ -120,6 +120,9 @@ const ValueField = ({ parameter, control }: ValueFieldProps) => {
   );
 };
 
+const describeNoMatch = ({ action }: NewOperation): string =>
+  `The filter matches no ${action === 'retry-now' ? 'task in backoff' : actionTraits[action].subject}.`;
+
 interface BulkActionFormProps {
   readonly operation: NewOperation;
   readonly preview: OperationPreview;
@@ -128,7 +131,7 @@ interface BulkActionFormProps {
 /** The options of a bulk action, and the button that starts it. */
 export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
   const { action } = operation;
-  const { subject, parameter, awaitsEnds = false, isFinal = false } = actionTraits[action];
+  const { parameter, awaitsEnds = false, isFinal = false } = actionTraits[action];
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const create = useCreateOperation();
@@ -138,7 +141,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
   });
   const { errors } = formState;
   const incomplete = useWatch({ control, name: 'value' }) === null ? incompleteTimeText : null;
-  const noMatch = preview.eligible === 0 ? `The filter matches no ${subject}.` : null;
+  const noMatch = preview.eligible === 0 ? describeNoMatch(operation) : null;
   const submit = handleSubmit((values) =>
     create.run(withOptions(operation, values), {
       onSuccess: ({ id }) => void navigate({ to: '/operations/$operationId', params: { operationId: id } }),
@@ -178,7 +181,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
         />
         <div className="bulk-action-start">
           <ActionButton
-            label={`${actionWords[action].verb} ${formatCounted(preview.eligible, unitOf(action))}`}
+            label={actionTitle(action, formatCounted(preview.eligible, unitOf(action)))}
             variant="filled"
             disabledReason={missing ?? incomplete ?? noMatch}
             isBusy={create.isPending}

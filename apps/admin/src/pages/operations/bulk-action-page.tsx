@@ -10,6 +10,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
+import { EarlierDeadWarning } from '../../components/earlier-dead.js';
 import { ChoiceFilter } from '../../components/filters.js';
 import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
@@ -22,7 +23,7 @@ import { DataTable, type Column } from '../../table/data-table.js';
 import { BulkActionForm } from './bulk-action-form.js';
 import { HeldThreadsWarning } from './held-threads-warning.js';
 import { OperationFilter } from './operation-filter.js';
-import { actionWords, doneWord } from './operation-text.js';
+import { actionTitle, actionWords, doneWord } from './operation-text.js';
 import './bulk-action.css';
 
 const exclusionReasons = {
@@ -284,9 +285,11 @@ const Subjects = ({
   </Section>
 );
 
-/** The form has the value that an action sets. All actions on enqueued tasks select the same, so one without stands in. */
+/** The form has the value that an action sets. An action without a value selects the same tasks, and stands in. */
 const previewedAs = (operation: NewOperation): NewOperation =>
-  actionTraits[operation.action].subject === 'enqueued task' ? { ...operation, action: 'cancel' } : operation;
+  actionTraits[operation.action].subject === 'enqueued task' && operation.action !== 'retry-now'
+    ? { ...operation, action: 'cancel' }
+    : operation;
 
 /** A bulk action before it starts: its tasks, its preview and its options. */
 export const BulkActionPage = () => {
@@ -300,7 +303,7 @@ export const BulkActionPage = () => {
   const lookedBackTo = query.data?.pages.flatMap((page) => page.lookedBackTo ?? []).at(-1);
   return (
     <Page
-      title={`${actionWords[action].verb} ${actionTraits[action].subject}s`}
+      title={actionTitle(action)}
       parent={
         isOnDeadTasks(action) ? <Link to="/dlq">Dead tasks</Link> : <Link to="/operations">Operations</Link>
       }
@@ -315,6 +318,7 @@ export const BulkActionPage = () => {
             {preview.heldThreads !== undefined && (
               <HeldThreadsWarning held={preview.heldThreads} search={search} />
             )}
+            {preview.earlierDead !== undefined && <EarlierDeadWarning earlier={preview.earlierDead} />}
             {action === 'restart' && threads.length > 0 && (
               <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
             )}

@@ -1,10 +1,11 @@
 import { Button, Menu } from '@mantine/core';
-import { actionTraits, compileFilter, type OperationAction } from '@spool/contracts';
+import { compileFilter, type OperationAction } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
+import { PlanRetryAction } from '../../components/retry-now.js';
 import type { BulkActionSearch } from '../../routes/search.js';
-import { actionWords } from './operation-text.js';
+import { actionTitle } from './operation-text.js';
 
 interface BulkMenuProps {
   readonly actions: readonly OperationAction[];
@@ -34,7 +35,7 @@ export const BulkMenu = ({ actions, filter, disabledReason = null }: BulkMenuPro
             key={action}
             onClick={() => void navigate({ to: '/operations/plan', search: { action, ...filter() } })}
           >
-            {actionWords[action].verb} {actionTraits[action].subject}s…
+            {actionTitle(action)}…
           </Menu.Item>
         ))}
       </Menu.Dropdown>
@@ -56,24 +57,40 @@ const bulkDisabledReason = ({ values, texts, issues }: ReturnType<typeof compile
   return (minAgeMs ?? maxAgeMs) === undefined ? null : 'Cancelled tasks cannot be selected by age.';
 };
 
+interface TaskBulkActionsProps {
+  readonly text: string;
+  /** Whether the list shows a task that waits for a retry. */
+  readonly hasBackoff: boolean;
+}
+
 /** The bulk actions on the tasks that the text of a filter matches. */
-export const TaskBulkMenu = ({ text }: { readonly text: string }) => {
+export const TaskBulkActions = ({ text, hasBackoff }: TaskBulkActionsProps) => {
   const compiled = compileFilter(text);
   const { state, threadId, priority, minAgeMs, maxAgeMs, ...others } = compiled.values;
+  const selection = {
+    disabledReason: bulkDisabledReason(compiled),
+    filter: () => ({
+      ...others,
+      thread: threadId,
+      priority: priority?.toString(),
+      from: agoOf(maxAgeMs),
+      to: agoOf(minAgeMs),
+    }),
+  };
   return (
-    <BulkMenu
-      actions={
-        state === 'CANCELLED' ? ['restore'] : ['reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge']
-      }
-      disabledReason={bulkDisabledReason(compiled)}
-      filter={() => ({
-        ...others,
-        thread: threadId,
-        priority: priority?.toString(),
-        from: agoOf(maxAgeMs),
-        to: agoOf(minAgeMs),
-      })}
-    />
+    <>
+      {((hasBackoff && selection.disabledReason === null) || others.phase === 'backoff') && (
+        <PlanRetryAction {...selection} variant="filled" />
+      )}
+      <BulkMenu
+        {...selection}
+        actions={
+          state === 'CANCELLED'
+            ? ['restore']
+            : ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge']
+        }
+      />
+    </>
   );
 };
 

@@ -20,9 +20,10 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
     effect: 'A thread runs its members by time, and those of one time in the order of their arrival.',
   },
   'retry-now': {
-    verb: 'Retry now',
+    verb: 'Retry',
     noun: 'Retry',
-    effect: 'The failed tasks of each thread run in the order in which they first ran.',
+    effect:
+      'The tasks in backoff become due, with the other failed tasks of their threads, in the order in which they first ran. A pause, a hold or an open breaker stays.',
   },
   prioritize: { verb: 'Prioritize', noun: 'Priority', effect: 'The order within threads does not change.' },
   move: { verb: 'Move', noun: 'Move', effect: 'The tasks keep their ids and their places in their threads.' },
@@ -45,6 +46,12 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
   },
   drop: { verb: 'Drop', noun: 'Drop', effect: 'Each thread goes on, and its dead task is deleted.' },
 };
+
+/** Names an action on some subjects, or on all of its kind. */
+export const actionTitle = (action: OperationAction, subjects?: string): string =>
+  action === 'retry-now'
+    ? `${actionWords[action].verb} ${subjects ?? 'failed tasks'} now`
+    : `${actionWords[action].verb} ${subjects ?? `${actionTraits[action].subject}s`}`;
 
 /** The word for what an action has done. The console calls the `retry` of a thread a restart. */
 export const doneWord = (action: OperationAction): string =>

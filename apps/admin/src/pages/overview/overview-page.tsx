@@ -10,7 +10,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useActivity } from '../../api/access.js';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
-import { useProblems } from '../../api/monitoring.js';
+import { useProblems, useRecentErrors } from '../../api/monitoring.js';
 import { useRecentOperations } from '../../api/operations.js';
 import { useAllQueues } from '../../api/queues.js';
 import { useOldestThreads } from '../../api/threads.js';
@@ -18,6 +18,7 @@ import { ErrorGroupTable } from '../../components/error-groups.js';
 import { Member, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
 import { FactSkeletons, PartResult, QueryResult } from '../../components/query-result.js';
+import { RecentErrorsSection } from '../../components/recent-errors.js';
 import { StatisticsSection, TaskCountTiles } from '../../components/statistics.js';
 import { IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
@@ -155,6 +156,7 @@ const OldestThreads = ({ query }: PartProps<ThreadSummary>) => (
 const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
   const loads = {
     problems: useProblems(),
+    errors: useRecentErrors(),
     groups: useTopErrorGroups({ limit: shownGroups }),
     threads: useOldestThreads(shownThreads),
     operations: useRecentOperations(shownOperations),
@@ -176,6 +178,7 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
             shown={shownCounts}
             oldestReadyMs={oldestReadyMs(queues)}
           />
+          <RecentErrorsSection query={loads.errors} queues={queues} />
           <StatisticsSection />
           <div className="section-columns">
             <TopErrors query={loads.groups} />

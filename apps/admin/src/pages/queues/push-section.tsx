@@ -10,6 +10,7 @@ import { IsolatedText, UntrustedBlock } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
+import { PushResponses } from './push-responses.js';
 import { PushTestForm } from './push-test.js';
 import './push-section.css';
 
@@ -168,6 +169,7 @@ export const PushSection = ({ queue, push, onConfigure }: PushSectionProps) => {
           }}
         />
       )}
+      {push !== null && <PushResponses queue={queue} />}
     </Section>
   );
 };

@@ -11,9 +11,11 @@ import {
 } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
 import { useActivity } from '../../api/access.js';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
-import { useAllWorkers, useProblems } from '../../api/monitoring.js';
+import { useAllWorkers, useProblems, useRecentErrors } from '../../api/monitoring.js';
+import { usePushResponses } from '../../api/push.js';
 import { useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionMenu } from '../../components/action-menu.js';
@@ -22,6 +24,7 @@ import { ErrorGroupTable } from '../../components/error-groups.js';
 import { NextTasksAction } from '../../components/forecast.js';
 import { Page, PageActions, Section } from '../../components/page.js';
 import { FactSkeletons, PartResult, QueryResult } from '../../components/query-result.js';
+import { RecentErrorsSection } from '../../components/recent-errors.js';
 import { QueueStatistics, TaskCountTiles } from '../../components/statistics.js';
 import { SubjectProblems } from '../../components/subject-problems.js';
 import { StatusBadge } from '../../components/task-status.js';
@@ -218,16 +221,30 @@ const Workers = ({ query, isPushed }: WorkersProps) => (
   </PartResult>
 );
 
-const Errors = ({ query }: { readonly query: UseQueryResult<ListPage<DeadTaskGroup>> }) => (
-  <PartResult query={query} name="Errors">
-    {({ items }) =>
-      items.length > 0 ? (
-        <ErrorGroupTable groups={items} isOneQueue />
-      ) : (
-        <p className="faint section-text">None of its tasks is dead.</p>
-      )
+interface ErrorsProps {
+  readonly queue: string;
+  readonly query: UseQueryResult<ListPage<DeadTaskGroup>>;
+}
+
+const Errors = ({ queue, query }: ErrorsProps) => (
+  <Section
+    title="Errors of dead tasks"
+    aside={
+      <Link to="/dlq" search={{ queue }}>
+        Dead tasks
+      </Link>
     }
-  </PartResult>
+  >
+    <PartResult query={query} name="Errors">
+      {({ items }) =>
+        items.length > 0 ? (
+          <ErrorGroupTable groups={items} isOneQueue />
+        ) : (
+          <p className="faint section-text">None of its tasks is dead.</p>
+        )
+      }
+    </PartResult>
+  </Section>
 );
 
 /** The problems that have a banner, and a pause that has ended: the problems are a few seconds old. */
@@ -250,9 +267,12 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
   const groups = useTopErrorGroups({ queue: name, limit: shownGroups });
   const activity = useActivity(initialActivity, name);
   const problems = useProblems(name);
-  // They come first, and would move everything else.
-  if (problems.isPending) return <FactSkeletons />;
+  const errors = useRecentErrors(name);
   const isPushed = queue.push !== null;
+  const responses = usePushResponses(name, isPushed);
+  const [wasPushed] = useState(isPushed);
+  // They come first, and would move everything else.
+  if (problems.isPending || errors.isPending || (wasPushed && responses.isLoading)) return <FactSkeletons />;
   const pushSection = <PushSection queue={name} push={queue.push} onConfigure={onConfigurePush} />;
   return (
     <>
@@ -270,6 +290,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
         oldestReadyMs={queue.oldestReadyAt === null ? null : Date.parse(queue.oldestReadyAt)}
         queue={name}
       />
+      <RecentErrorsSection query={errors} queue={name} queues={[queue]} />
       {isPushed && pushSection}
       <Limits queue={queue} />
       <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
@@ -277,16 +298,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
         <Section title="Workers">
           <Workers query={workers} isPushed={isPushed} />
         </Section>
-        <Section
-          title="Errors"
-          aside={
-            <Link to="/dlq" search={{ queue: name }}>
-              Dead tasks
-            </Link>
-          }
-        >
-          <Errors query={groups} />
-        </Section>
+        <Errors queue={name} query={groups} />
       </div>
       {/* Nothing is below these lists until they have their heights, so that nothing moves. */}
       {!workers.isPending && !groups.isPending && !activity.isPending && (

@@ -72,6 +72,9 @@ const compact = [
 const withError = [...compact, errorColumn, attemptColumn, scheduled];
 const withPayload = [...compact, payload, { ...enqueued, showsOnPhone: false }];
 
+/** Whether a task is in its queue again after a failed attempt. */
+export const hasFailed = (row: TaskSummary): boolean => row.state === 'ENQUEUED' && row.error !== undefined;
+
 /** The columns of a list of tasks: with the payload that was searched, or with the errors of failing tasks. */
 export const taskColumns = (
   { values, texts }: TaskFilter,
@@ -80,7 +83,5 @@ export const taskColumns = (
   if (texts.some(({ field }) => field === 'payload')) return withPayload;
   const asksForErrors =
     values.phase === 'backoff' || values.state === 'DEAD' || texts.some(({ field }) => field === 'error');
-  return asksForErrors || rows.some((row) => row.state === 'ENQUEUED' && row.error !== undefined)
-    ? withError
-    : usual;
+  return asksForErrors || rows.some(hasFailed) ? withError : usual;
 };

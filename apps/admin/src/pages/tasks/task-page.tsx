@@ -119,7 +119,7 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
   },
   {
     name: 'Error',
-    cell: ({ error }) => error !== undefined && <IsolatedText title={error.message} text={error.message} />,
+    cell: ({ error }) => error !== undefined && <ErrorSummary type={null} message={error.message} />,
   },
   { name: 'Took', width: 80, align: 'end', showsOnPhone: false, cell: attemptDuration },
   timeColumn('Started', ({ startedAt }) => startedAt),

@@ -11,15 +11,19 @@ import { useEffect } from 'react';
 import { useWorkerIds } from '../../api/monitoring.js';
 import { useQueueNames } from '../../api/queues.js';
 import { useSuggestions, useTasks } from '../../api/tasks.js';
+import { ActionButton } from '../../components/buttons.js';
 import { Page, PageActions } from '../../components/page.js';
 import { FilterIssues } from '../../components/query-result.js';
+import { RetryNowAction } from '../../components/retry-now.js';
 import { UntrustedText } from '../../components/text.js';
+import { formatCounted } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
 import type { TasksSearch } from '../../routes/search.js';
 import { LiveTable } from '../../table/live-table.js';
-import { TaskBulkMenu } from '../operations/bulk-menu.js';
+import { useSelection, type Selection } from '../../table/selection.js';
+import { TaskBulkActions } from '../operations/bulk-menu.js';
 import { PayloadSearchOffer } from './payload-search.js';
-import { taskColumns } from './task-columns.js';
+import { hasFailed, taskColumns } from './task-columns.js';
 import { FilterBar, ViewsMenu, type FilterField } from './task-filter.js';
 import { TaskPanel } from './task-page.js';
 
@@ -81,6 +85,19 @@ const useFilterFields = (types: readonly string[]): FilterField[] => [
   },
 ];
 
+interface SelectionBarProps {
+  readonly selection: Selection;
+}
+
+const SelectionBar = ({ selection }: SelectionBarProps) =>
+  selection.keys.length > 0 && (
+    <div className="selection-bar" role="toolbar" aria-label="Selected tasks">
+      <span>{formatCounted(selection.keys.length, 'task')} selected</span>
+      <RetryNowAction ids={selection.keys} onRetried={selection.clear} />
+      <ActionButton label="Clear" variant="subtle" onClick={selection.clear} />
+    </div>
+  );
+
 interface TaskListProps {
   readonly list: LiveList<FoundTask>;
   readonly search: TasksSearch;
@@ -88,9 +105,11 @@ interface TaskListProps {
 }
 
 const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
+  const selection = useSelection(list, { q });
   const filter = compileFilter(q ?? '');
   if (filter.issues.length > 0)
     return <FilterIssues messages={filter.issues.map(({ message }) => message)} />;
+  const isSelectable = selection.keys.length > 0 || list.rows.some(hasFailed);
   const hasWords = filter.texts.some(({ field }) => field === 'word');
   const payloadOffer = <PayloadSearchOffer q={q ?? ''} />;
   return (
@@ -101,6 +120,7 @@ const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
         label="Tasks"
         columns={taskColumns(filter, list.rows)}
         list={list}
+        selection={isSelectable ? selection : undefined}
         isFiltered={q !== undefined}
         emptyText="No task was enqueued yet."
         openKey={open}
@@ -112,6 +132,7 @@ const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
           </>
         }
       />
+      <SelectionBar selection={selection} />
     </>
   );
 };
@@ -131,7 +152,7 @@ export const TasksPage = () => {
       title="Tasks"
       aside={
         <PageActions>
-          <TaskBulkMenu text={q ?? ''} />
+          <TaskBulkActions text={q ?? ''} hasBackoff={list.rows.some(hasFailed)} />
         </PageActions>
       }
       isFullHeight

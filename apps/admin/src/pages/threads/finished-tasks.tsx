@@ -26,9 +26,9 @@ const Outcome = ({ task }: { readonly task: TaskSummary }) => {
 
 const columns: readonly Column<TaskSummary>[] = [
   { name: 'Task', width: 92, cell: ({ id }) => <TaskLink id={id} /> },
-  { name: 'Outcome', width: 170, cell: (task) => <Outcome task={task} /> },
-  queueColumn(120),
-  { ...typeColumn, showsOnPhone: true },
+  { name: 'Outcome', width: 160, cell: (task) => <Outcome task={task} /> },
+  queueColumn(110),
+  { ...typeColumn, width: 130, showsOnPhone: true },
   { ...errorColumn, showsOnPhone: false },
   attemptColumn,
   timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt, { showsOnPhone: false }),

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
-import type { ThreadRun } from '@spool/contracts';
+import { errorSummary, type ThreadRun } from '@spool/contracts';
 import { useRouter } from '@tanstack/react-router';
 import {
   useEffect,
@@ -373,7 +373,8 @@ const RunFacts = ({ run }: { readonly run: ThreadRun }) => {
       </span>
       {error !== undefined && (
         <span className="run-error">
-          {error.type !== null && <UntrustedText text={error.type} />} <IsolatedText text={error.message} />
+          {error.type !== null && <UntrustedText text={error.type} />}{' '}
+          <IsolatedText text={errorSummary(error.message)} />
         </span>
       )}
     </p>

@@ -14,6 +14,7 @@ import {
 import { HiddenTask, QueueLink, TaskLink, visibleTask } from '../../components/links.js';
 import { Page, PageActions, Section } from '../../components/page.js';
 import { describeError, PartUnknown, QueryResult } from '../../components/query-result.js';
+import { awaitsRetry, RetryNowAction } from '../../components/retry-now.js';
 import { BelowProblems } from '../../components/subject-problems.js';
 import { TakeBackAction } from '../../components/take-back.js';
 import { RestartRowButton } from '../../components/task-restart.js';
@@ -216,12 +217,33 @@ interface ThreadProps {
   readonly thread: ThreadView;
 }
 
+interface MembersProps {
+  readonly members: LiveList<MemberRow>;
+}
+
+/** The retry of one member covers the others. */
+const RetryThreadAction = ({ members: { rows, removed } }: MembersProps) => {
+  const nowMs = useNow();
+  const failed = rows
+    .flatMap(({ member, key }) => (removed.has(key) ? [] : (visibleTask(member) ?? [])))
+    .find((task) => awaitsRetry(task, nowMs));
+  return (
+    <PageActions>
+      <RetryNowAction
+        ids={failed === undefined ? [] : [failed.id]}
+        size="compact-xs"
+        isHidden={failed === undefined}
+      />
+    </PageActions>
+  );
+};
+
 /** The running member, or the reason why there is none. */
-const NowSection = ({ thread: { inProgress, head } }: ThreadProps) => {
+const NowSection = ({ thread: { inProgress, head }, members }: ThreadProps & MembersProps) => {
   const running = inProgress && visibleTask(inProgress);
   const visibleHead = head && visibleTask(head);
   return (
-    <Section title="Now">
+    <Section title="Now" aside={<RetryThreadAction members={members} />}>
       {running !== null && (
         <>
           <p className="state-line">
@@ -363,7 +385,7 @@ const ThreadDetails = ({ thread, threadKey, children }: ThreadDetailsProps) => {
     <>
       {thread.hold !== null && <HoldBanner thread={threadKey} hold={thread.hold} />}
       <div className="thread-state">
-        <NowSection thread={thread} />
+        <NowSection thread={thread} members={members} />
         <HeadSection
           thread={thread}
           members={

@@ -1,5 +1,4 @@
 import {
-  compareTaskIds,
   type Cause,
   type DeadTask,
   type FailureForecast,
@@ -230,9 +229,6 @@ export const threadTaskRows = (
   const front = dead.filter(({ id }) => id === holdingId).map(deadRow);
   if (firstFuture < 0 && !isComplete) return [...front, ...rows];
   const at = firstFuture < 0 ? rows.length : firstFuture;
-  const others = dead
-    .filter(({ id }) => id !== holdingId)
-    .sort((left, right) => compareTaskIds(left.id, right.id))
-    .map(deadRow);
+  const others = dead.filter(({ id }) => id !== holdingId).map(deadRow);
   return [...front, ...rows.slice(0, at), ...others, ...rows.slice(at)];
 };

@@ -144,7 +144,7 @@ describe('the tasks of a thread', () => {
 
     const rows = threadTaskRows(members, [dead('20'), dead('9')], { nowMs, isComplete: true });
 
-    expect(shortly(rows)).toEqual(['1 5', '2 hidden 1', 'dead 9', 'dead 20', '3 3']);
+    expect(shortly(rows)).toEqual(['1 5', '2 hidden 1', 'dead 20', 'dead 9', '3 3']);
   });
 
   it('end with the dead tasks when every member is due', () => {

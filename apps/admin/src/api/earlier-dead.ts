@@ -1,0 +1,43 @@
+import { limits, type OperationPreview } from '@spool/contracts';
+import { useQuery } from '@tanstack/react-query';
+import { client } from './client.js';
+
+/** The threads in which a task stays dead that ran before a restarted one. */
+export type EarlierDead = NonNullable<OperationPreview['earlierDead']>;
+
+/** What a restart of some tasks would leave dead before them; null for nothing. */
+export const findEarlierDead = async (ids: readonly string[]): Promise<EarlierDead | null> =>
+  (await client.operations.preview({ action: 'restart', filter: { ids: [...ids] } }, { limit: 1 }))
+    .earlierDead ?? null;
+
+/** The same for one task, read once. */
+export const useEarlierDead = (id: string) =>
+  useQuery({
+    queryKey: ['operations', 'earlier-dead', id],
+    queryFn: () => findEarlierDead([id]),
+    gcTime: 0,
+    meta: { isLive: false },
+  });
+
+/** Adds all dead tasks of some threads to the ids. A queue with its own scope can have another thread of the same id. */
+export const withWholeThreads = async (
+  ids: readonly string[],
+  { sample }: EarlierDead,
+): Promise<string[]> => {
+  const scopes = new Map<string, string | null>();
+  const scopeOf = async (queue: string): Promise<string | null> => {
+    if (!scopes.has(queue))
+      scopes.set(queue, (await client.queues.get(queue)).threadScope === 'queue' ? queue : null);
+    return scopes.get(queue) ?? null;
+  };
+  const all = new Set(ids);
+  for (const { threadId, queue } of sample)
+    for await (const task of client.deadTasks.list({ threadId, limit: limits.listItems })) {
+      if ((await scopeOf(task.queue)) === (await scopeOf(queue))) all.add(task.id);
+      if (all.size > limits.batchItems)
+        throw new Error(
+          `They are more than ${limits.batchItems}. Filter the dead tasks by thread, and use “Restart matching”.`,
+        );
+    }
+  return [...all];
+};

@@ -1,0 +1,54 @@
+import { Link } from '@tanstack/react-router';
+import { useEarlierDead, type EarlierDead } from '../api/earlier-dead.js';
+import { formatCounted } from '../format.js';
+import { TaskLink, ThreadLink } from './links.js';
+import { PartUnknown } from './query-result.js';
+import './death-hold.css';
+
+const shownThreads = 3;
+
+interface EarlierDeadWarningProps {
+  readonly earlier: EarlierDead;
+  /** Whether each thread links to the plan of its whole restart; true by default. */
+  readonly hasLinks?: boolean;
+}
+
+/** Warns that a restart would run tasks before earlier ones of their threads. */
+export const EarlierDeadWarning = ({
+  earlier: { threadCount, sample },
+  hasLinks = true,
+}: EarlierDeadWarningProps) => (
+  <section className="hold-notice" aria-label="Earlier dead tasks">
+    <div>
+      <p>
+        <strong>
+          An earlier task stays dead in {formatCounted(threadCount, 'thread')}, so this restart changes the
+          order.
+        </strong>
+      </p>
+      {sample.slice(0, shownThreads).map(({ id, queue, threadId }) => (
+        <p key={id}>
+          Task <TaskLink id={id} /> ran earlier in thread <ThreadLink threadId={threadId} queue={queue} />.{' '}
+          {hasLinks && (
+            <Link to="/dlq/plan" search={{ action: 'restart', thread: threadId }}>
+              Restart the whole thread in order
+            </Link>
+          )}
+        </p>
+      ))}
+      {threadCount > shownThreads && (
+        <p>
+          The same holds for {formatCounted(threadCount - shownThreads, 'more thread')}.
+          {hasLinks && ' Widen the filter to include their tasks.'}
+        </p>
+      )}
+    </div>
+  </section>
+);
+
+/** The warning for the restart of one task, if it applies. */
+export const EarlierDeadNotice = ({ id }: { readonly id: string }) => {
+  const { data, error } = useEarlierDead(id);
+  if (data === undefined) return error !== null && <PartUnknown name="Earlier dead tasks" error={error} />;
+  return data !== null && <EarlierDeadWarning earlier={data} />;
+};

@@ -1,0 +1,101 @@
+import { formatFilter, type Queue, type RecentError, type RecentErrors } from '@spool/contracts';
+import type { UseQueryResult } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useMemo } from 'react';
+import { actionsColumn, countColumn, DataTable, timeColumn, type Column } from '../table/data-table.js';
+import { queueColumn, TaskLink } from './links.js';
+import { PageActions, Section } from './page.js';
+import { PartResult } from './query-result.js';
+import { PlanRetryAction } from './retry-now.js';
+import { ErrorSummary } from './text.js';
+
+const error: Column<RecentError> = { name: 'Error', cell: (row) => <ErrorSummary {...row.error} /> };
+const details: readonly Column<RecentError>[] = [
+  countColumn('Attempts', ({ count }) => count, { showsOnPhone: false }),
+  {
+    name: 'Last task',
+    width: 92,
+    align: 'end',
+    showsOnPhone: false,
+    cell: ({ taskId }) => <TaskLink id={taskId} />,
+  },
+  timeColumn('First', ({ firstAt }) => firstAt, { showsOnPhone: false }),
+];
+const last = timeColumn<RecentError>('Last', ({ lastAt }) => lastAt);
+
+const columnsOfOneQueue = [error, ...details, last];
+
+const columnsOf = (retryable: ReadonlySet<string>): readonly Column<RecentError>[] => [
+  error,
+  { ...queueColumn<RecentError>(130), showsOnPhone: true },
+  ...details,
+  { ...last, showsOnPhone: false },
+  actionsColumn(
+    96,
+    ({ queue }) =>
+      retryable.has(queue) && (
+        <PlanRetryAction
+          filter={() => ({ queue })}
+          name={`Retry now in ${queue}`}
+          variant="subtle"
+          size="compact-xs"
+        />
+      ),
+    { showsOnPhone: false },
+  ),
+];
+
+/** A failed task counts as waiting behind the head of its thread, and not as in backoff while its queue is paused. */
+const mayAwaitRetry = ({ counts, paused }: Queue): boolean => paused || counts.backoff + counts.waiting > 0;
+
+const shownErrors = 6;
+
+interface RecentErrorsProps {
+  readonly query: UseQueryResult<RecentErrors>;
+  /** The queue of the errors; all queues by default. */
+  readonly queue?: string;
+  /** The queues that the errors can be of. */
+  readonly queues: readonly Queue[];
+}
+
+/** The errors of recent failed attempts, with the way to retry their tasks. Nothing while no attempt fails. */
+export const RecentErrorsSection = ({ query, queue, queues }: RecentErrorsProps) => {
+  const hasBackoff = queues.some(({ counts }) => counts.backoff > 0);
+  const retryable = queues
+    .filter(mayAwaitRetry)
+    .map(({ name }) => name)
+    .join(' ');
+  const columns = useMemo(() => columnsOf(new Set(retryable.split(' '))), [retryable]);
+  if (query.data?.items.length === 0 && !hasBackoff) return null;
+  const inQueue = queue === undefined ? [] : [{ key: 'queue', value: queue }];
+  return (
+    <Section
+      title="Failed attempts"
+      aside={
+        <PageActions>
+          <Link to="/tasks" search={{ q: formatFilter([...inQueue, { key: 'state', value: 'backoff' }]) }}>
+            Tasks in backoff
+          </Link>
+          {queue !== undefined && retryable !== '' && (
+            <PlanRetryAction filter={() => ({ queue })} variant={hasBackoff ? 'filled' : 'default'} />
+          )}
+        </PageActions>
+      }
+    >
+      <PartResult query={query} name="Failed attempts">
+        {({ items }) =>
+          items.length === 0 ? (
+            <p className="faint section-text">No failed attempt is recorded for the last 24 hours.</p>
+          ) : (
+            <DataTable
+              label="Failed attempts"
+              columns={queue === undefined ? columns : columnsOfOneQueue}
+              rows={queue === undefined ? items.slice(0, shownErrors) : items}
+              rowKey={(row) => JSON.stringify([row.queue, row.error, row.firstAt])}
+            />
+          )
+        }
+      </PartResult>
+    </Section>
+  );
+};
