@@ -483,7 +483,7 @@ const ledger = fc.record({ queue: choice, thread: fc.nat(2) }).map(({ queue, thr
 const overtakenRetry = fc
   .record({ queue: choice, thread: fc.nat(2), isByIds: fc.boolean() })
   .map(({ queue, thread, isByIds }): RandomCommand[] => {
-    const change = { retryOrder: 'compete', onDeath: 'advance', deadLetter: { mode: 'retain' } } as const;
+    const competing = { retryOrder: 'compete', onDeath: 'advance', deadLetter: { mode: 'retain' } } as const;
     const sentIn = (world: ModelWorld): SentTask[] =>
       [2, 1].map((maxAttempts) => ({ marker: newMarker(), threadId: world.thread(thread), maxAttempts }));
     const failNext = [
@@ -502,7 +502,7 @@ const overtakenRetry = fc
     return [
       {
         name: 'let retries compete',
-        toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change }),
+        toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change: competing }),
       },
       { name: 'enqueue 2', toAction: (world) => call({ queue: world.queue(queue), sent: sentIn(world) }) },
       ...failNext,

@@ -104,7 +104,10 @@ const examples: Readonly<Record<string, Example>> = {
       await spool.tasks.enqueue('webhooks', { payload: 'dies', maxAttempts: 1 });
       for (const { id, leaseToken } of (await spool.tasks.dequeue('webhooks', { workerId: 'test' })).tasks)
         await spool.tasks.fail(id, { leaseToken, error: { message: 'Down.' } });`,
-    check: [`(await spool.tasks.dequeue('webhooks', { workerId: 'test' })).tasks`, [{ payload: 'dies' }]],
+    check: [
+      `(await spool.tasks.dequeue('webhooks', { workerId: 'test', waitMs: 20_000 })).tasks`,
+      [{ payload: 'dies' }],
+    ],
   },
   'schedules.md': {
     check: [`(await spool.schedules.listRuns('nightly-report')).items.length >= 3`, true],
