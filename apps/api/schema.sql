@@ -430,6 +430,7 @@ CREATE TABLE push_targets (
   `refusal` TEXT,
   `refused_since` DATETIME(3),
   `refused_at` DATETIME(3),
+  `short_ids_until` DATETIME(3),
   PRIMARY KEY (queue_id)
 );
 

@@ -586,10 +586,22 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a push is repeated without its grace',
-    layers: wrongApi('features/push/push-slot.js', 'pause(receiver.push.graceMs,', 'pause(0,'),
+    layers: wrongApi(
+      'features/push/push-slot.js',
+      'outcome.mayStillRun ? handlerEndsAtMs : undefined',
+      'undefined',
+    ),
     reason: /^overlap: .* was pushed while a handler/,
     trouble: 'none',
     workload: 'push',
+  },
+  {
+    name: 'a late 503 of a gateway is taken for the handler’s',
+    layers: wrongApi('features/push/delivery-outcome.js', 'durationMs >= lateMs', 'false'),
+    reason: /^overlap: .* was pushed while a handler/,
+    trouble: 'none',
+    workload: 'push',
+    needsMinutes: true,
   },
   {
     name: 'a priority is ignored',

@@ -12,10 +12,13 @@ import type { Random } from './random.js';
 /** Lets the replicas reach the receiver. */
 export const pushEnvironment = { SPOOL_PUSH_ALLOW: '127.0.0.1' };
 
-const push = { timeoutMs: 400, graceMs: 2_000, concurrency: 4 };
-/** The rest of the grace allows for the delays of a busy machine. */
-const inTimeMs = push.graceMs / 2;
-const overrunMs = 450;
+const push = { timeoutMs: 1_500, graceMs: 900, concurrency: 4 };
+/** The rest of the time allows for the delays of a busy machine. */
+const inTimeMs = 2_000;
+/** A handler that outlasts its request takes this long: more than the grace after an early end of the request. */
+const overrunMs = 1_700;
+/** From then on a 503 counts as a gateway's. */
+const lateMs = 1_050;
 /** So many handlers outlast their request early in a run, so that a short one has some. */
 const earlyOverruns = 8;
 /** Retries block and nothing dies, so that each thread has one right order. */
@@ -34,7 +37,7 @@ interface PushedTask {
   readonly leaseExpiresAt: string;
 }
 
-/** Queues that push a few threads to a receiver which fails, stalls and hangs up. */
+/** Queues that push a few threads to a receiver which fails, stalls, hangs up, and responds as gateways do. */
 export class PushTraffic {
   private readonly reader: ApiReader;
   private readonly receiver = createServer((request, response) => void this.receive(request, response));
@@ -165,11 +168,13 @@ export class PushTraffic {
       return happens(4) ? 503 : 204;
     }
     this.outlasting += 1;
-    const trouble = random.pick(['stalls', 'hangs-up', 'gateway-gives-up']);
-    if (trouble === 'stalls') await pause(push.timeoutMs);
-    else if (trouble === 'hangs-up') response.destroy();
-    else response.writeHead(504).end();
-    await pause(overrunMs);
+    const overrun = pause(overrunMs);
+    const trouble = random.pick(['stalls', 'hangs-up', 'breaks-off', 'gives-up-early', 'gives-up-late']);
+    if (trouble === 'hangs-up') response.destroy();
+    else if (trouble === 'breaks-off') response.writeHead(500).write('half', () => response.destroy());
+    else if (trouble === 'gives-up-early') response.writeHead(random.pick([502, 504, 520, 524]) ?? 504).end();
+    else if (trouble === 'gives-up-late') await pause(lateMs).then(() => response.writeHead(503).end());
+    await overrun;
     return 500;
   }
 }

@@ -52,7 +52,7 @@ export const queuePush = z.strictObject({
   timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs).default(30_000),
   graceMs: wholeNumber(0, limits.pushGraceMs).default(5_000).meta({
     description:
-      'How long the thread waits for a handler that may still run after a timeout or a broken connection.',
+      'While a handler may still run, its thread waits until `timeoutMs` plus this time after the request began.',
   }),
   concurrency: wholeNumber(1, limits.pushConcurrency)
     .default(10)

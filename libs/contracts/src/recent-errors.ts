@@ -41,7 +41,13 @@ export const pushResponse = z.object({
 export type PushResponse = z.infer<typeof pushResponse>;
 
 /** The last deliveries of a queue, newest first. */
-export const pushResponses = z.object({ items: z.array(pushResponse).max(limits.pushResponses) });
+export const pushResponses = z.object({
+  items: z.array(pushResponse).max(limits.pushResponses),
+  restingUntil: timestampOut.nullable().meta({
+    description:
+      'Set while a replica sends nothing, because the endpoint responded to several threads with 429.',
+  }),
+});
 export type PushResponses = z.infer<typeof pushResponses>;
 
 /** The routes that show how the latest attempts ended. */

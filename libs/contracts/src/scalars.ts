@@ -32,6 +32,9 @@ export const limits = {
   pushConcurrency: 500,
   pushHeaders: 20,
   pushHeaderCharacters: 4_096,
+  pushResponseBytes: 16 * 1024 * 1024,
+  pushThrottledThreads: 5,
+  pushRestMs: 60_000,
   pushRetryAfterMs: 86_400_000,
   pushSecretOverlapMs: 86_400_000,
   /** How long waiting reads find an awaited task after its end, whatever its queue retains. */

@@ -48,6 +48,11 @@ const list = (range: string, isValid: (entry: string) => boolean) =>
     .refine((entries) => entries.every(isValid), `must be ${range}`)
     .meta({ range });
 
+const hostList = list(
+  'a comma-separated list of hosts and networks, such as *.shop.example,10.0.0.0/8',
+  (entry) => parseAllowed(entry) !== null,
+).meta({ range: 'hosts and networks, such as `*.shop.example,10.0.0.0/8`' });
+
 /** A file that is read once, at the start. The value of the setting is its content; `parse` throws for a wrong one. */
 const pemFile = (kind: string, parse: (content: string) => unknown) =>
   z
@@ -167,12 +172,16 @@ const environmentSchema = z
         (entry) => entry === '*' || isOrigin(entry),
       ),
     ).describe('Origins whose pages may call the API with a key'),
-    SPOOL_PUSH_ALLOW: optional(
-      list(
-        'a comma-separated list of hosts and networks, such as *.shop.example,10.0.0.0/8',
-        (entry) => parseAllowed(entry) !== null,
-      ).meta({ range: 'hosts and networks, such as `*.shop.example,10.0.0.0/8`' }),
-    ).describe('What pushes and alerts may reach; loopback with the private database'),
+    SPOOL_PUSH_ALLOW: optional(hostList).describe(
+      'What pushes and alerts may reach; loopback with the private database',
+    ),
+    SPOOL_PUSH_PROXY: optional(
+      text(
+        'an address such as http://user:password@proxy.example:3128',
+        (value) => isHttpUrl(value) && parseUrl(value)?.pathname === '/',
+      ),
+    ).describe('The proxy for pushes, and for alerts to Slack and webhooks'),
+    SPOOL_PUSH_NO_PROXY: optional(hostList).describe('What is reached without that proxy'),
     SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
       .default('on')
       .describe('Whether `/openapi.json` can be read without credentials'),
@@ -306,6 +315,8 @@ const configOf = (environment: Environment, variables: Variables) => ({
   trustedProxies: environment.SPOOL_TRUSTED_PROXIES ?? [],
   corsOrigins: environment.SPOOL_CORS_ORIGINS ?? [],
   pushAllow: (environment.SPOOL_PUSH_ALLOW ?? []).flatMap((entry) => parseAllowed(entry) ?? []),
+  pushProxy: environment.SPOOL_PUSH_PROXY,
+  pushNoProxy: (environment.SPOOL_PUSH_NO_PROXY ?? []).flatMap((entry) => parseAllowed(entry) ?? []),
   isOpenApiPublic: environment.SPOOL_PUBLIC_OPENAPI === 'on',
   adminPassword: environment.SPOOL_ADMIN_PASSWORD,
   apiKey: environment.SPOOL_API_KEY,

@@ -7,6 +7,7 @@ export const secretNames = [
   'SPOOL_ADMIN_PASSWORD',
   'SPOOL_API_KEY',
   'SPOOL_OIDC_CLIENT_SECRET',
+  'SPOOL_PUSH_PROXY',
 ] as const;
 
 const encodings: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };

@@ -37,6 +37,8 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
     'pushHeaders',
     'pushHeaderCharacters',
   ],
+  'push: bytes of a response that are read': ['pushResponseBytes'],
+  'push: threads with a 429 before a rest, length of a rest': ['pushThrottledThreads', 'pushRestMs'],
   'push: `Retry-After` (cut), overlap of a rotated secret': ['pushRetryAfterMs', 'pushSecretOverlapMs'],
 
   '`specs`': ['scheduleSpecs'],

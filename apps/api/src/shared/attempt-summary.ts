@@ -41,6 +41,8 @@ export interface PushAnswer extends AttemptMark {
   readonly durationMs: number;
   readonly status: number | null;
   readonly error: { readonly type: string; readonly message: string } | null;
+  /** Set where the deliveries of its replica rest, because the endpoint throttles them. */
+  readonly restUntilMs?: number | undefined;
 }
 
 export interface AttemptSummary {

@@ -13,6 +13,8 @@ export interface PushTarget extends PushAddress {
   readonly secret: string;
   /** The secret from before a rotation, while it signs too. */
   readonly previous: { readonly secret: string; readonly untilMs: number } | null;
+  /** Tasks that were enqueued until then have the `webhook-id` of 0.2.0. Null for a push that is younger. */
+  readonly shortIdsUntilMs: number | null;
   /** The database's time of the read. */
   readonly nowMs: number;
 }
@@ -23,11 +25,12 @@ interface TargetRow {
   secret: string;
   previous_secret: string | null;
   previous_until: Date | null;
+  short_ids_until: Date | null;
   now: Date;
 }
 
 const selectByQueue =
-  'SELECT url, headers, secret, previous_secret, previous_until, NOW(3) AS now FROM push_targets WHERE queue_id = ?';
+  'SELECT url, headers, secret, previous_secret, previous_until, short_ids_until, NOW(3) AS now FROM push_targets WHERE queue_id = ?';
 const selectVersions = `
   SELECT /* scan: every queue that pushes */ q.id, q.name, q.version FROM push_targets p
   STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = p.queue_id`;
@@ -51,6 +54,7 @@ export const readPushTarget = async (sql: Sql, queueId: number): Promise<PushTar
     secret: row.secret,
     previous:
       row.previous_secret === null || untilMs <= nowMs ? null : { secret: row.previous_secret, untilMs },
+    shortIdsUntilMs: msOrNull(row.short_ids_until),
     nowMs,
   };
 };

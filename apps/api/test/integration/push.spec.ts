@@ -1,45 +1,20 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { hiddenValue, limits } from '@spool/contracts';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { Webhook } from 'standardwebhooks';
 import { createApplication } from '../../src/create-application.js';
 import { callerForQueues } from '../support/callers.js';
-import { expectNoRepairs } from '../support/consistency.js';
 import { byHand, readRows } from '../support/database-faults.js';
 import { eventually, makeSignal, until } from '../support/eventually.js';
-import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
+import { setUpPushes } from '../support/push-calls.js';
+import { loopbackAllowed } from '../support/push-receiver.js';
 import { freshName, setUpSpool } from '../support/spool.js';
-import { hourMs, idsOf, noBackoff, repeat, TaskCalls } from '../support/task-calls.js';
+import { hourMs, idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const here = new TaskCalls(spool.call);
-const cleanUps: (() => unknown)[] = [];
-
-afterEach(async () => {
-  for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
-  await expectNoRepairs(spool);
-});
-
-const patch = (queue, body, call = spool.call) => call('PATCH', `/v1/queues/${queue}`, body);
-const secretOf = async (queue) => (await spool.call('GET', `/v1/queues/${queue}/push/secret`)).body.secret;
-const sendTest = async (queue) => (await spool.call('POST', `/v1/queues/${queue}/push/test`, {})).body;
-const untilState = (id, state) =>
-  eventually(`task ${id} to be ${state}`, async () => {
-    const task = await here.task(id);
-    return task.state === state ? task : null;
-  });
-
-const makePush = async (respond?, { push = {}, ...configuration } = {}) => {
-  const receiver = await startReceiver(respond);
-  const queue = await here.makeQueue({
-    backoff: noBackoff,
-    ...configuration,
-    push: { url: receiver.url, ...push },
-  });
-  cleanUps.push(receiver.close, () => patch(queue, { push: null }));
-  return { queue, ...receiver };
-};
+const { cleanUps, patch, secretOf, sendTest, untilState, makePush } = setUpPushes(spool);
 
 /** Another replica of the installation, with other settings. */
 const startOther = async (settings) => {
@@ -157,18 +132,6 @@ describe('A failed delivery', () => {
     expect(elsewhere.deliveries).toEqual([]);
   });
 
-  it.each([
-    ['TIMEOUT', () => undefined, 1_000],
-    ['CONNECTION_LOST', ({ response }) => response.destroy(), 30_000],
-    ['CONNECTION_LOST', ({ response }) => response.socket.end('no HTTP'), 30_000],
-    ['HTTP_504', ({ response }) => response.writeHead(504).end(), 30_000],
-  ])('keeps its thread for the grace after %s', async (type, respond, timeoutMs) => {
-    const { queue } = await makePush(respond, { maxAttempts: 1, push: { timeoutMs, graceMs: 300 } });
-    const { error, history } = await untilState((await here.enqueue(queue)).id, 'DEAD');
-    expect(error.type).toBe(type);
-    expect(Date.parse(history[0].endedAt) - Date.parse(history[0].startedAt)).toBeGreaterThanOrEqual(298);
-  });
-
   it('needs no grace where nothing listens', async () => {
     const { queue, close } = await makePush(undefined, { maxAttempts: 1, push: { graceMs: hourMs } });
     close();
@@ -178,10 +141,12 @@ describe('A failed delivery', () => {
   });
 
   it.each([
-    ['without end', flood, 30_000],
-    ['that stalls', (response) => response.write('{'), 1_000],
-  ])('is none where a 200 has a body %s: Spool stops reading', async (_, write, timeoutMs) => {
-    const { queue, deliveries } = await makePush(({ response }) => write(response), { push: { timeoutMs } });
+    ['without end', flood],
+    ['that stalls', (response) => response.write('{')],
+  ])('is none where a 200 has a body %s: Spool stops reading', async (_, write) => {
+    const { queue, deliveries } = await makePush(({ response }) => write(response), {
+      push: { timeoutMs: 1_000, graceMs: 0 },
+    });
     expect(await untilState((await here.enqueue(queue)).id, 'COMPLETED')).not.toHaveProperty('result');
     await until('the end of the connection', () => deliveries[0].response.destroyed);
   });

@@ -1,3 +1,4 @@
+import type { QueueConfiguration } from '@spool/contracts';
 import { leaseExpiryMs, reservationMs } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { AuditContext } from '../../shared/caller.js';
@@ -21,6 +22,8 @@ export interface ClaimRequest {
   readonly workerId: string;
   /** The caller's own timeout, or null for the queue's. */
   readonly keepaliveTimeoutMs: number | null;
+  /** Set for a push: the length of its lease by the queue's settings at the claim. `maxRunMs` does not cut it. */
+  readonly leaseMsOf?: (configuration: QueueConfiguration) => number;
   /** Set where the caller takes only tasks of some types. */
   readonly types?: TypeFilter;
   /** Set where the caller asks for reserved members. */
@@ -245,17 +248,17 @@ const shareOut = (tasks: readonly ReadyTask[], requests: readonly ClaimRequest[]
 };
 
 const leasesOf = (
-  { keepaliveTimeoutMs, workerId, dequeueDigest }: ClaimRequest,
+  { keepaliveTimeoutMs, leaseMsOf, workerId, dequeueDigest }: ClaimRequest,
   tasks: readonly ReadyTask[],
   { queue: { id: queueId, configuration }, nowMs }: QueueNow,
   reservations: Reservations,
 ): NewLease[] => {
-  const timeoutMs = keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs;
+  const timeoutMs = leaseMsOf?.(configuration) ?? keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs;
   const expiresAtMs = leaseExpiryMs({
     startedAtMs: nowMs,
     nowMs,
     extendMs: timeoutMs,
-    maxRunMs: configuration.maxRunMs,
+    maxRunMs: leaseMsOf === undefined ? configuration.maxRunMs : 0,
   });
   const reservationOf = (members: readonly ReservedMember[] | undefined): NewLease['reservation'] =>
     members === undefined ? null : { ids: idsOf(members), untilMs: nowMs + reservationMs };

@@ -121,6 +121,22 @@ describe('The guard of addresses', () => {
     expect(resolved).toEqual(['gone.invalid']);
   });
 
+  it.each([
+    ['*', 'shop.example', /^allowed$/],
+    ['outside.example', 'outside.example', /^allowed$/],
+    ['0.0.0.0/0', 'outside.example', /not in SPOOL_PUSH_ALLOW/],
+    ['*', 'mixed.example', /not a public address/],
+    [everything, 'mapped.example', /never reached/],
+  ])('with "%s" says of %s behind a proxy: %p', async (allow, host, refusal) => {
+    const message = await guardOf(allow)
+      .guard.checkForProxy(host, 443)
+      .then(
+        () => 'allowed',
+        (error) => error.message,
+      );
+    expect(message).toMatch(refusal);
+  });
+
   it.each(['http://shop.example', '10.0.0.0/33', 'shop.example:443', '10.0.0', 'a*.example', '10.0.0.0/'])(
     'refuses the entry %s at the start',
     (entry) => {

@@ -4,7 +4,15 @@ import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Config } from '../../config/config.js';
 import { parseDatabaseUrl } from '../../config/database-url.js';
-import { mayBeAllowed, notAllowed, type OwnPort, refusalOf } from './address-rules.js';
+import { withDeadline } from '../../shared/time.js';
+import {
+  isListedHost,
+  listsHost,
+  mayBeAllowed,
+  notAllowed,
+  type OwnPort,
+  refusalOf,
+} from './address-rules.js';
 
 /** An address that Spool must not contact. The message names the setting, and holds no secret. */
 export class AddressRefused extends Error {
@@ -15,10 +23,19 @@ export type Resolver = (host: string) => Promise<readonly LookupAddress[]>;
 
 const systemResolver: Resolver = (host) => lookup(host, { all: true });
 
+/** Behind a proxy, a resolver may never respond for outside names. */
+const resolveBehindProxyMs = 1_000;
+
 /** The host of a URL as a resolver takes it. */
 export const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, '$1');
 
 export const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));
+
+const refusalIn = (check: Promise<unknown>): Promise<string | null> =>
+  check.then(
+    () => null,
+    (error: unknown) => (error instanceof AddressRefused ? error.message : null),
+  );
 
 /** Decides which addresses pushes and alerts may reach. A caller connects only to an address that it returned. */
 export class AddressGuard {
@@ -27,43 +44,73 @@ export class AddressGuard {
 
   /** `ownPort` returns the port that this replica listens on. */
   constructor(
-    private readonly config: Pick<Config, 'pushAllow' | 'databaseUrl'>,
+    private readonly config: Pick<Config, 'pushAllow' | 'pushProxy' | 'pushNoProxy' | 'databaseUrl'>,
     private readonly ownPort: () => number,
     private readonly resolver: Resolver = systemResolver,
   ) {}
 
   /** The allowed addresses of a host, at least one. Throws {@link AddressRefused}, or the error of the resolver. */
   async addressesOf(host: string, port: number): Promise<LookupAddress[]> {
-    const allowed = this.config.pushAllow;
-    if (!mayBeAllowed({ allowed }, host)) throw new AddressRefused(notAllowed(host));
+    if (!mayBeAllowed({ allowed: this.config.pushAllow }, host)) throw new AddressRefused(notAllowed(host));
     const found = await this.resolve(host);
-    const localAddresses = Object.values(networkInterfaces()).flatMap((ofInterface = []) =>
-      ofInterface.map(({ address }) => address),
-    );
-    const rules = { allowed, localAddresses, ownPorts: await this.ownPortsAt(port) };
-    const refusals = found.map(({ address }) => refusalOf(rules, { host, address, port }));
+    const refusals = await this.refusalsOf(host, port, found);
     const addresses = found.filter((_, place) => refusals[place] === null);
     if (addresses.length === 0) throw new AddressRefused(refusals[0] ?? notAllowed(host));
     return addresses;
   }
 
-  /** Why a host is refused; null if it is allowed, or cannot be resolved now. It opens no connection to the host. */
-  async refusalOf(host: string, port: number): Promise<string | null> {
-    try {
-      await this.addressesOf(host, port);
-      return null;
-    } catch (error) {
-      return error instanceof AddressRefused ? error.message : null;
-    }
+  /** The proxy for HTTP requests to a host; null for a direct connection. */
+  proxyFor(host: string): URL | null {
+    const { pushProxy, pushNoProxy } = this.config;
+    return pushProxy === null || listsHost(pushNoProxy, host) ? null : new URL(pushProxy);
   }
 
-  private resolve(host: string): Promise<readonly LookupAddress[]> {
+  /**
+   * A proxy chooses among the addresses of a host, so all must be allowed. A name that only the proxy can resolve must be
+   * listed itself. Throws {@link AddressRefused}.
+   */
+  async checkForProxy(host: string, port: number): Promise<void> {
+    const rules = { allowed: this.config.pushAllow };
+    if (!mayBeAllowed(rules, host)) throw new AddressRefused(notAllowed(host));
+    const found = await withDeadline(this.resolve(host), resolveBehindProxyMs).catch(() => []);
+    if (found.length === 0 && !isListedHost(rules, host)) throw new AddressRefused(notAllowed(host));
+    const refusal = (await this.refusalsOf(host, port, found)).find((one) => one !== null);
+    if (refusal !== undefined) throw new AddressRefused(refusal);
+  }
+
+  /** Why a host is refused; null if it is allowed, or cannot be resolved now. It opens no connection to the host. */
+  refusalOf(host: string, port: number): Promise<string | null> {
+    return refusalIn(this.addressesOf(host, port));
+  }
+
+  /** The same for an HTTP address, which may go through the proxy. */
+  refusalOfUrl(url: URL): Promise<string | null> {
+    const [host, port] = [hostOf(url), portOf(url)];
+    return this.proxyFor(host) === null
+      ? this.refusalOf(host, port)
+      : refusalIn(this.checkForProxy(host, port));
+  }
+
+  /** The addresses of a host, whether they are allowed or not. */
+  resolve(host: string): Promise<readonly LookupAddress[]> {
     const family = isIP(host);
     if (family !== 0) return Promise.resolve([{ address: host, family }]);
     const resolving =
       this.resolving.get(host) ?? this.resolver(host).finally(() => this.resolving.delete(host));
     this.resolving.set(host, resolving);
     return resolving;
+  }
+
+  private async refusalsOf(
+    host: string,
+    port: number,
+    found: readonly LookupAddress[],
+  ): Promise<(string | null)[]> {
+    const localAddresses = Object.values(networkInterfaces()).flatMap((ofInterface = []) =>
+      ofInterface.map(({ address }) => address),
+    );
+    const rules = { allowed: this.config.pushAllow, localAddresses, ownPorts: await this.ownPortsAt(port) };
+    return found.map(({ address }) => refusalOf(rules, { host, address, port }));
   }
 
   private async ownPortsAt(port: number): Promise<OwnPort[]> {

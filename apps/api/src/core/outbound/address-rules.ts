@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
 import type { AllowedEntry } from '../../config/allowed-hosts.js';
 
@@ -47,12 +48,22 @@ const unmapped = (text: string): Address => {
 const matchesHost = (pattern: string, host: string): boolean =>
   pattern.startsWith('*') ? host.endsWith(pattern.slice(1)) : host === pattern;
 
-const isListedHost = ({ allowed }: Pick<AddressRules, 'allowed'>, host: string): boolean =>
+export const isListedHost = ({ allowed }: Pick<AddressRules, 'allowed'>, host: string): boolean =>
   allowed.some((entry) => entry.kind === 'host' && matchesHost(entry.pattern, host.replace(/\.$/, '')));
 
 /** Whether any address of a host could be allowed. One that fails this is not even resolved. */
 export const mayBeAllowed = (rules: Pick<AddressRules, 'allowed'>, host: string): boolean =>
   isListedHost(rules, host) || rules.allowed.some(({ kind }) => kind === 'network');
+
+const isInNetworks = (entries: readonly AllowedEntry[], address: Address): boolean =>
+  entries.some(
+    (entry) =>
+      entry.kind === 'network' && entry.range[0].kind() === address.kind() && address.match(...entry.range),
+  );
+
+/** Whether a list has the host of a URL, by its name or as an IP address. No name is resolved. */
+export const listsHost = (entries: readonly AllowedEntry[], host: string): boolean =>
+  isListedHost({ allowed: entries }, host) || (isIP(host) !== 0 && isInNetworks(entries, unmapped(host)));
 
 const isOwnPort = (own: OwnPort, address: Address, localAddresses: readonly string[]): boolean => {
   const locals = new Set(localAddresses.map((text) => unmapped(text).toString()));
@@ -76,11 +87,7 @@ export const refusalOf = (rules: AddressRules, { host, address: text, port }: De
     (one) => one.port === port && isOwnPort(one, address, rules.localAddresses),
   );
   if (own !== undefined) return `Port ${port} of ${never}: it is ${own.what}.`;
-  const isInNetwork = rules.allowed.some(
-    (entry) =>
-      entry.kind === 'network' && entry.range[0].kind() === address.kind() && address.match(...entry.range),
-  );
-  if (isInNetwork) return null;
+  if (isInNetworks(rules.allowed, address)) return null;
   if (!isListedHost(rules, host)) return notAllowed(named);
   return address.range() === 'unicast'
     ? null

@@ -1,34 +1,11 @@
-import {
-  Agent,
-  type ClientRequest,
-  type IncomingHttpHeaders,
-  type IncomingMessage,
-  request,
-} from 'node:http';
-import { Agent as SecureAgent, request as secureRequest } from 'node:https';
-import { isIP, type LookupFunction } from 'node:net';
+import { type ClientRequest, request, type RequestOptions } from 'node:http';
+import { request as secureRequest } from 'node:https';
 import { unescape } from 'node:querystring';
-import { callbackify } from 'node:util';
-import { limits } from '@spool/contracts';
-import { type AddressGuard, AddressRefused, hostOf, portOf } from './address-guard.js';
-
-/** A response, as far as it was read. */
-export interface Answer {
-  readonly kind: 'answered';
-  readonly status: number;
-  readonly headers: IncomingHttpHeaders;
-  readonly body: Buffer;
-  /** False where the body was too long, too slow or broke off. */
-  readonly isWhole: boolean;
-}
-
-/** A request without a response. After `timeout` and `broken`, the receiver may have it. No message holds a secret. */
-export interface NoAnswer {
-  readonly kind: 'refused' | 'unreachable' | 'timeout' | 'broken';
-  readonly message: string;
-}
-
-export type PostResult = Answer | NoAnswer;
+import { type AddressGuard, hostOf, portOf } from './address-guard.js';
+import { answerTo, type PostResult } from './answer.js';
+import { type ConnectOptions, Connections, type Lent } from './connections.js';
+import { EchoedSecrets, secretsOf } from './echoed-secrets.js';
+import { proxyHeadersOf } from './proxy.js';
 
 export interface Post {
   readonly headers: Readonly<Record<string, string>>;
@@ -37,139 +14,98 @@ export interface Post {
   readonly timeoutMs: number;
 }
 
-/** Servers close idle connections after as little as two seconds, and a request that meets the close is lost. */
-const idleMs = 1_000;
-/** A pretty-printed result is longer than its compact form. */
-const maxBodyBytes = 2 * limits.resultBytes;
+/** What an endpoint keeps secret, beside the credentials and the query of its URL. */
+export interface EndpointSecrets {
+  /** They are sent with every request. */
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly others?: readonly string[];
+}
 
-/** Node reports a host whose addresses all failed as an error without a message. */
-const messageOf = (error: Error): string =>
-  error instanceof AggregateError ? error.errors.map(messageOf).join('; ') : error.message;
-
-/**
- * Posts JSON to one URL, over connections of its own. It follows no redirect and uses no proxy. Each connection goes to
- * an address that the guard has just allowed, so a name cannot change between the check and its use.
- */
+/** Posts JSON to one URL, over connections of its own. It follows no redirect, and no response shows its secrets. */
 export class Endpoint {
   private readonly url: URL;
-  private readonly agent: Agent;
-  private literalRefusal: Promise<string | null> | undefined;
+  private readonly connections: Connections;
+  private readonly echoes: EchoedSecrets;
+  private readonly headers: Readonly<Record<string, string>>;
+  private readonly path: string;
 
   constructor(
     url: string,
     private readonly guard: AddressGuard,
+    { headers = {}, others = [] }: EndpointSecrets = {},
   ) {
     this.url = new URL(url);
-    const options = {
-      keepAlive: true,
-      timeout: idleMs,
-      maxFreeSockets: limits.pushConcurrency,
-      lookup: this.lookup,
-    };
-    this.agent = this.isSecure ? new SecureAgent(options) : new Agent(options);
+    this.connections = new Connections(this.url, guard);
+    const { proxy } = this.connections;
+    const { protocol, origin, pathname, search } = this.url;
+    // Without TLS there is no tunnel: the proxy gets the request itself, with the whole address.
+    const isForwarded = proxy !== null && protocol === 'http:';
+    this.path = `${isForwarded ? origin : ''}${pathname}${search}`;
+    this.headers = { 'user-agent': 'Spool', ...headers, ...(isForwarded && proxyHeadersOf(proxy)) };
+    const ofProxy = isForwarded ? secretsOf(proxy, {}) : [];
+    this.echoes = new EchoedSecrets([...secretsOf(this.url, headers), ...ofProxy, ...others]);
   }
 
   /** Why the URL is refused; null if it is not. */
   refusal(): Promise<string | null> {
-    return this.guard.refusalOf(hostOf(this.url), portOf(this.url));
+    return this.guard.refusalOfUrl(this.url);
   }
 
   /** Never throws. */
   async post(post: Post): Promise<PostResult> {
-    // Node resolves no IP address, so `lookup` would not see it.
-    if (isIP(hostOf(this.url)) !== 0) {
-      const message = await (this.literalRefusal ??= this.refusal());
-      if (message !== null) return { kind: 'refused', message };
+    const endsAtMs = performance.now() + post.timeoutMs;
+    let result = await this.send(post, this.connections.lend());
+    if (result.kind === 'unreachable' && result.isUnsent === true) {
+      const timeoutMs = Math.max(0, endsAtMs - performance.now());
+      result = await this.send({ ...post, timeoutMs }, this.connections.fresh);
     }
-    try {
-      return await answerTo(this.open(post), post, this.isSecure);
-    } catch (error) {
-      return { kind: 'unreachable', message: error instanceof Error ? error.message : String(error) };
-    }
+    if (result.kind !== 'answered') return result;
+    const body = this.echoes.removeFrom(
+      result.body,
+      result.status >= 200 && result.status < 300 ? 'result' : 'error',
+    );
+    return body === result.body ? result : { ...result, body };
   }
 
   /** Ends its connections, and the requests on them. */
   close(): void {
-    this.agent.destroy();
+    this.connections.close();
   }
 
-  private get isSecure(): boolean {
-    return this.url.protocol === 'https:';
+  private async send(post: Post, lent: Lent): Promise<PostResult> {
+    try {
+      const sent = this.open(post, lent);
+      const result = await answerTo(sent, post);
+      if (sent.reusedSocket && (result.kind === 'broken' || result.kind === 'unreachable'))
+        this.connections.stopReusing();
+      return result;
+    } catch (error) {
+      return { kind: 'unreachable', message: error instanceof Error ? error.message : String(error) };
+    } finally {
+      lent.release();
+    }
   }
 
-  private open({ headers, body }: Post): ClientRequest {
-    const { url, agent } = this;
+  private open({ headers, body, timeoutMs }: Post, { agent }: Lent): ClientRequest {
+    const { url, path } = this;
     const { username, password } = url;
-    return (this.isSecure ? secureRequest : request)({
+    const options: RequestOptions & ConnectOptions = {
       method: 'POST',
       host: hostOf(url),
       port: portOf(url),
-      path: `${url.pathname}${url.search}`,
+      path,
       auth: username === '' && password === '' ? null : `${unescape(username)}:${unescape(password)}`,
       agent,
+      // The request's own timer reports the timeout.
+      connectTimeoutMs: timeoutMs + 1,
       headers: {
-        'user-agent': 'Spool',
+        ...this.headers,
         ...headers,
+        'accept-encoding': 'identity',
         'content-type': 'application/json',
         'content-length': body.length,
       },
-    });
-  }
-
-  private readonly lookup: LookupFunction = (host, { all }, callback) => {
-    const resolve = callbackify(() => this.guard.addressesOf(host, portOf(this.url)));
-    resolve((error, addresses) => {
-      if (error !== null) callback(error, '');
-      else if (all === true) callback(null, addresses);
-      else callback(null, addresses[0]?.address ?? '', addresses[0]?.family);
-    });
-  };
-}
-
-const answerTo = (sent: ClientRequest, { body, timeoutMs }: Post, isSecure: boolean): Promise<PostResult> =>
-  new Promise((resolve) => {
-    let isConnected = false;
-    let response: IncomingMessage | undefined;
-    const parts: Buffer[] = [];
-    const end = (result: PostResult): void => {
-      clearTimeout(timer);
-      if (result.kind !== 'answered' || !result.isWhole) sent.destroy();
-      resolve(result);
     };
-    const answer = ({ statusCode = 0, headers }: IncomingMessage, isWhole: boolean): void =>
-      end({ kind: 'answered', status: statusCode, headers, body: Buffer.concat(parts), isWhole });
-    const fail = (kind: 'timeout' | 'broken', message: string): void =>
-      response === undefined
-        ? end({ kind: isConnected ? kind : 'unreachable', message })
-        : answer(response, false);
-    const timer = setTimeout(
-      () =>
-        fail('timeout', `No ${isConnected ? 'response' : 'connection'} within ${Math.round(timeoutMs)} ms.`),
-      timeoutMs,
-    );
-    sent.once('socket', (socket) => {
-      if (sent.reusedSocket) isConnected = true;
-      else socket.once(isSecure ? 'secureConnect' : 'connect', () => (isConnected = true));
-    });
-    sent.on('error', (error) =>
-      error instanceof AddressRefused
-        ? end({ kind: 'refused', message: error.message })
-        : fail('broken', messageOf(error)),
-    );
-    sent.once('upgrade', (upgrade, socket) => {
-      socket.destroy();
-      answer(upgrade, false);
-    });
-    sent.once('response', (received) => {
-      response = received;
-      let bytes = 0;
-      received.on('data', (part: Buffer) => {
-        parts.push(part);
-        bytes += part.length;
-        if (bytes > maxBodyBytes) answer(received, false);
-      });
-      received.on('error', () => answer(received, false));
-      received.once('end', () => answer(received, true));
-    });
-    sent.end(body);
-  });
+    return (url.protocol === 'https:' ? secureRequest : request)(options);
+  }
+}

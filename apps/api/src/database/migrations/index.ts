@@ -40,6 +40,7 @@ import { CreateAlerts1764772000000 } from './1764772000000-create-alerts.js';
 import { KeepSketchesOfDurations1764773000000 } from './1764773000000-keep-sketches-of-durations.js';
 import { KeepFirstRuns1764779000000 } from './1764779000000-keep-first-runs.js';
 import { CreateRecentAttempts1764780000000 } from './1764780000000-create-recent-attempts.js';
+import { MarkOlderWebhookIds1764781000000 } from './1764781000000-mark-older-webhook-ids.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -87,4 +88,5 @@ export const migrations: readonly Migration[] = [
   KeepSketchesOfDurations1764773000000,
   KeepFirstRuns1764779000000,
   CreateRecentAttempts1764780000000,
+  MarkOlderWebhookIds1764781000000,
 ];

@@ -1,9 +1,9 @@
 /** Sends a message as an e-mail of plain text. */
-import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import type { AlertDelivery } from '@spool/contracts';
 import { type AddressGuard, hostOf } from '../../core/outbound/address-guard.js';
+import { dial } from '../../core/outbound/dial.js';
 import type { ChannelTarget } from '../../store/alert-channels.js';
 import { type AlertMessage, paragraphsOf } from './message.js';
 
@@ -26,18 +26,8 @@ const textOf = ({ data, timestamp }: AlertMessage): string => {
 /** Nodemailer gets an open connection, so it resolves no name behind the guard's back. The signal ends it. */
 const open = async (url: URL, guard: AddressGuard, signal: AbortSignal): Promise<Socket> => {
   const { host, port } = smtpServerOf(url);
-  const addresses = await guard.addressesOf(host, port);
-  signal.throwIfAborted();
-  const socket = connect({
-    host,
-    port,
-    autoSelectFamily: true,
-    lookup: (_host, _options, found) => found(null, addresses),
-  });
-  // Nodemailer listens only while it uses the connection.
-  socket.on('error', () => undefined);
+  const socket = await dial(await guard.addressesOf(host, port), port, signal);
   signal.addEventListener('abort', () => socket.destroy());
-  await once(socket, 'connect', { signal });
   return socket;
 };
 
@@ -54,7 +44,6 @@ const securityOf = (url: URL) => {
 };
 
 const explain = (error: unknown): string => {
-  if (error instanceof AggregateError) return error.errors.map(explain).join('; ');
   if (!(error instanceof Error)) return String(error);
   const code = 'code' in error ? error.code : null;
   // The server's response can repeat the encoded credentials.

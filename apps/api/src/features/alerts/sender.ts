@@ -1,8 +1,9 @@
 import { unescape } from 'node:querystring';
 import { Injectable } from '@nestjs/common';
 import { type AlertDelivery, hiddenValue, limits } from '@spool/contracts';
-import { AddressGuard, hostOf, portOf } from '../../core/outbound/address-guard.js';
-import { Endpoint, type PostResult } from '../../core/outbound/endpoint.js';
+import { AddressGuard, hostOf } from '../../core/outbound/address-guard.js';
+import type { PostResult } from '../../core/outbound/answer.js';
+import { Endpoint } from '../../core/outbound/endpoint.js';
 import { signatureHeaders } from '../../core/outbound/signature.js';
 import { withDeadline } from '../../shared/time.js';
 import type { ChannelTarget } from '../../store/alert-channels.js';
@@ -43,7 +44,7 @@ export class AlertSender {
   /** Why an address is refused; null if it is not. */
   refusalOf(address: string): Promise<string | null> {
     const url = new URL(address);
-    if (url.protocol.startsWith('http')) return this.guard.refusalOf(hostOf(url), portOf(url));
+    if (url.protocol.startsWith('http')) return this.guard.refusalOfUrl(url);
     const { host, port } = smtpServerOf(url);
     return this.guard.refusalOf(host, port);
   }

@@ -17,7 +17,7 @@ import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { WorkersSeen } from '../../store/workers.js';
 
 /** A caller that claims tasks. */
-export interface Claimant {
+export interface Claimant extends Pick<ClaimRequest, 'leaseMsOf'> {
   readonly audit: AuditContext;
   /** Set where the caller gave its call an id. */
   readonly dequeueDigest?: string;
@@ -88,7 +88,7 @@ export class DequeueService {
 
 export const claimRequestOf = (
   { max, workerId, keepaliveTimeoutMs, types, lookahead }: DequeueRequest,
-  { audit, dequeueDigest }: Claimant,
+  { audit, dequeueDigest, leaseMsOf }: Claimant,
 ): ClaimRequest => ({
   max,
   workerId,
@@ -96,5 +96,6 @@ export const claimRequestOf = (
   ...(lookahead === undefined ? {} : { lookahead }),
   ...(types === undefined ? {} : { types: new TypeFilter(types) }),
   ...(dequeueDigest === undefined ? {} : { dequeueDigest }),
+  ...(leaseMsOf === undefined ? {} : { leaseMsOf }),
   ...(audit.isAudited ? { audit } : {}),
 });

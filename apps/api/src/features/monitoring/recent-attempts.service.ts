@@ -53,8 +53,16 @@ export class RecentAttemptsService {
     return await this.database.read(async (sql) => {
       const queue = await findQueue(sql, name);
       if (queue === null) throw queueNotFound(name);
-      const responses = (await readRecentAttempts(sql, [queue.id])).get(queue.id)?.responses ?? [];
-      return { items: responses.map(({ atMs, ...answer }) => ({ at: isoTime(atMs), ...answer })) };
+      const [summaries, nowMs] = await Promise.all([readRecentAttempts(sql, [queue.id]), readClock(sql)]);
+      const responses = summaries.get(queue.id)?.responses ?? [];
+      // A change of the queue ends a rest.
+      const rests = responses.flatMap(({ atMs, restUntilMs = 0 }) =>
+        atMs > queue.updatedAtMs && restUntilMs > nowMs ? restUntilMs : [],
+      );
+      return {
+        items: responses.map(({ atMs, restUntilMs: _rest, ...answer }) => ({ at: isoTime(atMs), ...answer })),
+        restingUntil: rests.length === 0 ? null : isoTime(Math.max(...rests)),
+      };
     });
   }
 }

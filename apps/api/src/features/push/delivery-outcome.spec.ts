@@ -3,10 +3,18 @@ import { limits } from '@spool/contracts';
 import { outcomeOf, retryAfterMsOf } from './delivery-outcome.js';
 
 const nowMs = Date.parse('2026-12-01T00:00:00Z');
-const answered = (status: number, body: string | Buffer, more = {}) =>
+const answered = (status: number, body: string | Buffer, { durationMs = 0, ...more } = {}) =>
   outcomeOf(
-    { kind: 'answered', status, headers: {}, body: Buffer.from(body), isWhole: true, ...more },
-    nowMs,
+    {
+      kind: 'answered',
+      status,
+      headers: {},
+      body: Buffer.from(body),
+      isWhole: true,
+      hasEnded: true,
+      ...more,
+    },
+    { nowMs, durationMs },
   );
 
 describe('The response of a receiver', () => {
@@ -21,30 +29,55 @@ describe('The response of a receiver', () => {
     [JSON.stringify('x'.repeat(limits.resultBytes - 2)), JSON.stringify('x'.repeat(limits.resultBytes - 2))],
     [JSON.stringify('x'.repeat(limits.resultBytes - 1)), undefined],
   ])('completes, with a result only if a worker could send it (%#)', async (body, result) => {
-    expect(await answered(201, body)).toEqual({ kind: 'completed', result });
+    expect(await answered(201, body)).toEqual({ kind: 'completed', result, mayStillRun: false });
   });
 
   it('has no result where its body broke off', async () => {
-    expect(await answered(200, '12', { isWhole: false })).toEqual({ kind: 'completed', result: undefined });
-  });
-
-  it.each([
-    [302, false],
-    [401, false],
-    [503, false],
-    [502, true],
-    [504, true],
-  ])('%d is retried, and its handler may still run: %p', async (status, mayStillRun) => {
-    expect(await answered(status, `${'x'.repeat(1_023)}ü`)).toMatchObject({
-      error: { type: `HTTP_${status}`, message: 'x'.repeat(1_023) },
-      retryable: true,
-      mayStillRun,
+    expect(await answered(200, '12', { isWhole: false, hasEnded: false })).toEqual({
+      kind: 'completed',
+      result: undefined,
+      mayStillRun: true,
     });
   });
 
   it.each([
+    ...[302, 401, 429, 500].map((status) => [status, 20_000, false]),
+    ...[502, 504, 520, 522, 524, 598, 599].map((status) => [status, 0, true]),
+    [503, 999, false],
+    [503, 1_000, true],
+    [408, 999, false],
+    [408, 1_000, true],
+  ])(
+    '%d after %d ms is retried, and its handler may still run: %p',
+    async (status, durationMs, mayStillRun) => {
+      expect(await answered(status, `${'x'.repeat(1_023)}ü`, { durationMs })).toMatchObject({
+        error: { type: `HTTP_${status}`, message: 'x'.repeat(1_023) },
+        retryable: true,
+        mayStillRun,
+      });
+    },
+  );
+
+  it('is the handler’s own where it has Spool-Retry', async () => {
+    expect(await answered(502, '', { headers: { 'spool-retry': 'later' } })).toMatchObject({
+      retryable: true,
+      mayStillRun: false,
+    });
+  });
+
+  it('has a date in Retry-After that counts by its own clock', async () => {
+    const headers = { date: 'Tue, 01 Dec 2020 00:00:00 GMT', 'retry-after': 'Tue, 01 Dec 2020 00:02:00 GMT' };
+    expect(await answered(503, '', { headers })).toMatchObject({ retryAfterMs: 120_000 });
+  });
+
+  it.each([
     ['120', 120_000],
-    ['0', 0],
+    ['0', undefined],
+    ['0.9', undefined],
+    ['1', 1_000],
+    ['Tuesday, 01-Dec-26 00:01:00 GMT', 60_000],
+    ['Tue Dec  1 00:01:00 2026', 60_000],
+    ['Tue, 01 Dec 2026 00:00:00 GMT', undefined],
     ['1.5', 1_500],
     ['99999999999999999999', limits.pushRetryAfterMs],
     ['Tue, 01 Dec 2026 00:01:00 GMT', 60_000],

@@ -1,6 +1,6 @@
 /** What the response of a receiver means for its task. */
 import { completeItem, type CompleteItem, isHtmlPage, limits } from '@spool/contracts';
-import type { Answer, PostResult } from '../../core/outbound/endpoint.js';
+import type { Answer, PostResult } from '../../core/outbound/answer.js';
 import { parseBody } from '../../http/json-parse.js';
 import { JsonScan } from '../../http/json-scan.js';
 
@@ -9,18 +9,23 @@ export interface DeliveryFailure {
   readonly error: { readonly type: string; readonly message: string };
   readonly retryable: boolean;
   readonly retryAfterMs: number | undefined;
-  /** Whether the handler may still run, so that the thread must wait. */
-  readonly mayStillRun: boolean;
 }
 
 export type DeliveryOutcome =
-  | { readonly kind: 'completed'; readonly result: CompleteItem['result'] }
-  | DeliveryFailure
+  | (({ readonly kind: 'completed'; readonly result: CompleteItem['result'] } | DeliveryFailure) & {
+      /** Whether the handler may still run, so that the thread must wait. */
+      readonly mayStillRun: boolean;
+    })
   | { readonly kind: 'refused'; readonly reason: string };
 
 const shownBodyBytes = 1_024;
-/** A gateway gave up on the handler behind it. */
-const gatewayStatuses: ReadonlySet<number> = new Set([502, 504]);
+/** A gateway gave up on the handler behind it. Cloudflare sends 520 to 524, and some proxies 598 and 599. */
+const gatewayStatuses: ReadonlySet<number> = new Set([502, 504, 520, 522, 524, 598, 599]);
+/** Handlers send these at once, and gateways such as Heroku's, Fastly and Envoy after their timeout. */
+const lateGatewayStatuses: ReadonlySet<number> = new Set([408, 503]);
+const lateMs = 1_000;
+/** Gateways send `Retry-After: 0`, which would use up all attempts at once. */
+const minRetryAfterMs = 1_000;
 const errorTypes = {
   unreachable: 'CONNECTION_FAILED',
   timeout: 'TIMEOUT',
@@ -36,12 +41,17 @@ export const startOfBody = (answer: Answer): string => {
   return isHtmlPage(start) && !/<\/title/i.test(start) ? textOf(answer, limits.errorMessageBytes) : start;
 };
 
-/** `Retry-After` is a number of seconds or a date. Anything else, and a date that has passed, leaves the backoff. */
+/** The three forms of RFC 9110, or NaN. That of `asctime` names no zone, and is in GMT too. */
+const parseHttpDate = (text = ''): number => {
+  if (/^[a-z]{3} [a-z]{3} +\d{1,2} \d\d:\d\d:\d\d \d{4}$/i.test(text)) return Date.parse(`${text} GMT`);
+  return /^[a-z]{3}.* GMT$/i.test(text) ? Date.parse(text) : Number.NaN;
+};
+
+/** `Retry-After` is a number of seconds, or a date by the receiver's clock. Anything else leaves the backoff. */
 export const retryAfterMsOf = (header: string | undefined, nowMs: number): number | undefined => {
   const text = header?.trim() ?? '';
-  if (/^\d+(\.\d+)?$/.test(text)) return Math.min(limits.pushRetryAfterMs, Math.round(Number(text) * 1_000));
-  const delayMs = /^[A-Za-z]{3}.* GMT$/.test(text) ? Date.parse(text) - nowMs : Number.NaN;
-  return delayMs > 0 ? Math.min(limits.pushRetryAfterMs, delayMs) : undefined;
+  const delayMs = /^\d+(\.\d+)?$/.test(text) ? Math.round(Number(text) * 1_000) : parseHttpDate(text) - nowMs;
+  return delayMs >= minRetryAfterMs ? Math.min(limits.pushRetryAfterMs, delayMs) : undefined;
 };
 
 /** A body is a result if a call of complete would accept it as one. */
@@ -56,7 +66,17 @@ const resultOf = async ({ body, isWhole }: Answer): Promise<CompleteItem['result
   }
 };
 
-export const outcomeOf = async (result: PostResult, nowMs: number): Promise<DeliveryOutcome> => {
+/** No gateway knows the header `Spool-Retry`, so a response with it is the handler's own. */
+const mayStillRunAfter = ({ status, headers, hasEnded }: Answer, durationMs: number): boolean => {
+  const isOfGateway =
+    gatewayStatuses.has(status) || (lateGatewayStatuses.has(status) && durationMs >= lateMs);
+  return !hasEnded || (isOfGateway && headers['spool-retry'] === undefined);
+};
+
+export const outcomeOf = async (
+  result: PostResult,
+  { nowMs, durationMs }: { readonly nowMs: number; readonly durationMs: number },
+): Promise<DeliveryOutcome> => {
   if (result.kind === 'refused') return { kind: 'refused', reason: result.message };
   if (result.kind !== 'answered') {
     const error = { type: errorTypes[result.kind], message: result.message };
@@ -69,7 +89,9 @@ export const outcomeOf = async (result: PostResult, nowMs: number): Promise<Deli
     };
   }
   const { status, headers } = result;
-  if (status >= 200 && status < 300) return { kind: 'completed', result: await resultOf(result) };
+  const mayStillRun = mayStillRunAfter(result, durationMs);
+  if (status >= 200 && status < 300)
+    return { kind: 'completed', result: await resultOf(result), mayStillRun };
   return {
     kind: 'failed',
     error: {
@@ -77,7 +99,7 @@ export const outcomeOf = async (result: PostResult, nowMs: number): Promise<Deli
       message: startOfBody(result).trim() || `The receiver responded with ${status}.`,
     },
     retryable: String(headers['spool-retry']).trim().toLowerCase() !== 'never',
-    retryAfterMs: retryAfterMsOf(headers['retry-after'], nowMs),
-    mayStillRun: gatewayStatuses.has(status),
+    retryAfterMs: retryAfterMsOf(headers['retry-after'], parseHttpDate(headers.date) || nowMs),
+    mayStillRun,
   };
 };

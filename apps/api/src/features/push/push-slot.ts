@@ -1,13 +1,21 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import type { CompleteItem, FailItem, QueuePush } from '@spool/contracts';
+import {
+  type CompleteItem,
+  type FailItem,
+  limits,
+  type QueueConfiguration,
+  type QueuePush,
+} from '@spool/contracts';
 import type { ClaimedTask } from '../../core/claim/claim.js';
-import type { DeliveryOutcome } from './delivery-outcome.js';
+import { leaseMsOf } from '../../core/outbound/push-lease.js';
+import type { DeliveryFailure, DeliveryOutcome } from './delivery-outcome.js';
 import type { Receiver } from './receiver.js';
 
 /** What one lease has to report, in order (A3). */
 export interface SlotReport {
   readonly complete: readonly CompleteItem[];
   readonly fail: readonly FailItem[];
+  /** Set where a handler may run until then, by `performance.now()`. The lease keeps the thread waiting. */
+  readonly notBeforeMs?: number | undefined;
 }
 
 export const emptyReport: SlotReport = { complete: [], fail: [] };
@@ -16,7 +24,7 @@ export const emptyReport: SlotReport = { complete: [], fail: [] };
 export interface SlotHost {
   /** The receiver at this version of the queue or a later one; null where no delivery may start. */
   receiverFor(task: ClaimedTask): Promise<Receiver | null>;
-  deliver(receiver: Receiver, task: ClaimedTask, timeoutMs: number): Promise<DeliveryOutcome>;
+  deliver(receiver: Receiver, task: ClaimedTask): Promise<DeliveryOutcome>;
   /** Completes members, and names the next as running, with nothing behind it. Returns whether Spool accepted that. */
   nameRunning(complete: readonly CompleteItem[], task: ClaimedTask): Promise<boolean>;
   handBack(task: ClaimedTask): Promise<void>;
@@ -28,14 +36,39 @@ export interface SlotHost {
 /** A reserved member starts only this long after its confirmation (A4). */
 const freshMs = 100;
 
-/** The number of members that will all start in time. None while the duration of deliveries is unknown. */
-export const lookaheadFor = (averageMs: number | null): number =>
-  averageMs === null ? 0 : Math.floor((0.8 * freshMs) / Math.max(averageMs, 0.1));
+/** A handler that ends within this time of its request is never overlapped. */
+const handlerMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs;
 
-/** The timeout that leaves the grace within the lease; null where less than half of the queue's is left. */
-const timeoutWithin = ({ leaseEndsAtMs }: ClaimedTask, { timeoutMs, graceMs }: QueuePush): number | null => {
-  const leftMs = leaseEndsAtMs - performance.now() - graceMs;
-  return leftMs < timeoutMs / 2 ? null : Math.min(timeoutMs, leftMs);
+/** The lease that covers a delivery without a keepalive. A task of a queue that no longer pushes is handed back. */
+export const leaseMsIn = ({ push, keepaliveTimeoutMs }: QueueConfiguration): number =>
+  push === null ? keepaliveTimeoutMs : leaseMsOf(push);
+
+/**
+ * The number of members that will all start in time. None while the duration of deliveries is unknown, and none where
+ * `maxRunMs` would cut the lease that a report passes on.
+ */
+export const lookaheadFor = (averageMs: number | null, configuration: QueueConfiguration): number => {
+  const { maxRunMs } = configuration;
+  if (averageMs === null || (maxRunMs !== 0 && maxRunMs < leaseMsIn(configuration))) return 0;
+  return Math.min(limits.lookahead, Math.floor((0.8 * freshMs) / Math.max(averageMs, 0.1)));
+};
+
+const mayStillRun = (outcome: DeliveryOutcome): boolean => outcome.kind !== 'refused' && outcome.mayStillRun;
+
+/** The time that the thread waits for a handler counts towards the receiver's `Retry-After`. */
+const failItemOf = (
+  { id, leaseToken }: ClaimedTask,
+  { error, retryable, retryAfterMs }: DeliveryFailure,
+  notBeforeMs = 0,
+): FailItem => {
+  const waitMs = Math.max(0, Math.floor(notBeforeMs - performance.now()));
+  return {
+    id,
+    leaseToken,
+    error,
+    retryable,
+    retryAfterMs: retryAfterMs === undefined ? undefined : Math.max(0, retryAfterMs - waitMs),
+  };
 };
 
 /** Delivers the task of a lease and the members behind it, one at a time. Returns what is left to report. */
@@ -43,11 +76,14 @@ export const deliverLease = async (host: SlotHost, first: ClaimedTask): Promise<
   const receiver = await host.receiverFor(first);
   const complete: CompleteItem[] = [];
   for (const task of [first, ...(first.reservation ?? [])]) {
-    const timeoutMs = receiver === null ? null : timeoutWithin(task, receiver.push);
     const isStale = task !== first && performance.now() - first.confirmedAtMs >= freshMs;
-    if (receiver === null || timeoutMs === null || isStale || !host.mayContinue()) break;
-    const delivery = deliverWithGrace(host, receiver, task, timeoutMs);
-    const isSlow = first.reservation !== undefined && !(await endsWithin(delivery, freshMs));
+    if (receiver === null || isStale || !host.mayContinue()) break;
+    const handlerEndsAtMs = performance.now() + handlerMsOf(receiver.push);
+    if (handlerEndsAtMs > task.leaseEndsAtMs) break;
+    const delivery = host.deliver(receiver, task);
+    const isSlow =
+      first.reservation !== undefined &&
+      (!(await endsWithin(delivery, freshMs)) || mayStillRun(await delivery));
     if (isSlow && (await host.nameRunning(complete, task))) complete.length = 0;
     const outcome = await delivery;
     if (host.abandoned.aborted) return emptyReport;
@@ -55,28 +91,14 @@ export const deliverLease = async (host: SlotHost, first: ClaimedTask): Promise<
       if (complete.length === 0) await host.handBack(task);
       return { complete, fail: [] };
     }
-    const lease = { id: task.id, leaseToken: task.leaseToken };
-    if (outcome.kind === 'failed') {
-      const { error, retryable, retryAfterMs } = outcome;
-      return { complete, fail: [{ ...lease, error, retryable, retryAfterMs }] };
-    }
-    complete.push({ result: outcome.result, ...lease });
-    if (isSlow) break;
+    const notBeforeMs = outcome.mayStillRun ? handlerEndsAtMs : undefined;
+    if (outcome.kind === 'failed')
+      return { complete, fail: [failItemOf(task, outcome, notBeforeMs)], notBeforeMs };
+    complete.push({ result: outcome.result, id: task.id, leaseToken: task.leaseToken });
+    if (isSlow || outcome.mayStillRun) return { complete, fail: [], notBeforeMs };
   }
   if (complete.length === 0) await host.handBack(first);
   return { complete, fail: [] };
-};
-
-const deliverWithGrace = async (
-  host: SlotHost,
-  receiver: Receiver,
-  task: ClaimedTask,
-  timeoutMs: number,
-): Promise<DeliveryOutcome> => {
-  const outcome = await host.deliver(receiver, task, timeoutMs);
-  if (outcome.kind === 'failed' && outcome.mayStillRun)
-    await pause(receiver.push.graceMs, undefined, { signal: host.abandoned }).catch(() => undefined);
-  return outcome;
 };
 
 const endsWithin = (work: Promise<unknown>, ms: number): Promise<boolean> =>

@@ -14,6 +14,7 @@ import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
 import type { Shutdown } from '../../shared/shutdown.js';
 import { listPushQueues, type PushQueue, storeRefusal } from '../../store/push-targets.js';
 import type { Metrics } from '../../telemetry/metrics.js';
+import { leaseMsIn } from './push-slot.js';
 import { type PusherParts, QueuePusher } from './queue-pusher.js';
 import { Receiver } from './receiver.js';
 
@@ -22,7 +23,12 @@ interface Exchanges {
   exchange(
     queue: string,
     request: ExchangeRequest,
-    claimant: { audit: AuditContext; disconnected: AbortSignal; isStillKnown: () => Promise<boolean> },
+    claimant: {
+      audit: AuditContext;
+      disconnected: AbortSignal;
+      isStillKnown: () => Promise<boolean>;
+      leaseMsOf: typeof leaseMsIn;
+    },
   ): ReturnType<PusherParts['exchange']>;
 }
 
@@ -65,7 +71,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
       workerId: `push:${hostname().slice(0, 64)}:${process.pid}`,
       logger,
       exchange: (queue, request, disconnected) =>
-        exchanges.exchange(queue, request, { audit, disconnected, isStillKnown }),
+        exchanges.exchange(queue, request, { audit, disconnected, isStillKnown, leaseMsOf: leaseMsIn }),
       handBack: (task) => undoClaim(transactions, [task]),
       readReceiver: (queue) => database.readSnapshot((sql) => Receiver.read(sql, queue, guard)),
       noteRefusal: (queueId, reason) => database.write(async (sql) => storeRefusal(sql, queueId, reason)),

@@ -111,14 +111,15 @@ export class PushService {
       Math.min(receiver.push.timeoutMs, testTimeoutMs),
     );
     receiver.endpoint.close();
-    const outcome = await outcomeOf(result, Date.now());
+    const durationMs = Math.round(performance.now() - startedAtMs);
+    const outcome = await outcomeOf(result, { nowMs: Date.now(), durationMs });
     const refusal = outcome.kind === 'refused' ? { type: 'ADDRESS_REFUSED', message: outcome.reason } : null;
     return {
       delivered: outcome.kind === 'completed',
       status: result.kind === 'answered' ? result.status : null,
       body: result.kind === 'answered' ? startOfBody(result) : '',
       error: outcome.kind === 'failed' ? outcome.error : refusal,
-      durationMs: Math.round(performance.now() - startedAtMs),
+      durationMs,
     };
   }
 }

@@ -1,9 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
-import { type CompleteItem, type ExchangeRequest, limits } from '@spool/contracts';
+import type { CompleteItem, ExchangeRequest } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { ClaimedTask } from '../../core/claim/claim.js';
-import { leaseMsOf } from '../../core/outbound/push-lease.js';
 import { toLeasedTaskResponse } from '../../http/task-presenter.js';
 import { listedMessage, type PushAnswer } from '../../shared/attempt-summary.js';
 import { systemCaller } from '../../shared/caller.js';
@@ -11,6 +10,7 @@ import { SpoolError } from '../../shared/spool-error.js';
 import { type DeliveryOutcome, outcomeOf } from './delivery-outcome.js';
 import { deliverLease, emptyReport, lookaheadFor, type SlotHost, type SlotReport } from './push-slot.js';
 import type { Receiver } from './receiver.js';
+import { Throttle } from './throttle.js';
 
 /** What the pushers of a replica share. */
 export interface PusherParts {
@@ -37,10 +37,15 @@ const afterErrorMs = 1_000;
 const betweenChecksMs = 5_000;
 const weightOfLatest = 0.1;
 
+const sleep = (ms: number, signal: AbortSignal): Promise<void> =>
+  pause(Math.max(0, ms), undefined, { signal }).catch(() => undefined);
+
 /** Works one queue on this replica. Each slot is a worker of its own, and their calls share transactions. */
 export class QueuePusher implements SlotHost {
   private readonly slots = new Map<number, Promise<void>>();
   private readonly waiting = new Set<AbortController>();
+  /** Leases that wait for a handler which may still run, and have given their slots back. */
+  private readonly parked = new Set<Promise<void>>();
   /** A delivery can outlast its version of the receiver. */
   private readonly sending = new Map<ClaimedTask, Receiver>();
   private readonly stopping = new AbortController();
@@ -49,6 +54,11 @@ export class QueuePusher implements SlotHost {
   private reading: Promise<void> | null = null;
   /** Resolves when the guard allows the address; null while it does. */
   private refused: Promise<void> | null = null;
+  private readonly throttle = new Throttle();
+  /** Fires when a change of the queue ends the rest of its deliveries early; null while they do not rest. */
+  private resting: AbortController | null = null;
+  private restUntilMs = 0;
+  private rested = Promise.resolve();
   private averageMs: number | null = null;
 
   constructor(
@@ -73,7 +83,9 @@ export class QueuePusher implements SlotHost {
   async stop(): Promise<void> {
     this.stopping.abort();
     for (const call of this.waiting) call.abort();
+    this.resting?.abort();
     await Promise.all(this.slots.values());
+    await Promise.all(this.parked);
     this.receiver.endpoint.close();
   }
 
@@ -94,30 +106,33 @@ export class QueuePusher implements SlotHost {
   }
 
   mayContinue(): boolean {
-    return !this.isStopped && this.refused === null;
+    return !this.isStopped && !this.isHeldUp;
   }
 
-  async deliver(receiver: Receiver, task: ClaimedTask, timeoutMs: number): Promise<DeliveryOutcome> {
+  async deliver(receiver: Receiver, task: ClaimedTask): Promise<DeliveryOutcome> {
     const startedAtMs = performance.now();
     const call = { queue: receiver.queue.name, caller: systemCaller, arrivedAtMs: startedAtMs };
     const body = toLeasedTaskResponse({ ...task, reservation: undefined }, call);
     this.sending.set(task, receiver);
-    const result = await receiver.send(`task_${task.id}`, body, timeoutMs);
+    const result = await receiver.send(receiver.messageIdOf(task), body, receiver.push.timeoutMs);
     this.sending.delete(task);
-    const outcome = await outcomeOf(result, Date.now());
     const durationMs = performance.now() - startedAtMs;
+    const outcome = await outcomeOf(result, { nowMs: Date.now(), durationMs });
     const averageMs = this.averageMs ?? durationMs;
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatest;
     this.parts.observe(outcome, durationMs);
     if (outcome.kind === 'refused') this.awaitAllowed(outcome.reason);
     else {
       const error = outcome.kind === 'failed' ? outcome.error : null;
+      if (this.resting === null && receiver === this.receiver)
+        this.restFor(this.throttle.restAfter(task, outcome));
       this.parts.noteResponse(receiver.queue.id, {
         taskId: task.id,
         atMs: Date.now(),
         durationMs: Math.round(durationMs),
         status: result.kind === 'answered' ? result.status : null,
         error: error && { type: error.type, message: listedMessage(error.message) },
+        restUntilMs: this.resting === null ? undefined : this.restUntilMs,
       });
     }
     return outcome;
@@ -137,6 +152,10 @@ export class QueuePusher implements SlotHost {
     return this.receiver.queue.name;
   }
 
+  private get isHeldUp(): boolean {
+    return this.refused !== null || this.resting !== null;
+  }
+
   private async read(): Promise<void> {
     const receiver = await this.parts.readReceiver(this.name);
     const isSameQueue = receiver?.queue.id === this.receiver.queue.id;
@@ -148,6 +167,7 @@ export class QueuePusher implements SlotHost {
   /** The connections of the receiver before close by themselves, once they are idle. */
   private use(receiver: Receiver): void {
     this.receiver = receiver;
+    this.resting?.abort();
     this.awaitAllowed(null);
     for (let place = 0; place < receiver.push.concurrency; place += 1)
       if (!this.slots.has(place)) this.slots.set(place, this.work(place));
@@ -160,11 +180,20 @@ export class QueuePusher implements SlotHost {
       if (reason !== null) this.parts.logger.warn({ queue: this.name, reason }, 'a push address is refused');
       while (reason !== null && !this.isStopped) {
         await this.parts.noteRefusal(this.receiver.queue.id, reason).catch(() => undefined);
-        await this.rest(betweenChecksMs);
+        await sleep(betweenChecksMs, this.stopping.signal);
         reason = await this.receiver.endpoint.refusal();
       }
     };
     this.refused ??= wait().finally(() => (this.refused = null));
+  }
+
+  /** Takes no tasks for a time, because the endpoint throttles them all. */
+  private restFor(ms: number): void {
+    if (ms === 0 || this.isStopped) return;
+    this.resting = new AbortController();
+    this.restUntilMs = Date.now() + ms;
+    this.rested = sleep(ms, this.resting.signal).finally(() => (this.resting = null));
+    for (const call of this.waiting) call.abort();
   }
 
   private async work(place: number): Promise<void> {
@@ -173,13 +202,14 @@ export class QueuePusher implements SlotHost {
     for (;;) {
       const hasReport =
         report.complete.length + report.fail.length > 0 && performance.now() < leaseEndsAtMs + waitMs;
-      if (!hasReport && this.refused !== null) await this.refused;
+      if (!hasReport && this.isHeldUp) await Promise.all([this.refused, this.rested]);
       const mayTake = this.mayContinue() && place < this.receiver.push.concurrency;
-      if (this.abandoned.aborted || (!hasReport && !mayTake && this.refused === null)) break;
+      if (this.abandoned.aborted || (!hasReport && !mayTake && !this.isHeldUp)) break;
       try {
         const task = await this.exchange(hasReport ? report : emptyReport, mayTake);
         leaseEndsAtMs = task?.leaseEndsAtMs ?? 0;
         report = task === undefined ? emptyReport : await deliverLease(this, task);
+        if (report.notBeforeMs !== undefined) report = await this.awaitHandler(report, leaseEndsAtMs);
       } catch (error) {
         await this.recover(error);
       }
@@ -187,13 +217,38 @@ export class QueuePusher implements SlotHost {
     this.slots.delete(place);
   }
 
+  /**
+   * Lets the lease wait for a handler that may still run, and returns what its slot has to report. As many leases as
+   * there are slots wait beside them, so that a slow thread stops no other. Further ones keep their slots, so that an
+   * outage does not cost the whole backlog an attempt at once.
+   */
+  private async awaitHandler(report: SlotReport, leaseEndsAtMs: number): Promise<SlotReport> {
+    const ended = sleep(Math.ceil((report.notBeforeMs ?? 0) - performance.now()), this.abandoned);
+    if (this.parked.size >= this.receiver.push.concurrency) return await ended.then(() => report);
+    const parked = ended
+      .then(() => this.reportAlone(report, leaseEndsAtMs))
+      .finally(() => this.parked.delete(parked));
+    this.parked.add(parked);
+    return emptyReport;
+  }
+
+  private async reportAlone(report: SlotReport, leaseEndsAtMs: number): Promise<void> {
+    while (!this.abandoned.aborted && performance.now() < leaseEndsAtMs + waitMs) {
+      try {
+        await this.exchange(report, false);
+        return;
+      } catch (error) {
+        await this.recover(error);
+      }
+    }
+  }
+
   private async exchange({ complete, fail }: SlotReport, mayTake: boolean): Promise<ClaimedTask | undefined> {
     const dequeue = {
       max: 1,
       waitMs,
       workerId: this.parts.workerId,
-      keepaliveTimeoutMs: leaseMsOf(this.receiver.push),
-      lookahead: Math.min(limits.lookahead, lookaheadFor(this.averageMs)),
+      lookahead: lookaheadFor(this.averageMs, this.receiver.queue.configuration),
     };
     const request = {
       complete: [...complete],
@@ -214,10 +269,6 @@ export class QueuePusher implements SlotHost {
     if (thrown instanceof SpoolError && thrown.code === 'queue_not_found') void this.stop();
     else
       this.parts.logger.warn({ err: thrown, queue: this.name }, 'a call for a push failed; it is repeated');
-    await pause(afterErrorMs, undefined, { signal: this.abandoned }).catch(() => undefined);
-  }
-
-  private rest(ms: number): Promise<void> {
-    return pause(ms, undefined, { signal: this.stopping.signal }).catch(() => undefined);
+    await sleep(afterErrorMs, this.abandoned);
   }
 }

@@ -1,6 +1,7 @@
 import type { LeasedTask, QueuePush } from '@spool/contracts';
 import type { AddressGuard } from '../../core/outbound/address-guard.js';
-import { Endpoint, type PostResult } from '../../core/outbound/endpoint.js';
+import type { PostResult } from '../../core/outbound/answer.js';
+import { Endpoint } from '../../core/outbound/endpoint.js';
 import { signatureHeaders } from '../../core/outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { writeJson } from '../../http/json.js';
@@ -18,7 +19,7 @@ export class Receiver {
     private readonly target: PushTarget,
     guard: AddressGuard,
   ) {
-    this.endpoint = new Endpoint(target.url, guard);
+    this.endpoint = new Endpoint(target.url, guard, { headers: target.headers, others: this.secrets });
   }
 
   /** Null where the queue is gone or does not push. The caller reads in one snapshot. */
@@ -30,11 +31,17 @@ export class Receiver {
     return target === null ? null : new Receiver(queue, push, target, guard);
   }
 
+  /** The `webhook-id` of a task. A new or restored database gives out ids again, but at other times. */
+  messageIdOf({ id, enqueuedAtMs }: { readonly id: string; readonly enqueuedAtMs: number }): string {
+    return enqueuedAtMs <= (this.target.shortIdsUntilMs ?? -Infinity)
+      ? `task_${id}`
+      : `task_${id}_${enqueuedAtMs}`;
+  }
+
   /** Posts a task. `id` is the same for all its attempts. */
   send(id: string, task: LeasedTask, timeoutMs: number): Promise<PostResult> {
     const body = Buffer.from(writeJson(task));
     const headers = {
-      ...this.target.headers,
       // The receiver compares this time with its own clock, so it is not the database's.
       ...signatureHeaders(this.secrets, { id, sentAtMs: Date.now(), body }),
       ...(task.traceparent === undefined ? {} : { traceparent: task.traceparent }),

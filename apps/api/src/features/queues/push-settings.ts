@@ -6,7 +6,7 @@ import {
   type QueueConfiguration,
   type QueuePush,
 } from '@spool/contracts';
-import { type AddressGuard, hostOf, portOf } from '../../core/outbound/address-guard.js';
+import type { AddressGuard } from '../../core/outbound/address-guard.js';
 import { newSigningSecret } from '../../core/outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, mayCompareSecrets } from '../../shared/caller.js';
@@ -169,7 +169,6 @@ export const separateSecrets = async (
 export const checkPushUrl = async (guard: AddressGuard, caller: Caller, text: unknown): Promise<void> => {
   if (!coversEveryQueue(caller) || typeof text !== 'string' || !/^https?:/i.test(text) || !URL.canParse(text))
     return;
-  const url = new URL(text);
-  const message = await guard.refusalOf(hostOf(url), portOf(url));
+  const message = await guard.refusalOfUrl(new URL(text));
   if (message !== null) throw validationFailed([{ path: '/push/url', message }]);
 };

@@ -1,0 +1,112 @@
+/** Sends the body of a request, and reads what comes of it. */
+import type { ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
+import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
+import { limits } from '@spool/contracts';
+import { AddressRefused } from './address-guard.js';
+
+/** A response, as far as it was read. */
+export interface Answer {
+  readonly kind: 'answered';
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  /** The start of a long body. */
+  readonly body: Buffer;
+  /** False where the body is too long to keep, or has not ended. */
+  readonly isWhole: boolean;
+  /** False where the body was too slow, broke off, or had no end in sight. */
+  readonly hasEnded: boolean;
+}
+
+/** A request without a response. After `timeout` and `broken`, the receiver may have it. No message holds a secret. */
+export interface NoAnswer {
+  readonly kind: 'refused' | 'unreachable' | 'timeout' | 'broken';
+  readonly message: string;
+  /** Set where the connection had closed before a byte of the request was written. */
+  readonly isUnsent?: boolean;
+}
+
+export type PostResult = Answer | NoAnswer;
+
+/** A pretty-printed result is longer than its compact form. */
+const keptBytes = 2 * limits.resultBytes;
+/** A socket takes a request of this size in one write, so a write that fails has sent none of it. */
+const oneWriteBytes = 8 * 1024;
+
+const decoders: Readonly<Record<string, typeof gunzipSync>> = {
+  gzip: gunzipSync,
+  'x-gzip': gunzipSync,
+  deflate: inflateSync,
+  br: brotliDecompressSync,
+};
+
+/** Some servers compress although `identity` was asked for. A body that cannot be decoded is left out. */
+const decoded = (answer: Answer): Answer => {
+  const encoding = answer.headers['content-encoding']?.trim().toLowerCase() ?? '';
+  if (!Object.hasOwn(decoders, encoding) || answer.body.length === 0) return answer;
+  try {
+    return {
+      ...answer,
+      body: decoders[encoding]?.(answer.body, { maxOutputLength: keptBytes }) ?? answer.body,
+    };
+  } catch {
+    return { ...answer, body: Buffer.alloc(0), isWhole: false };
+  }
+};
+
+export const answerTo = (
+  sent: ClientRequest,
+  { body, timeoutMs }: { readonly body: Buffer; readonly timeoutMs: number },
+): Promise<PostResult> =>
+  new Promise((resolve) => {
+    let isConnected = false;
+    let wasClosed = false;
+    let response: IncomingMessage | undefined;
+    let bytes = 0;
+    const parts: Buffer[] = [];
+    const end = (result: PostResult): void => {
+      clearTimeout(timer);
+      if (result.kind !== 'answered' || !result.hasEnded) sent.destroy();
+      resolve(result);
+    };
+    const answer = ({ statusCode: status = 0, headers }: IncomingMessage, hasEnded: boolean): void => {
+      const isWhole = hasEnded && bytes <= keptBytes;
+      end(decoded({ kind: 'answered', status, headers, body: Buffer.concat(parts), isWhole, hasEnded }));
+    };
+    const fail = (kind: 'timeout' | 'broken', message: string): void =>
+      response === undefined
+        ? end({ kind: isConnected ? kind : 'unreachable', message })
+        : answer(response, false);
+    const timer = setTimeout(
+      () =>
+        fail('timeout', `No ${isConnected ? 'response' : 'connection'} within ${Math.round(timeoutMs)} ms.`),
+      timeoutMs,
+    );
+    sent.once('socket', (socket) => {
+      wasClosed = !socket.writable;
+      if (sent.reusedSocket || sent.protocol === 'http:') isConnected = true;
+      else socket.once('secureConnect', () => (isConnected = true));
+    });
+    sent.on('error', (error: NodeJS.ErrnoException) => {
+      const { message, syscall } = error;
+      const isUnsent = wasClosed || (syscall === 'write' && body.length <= oneWriteBytes);
+      if (error instanceof AddressRefused) end({ kind: 'refused', message });
+      else if (isUnsent && response === undefined) end({ kind: 'unreachable', message, isUnsent });
+      else fail('broken', message);
+    });
+    sent.once('upgrade', (upgrade, socket) => {
+      socket.destroy();
+      answer(upgrade, false);
+    });
+    sent.once('response', (received) => {
+      response = received;
+      // The rest of a long body is read and dropped: its end tells that the handler has ended.
+      received.on('data', (part: Buffer) => {
+        if (bytes <= keptBytes) parts.push(part);
+        bytes += part.length;
+        if (bytes > limits.pushResponseBytes) answer(received, false);
+      });
+      received.on('error', () => answer(received, false));
+      received.once('end', () => answer(received, true));
+    });
+    sent.end(body);
+  });

@@ -1,0 +1,108 @@
+import { Agent, type AgentOptions, type ClientRequestArgs } from 'node:http';
+import { Agent as SecureAgent } from 'node:https';
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { limits } from '@spool/contracts';
+import { type AddressGuard, hostOf, portOf } from './address-guard.js';
+import { dial } from './dial.js';
+import { connectToProxy, openTunnel } from './proxy.js';
+
+/** Servers close idle connections after as little as two seconds, and a request that meets the close is lost. */
+const idleMs = 1_000;
+/** A server that keeps an idle connection for so long does not close each one after its response. */
+const trialMs = 100;
+const betweenTrialsMs = 10_000;
+const afterResetMs = 60_000;
+
+/** The option by which a request bounds the opening of its connection. */
+export interface ConnectOptions {
+  readonly connectTimeoutMs?: number;
+}
+
+/** The agent for one request. `release` is called when the request has ended. */
+export interface Lent {
+  readonly agent: Agent;
+  release(): void;
+}
+
+const nothing = (): void => undefined;
+
+/**
+ * The connections to one origin. Each goes to an address that the guard has just allowed, or through the proxy. They are
+ * reused only once the server has been seen to keep one open: a request that meets a close may have reached its handler,
+ * and so costs an attempt.
+ */
+export class Connections {
+  readonly proxy: URL | null;
+  private readonly reusing: Lent;
+  /** Opens a connection for each request. */
+  readonly fresh: Lent;
+  private trial: Agent | null = null;
+  private isReusing = false;
+  private nextTrialAtMs = 0;
+
+  constructor(
+    private readonly url: URL,
+    private readonly guard: AddressGuard,
+  ) {
+    this.proxy = guard.proxyFor(hostOf(url));
+    const pool = { keepAlive: true, timeout: idleMs, maxFreeSockets: limits.pushConcurrency };
+    this.reusing = { agent: this.newAgent(pool), release: nothing };
+    this.fresh = { agent: this.newAgent({ keepAlive: false }), release: nothing };
+  }
+
+  lend(): Lent {
+    if (this.isReusing) return this.reusing;
+    if (this.trial !== null || performance.now() < this.nextTrialAtMs) return this.fresh;
+    const agent = this.newAgent({ keepAlive: true });
+    this.trial = agent;
+    return { agent, release: () => void setTimeout(() => this.endTrial(agent), trialMs).unref() };
+  }
+
+  /** A reused connection broke. */
+  stopReusing(): void {
+    this.isReusing = false;
+    this.nextTrialAtMs = performance.now() + afterResetMs;
+  }
+
+  /** Ends the connections, and the requests on them. */
+  close(): void {
+    for (const agent of [this.reusing.agent, this.fresh.agent, this.trial]) agent?.destroy();
+  }
+
+  private endTrial(agent: Agent): void {
+    const idle = Object.values(agent.freeSockets).flatMap((sockets = []) => sockets);
+    this.isReusing = idle.some(({ readyState }) => readyState === 'open');
+    this.nextTrialAtMs = performance.now() + betweenTrialsMs;
+    this.trial = null;
+    agent.destroy();
+  }
+
+  private newAgent(options: AgentOptions): Agent {
+    const isSecure = this.url.protocol === 'https:';
+    const agent = isSecure ? new SecureAgent(options) : new Agent(options);
+    // The secure agent's own method adds TLS to a given socket, and resumes sessions.
+    const secure = agent.createConnection.bind(agent);
+    agent.createConnection = (given: ClientRequestArgs & ConnectOptions, opened) => {
+      const finish = (socket: Socket): Duplex => {
+        const withSocket = { ...given, socket };
+        return (isSecure ? secure(withSocket) : null) ?? socket;
+      };
+      const report = opened as (error: unknown, socket?: Duplex) => void;
+      this.open(AbortSignal.timeout(Math.ceil(given.connectTimeoutMs ?? 0)))
+        .then(finish)
+        .then((socket) => report(null, socket), report);
+      return undefined;
+    };
+    return agent;
+  }
+
+  private async open(signal: AbortSignal): Promise<Socket> {
+    const { url, guard, proxy } = this;
+    const [host, port] = [hostOf(url), portOf(url)];
+    if (proxy === null) return await dial(await guard.addressesOf(host, port), port, signal);
+    await guard.checkForProxy(host, port);
+    const socket = await connectToProxy(proxy, guard, signal);
+    return url.protocol === 'https:' ? await openTunnel(socket, { proxy, target: url }, signal) : socket;
+  }
+}

@@ -1,0 +1,35 @@
+import { describe, expect, it } from '@jest/globals';
+import { EchoedSecrets, secretsOf } from './echoed-secrets.js';
+
+const url = new URL('https://shop:p%C3%A4ss%20word@shop.example/tasks?token=a%2Bb%2Fc%3D%3D&v=1&to=<me&you>');
+const long = 'x-y.'.repeat(1_000);
+const headers = {
+  authorization: 'Bearer ey.J9',
+  cookie: 'session=c00kie; lang=en',
+  'x-env': 'prod',
+  'x-long': long,
+};
+const secrets = new EchoedSecrets(secretsOf(url, headers));
+const shown = (text: string, use: 'error' | 'result' = 'error'): string =>
+  secrets.removeFrom(Buffer.from(text), use).toString();
+
+describe('A response', () => {
+  it.each([
+    [`Moved to /tasks/${url.search}`, 'Moved to /tasks/?(hidden)'],
+    ['<a href="?token=a%2Bb%2Fc%3D%3D&amp;v=1&amp;to=&lt;me&amp;you&gt;">', '<a href="?(hidden)">'],
+    ['/login?next=%2Ftasks%3Ftoken%3Da%252Bb%252Fc%253D%253D', '/login?next=%2Ftasks%3F(hidden)'],
+    ['{"token":"a+b\\/c\\u003d="}', '{"token":"(hidden)"}'],
+    ['wrong: a b/c==', 'wrong: (hidden)'],
+    ['päss word, p\\u00e4ss+word, p&#228;ss&#x20;word', '(hidden), (hidden), (hidden)'],
+    [`Basic ${Buffer.from('shop:päss word').toString('base64')}`, 'Basic (hidden)'],
+    ['The token ey.J9 has expired; c00kie too', 'The token (hidden) has expired; (hidden) too'],
+    [`<${long}>`, '<(hidden)>'],
+    ['Error 1 in 🧵 en', 'Error 1 in 🧵 en'],
+  ])('loses the secrets that it repeats (%#)', (text, expected) => {
+    expect(shown(text)).toBe(expected);
+  });
+
+  it('keeps a short value in a result', () => {
+    expect(shown('{"env":"prod","by":"Bearer ey.J9"}', 'result')).toBe('{"env":"prod","by":"(hidden)"}');
+  });
+});

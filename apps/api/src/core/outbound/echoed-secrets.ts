@@ -1,0 +1,79 @@
+/** Removes the secrets of a request from its response. Redirects, error pages and debuggers repeat them. */
+import { unescape } from 'node:querystring';
+import { hiddenValue } from '@spool/contracts';
+
+/** A shorter value is no secret, and hiding it would garble the text. A result is data, so it gets more care. */
+const minLength = { error: 4, result: 8 } as const;
+/** A long secret is matched in parts, which keeps each pattern small. */
+const partLength = 200;
+
+/** What a request to this address with these headers must not reveal. */
+export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): string[] => {
+  const [user, password] = [unescape(url.username), unescape(url.password)];
+  const credentials = user + password === '' ? [] : [`${user}:${password}`, user, password];
+  const query = url.search.slice(1);
+  const pairs = query.split('&');
+  const values = Object.values(headers);
+  return [
+    ...credentials,
+    ...credentials.slice(0, 1).map((text) => Buffer.from(text).toString('base64')),
+    ...[query, ...pairs, ...pairs.map((pair) => pair.replace(/^.*?=/, ''))].map((text) => unescape(text)),
+    ...values,
+    // The token of `Bearer token`, and the values of cookies.
+    ...values.flatMap((value) =>
+      value.split(/\s*;\s*/).map((part) => part.replace(/^[\w-]+(?: +|=(?!=|$))/, '')),
+    ),
+  ];
+};
+
+/** A character as it is, or as URLs, HTML and JSON escape it. The pattern is for bytes read as Latin-1. */
+const patternOf = (character: string): string => {
+  if (/[a-z0-9]/i.test(character)) return character;
+  const bytes = Buffer.from(character).toString('hex').match(/../g) ?? [];
+  const code = character.codePointAt(0) ?? 0;
+  const raw = bytes.map((byte) => `\\x${byte}`).join('');
+  const units = Buffer.from(character, 'utf16le').swap16().toString('hex');
+  const forms = [
+    bytes.map((byte) => `%(?:25)?${byte}`).join(''),
+    `&#(?:0*${code}|x0*${code.toString(16)});`,
+    units.replaceAll(/.{4}/g, String.raw`\\u$&`),
+    ...('&<>"\''.includes(character) ? ['&(?:amp|lt|gt|quot|apos);'] : []),
+    ...('/"\\'.includes(character) ? [`\\\\${raw}`] : []),
+    ...(' +'.includes(character) ? ['[ +]', '%20'] : [raw]),
+  ];
+  return `(?:${forms.join('|')})`;
+};
+
+const partsOf = (secret: string): string[] => {
+  const characters = Array.from(secret);
+  const count = Math.ceil(characters.length / partLength);
+  const length = Math.ceil(characters.length / count);
+  return Array.from({ length: count }, (_, part) =>
+    characters.slice(part * length, (part + 1) * length).join(''),
+  );
+};
+
+export class EchoedSecrets {
+  /** The longest first, since one secret can contain another. */
+  private readonly patterns: readonly { readonly length: number; readonly pattern: RegExp }[];
+
+  constructor(secrets: readonly string[]) {
+    this.patterns = [...new Set(secrets.flatMap(partsOf))]
+      .filter(({ length }) => length >= minLength.error)
+      .sort((left, right) => right.length - left.length)
+      .map((part) => ({
+        length: part.length,
+        pattern: new RegExp(Array.from(part, patternOf).join(''), 'gi'),
+      }));
+  }
+
+  removeFrom(body: Buffer, use: keyof typeof minLength): Buffer {
+    if (this.patterns.length === 0 || body.length === 0) return body;
+    // No text has this character in Latin-1, so no later pattern matches within a mark.
+    const mark = '\uFFFF';
+    let text = body.toString('latin1');
+    for (const { length, pattern } of this.patterns)
+      if (length >= minLength[use]) text = text.replace(pattern, mark);
+    return Buffer.from(text.replaceAll(/\uFFFF+/g, hiddenValue), 'latin1');
+  }
+}
