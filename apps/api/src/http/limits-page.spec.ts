@@ -70,7 +70,12 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
     'problemsPerAlert',
     'alertTextCharacters',
   ],
-  'attempt to send an alert': ['alertTimeoutMs'],
+  'message of a channel, as JSON': ['alertMessageBytes'],
+  'attempt to send an alert, a mail, a test mail': [
+    'alertTimeoutMs',
+    'alertMailTimeoutMs',
+    'alertMailTestTimeoutMs',
+  ],
   'queue patterns of a key or operator': ['queuePatterns'],
   'overlap of a rotated key': ['keyOverlapMs', 'defaultKeyOverlapMs'],
   password: ['minPasswordCharacters', 'passwordCharacters'],

@@ -66,6 +66,9 @@ const updateMessage = `
   WHERE name = ?`;
 const updateLease = `
   UPDATE alert_channels SET attempts = attempts + 1, leased_until = NOW(3) + INTERVAL ? MICROSECOND WHERE name = ?`;
+const updateRenewed = `
+  UPDATE alert_channels SET leased_until = NOW(3) + INTERVAL ? MICROSECOND
+  WHERE name = ? AND message_id = ? AND leased_until IS NOT NULL`;
 const setError = 'error = ?, failing_since = IF(?, COALESCE(failing_since, NOW(3)), NULL)';
 const updateDelivered = `
   UPDATE alert_channels SET ${setError}, message_id = NULL, message = NULL, last_sent_at = NOW(3)
@@ -73,8 +76,9 @@ const updateDelivered = `
 const updateFailed = `
   UPDATE alert_channels SET ${setError}, leased_until = NULL, retry_at = NOW(3) + INTERVAL ? MICROSECOND
   WHERE name = ? AND message_id = ?`;
-const updateWorking =
-  'UPDATE alert_channels SET retry_at = NULL, error = NULL, failing_since = NULL WHERE name = ?';
+const updateWorking = `
+  UPDATE alert_channels SET retry_at = NULL, error = IF(message_id IS NULL, NULL, error),
+    failing_since = IF(message_id IS NULL, NULL, failing_since) WHERE name = ?`;
 
 const recordOf = (row: ChannelRow): ChannelRecord => ({
   name: row.name,
@@ -129,6 +133,12 @@ export const leaseMessage = async (sql: Sql, name: string, leaseMs: number): Pro
   return (await sql.rows<{ message: string | null }>(selectMessage, [name]))[0]?.message ?? null;
 };
 
+export const renewLease = (
+  sql: Sql,
+  { name, messageId }: Pick<ChannelRecord, 'name' | 'messageId'>,
+  leaseMs: number,
+): void => sql.defer(updateRenewed, [leaseMs * 1_000, name, messageId]);
+
 /** Ends the lease of a message. It changes nothing where the channel has gone on to another one. */
 export const settleMessage = (
   sql: Sql,
@@ -141,7 +151,7 @@ export const settleMessage = (
   else sql.defer(updateFailed, [...failure, backoffMs * 1_000, name, messageId]);
 };
 
-/** Ends the failure and the backoff of a channel. */
+/** Ends the backoff of a channel. Its failure ends too, unless a message is still waiting to arrive. */
 export const storeWorking = (sql: Sql, name: string): void => sql.defer(updateWorking, [name]);
 
 export interface ChannelFailure {

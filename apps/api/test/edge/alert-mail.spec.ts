@@ -56,7 +56,7 @@ it('A replica that trusts the authority mails over TLS and STARTTLS, with a pass
   const upgrading = await startServer({ authOptional: false });
   expect(await tryAddress(`smtps://${mailCredentials}@localhost:${direct.port}`, call)).toBeNull();
   expect(await tryAddress(`smtp://ann:wrong@localhost:${upgrading.port}`, call)).toBe(
-    'The mail server refused the user or the password.',
+    'The mail server refused the login with 535. Check the user and the password, and that they may use SMTP.',
   );
   expect(await tryAddress(`smtp://${mailCredentials}@127.0.0.1:${upgrading.port}`, call)).toContain(
     'altnames',
@@ -89,4 +89,18 @@ it('A password goes without TLS only where the address says so', async () => {
   expect(logins).toEqual([]);
   expect(await tryAddress(`smtp://${mailCredentials}@127.0.0.1:${port}?tls=off`)).toBeNull();
   expect(mails).toMatchObject([{ isSecure: false, user: mailUser.name }]);
+});
+
+it('An address with the wrong scheme is told the other one', async () => {
+  const [upgrading, direct] = [await startServer(), await startServer({ secure: true })];
+  expect(await tryAddress(`smtps://localhost:${upgrading.port}`)).toContain('Use smtp://');
+  expect(await tryAddress(`smtp://localhost:${direct.port}`)).toContain('use smtps://');
+});
+
+it('A refused login keeps the codes of the server, and not its words', async () => {
+  const onAuth = (_login, _session, done) =>
+    done(new Error('5.7.139 Basic authentication is disabled for hush'));
+  const { port } = await startServer({ allowInsecureAuth: true, onAuth });
+  const error = await tryAddress(`smtp://${mailCredentials}@127.0.0.1:${port}?tls=off`);
+  expect([error?.includes('535 5.7.139.'), error?.includes('hush')]).toEqual([true, false]);
 });

@@ -14,7 +14,7 @@ import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.j
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
 import { callerForQueues } from '../support/callers.js';
 import { commandLineOf } from '../support/command-line.js';
-import { byHand } from '../support/database-faults.js';
+import { byHand, readRows } from '../support/database-faults.js';
 import { eventually, until } from '../support/eventually.js';
 import { startMailServer } from '../support/mail-server.js';
 import { makeDead } from '../support/operation-calls.js';
@@ -184,6 +184,48 @@ describe('A channel that fails', () => {
     expect(await client().alerts.getChannel(failing.name)).toMatchObject({ error: null, failingSince: null });
   });
 
+  it.each([
+    ['its size', 413, 1, ({ body }) => body.length > 400, /^Warning: Tasks are dying/],
+    ['the name of its queue', 403, 1, ({ body }) => body.includes('queue-'), /^There are alerts/],
+    ['a crash of the receiver', 500, 3, ({ body }) => body.includes('problems'), /^Warning: Tasks are dying/],
+  ])(
+    'because of a message, for %s, gets a short form, and then later alerts',
+    async (_cause, status, attempts, isRefused, summary) => {
+      let isFussy = true;
+      const { queue, name, deliveries, messages } = await watch((delivery) =>
+        delivery.response.writeHead(isFussy && isRefused(delivery) ? status : 200).end(),
+      );
+      const ids = await makeDead(here, queue, repeat(1));
+      for (let attempt = 0; attempt < attempts; attempt += 1) {
+        await byHand(spool, 'UPDATE alert_channels SET retry_at = NULL');
+        await newJob().run();
+      }
+      expect(messages().at(-1)?.data).toMatchObject({
+        summary: expect.stringMatching(summary),
+        shortened: true,
+        url: 'https://spool.example/',
+      });
+      expect(deliveries.at(-1)?.headers['webhook-id']).not.toBe(deliveries[0]?.headers['webhook-id']);
+      expect((await client().alerts.getChannel(name)).error).toMatch(new RegExp(`short form.* ${status}`));
+      isFussy = false;
+      await here.deleteDead(ids);
+      await runOnThree();
+      await runOnThree();
+      expect(messages().at(-1)?.data.ended).toMatchObject([{ queue }]);
+      expect((await client().alerts.getChannel(name)).error).toBeNull();
+    },
+  );
+
+  it('keeps its failure through a test that passes, while its message has not arrived', async () => {
+    const { queue, name } = await watch(({ body, response }) =>
+      response.writeHead(body.includes('spool.test') ? 200 : 503).end(),
+    );
+    await makeDead(here, queue, repeat(1));
+    await runOnThree();
+    expect(await client().alerts.testChannel(name)).toEqual({ delivered: true, error: null });
+    expect((await client().alerts.getChannel(name)).error).toContain('503');
+  });
+
   it('shows its address in no response, log line or audit entry', async () => {
     const { queue, name, close } = await watch(({ path, response }) =>
       response.writeHead(404).end(`No ${path}`),
@@ -244,6 +286,35 @@ it('A mail has an error’s text as one line of plain text', async () => {
   expect(head).not.toContain('eve');
   expect(body).toMatch(/^ {2}<b>Größe<\/b> Bcc: eve@shop\.example is rising/m);
   expect((await client().alerts.getChannel('mail')).error).toBe('The mail server refused gone@shop.example.');
+});
+
+it('A mail server that is slow after DATA gets one copy, under a lease that is renewed', async () => {
+  const accepts: (() => void)[] = [];
+  const onData = (stream, _session, done) => stream.resume().on('end', () => accepts.push(done));
+  const server = await startMailServer({ disabledCommands: ['STARTTLS'], onData });
+  closers.push(server.close);
+  const queue = await here.makeQueue();
+  const mail = { from: 'spool@shop.example', to: ['ops@shop.example'], queues: [queue] };
+  await client().alerts.putChannel('slow', {
+    type: 'email',
+    url: `smtp://127.0.0.1:${server.port}`,
+    ...mail,
+  });
+  await makeDead(here, queue, repeat(1));
+  const run = newJob().run();
+  await until('the mail', () => accepts.length === 1);
+  const leaseOf = async () =>
+    Number((await readRows(spool, 'SELECT leased_until FROM alert_channels'))[0]?.leased_until);
+  const first = await leaseOf();
+  await run;
+  await until('the renewal', async () => (await leaseOf()) > first);
+  await runOnThree();
+  accepts[0]?.();
+  await until(
+    'the end of the message',
+    async () => (await client().alerts.getChannel('slow')).lastSentAt !== null,
+  );
+  expect([accepts.length, (await client().alerts.getChannel('slow')).error]).toEqual([1, null]);
 });
 
 describe('The settings', () => {

@@ -135,9 +135,9 @@ export class AlertChannelsService {
       return found;
     });
     const message = testMessageOf({ channel: name, origin: serviceUrl(this.config), nowMs: channel.nowMs });
-    const delivery = await this.sender.send(channel, `test_${randomUUID()}`, message);
-    if (delivery.error === null && channel.error !== null)
+    const { delivered, error } = await this.sender.send(channel, `test_${randomUUID()}`, message);
+    if (error === null && channel.error !== null)
       await this.database.write(async (sql) => storeWorking(sql, name));
-    return delivery;
+    return { delivered, error };
   }
 }

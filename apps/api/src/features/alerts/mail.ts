@@ -1,14 +1,18 @@
 /** Sends a message as an e-mail of plain text. */
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
+import { hostname } from 'node:os';
 import { unescape } from 'node:querystring';
-import type { AlertDelivery } from '@spool/contracts';
+import { limits } from '@spool/contracts';
 import { type AddressGuard, hostOf } from '../../core/outbound/address-guard.js';
 import { dial } from '../../core/outbound/dial.js';
 import type { ChannelTarget } from '../../store/alert-channels.js';
 import { type AlertMessage, paragraphsOf } from './message.js';
+import type { SendResult } from './shorter-forms.js';
 
 const submissionPort = 587;
 const tlsPort = 465;
+/** Some servers delay their greeting by several seconds, to catch senders of spam. */
+const greetingMs = 15_000;
 
 export const smtpServerOf = (url: URL): { readonly host: string; readonly port: number } => ({
   host: hostOf(url).toLowerCase(),
@@ -26,7 +30,12 @@ const textOf = ({ data, timestamp }: AlertMessage): string => {
 /** Nodemailer gets an open connection, so it resolves no name behind the guard's back. The signal ends it. */
 const open = async (url: URL, guard: AddressGuard, signal: AbortSignal): Promise<Socket> => {
   const { host, port } = smtpServerOf(url);
-  const socket = await dial(await guard.addressesOf(host, port), port, signal);
+  const socket = await dial(
+    await guard.addressesOf(host, port),
+    port,
+    AbortSignal.timeout(limits.alertTimeoutMs),
+  );
+  if (signal.aborted) socket.destroy();
   signal.addEventListener('abort', () => socket.destroy());
   return socket;
 };
@@ -43,11 +52,44 @@ const securityOf = (url: URL) => {
   };
 };
 
-const explain = (error: unknown): string => {
+/** The name in EHLO. Relays refuse one that is no full domain name, and a container's own name is none. */
+export const clientNameOf = (names: {
+  readonly machine: string;
+  readonly origin: string;
+  readonly from: string;
+}): string => {
+  const domain = names.from.split('@')[1] ?? '';
+  const isFull = (name: string): boolean => name.includes('.') && isIP(name) === 0;
+  return [names.machine, hostOf(new URL(names.origin))].find(isFull) ?? domain;
+};
+
+const memberOf = (error: unknown, name: string): unknown =>
+  error instanceof Error ? Reflect.get(error, name) : undefined;
+
+const blameOf = (error: unknown): SendResult['blame'] => {
+  if (memberOf(error, 'code') !== 'EMESSAGE') return undefined;
+  return Number(memberOf(error, 'responseCode')) >= 500 ? 'likely' : 'possible';
+};
+
+/** The rest of the server's response can repeat the encoded credentials. */
+const explainRefusedLogin = (response: unknown): string => {
+  const [codes] = /^\d{3}(?:[ -]\d\.\d{1,3}\.\d{1,3})?/.exec(String(response)) ?? [];
+  return codes === undefined
+    ? 'The mail server refused the login.'
+    : `The mail server refused the login with ${codes.replace('-', ' ')}. Check the user and the password, and that they may use SMTP.`;
+};
+
+const explain = (error: unknown, url: URL): string => {
   if (!(error instanceof Error)) return String(error);
-  const code = 'code' in error ? error.code : null;
-  // The server's response can repeat the encoded credentials.
-  if (code === 'EAUTH') return 'The mail server refused the user or the password.';
+  const code = memberOf(error, 'code');
+  if (code === 'EAUTH') return explainRefusedLogin(memberOf(error, 'response'));
+  if (
+    url.protocol === 'smtps:' &&
+    /wrong version number|packet length too long|unknown protocol/i.test(error.message)
+  )
+    return 'The mail server does not begin with TLS on this port. Use smtp:// in the address, which upgrades by STARTTLS.';
+  if (url.protocol === 'smtp:' && /^Greeting never received|^Connection closed/.test(error.message))
+    return `${error.message}. If this port begins with TLS, as 465 does, use smtps:// in the address.`;
   if (/certificate/i.test(error.message))
     return `The mail server’s certificate is not trusted; NODE_EXTRA_CA_CERTS adds an authority: ${error.message}`;
   return code === 'ETLS'
@@ -67,13 +109,20 @@ export const sendMail = async (
   guard: AddressGuard,
   { url: text, settings: { from, to } }: ChannelTarget,
   { id, message, signal }: Mail,
-): Promise<AlertDelivery> => {
+): Promise<SendResult> => {
+  const url = new URL(text);
   try {
-    const url = new URL(text);
     // Loaded here, since most installations send no mail.
     const { createTransport } = await import('nodemailer');
     const connection = await open(url, guard, signal);
-    const transport = createTransport({ ...smtpServerOf(url), ...securityOf(url), connection });
+    const name = clientNameOf({ machine: hostname(), origin: message.data.url, from: from ?? '' });
+    const transport = createTransport({
+      ...smtpServerOf(url),
+      ...securityOf(url),
+      connection,
+      name,
+      greetingTimeout: greetingMs,
+    });
     const { rejected } = await transport.sendMail({
       from: { name: 'Spool', address: from ?? '' },
       to: to.map((address) => ({ name: '', address })),
@@ -86,6 +135,6 @@ export const sendMail = async (
     const error = rejected.length === 0 ? null : `The mail server refused ${rejected.join(', ')}.`;
     return { delivered: true, error };
   } catch (error) {
-    return { delivered: false, error: explain(error) };
+    return { delivered: false, error: explain(error, url), blame: blameOf(error) };
   }
 };

@@ -31,6 +31,8 @@ export interface AlertMessage {
     readonly url: string;
     readonly began: readonly MessageItem[];
     readonly ended: readonly MessageItem[];
+    /** Set where the lists are left out, because the receiver refused the whole message. */
+    readonly shortened?: true;
   };
 }
 

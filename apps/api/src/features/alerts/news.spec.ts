@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type HealthProblem, limits } from '@spool/contracts';
 import { alertsOf } from './alerts.js';
 import { newsFor, nothingTold, type Situation, usualPace } from './news.js';
+import { nextMessage } from './next-message.js';
 
 const problem = (kind: HealthProblem['kind'], given: Partial<HealthProblem> = {}): HealthProblem => ({
   kind,
@@ -162,5 +163,25 @@ describe('A silence', () => {
       silences: second < 10 ? [] : [{ queue: '*', kind: null }],
     });
     expect(play(300, at)).toEqual(['0 +no-workers', '130 -no-workers']);
+  });
+});
+
+describe('The size of a message', () => {
+  it('is bounded, and the alerts that do not fit come with the next ones', () => {
+    const queues = Array.from({ length: 190 }, (_, number) => `queue-${number}`);
+    const problems = queues.map((queue) => problem('no-workers', { queue, message: '🧵'.repeat(200) }));
+    const [sizes, named]: [number[], string[]] = [[], []];
+    for (let [told, nowMs] = [nothingTold, 0]; nowMs < 300_000; nowMs += usualPace.gapMs) {
+      const alerts = alertsOf({ problems, nowMs, lastDeathsMs: new Map() });
+      const settings = { minSeverity: 'warning' as const, queues: ['*'] };
+      const situation = { nowMs, alerts, silences: [], settings, isSending: false, pace: usualPace };
+      const next = nextMessage(told, situation, { channel: 'pager', origin: 'https://spool.example', nowMs });
+      ({ told } = next);
+      if (next.message === null) break;
+      sizes.push(Buffer.byteLength(next.message));
+      named.push(...JSON.parse(next.message).data.began.map(({ queue }) => queue));
+    }
+    expect(Math.max(...sizes)).toBeLessThanOrEqual(limits.alertMessageBytes);
+    expect([sizes.length, named]).toEqual([4, queues]);
   });
 });

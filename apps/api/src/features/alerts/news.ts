@@ -92,16 +92,17 @@ const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Sit
 export const newsFor = (
   told: Told,
   situation: Situation,
+  maxAlerts: number = limits.alertsPerMessage,
 ): { readonly told: Told; readonly news: News | null } => {
   const { nowMs, alerts, isSending, pace } = situation;
   const current = indexBy(alerts, keyOf);
   const known = indexBy(observe(told, current, situation), keyOf);
   const beginning = alerts
     .filter((alert) => known.get(keyOf(alert))?.endedAtMs !== null && isWanted(alert, situation))
-    .slice(0, limits.alertsPerMessage);
+    .slice(0, maxAlerts);
   const ending = [...known.values()]
     .filter((alert) => isOver(alert, situation))
-    .slice(0, limits.alertsPerMessage - beginning.length);
+    .slice(0, maxAlerts - beginning.length);
   const mustWait = isSending || nowMs - (told.lastMessageAtMs ?? -Infinity) < pace.gapMs;
   if (mustWait || beginning.length + ending.length === 0)
     return { told: { ...told, alerts: [...known.values()] }, news: null };

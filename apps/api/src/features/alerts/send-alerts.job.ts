@@ -4,12 +4,14 @@ import type { Logger } from 'pino';
 import type { Job } from '../../core/job-scheduler.js';
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { withDeadline } from '../../shared/time.js';
 import {
   type ChannelRecord,
   leaseMessage,
   listChannels,
   lockChannel,
   readTold,
+  renewLease,
   settleMessage,
   storeCheck,
   storeMessage,
@@ -17,9 +19,11 @@ import {
 } from '../../store/alert-channels.js';
 import { listSilences } from '../../store/alert-silences.js';
 import { alertsOf, type Findings } from './alerts.js';
-import { type AlertMessage, messageOf } from './message.js';
-import { newsFor, nothingTold, type Pace, type Situation, type Told } from './news.js';
+import type { AlertMessage } from './message.js';
+import { nothingTold, type Pace, type Situation, type Told } from './news.js';
+import { nextMessage } from './next-message.js';
 import type { AlertSender } from './sender.js';
+import { sendOrShorten } from './shorter-forms.js';
 
 export interface AlertDependencies {
   readonly database: Database;
@@ -31,7 +35,8 @@ export interface AlertDependencies {
   readonly pace: Pace;
 }
 
-const leaseMs = 3 * limits.alertTimeoutMs;
+/** A lease is renewed while its message is being sent, so a crash delays even a slow mail by no more than this. */
+const leaseMs = 30_000;
 const firstBackoffMs = 5_000;
 const longestBackoffMs = 300_000;
 
@@ -85,19 +90,27 @@ export class SendAlerts implements Job {
     if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
     const stored = (await readTold(sql, name)) ?? JSON.stringify(nothingTold);
     const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
-    const { told, news } = newsFor(JSON.parse(stored) as Told, situation);
+    const { told, message } = nextMessage(JSON.parse(stored) as Told, situation, {
+      channel: name,
+      origin,
+      nowMs,
+    });
     const changed = JSON.stringify(told);
     storeCheck(sql, name, nowMs);
     if (changed !== stored) storeTold(sql, name, changed);
-    if (news === null) return;
-    const message = messageOf(news, { channel: name, origin, nowMs });
-    storeMessage(sql, name, `alert_${randomUUID()}`, JSON.stringify(message));
+    if (message !== null) storeMessage(sql, name, `alert_${randomUUID()}`, message);
   }
 
+  /** A slow delivery goes on after the run, so that it delays no other channel. Its lease keeps later runs away. */
   private async deliverDue(): Promise<void> {
-    const due = (await this.service.database.read(listChannels)).filter(({ isDue }) => isDue);
-    const results = await Promise.allSettled(due.map(({ name }) => this.deliver(name)));
-    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    const { database, logger } = this.service;
+    const due = (await database.read(listChannels)).filter(({ isDue }) => isDue);
+    const deliveries = due.map(({ name }) =>
+      this.deliver(name).catch((error: unknown) =>
+        logger.warn({ err: error, channel: name }, 'an alert is sent again later'),
+      ),
+    );
+    await withDeadline(Promise.all(deliveries), limits.alertTimeoutMs).catch(() => undefined);
   }
 
   private async deliver(name: string): Promise<void> {
@@ -110,7 +123,14 @@ export class SendAlerts implements Job {
     });
     if (leased === null) return;
     const { channel, id, text } = leased;
-    const delivery = await sender.send(channel, id, JSON.parse(text) as AlertMessage);
+    const renew = (): void =>
+      void database.write(async (sql) => renewLease(sql, channel, leaseMs)).catch(() => undefined);
+    const renewals = setInterval(renew, leaseMs / 3).unref();
+    const delivery = await sendOrShorten((formId, form) => sender.send(channel, formId, form), {
+      id,
+      message: JSON.parse(text) as AlertMessage,
+      earlierAttempts: channel.attempts,
+    }).finally(() => clearInterval(renewals));
     if (delivery.error !== null)
       logger.warn({ channel: name, reason: delivery.error }, 'an alert channel fails');
     const backoffMs = Math.min(longestBackoffMs, firstBackoffMs * 2 ** channel.attempts);

@@ -1,6 +1,6 @@
 import { unescape } from 'node:querystring';
 import { Injectable } from '@nestjs/common';
-import { type AlertDelivery, hiddenValue, limits } from '@spool/contracts';
+import { hiddenValue, limits } from '@spool/contracts';
 import { AddressGuard, hostOf } from '../../core/outbound/address-guard.js';
 import type { PostResult } from '../../core/outbound/answer.js';
 import { Endpoint } from '../../core/outbound/endpoint.js';
@@ -9,6 +9,7 @@ import { withDeadline } from '../../shared/time.js';
 import type { ChannelTarget } from '../../store/alert-channels.js';
 import { sendMail, smtpServerOf } from './mail.js';
 import { type AlertMessage, oneLine } from './message.js';
+import type { SendResult } from './shorter-forms.js';
 import { slackBodyOf } from './slack.js';
 
 const ipAddress = /\b\d{1,3}(?:\.\d{1,3}){3}\b|(?<![\w:])[\da-f]{0,4}(?::[\da-f]{0,4}){2,8}(?![\w:])/gi;
@@ -27,13 +28,28 @@ export const withoutAddress = (error: string, address: string): string => {
     .replaceAll(ipAddress, hiddenValue);
 };
 
+/** These say that the receiver is busy or down, whatever the message is. */
+const outageStatuses: ReadonlySet<number> = new Set([429, 503]);
+
+const blameOf = (status: number): SendResult['blame'] => {
+  if (outageStatuses.has(status) || status < 400) return undefined;
+  return status < 500 ? 'likely' : 'possible';
+};
+
 /** A body can repeat the address. Only a code such as Slack's `channel_is_archived` is shown. */
-const deliveryOf = (result: PostResult, url: string): AlertDelivery => {
-  if (result.kind !== 'answered') return { delivered: false, error: result.message };
+const deliveryOf = (result: PostResult, url: string): SendResult => {
+  if (result.kind !== 'answered') {
+    const wasSent = result.kind === 'timeout' || result.kind === 'broken';
+    return { delivered: false, error: result.message, blame: wasSent ? 'possible' : undefined };
+  }
   if (result.status >= 200 && result.status < 300) return { delivered: true, error: null };
   const body = result.body.toString('utf8', 0, 100).trim();
   const code = /^[a-z_]{1,50}$/.test(body) && !url.includes(body) ? ` (${body})` : '';
-  return { delivered: false, error: `The receiver responded with ${result.status}${code}.` };
+  return {
+    delivered: false,
+    error: `The receiver responded with ${result.status}${code}.`,
+    blame: blameOf(result.status),
+  };
 };
 
 /** Sends messages to channels, through the guard. */
@@ -50,20 +66,23 @@ export class AlertSender {
   }
 
   /** Makes one attempt, and never throws. Every attempt of a message has the same id. */
-  async send(channel: ChannelTarget, id: string, message: AlertMessage): Promise<AlertDelivery> {
-    const { delivered, error } = await (channel.settings.type === 'email'
+  async send(channel: ChannelTarget, id: string, message: AlertMessage): Promise<SendResult> {
+    const { error, ...result } = await (channel.settings.type === 'email'
       ? this.mail(channel, id, message)
       : this.post(channel, id, message));
-    return { delivered, error: error === null ? null : oneLine(withoutAddress(error, channel.url)) };
+    return { ...result, error: error === null ? null : oneLine(withoutAddress(error, channel.url)) };
   }
 
-  private async mail(channel: ChannelTarget, id: string, message: AlertMessage): Promise<AlertDelivery> {
+  private async mail(channel: ChannelTarget, id: string, message: AlertMessage): Promise<SendResult> {
     const attempt = new AbortController();
+    // A test ends before the call that asked for it times out.
+    const timeoutMs =
+      message.type === 'spool.test' ? limits.alertMailTestTimeoutMs : limits.alertMailTimeoutMs;
     try {
       const sending = sendMail(this.guard, channel, { id, message, signal: attempt.signal });
-      return await withDeadline(sending, limits.alertTimeoutMs);
+      return await withDeadline(sending, timeoutMs);
     } catch {
-      return { delivered: false, error: `The mail was not accepted within ${limits.alertTimeoutMs} ms.` };
+      return { delivered: false, error: `The mail was not accepted within ${timeoutMs} ms.` };
     } finally {
       attempt.abort();
     }
@@ -73,7 +92,7 @@ export class AlertSender {
     { url, secret, settings }: ChannelTarget,
     id: string,
     message: AlertMessage,
-  ): Promise<AlertDelivery> {
+  ): Promise<SendResult> {
     const isSlack = settings.type === 'slack';
     const body = Buffer.from(JSON.stringify(isSlack ? slackBodyOf(message) : message));
     const headers = isSlack ? {} : signatureHeaders([secret], { id, sentAtMs: Date.now(), body });

@@ -1,0 +1,23 @@
+import { limits } from '@spool/contracts';
+import { type Envelope, messageOf } from './message.js';
+import { newsFor, type Situation, type Told } from './news.js';
+
+/**
+ * The next message of a channel as JSON, if it is time for one, and what the channel knows then. The alerts that do not
+ * fit into the message stay untold, so the next message has them.
+ */
+export const nextMessage = (
+  before: Told,
+  situation: Situation,
+  envelope: Envelope,
+  maxAlerts: number = limits.alertsPerMessage,
+): { readonly told: Told; readonly message: string | null } => {
+  const { told, news } = newsFor(before, situation, maxAlerts);
+  if (news === null) return { told, message: null };
+  const message = JSON.stringify(messageOf(news, envelope));
+  const fitting = limits.alertMessageBytes / Buffer.byteLength(message);
+  const count = news.began.length + news.ended.length;
+  return fitting >= 1 || count === 1
+    ? { told, message }
+    : nextMessage(before, situation, envelope, Math.max(1, Math.floor(count * fitting)));
+};
