@@ -54,6 +54,8 @@ describe('an exported audit log', () => {
     ['@SUM(1)', "'@SUM(1)"],
     ['down, "again"', '"down, ""again"""'],
     ['two\nlines', '"two\nlines"'],
+    ['x;=1+2;y', `"x;'=1+2;y"`],
+    ['x\n=1', `"x\n'=1"`],
   ])('has a cell in CSV that no spreadsheet runs: %j', (reason, cell) => {
     expect(formatCsv([entryWith({ reason })])).toBe(
       'id,at,actorType,actorId,actorName,action,targetType,targetId,queue,reason,before,after,requestId,address\r\n' +

@@ -1,4 +1,10 @@
-import { limits, type AuditEntry, type Page } from '@spool/contracts';
+import {
+  escapeFormulasInJson,
+  limits,
+  markInnerFormulas,
+  type AuditEntry,
+  type Page,
+} from '@spool/contracts';
 
 /** One changed value, as text; null where the value did not exist. */
 export interface Change {
@@ -73,7 +79,7 @@ export const readEntries = async (readPage: ReadPage, max = maxEntries): Promise
 };
 
 const jsonOrNull = (state: AuditEntry['before']): string | null =>
-  state === null ? null : JSON.stringify(state);
+  state === null ? null : escapeFormulasInJson(JSON.stringify(state));
 
 /** The columns of the CSV file. */
 const cells: Readonly<Record<string, (entry: AuditEntry) => string | null>> = {
@@ -95,10 +101,11 @@ const cells: Readonly<Record<string, (entry: AuditEntry) => string | null>> = {
 
 /** Spreadsheets run a cell that begins so as a formula; an apostrophe before it makes it a text. */
 const formulaStart = /^[=+\-@\t\r]/;
-const needsQuotes = /[",\r\n]/;
+const needsQuotes = /[",;\t\r\n]/;
 
 const cellText = (text: string | null): string => {
-  const safe = text !== null && formulaStart.test(text) ? `'${text}` : (text ?? '');
+  const marked = markInnerFormulas(text ?? '');
+  const safe = formulaStart.test(marked) ? `'${marked}` : marked;
   return needsQuotes.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 };
 
