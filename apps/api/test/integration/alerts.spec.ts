@@ -185,12 +185,24 @@ describe('A channel that fails', () => {
   });
 
   it.each([
-    ['its size', 413, 1, ({ body }) => body.length > 400, /^Warning: Tasks are dying/],
-    ['the name of its queue', 403, 1, ({ body }) => body.includes('queue-'), /^There are alerts/],
-    ['a crash of the receiver', 500, 3, ({ body }) => body.includes('problems'), /^Warning: Tasks are dying/],
+    [
+      { cause: 'its size', status: 413, attempts: 1 },
+      ({ body }) => body.length > 400,
+      /^Warning: Tasks are dying/,
+    ],
+    [
+      { cause: 'the name of its queue', status: 403, attempts: 1 },
+      ({ body }) => body.includes('queue-'),
+      /^There are alerts/,
+    ],
+    [
+      { cause: 'a crash of the receiver', status: 500, attempts: 3 },
+      ({ body }) => body.includes('problems'),
+      /^Warning: Tasks are dying/,
+    ],
   ])(
-    'because of a message, for %s, gets a short form, and then later alerts',
-    async (_cause, status, attempts, isRefused, summary) => {
+    'because of a message gets a short form, and then later alerts: %j',
+    async ({ status, attempts }, isRefused, summary) => {
       let isFussy = true;
       const { queue, name, deliveries, messages } = await watch((delivery) =>
         delivery.response.writeHead(isFussy && isRefused(delivery) ? status : 200).end(),
