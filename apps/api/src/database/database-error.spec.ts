@@ -155,3 +155,33 @@ describe('isDatabaseDown', () => {
     expect(isDatabaseDown('text')).toBe(false);
   });
 });
+
+describe('An error that OceanBase retries itself', () => {
+  it.each<[number, string, DatabaseErrorKind]>([
+    [4121, 'OB_RPC_SEND_ERROR', 'interrupted'],
+    [4122, 'OB_RPC_POST_ERROR', 'interrupted'],
+    [4138, 'OB_SNAPSHOT_DISCARDED', 'interrupted'],
+    [4139, 'OB_DATA_NOT_UPTODATE', 'interrupted'],
+    [4242, 'OB_ERR_WAIT_REMOTE_SCHEMA_REFRESH', 'interrupted'],
+    [4346, 'OB_SCHEMA_NOT_UPTODATE', 'interrupted'],
+    [4383, 'OB_GTI_NOT_READY', 'interrupted'],
+    [4390, 'OB_ERR_REMOTE_SCHEMA_NOT_FULL', 'interrupted'],
+    [4392, 'OB_DISK_HUNG', 'cannot-write'],
+    [4400, 'OB_AUTOINC_CACHE_NOT_EQUAL', 'interrupted'],
+    [4550, 'OB_RS_SHUTDOWN', 'interrupted'],
+    [4664, 'OB_GET_LOCATION_TIME_OUT', 'interrupted'],
+    [5150, 'OB_TENANT_NOT_IN_SERVER', 'unreachable'],
+    [5296, 'OB_NO_READABLE_REPLICA', 'interrupted'],
+    [5627, 'OB_SCHEMA_EAGAIN', 'interrupted'],
+    [6001, 'OB_TRANSACTION_SET_VIOLATION', 'interrupted'],
+    [6005, 'OB_TRY_LOCK_ROW_CONFLICT', 'lock-timeout'],
+    [6232, 'OB_PARTITION_IS_SPLITTING', 'interrupted'],
+    [6235, 'OB_TRANS_CANNOT_SERIALIZE', 'interrupted'],
+    [6288, 'an error of transactions', 'interrupted'],
+  ])('%i, %s, is %s, and leaves a commit to its marker unless a row was locked', (errno, _name, kind) => {
+    expect([errorKindOf(aServerError(errno)), hasNoEffect(aServerError(errno))]).toEqual([
+      kind,
+      errno === 6005,
+    ]);
+  });
+});

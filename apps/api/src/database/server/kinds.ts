@@ -96,8 +96,8 @@ const all = (kind: DatabaseErrorKind, numbers: readonly number[]) =>
   numbers.map((number) => [number, kind] as const);
 
 /**
- * The errors of OceanBase that pass. MariaDB and MySQL use these numbers only for features that Spool does not. None
- * proves that a COMMIT had no effect: 4012 also stands for an unknown outcome. So the commit marker decides.
+ * The errors of OceanBase that pass. MariaDB and MySQL use these numbers only for features that Spool does not. Only
+ * a locked row proves that a COMMIT had no effect: 4012 also stands for an unknown outcome. So the commit marker decides.
  */
 export const passingErrorsOfOceanBase: readonly (readonly [number, DatabaseErrorKind])[] = [
   // A timeout, a transaction that the server rolled back, or one whose outcome is unknown.
@@ -110,10 +110,17 @@ export const passingErrorsOfOceanBase: readonly (readonly [number, DatabaseError
       6241,
     ],
   ),
-  // The tenant has no memory left, or the node starts or stops.
-  ...all('unreachable', [4013, 4030, 8001, 8002]),
+  // The server retries these itself, and reports them when it has to give up: a snapshot, replica, schema or counter that
+  // is out of date, a node or service that is not ready, or a concurrent change.
+  ...all(
+    'interrupted',
+    [4121, 4122, 4138, 4139, 4242, 4346, 4383, 4390, 4400, 4550, 4664, 5296, 5627, 6001, 6232, 6235, 6288],
+  ),
+  ...all('lock-timeout', [6005]),
+  // The tenant has no memory left or is not on this node, or the node starts or stops.
+  ...all('unreachable', [4013, 4030, 5150, 8001, 8002]),
   // A standby tenant.
   ...all('read-only', [4688]),
   // The disk of the data or of the log is full, or hangs.
-  ...all('cannot-write', [4184, 4264, 6325, 6330]),
+  ...all('cannot-write', [4184, 4264, 4392, 6325, 6330]),
 ];
