@@ -117,7 +117,7 @@ describe('The turn of a response', () => {
   it('never comes when the connection dies before', async () => {
     const [, second] = await send(2);
     const turn = openOf(second).turn();
-    client.destroy();
+    client.resetAndDestroy();
     await expect(turn).rejects.toMatchObject({ code: 'unavailable' });
   });
 });

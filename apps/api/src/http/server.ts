@@ -179,6 +179,7 @@ export class OpenResponse {
   private callbacks: (() => void)[] = [];
   private controller: AbortController | undefined;
   private hasEnded = false;
+  private hasHungUp = false;
 
   /** `previous` is the response before it on the connection, which is sent first. */
   constructor(
@@ -186,16 +187,35 @@ export class OpenResponse {
     private readonly previous: OpenResponse | undefined,
   ) {}
 
-  /** Fires when the caller leaves before its response is sent. */
+  /** Fires when the caller leaves before its response is sent, or may have left: see {@link hangUp}. */
   get disconnected(): AbortSignal {
     if (this.controller === undefined) {
       const controller = new AbortController();
       this.onEnd(() => {
         if (!this.response.writableFinished) controller.abort();
       });
+      if (this.hasHungUp) controller.abort();
       this.controller = controller;
     }
     return this.controller.signal;
+  }
+
+  /** Fires when the connection closes before the response is sent. Each read makes a new signal. */
+  get closed(): AbortSignal {
+    const controller = new AbortController();
+    this.onEnd(() => {
+      if (!this.response.writableFinished) controller.abort();
+    });
+    return controller.signal;
+  }
+
+  /**
+   * The caller has closed its sending side. It may still read, or be gone: only a write would tell. So it gets its
+   * response, but nothing waits or is claimed for it.
+   */
+  hangUp(): void {
+    this.hasHungUp = true;
+    this.controller?.abort();
   }
 
   /** Calls back once, when the response was sent or the caller has left. */
@@ -229,6 +249,8 @@ export class OpenConnections {
 
   /** Begins to watch a server, before anything else handles its requests. */
   watch(server: Server): void {
+    // Else Node ends a connection as soon as the caller stops sending. There is no option for it.
+    Object.assign(server, { httpAllowHalfOpen: true });
     server.prependListener('connection', (socket) => this.add(socket));
     server.prependListener('request', (request, response) => this.addResponse(request, response));
   }
@@ -254,6 +276,9 @@ export class OpenConnections {
     if (this.isStopping) socket.destroy();
     const responses = new Set<OpenResponse>();
     this.open.set(socket, responses);
+    socket.once('end', () => {
+      for (const response of responses) response.hangUp();
+    });
     socket.once('close', () => {
       this.open.delete(socket);
       for (const response of responses) response.end();

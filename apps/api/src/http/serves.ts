@@ -93,7 +93,7 @@ export interface Call<Called extends Route> {
   readonly caller: Caller;
   /** The audit context of a call that changes something. Throws `unauthenticated` in a public route. */
   readonly audit: Called extends ChangingRoute ? AuditContext : never;
-  /** Fires when the client disconnects before the response is written. */
+  /** Fires when the client disconnects, or closes its sending side, before the response is written. */
   readonly disconnected: AbortSignal;
   readonly headers: IncomingHttpHeaders;
   readonly request: FastifyRequest;

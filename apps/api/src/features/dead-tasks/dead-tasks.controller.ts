@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream';
 import { Controller } from '@nestjs/common';
 import { exportContentTypes, routes } from '@spool/contracts';
+import { openResponseOf } from '../../http/admission.js';
 import { type Call, Serves } from '../../http/serves.js';
 import { auditedRead } from '../../shared/caller.js';
 import { DeadTasksService } from './dead-tasks.service.js';
@@ -34,7 +35,10 @@ export class DeadTasksController {
     const body =
       request.method === 'HEAD'
         ? ''
-        : await this.exports.open(query, auditedRead('dead-task.export', caller, request), call);
+        : await this.exports.open(query, auditedRead('dead-task.export', caller, request), {
+            request,
+            disconnected: openResponseOf(request).closed,
+          });
     reply.headers({
       'content-type': `${exportContentTypes[query.format]}; charset=utf-8`,
       'content-disposition': `attachment; filename="dead-tasks${query.queue === undefined ? '' : `-${query.queue}`}.${query.format}"`,

@@ -25,9 +25,18 @@ export class EventsController {
   }
 
   @Serves(routes.streamEvents)
-  async stream({ request, reply, caller }: Call<typeof routes.streamEvents>): Promise<string | Readable> {
+  async stream({
+    request,
+    reply,
+    caller,
+    disconnected,
+  }: Call<typeof routes.streamEvents>): Promise<string | Readable> {
     reply.headers(streamHeaders);
     if (request.method === 'HEAD') return '';
-    return await this.events.open(request, caller);
+    const stream = await this.events.open(request, caller);
+    // A closed connection would else keep its slot until the second heartbeat fails.
+    if (disconnected.aborted) reply.raw.destroy();
+    else disconnected.addEventListener('abort', () => reply.raw.destroy());
+    return stream;
   }
 }
