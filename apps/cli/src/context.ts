@@ -197,7 +197,9 @@ export interface CommandContext {
   readonly signal: AbortSignal;
 }
 
-const defaultDelayMs = 1_000;
+/** A gateway may send `Retry-After: 0`, or more than a timer can wait. */
+const minDelayMs = 1_000;
+const maxDelayMs = 3_600_000;
 
 /** Makes a call. Over the rate limit it has no effect, and is made again after the delay in `Retry-After`. */
 export const whenAllowed = async <Result>(
@@ -210,7 +212,8 @@ export const whenAllowed = async <Result>(
       return await call();
     } catch (error) {
       if (!(error instanceof SpoolProblem) || error.code !== 'rate_limited') throw error;
-      await wait(error.retryAfterMs ?? defaultDelayMs, undefined, { signal }).catch(() => undefined);
+      const delayMs = Math.min(Math.max(error.retryAfterMs ?? 0, minDelayMs), maxDelayMs);
+      await wait(delayMs, undefined, { signal }).catch(() => undefined);
     }
   }
 };

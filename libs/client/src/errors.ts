@@ -1,5 +1,6 @@
 import { problem, problemCode, problemStatus, type Problem, type ProblemCode } from '@spool/contracts';
 import { z } from 'zod';
+import { parseRetryAfter } from './retry-after.js';
 
 /**
  * Makes `instanceof` recognise the errors of every copy of this package: another version, a bundle, or the CommonJS
@@ -114,14 +115,6 @@ export class NotSerializableError extends TypeError {
   }
 }
 
-/** Parses a `Retry-After` header, in seconds or as an HTTP date, to milliseconds; null if absent or unreadable. */
-const parseRetryAfter = (header: string | null): number | null => {
-  if (header === null) return null;
-  if (/^\d+$/.test(header)) return Number(header) * 1_000;
-  const atMs = Date.parse(header);
-  return Number.isNaN(atMs) ? null : Math.max(0, atMs - Date.now());
-};
-
 /** Accepts the unknown code of a newer service, to keep its detail. */
 const problemOfAnyCode = problem.extend({ code: z.string() });
 
@@ -156,7 +149,7 @@ export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
       : `${received} without a problem document.`,
     requestId: headers.get('x-request-id'),
     errors: [],
-    retryAfterMs: parseRetryAfter(headers.get('retry-after')),
+    retryAfterMs: parseRetryAfter(headers.get('retry-after'), Date.now()),
     taskId: null,
   });
 };
@@ -186,6 +179,6 @@ export const problemFrom = (response: ResponseHead, text: string): SpoolProblem 
   const code = problemCode.safeParse(parsed.data.code).data ?? 'unexpected_answer';
   // A redirect can turn a POST into a GET, and drop the key.
   const detail = `${parsed.data.detail}${response.redirected ? ` Spool responded${redirectOf(response)}.` : ''}`;
-  const retryAfterMs = parseRetryAfter(response.headers.get('retry-after'));
+  const retryAfterMs = parseRetryAfter(response.headers.get('retry-after'), Date.now());
   return new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs, taskId });
 };

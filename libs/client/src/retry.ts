@@ -47,6 +47,13 @@ export const jitteredDelayMs = (
   return Math.round((retryAfterMs ?? 0) + (fullMs * (1 + random)) / 2);
 };
 
+/** A maintenance page may ask for hours, while finished work waits. */
+const longestRetryAfterMs = 30_000;
+
+/** How much of an error's `Retry-After` a loop that never gives up waits for. */
+export const boundedRetryAfterMs = (error: unknown): number =>
+  error instanceof SpoolProblem ? Math.min(error.retryAfterMs ?? 0, longestRetryAfterMs) : 0;
+
 /** Waits for the delay, or until the signal fires. */
 export const wait = (delayMs: number, signal: AbortSignal | undefined): Promise<void> =>
   new Promise((resolve) => {

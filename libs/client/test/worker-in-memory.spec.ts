@@ -40,6 +40,15 @@ describe('A worker', () => {
     ]);
   });
 
+  it('gets the keepalive timeout that its queue has at the claim', async () => {
+    const worker = makeWorker(({ keepaliveTimeoutMs }) => keepaliveTimeoutMs);
+    await worker.start();
+    await memory.client.queues.put('orders', { keepaliveTimeoutMs: 90_000 });
+    await enqueue('any');
+    await memory.drain();
+    expect(memory.tasks()).toMatchObject([{ result: 90_000 }]);
+  });
+
   it('sends a progress and a result as they were when it got them', async () => {
     await enqueue('grow');
     const state = { text: 'a' };

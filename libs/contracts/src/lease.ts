@@ -60,6 +60,9 @@ export const reservedTask = z.object({
   enqueuedAt: timestampOut,
   leaseToken,
   leaseExpiresAt: timestampOut,
+  keepaliveTimeoutMs: z.int().optional().meta({
+    description: 'How long the lease lasts without a keepalive. Only with `Spool-Keepalive-Timeout: queue`.',
+  }),
   traceparent: z.string().optional(),
 });
 
@@ -88,6 +91,11 @@ export const dequeueIdHeader = 'spool-dequeue-id';
 export const dequeueId = z
   .string()
   .regex(/^[\w-]{16,64}$/, 'The id of a dequeue has 16 to 64 letters, digits, "_" and "-", such as a UUID.');
+/**
+ * With the value `queue`, this request header asks for the timeout that the queue has at the claim. It is no member of the
+ * body, so that a service that does not know it falls back to the body's `keepaliveTimeoutMs`.
+ */
+export const keepaliveTimeoutHeader = 'spool-keepalive-timeout';
 /** The max number of ids in one cancel. */
 export const maxCancelledDequeues = 100;
 

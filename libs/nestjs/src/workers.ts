@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import {
   Inject,
   Injectable,
@@ -113,7 +114,8 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     const processors = this.discovery.getProviders().flatMap((provider) => this.#processorsOf(provider));
     if (processors.length === 0) return;
     for (const processor of processors) this.#add(processor);
-    const startAll = () => (this.#starting ??= this.#startAll());
+    // Another hook may cause the start, and the handlers must not inherit its AsyncLocalStorage.
+    const startAll = AsyncResource.bind(() => (this.#starting ??= this.#startAll()));
     this.#restoreClient = beforeWaits(this.client, startAll);
     if (
       !afterBootstrap(this.moduleRef.get(ModulesContainer, { strict: false }), {

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
@@ -177,6 +178,24 @@ describe('The start of an application', () => {
     };
     await start([Mailer, { provide: 'seed', useValue: seeding }]);
     expect(spool.tasks()).toMatchObject([{ state: 'DEAD' }]);
+  });
+
+  it('gives no handler the AsyncLocalStorage of that hook, or of another task', async () => {
+    const tenant = new AsyncLocalStorage<string>();
+    const seen: unknown[] = [];
+    @Processor('mails')
+    class Tenants {
+      @OnTask()
+      send({ id }: WorkerTask) {
+        seen.push(tenant.getStore());
+        tenant.enterWith(id);
+      }
+    }
+    const send = () => spool.client.tasks.enqueueAndWait('mails', { payload: 1 });
+    const hook = { onApplicationBootstrap: () => tenant.run('hook', send) };
+    await start([Tenants, { provide: 'hook', useValue: hook }]);
+    await Promise.all([send(), send()]);
+    expect(seen).toEqual([undefined, undefined, undefined]);
   });
 
   it('fails for a graceMs that is no duration', async () => {

@@ -215,7 +215,11 @@ export const toRunningResponse = (
 };
 
 /** A claimed task for its worker. Only an operator who claims by hand gets the payload redacted. */
-export const toLeasedTaskResponse = (task: ClaimedTask, call: DequeueCall): LeasedTask => ({
+export const toLeasedTaskResponse = (
+  task: ClaimedTask,
+  call: DequeueCall,
+  keepaliveTimeoutMs?: number,
+): LeasedTask => ({
   id: task.id,
   queue: call.queue,
   threadId: task.threadId,
@@ -227,9 +231,10 @@ export const toLeasedTaskResponse = (task: ClaimedTask, call: DequeueCall): Leas
   enqueuedAt: isoTime(task.enqueuedAtMs),
   leaseToken: task.leaseToken,
   leaseExpiresAt: isoTime(task.leaseExpiresAtMs),
+  keepaliveTimeoutMs,
   traceparent: validTraceparentOf(task.attributes),
   possiblyRun: task.isPossiblyRun || undefined,
-  reservation: task.reservation?.map((member) => toLeasedTaskResponse(member, call)),
+  reservation: task.reservation?.map((member) => toLeasedTaskResponse(member, call, keepaliveTimeoutMs)),
   waitedMs: task.reservation && waitedMsOf(task.confirmedAtMs, call),
   ...toAttributesResponse(task.attributes),
 });

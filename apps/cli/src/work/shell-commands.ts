@@ -118,7 +118,7 @@ export class ShellCommands {
     });
     if (child.pid === undefined) throw ((await once(child, 'error')) as [Error])[0];
     const processes = new CommandProcesses(child.pid);
-    this.watchdog.watch(child.pid);
+    this.watchdog.watch(child.pid, task.keepaliveTimeoutMs);
     this.#running.set(task, processes);
     // A command need not read its input.
     child.stdin.on('error', () => undefined).end(`${gate.opener}${JSON.stringify(task.payload)}\n`);

@@ -52,10 +52,11 @@ export const runWatchdog = async (input: Readable): Promise<void> => {
 /** Ends the commands of a worker that cannot do so, because it was killed or suspended. It is a process of its own. */
 export class Watchdog {
   readonly #leaseEnds = new Map<number, number>();
+  readonly #timeouts = new Map<number, number>();
   #leaseMs: number = limits.keepaliveTimeoutMs;
   #input: Writable | null = null;
 
-  /** Reads the duration of leases from the worker's dequeues. */
+  /** Reads the duration of leases from the worker's dequeues, for tasks that do not name theirs. */
   readonly middleware: CallMiddleware = ({ body }, next) => {
     const leaseMs = isObject(body) ? body['keepaliveTimeoutMs'] : undefined;
     if (typeof leaseMs === 'number') this.#leaseMs = leaseMs;
@@ -77,12 +78,14 @@ export class Watchdog {
     return this.#input;
   }
 
-  watch(leader: number): void {
-    this.#leaseEnds.set(leader, nowMs() + this.#leaseMs);
+  watch(leader: number, timeoutMs = this.#leaseMs): void {
+    this.#timeouts.set(leader, timeoutMs);
+    this.#leaseEnds.set(leader, nowMs() + timeoutMs);
     this.#send();
   }
 
   forget(leader: number): void {
+    this.#timeouts.delete(leader);
     this.#leaseEnds.delete(leader);
     this.#send();
   }
@@ -90,7 +93,7 @@ export class Watchdog {
   /** Notes a keepalive of all leases. */
   extend(): void {
     if (this.#leaseEnds.size === 0) return;
-    for (const leader of this.#leaseEnds.keys()) this.#leaseEnds.set(leader, nowMs() + this.#leaseMs);
+    for (const [leader, timeoutMs] of this.#timeouts) this.#leaseEnds.set(leader, nowMs() + timeoutMs);
     this.#send();
   }
 

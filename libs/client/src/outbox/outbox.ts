@@ -1,10 +1,11 @@
 import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
 import { z } from 'zod';
+import { captureContext } from '../async-context.js';
 import { positiveDuration } from '../durations.js';
 import { isUnexpectedAnswer, SpoolProblem, type SpoolProblemCode } from '../errors.js';
 import { assertSerializableBody, isRecord } from '../json.js';
 import type { Logger } from '../logger.js';
-import { jitteredDelayMs, wait } from '../retry.js';
+import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
 import type { NewTask } from '../tasks.js';
 import { wholeNumber } from '../worker/options.js';
@@ -196,16 +197,20 @@ export class OutboxRelay {
 
   async #run(): Promise<void> {
     const { signal } = this.#stopping;
+    const inContext = captureContext();
     for (let failures = 0; !signal.aborted;) {
       try {
-        await this.flush();
+        await inContext(() => this.flush());
         failures = 0;
         await wait(this.#options.pollMs, signal);
       } catch (error) {
         failures += 1;
         if (!signal.aborted)
-          this.#options.logger.error({ err: error }, 'The outbox relay failed, and tries again.');
-        await wait(jitteredDelayMs(failures, failureDelays, { random: Math.random() }), signal);
+          inContext(() =>
+            this.#options.logger.error({ err: error }, 'The outbox relay failed, and tries again.'),
+          );
+        const retryAfterMs = boundedRetryAfterMs(error);
+        await wait(jitteredDelayMs(failures, failureDelays, { random: Math.random(), retryAfterMs }), signal);
       }
     }
   }

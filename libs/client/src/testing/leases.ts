@@ -75,7 +75,7 @@ const expiryMsOf = (
   return leaseExpiryMs({ startedAtMs, nowMs, extendMs: extendMs ?? keepaliveTimeoutMs, maxRunMs });
 };
 
-type NamedRequest = DequeueRequest & Pick<LeaseRecord, 'dequeueId'>;
+type NamedRequest = DequeueRequest & Pick<LeaseRecord, 'dequeueId'> & { readonly usesQueueTimeout: boolean };
 
 const countInRates = ({ nowMs }: Store, task: TaskRecord, count: number): void => {
   const { buckets } = task.queue;
@@ -83,11 +83,8 @@ const countInRates = ({ nowMs }: Store, task: TaskRecord, count: number): void =
     if (rate !== undefined) buckets.set(key, takeTokens(rate, buckets.get(key) ?? null, count, nowMs));
 };
 
-const claim = (
-  store: Store,
-  task: TaskRecord,
-  { workerId, keepaliveTimeoutMs, dequeueId }: NamedRequest,
-): Held => {
+const claim = (store: Store, task: TaskRecord, { workerId, dequeueId, ...request }: NamedRequest): Held => {
+  const { keepaliveTimeoutMs } = request.usesQueueTimeout ? task.queue.configuration : request;
   const { nowMs } = store;
   countInRates(store, task, 1);
   const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
@@ -115,7 +112,7 @@ const reservable = (task: TaskRecord) => ({
 });
 
 /** Reserves members behind one of so many tasks of a response (A2, A7). */
-const reserve = (store: Store, { task, lease }: Held, request: DequeueRequest, tasks: number): LeasedTask => {
+const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tasks: number): LeasedTask => {
   const { nowMs } = store;
   const { configuration, buckets } = task.queue;
   const lookahead = { ofQueue: configuration.lookahead, ofRequest: request.lookahead ?? 0 };
@@ -128,12 +125,14 @@ const reserve = (store: Store, { task, lease }: Held, request: DequeueRequest, t
   const terms = { max, nowMs, types: request.types && new Set(request.types) };
   const members =
     max === 0 ? [] : decideReservation(reservable(task), store.othersOf(task).map(reservable), terms);
-  if (members.length === 0) return toLeased(task, lease);
+  const timeout = request.usesQueueTimeout ? { keepaliveTimeoutMs: lease.durationMs } : {};
+  if (members.length === 0) return { ...toLeased(task, lease), ...timeout };
   countInRates(store, task, members.length);
   lease.reservation = { ids: members.map(({ id }) => id), untilMs: nowMs + reservationMs };
   return {
     ...toLeased(task, lease),
-    reservation: members.map((member) => toLeased({ ...member, attempt: 1 }, lease)),
+    ...timeout,
+    reservation: members.map((member) => ({ ...toLeased({ ...member, attempt: 1 }, lease), ...timeout })),
   };
 };
 
@@ -341,10 +340,15 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
     results: each(items, decideReports(store, { [kind]: items })(act)),
   });
   return {
-    dequeue: async ({ params, body, signal, dequeueId }) => ({
-      tasks: await dequeue(store, store.queue(params.queue), { dequeueId, ...body }, signal),
+    dequeue: async ({ params, body, signal, dequeueId, usesQueueTimeout }) => ({
+      tasks: await dequeue(
+        store,
+        store.queue(params.queue),
+        { dequeueId, usesQueueTimeout, ...body },
+        signal,
+      ),
     }),
-    exchange: async ({ params, body, signal, dequeueId }) => {
+    exchange: async ({ params, body, signal, dequeueId, usesQueueTimeout }) => {
       const queue = store.queue(params.queue);
       const reported = decideReports(store, body);
       const settled = {
@@ -357,7 +361,7 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
         body.complete.length + body.fail.length + body.running.length > 0 ? 0 : body.dequeue.waitMs;
       return {
         ...settled,
-        tasks: await dequeue(store, queue, { ...body.dequeue, waitMs, dequeueId }, signal),
+        tasks: await dequeue(store, queue, { ...body.dequeue, waitMs, dequeueId, usesQueueTimeout }, signal),
       };
     },
     cancelDequeues: ({ params, body }) => ({

@@ -2,6 +2,7 @@ import {
   dequeueId,
   dequeueIdHeader,
   issueMessage,
+  keepaliveTimeoutHeader,
   isTooLarge,
   problemStatus,
   routes,
@@ -62,6 +63,7 @@ type RequestOf<Called> = { readonly [Name in Part & keyof Called]: z.output<Call
   readonly signal: AbortSignal | null;
   readonly idempotencyKey: string | null;
   readonly dequeueId: string | null;
+  readonly usesQueueTimeout: boolean;
 };
 
 /** The implementations of routes by name. Each gets its validated request. */
@@ -119,6 +121,7 @@ const dispatch = async (
     signal,
     idempotencyKey: request.headers.get('idempotency-key'),
     dequeueId: validate(dequeueId.nullable(), request.headers.get(dequeueIdHeader)),
+    usesQueueTimeout: request.headers.get(keepaliveTimeoutHeader) === 'queue',
   });
   return isRecord(result) ? Response.json(result) : new Response(null, { status: 204 });
 };

@@ -1,5 +1,6 @@
 import {
   dequeueIdHeader,
+  keepaliveTimeoutHeader,
   limits,
   type ItemRefusal,
   type LeasedTask,
@@ -7,17 +8,14 @@ import {
   type RunningResult,
 } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
-import { hadNoEffect, jitteredDelayMs } from '../retry.js';
+import { boundedRetryAfterMs, hadNoEffect, jitteredDelayMs } from '../retry.js';
 import type { BodyOf } from '../transport.js';
 import { mayHaveLeased, type Cancels } from './cancels.js';
-import { HeldTask, leaseEndAfterWaitMs, type HeldTasks, type Leases } from './leases.js';
+import { HeldTask, leaseEndAfterWaitMs, type CallTimes, type HeldTasks, type Leases } from './leases.js';
 import { refusesLookahead, type DequeueSize, type Lookahead } from './lookahead.js';
 import type { WorkerEmitter, WorkerSettings } from './options.js';
 import { maxRequestBytes, type Report, type Reservations } from './reservations.js';
 import type { Startup } from './startup.js';
-
-/** A maintenance page may ask for hours, while finished work waits. */
-const longestRetryAfterMs = 30_000;
 
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
 export class Backoff {
@@ -36,8 +34,7 @@ export class Backoff {
   recordFailure(error: unknown): void {
     if (this.#timer !== null) return;
     this.#failures += 1;
-    const retryAfterMs =
-      error instanceof SpoolProblem ? Math.min(error.retryAfterMs ?? 0, longestRetryAfterMs) : null;
+    const retryAfterMs = boundedRetryAfterMs(error);
     const growth = { initialMs: 100, maxMs: 5_000 };
     const delayMs = jitteredDelayMs(this.#failures, growth, { random: Math.random(), retryAfterMs });
     this.#timer = setTimeout(() => {
@@ -248,7 +245,7 @@ export class Exchanges {
     const sentAtMs = performance.now();
     try {
       const request = { waitMs, workerId, keepaliveTimeoutMs, ...this.#types };
-      const options = { signal: this.#polling.signal, headers: { [dequeueIdHeader]: dequeueId } };
+      const options = { signal: this.#polling.signal, headers: this.#headersOf(dequeueId) };
       const { tasks } = await this.#ask(size, (asked) =>
         client.tasks.dequeue(queue, { ...asked, ...request }, options),
       ).catch((error: unknown) => {
@@ -266,8 +263,7 @@ export class Exchanges {
       this.parts.lookahead.noteTasks(size, tasks);
       if (tasks.length > 0) this.parts.lookahead.notePoll(respondedAtMs);
       // The dequeue of the start does not wait, so it does not show that the worker is idle.
-      if (waitMs > 0 || tasks.length > 0)
-        this.#take(tasks, sentAtMs, leaseEndAfterWaitMs({ sentAtMs, respondedAtMs }, keepaliveTimeoutMs));
+      if (waitMs > 0 || tasks.length > 0) this.#take(tasks, { sentAtMs, respondedAtMs }, keepaliveTimeoutMs);
       events.measure({ name: 'poll', asked: max, taken: tasks.length, durationMs });
     } catch (error) {
       if (!this.#polling.signal.aborted && !startup.failsWith(error)) this.#recordFailure(error, 'taking');
@@ -311,6 +307,12 @@ export class Exchanges {
       this.reporting -= 1;
       this.parts.onEnd();
     }
+  }
+
+  #headersOf(dequeueId: string): Record<string, string> {
+    const headers = { [dequeueIdHeader]: dequeueId };
+    const hasOwnTimeout = this.parts.settings.keepaliveTimeoutMs !== null;
+    return hasOwnTimeout ? headers : { [keepaliveTimeoutHeader]: 'queue', ...headers };
   }
 
   #sizeOf(free: number): DequeueSize {
@@ -361,8 +363,7 @@ export class Exchanges {
         else this.#apply(held, result);
       }
       for (const [index, { held }] of fail.entries()) this.#apply(held, response.fail[index]);
-      if (running.length > 0)
-        this.#applyRunning(reports, response.running ?? [], sentAtMs, keepaliveTimeoutMs);
+      if (running.length > 0) this.#applyRunning(reports, response.running ?? [], sentAtMs);
       this.parts.lookahead.noteTasks(size, response.tasks);
       const listing =
         response.tasks.find(({ reservation }) => reservation !== undefined) ??
@@ -374,12 +375,12 @@ export class Exchanges {
         this.parts.lookahead.noteDuration(max > 0 ? 'dequeue' : 'report', confirmedAtMs, performance.now());
       }
       // Counted from the request, the leases never end later than by Spool's clock.
-      if (max > 0) this.#take(response.tasks, sentAtMs, sentAtMs + keepaliveTimeoutMs);
+      if (max > 0) this.#take(response.tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs);
       const durationMs = performance.now() - sentAtMs;
       const counts = { settled: sent.length, asked: max, taken: response.tasks.length };
       this.parts.events.measure({ name: 'exchange', ...counts, durationMs });
     } catch (error) {
-      this.#reportAgain(reports, error, keepaliveTimeoutMs);
+      this.#reportAgain(reports, error);
       this.#sendAgain(sent, error);
     } finally {
       for (const { reservation } of reports) reservation.isReporting = false;
@@ -390,7 +391,6 @@ export class Exchanges {
     reports: readonly Report[],
     results: readonly (RunningResult | ItemRefusal)[],
     sentAtMs: number,
-    keepaliveTimeoutMs: number,
   ): void {
     const { held, leases, reservations } = this.parts;
     const nowMs = performance.now();
@@ -403,7 +403,7 @@ export class Exchanges {
         if (running.stage === 'running') leases.lose(running, 'refused');
         continue;
       }
-      reservation.confirm(result, sentAtMs, sentAtMs + keepaliveTimeoutMs, nowMs);
+      reservation.confirm(result, sentAtMs, sentAtMs + running.timeoutMs, nowMs);
       if (!handBack || (reservation.current ?? running) !== running) continue;
       reservations.dissolve(reservation, running);
       if (running.stage === 'finished') held.move(running, 'settled');
@@ -412,7 +412,7 @@ export class Exchanges {
   }
 
   /** Ends the reservations of a failed request. Their reports are repeated, with the members that finish until then. */
-  #reportAgain(reports: readonly Report[], error: unknown, keepaliveTimeoutMs: number): void {
+  #reportAgain(reports: readonly Report[], error: unknown): void {
     for (const { reservation, running, isSentAlone } of reports) {
       reservation.close();
       if (isRefusedForContent(error)) reservation.isSentAlone = true;
@@ -420,7 +420,7 @@ export class Exchanges {
         // No member can be settled without those before it.
         if (isSentAlone && isInvalidRequest(error)) this.parts.leases.lose(member, 'refused');
         else if (running !== null && !hadNoEffect(error))
-          member.mayLastUntilMs = performance.now() + keepaliveTimeoutMs;
+          member.mayLastUntilMs = performance.now() + member.timeoutMs;
       }
     }
   }
@@ -436,7 +436,7 @@ export class Exchanges {
     const options = this.#callOptions(keepaliveTimeoutMs);
     if (size.max === 0) return client.tasks.exchange(queue, request, options);
     const dequeueId = globalThis.crypto.randomUUID();
-    const headers = { [dequeueIdHeader]: dequeueId };
+    const headers = this.#headersOf(dequeueId);
     return this.#ask(size, (asked) => {
       const dequeue = { ...asked, workerId, keepaliveTimeoutMs, ...this.#types };
       return client.tasks.exchange(queue, { dequeue, ...request }, { headers, ...options });
@@ -463,13 +463,19 @@ export class Exchanges {
     return { signal: this.#ending.signal, timeoutMs: Math.ceil(keepaliveTimeoutMs / 2) };
   }
 
-  #take(tasks: readonly LeasedTask[], sentAtMs: number, leaseEndsAtMs: number): void {
+  /** A service that has used the queue's timeout names it. Any other has used the timeout that was sent. */
+  #take(tasks: readonly LeasedTask[], times: CallTimes, sentTimeoutMs: number): void {
     this.isQueueEmpty = tasks.length === 0;
     if (tasks.length === 0) return;
+    const timeoutMs = tasks[0]?.keepaliveTimeoutMs ?? sentTimeoutMs;
+    const leaseEndsAtMs = leaseEndAfterWaitMs(times, timeoutMs);
     const taken = tasks.map((leased) => {
-      if (leased.reservation === undefined) return new HeldTask(leased, leaseEndsAtMs);
+      if (leased.reservation === undefined) return new HeldTask(leased, leaseEndsAtMs, timeoutMs);
       const { reservation: reserved, waitedMs = 0, ...task } = leased;
-      return Object.assign(new HeldTask(task, leaseEndsAtMs), { reserved, askedAtMs: sentAtMs + waitedMs });
+      return Object.assign(new HeldTask(task, leaseEndsAtMs, timeoutMs), {
+        reserved,
+        askedAtMs: times.sentAtMs + waitedMs,
+      });
     });
     for (const held of taken) {
       held.isTakenAtStop = this.parts.isStopping();

@@ -5,7 +5,11 @@ const at = '2026-11-30T01:02:03.004Z';
 const heldTask = (): HeldTask => {
   const ids = { id: '1', queue: 'orders', threadId: null, type: null, leaseToken: '7' };
   const times = { scheduledAt: at, enqueuedAt: at, leaseExpiresAt: at };
-  return new HeldTask({ ...ids, ...times, payload: null, attempt: 1, maxAttempts: 5, priority: 5 }, 0);
+  return new HeldTask(
+    { ...ids, ...times, payload: null, attempt: 1, maxAttempts: 5, priority: 5 },
+    0,
+    30_000,
+  );
 };
 
 describe('A held task', () => {

@@ -64,6 +64,8 @@ export class HeldTask {
     readonly task: LeasedTask,
     /** The end of the lease by the worker's monotonic clock, unless it is extended. */
     public leaseEndsAtMs: number,
+    /** How long the lease lasts without a keepalive. A change of the queue applies only to later leases. */
+    readonly timeoutMs: number,
   ) {}
 
   /** Fires on {@link cancel}, with the reason. The platform creates it on first use: most handlers never use it. */
@@ -121,14 +123,18 @@ export class HeldTasks {
   }
 }
 
+/** When a call was sent and answered, by the worker's monotonic clock. */
+export interface CallTimes {
+  readonly sentAtMs: number;
+  readonly respondedAtMs: number;
+}
+
 /**
  * The end of a lease that a waiting dequeue granted. The grant lies anywhere between the request and the response, and
  * a response is assumed to travel for at most a tenth of the timeout. The first keepalive makes the end exact.
  */
-export const leaseEndAfterWaitMs = (
-  { sentAtMs, respondedAtMs }: { readonly sentAtMs: number; readonly respondedAtMs: number },
-  timeoutMs: number,
-): number => Math.max(sentAtMs, respondedAtMs - timeoutMs / 10) + timeoutMs;
+export const leaseEndAfterWaitMs = ({ sentAtMs, respondedAtMs }: CallTimes, timeoutMs: number): number =>
+  Math.max(sentAtMs, respondedAtMs - timeoutMs / 10) + timeoutMs;
 
 /** The delay between keepalives: a third of the timeout, or a twelfth after a failure. */
 export const keepaliveDelayMs = (timeoutMs: number, hasFailed: boolean): number =>
@@ -147,6 +153,8 @@ const inBatches = (tasks: readonly HeldTask[]): HeldTask[][] =>
 export class Leases {
   #timeoutMs = 0;
   #keepaliveTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Infinity while keepalives are under way. */
+  #keepaliveAtMs = Number.POSITIVE_INFINITY;
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
@@ -166,6 +174,12 @@ export class Leases {
     this.#timeoutMs = timeoutMs;
     this.#scheduleKeepalive(false);
     this.#scheduleCheck();
+  }
+
+  /** New leases have this timeout. The next keepalive comes early enough for them, and for those that are held. */
+  changeTimeout(timeoutMs: number): void {
+    this.#timeoutMs = timeoutMs;
+    this.#scheduleKeepalive(false);
   }
 
   stop(): void {
@@ -260,14 +274,23 @@ export class Leases {
       .slice(0, limits.batchItems);
   }
 
+  /** Never puts off a keepalive that is scheduled. */
   #scheduleKeepalive(hasFailed: boolean): void {
     if (this.#ending.signal.aborted) return;
+    const delayMs = keepaliveDelayMs(this.#shortestTimeoutMs(this.held.leased()), hasFailed);
+    const atMs = performance.now() + delayMs;
+    if (atMs >= this.#keepaliveAtMs) return;
     clearTimeout(this.#keepaliveTimer);
-    const delayMs = keepaliveDelayMs(this.#timeoutMs, hasFailed);
+    this.#keepaliveAtMs = atMs;
     this.#keepaliveTimer = setTimeout(() => void this.#extendAll(), delayMs);
   }
 
+  #shortestTimeoutMs(tasks: readonly HeldTask[]): number {
+    return tasks.reduce((shortestMs, { timeoutMs }) => Math.min(shortestMs, timeoutMs), this.#timeoutMs);
+  }
+
   async #extendAll(): Promise<void> {
+    this.#keepaliveAtMs = Number.POSITIVE_INFINITY;
     const batches = inBatches(this.held.leased().filter(({ reservation }) => reservation === null));
     const succeeded = await Promise.all(batches.map((batch) => this.#extend(batch)));
     this.#scheduleKeepalive(succeeded.includes(false));
@@ -281,27 +304,27 @@ export class Leases {
   async #extend(batch: readonly HeldTask[], { withProgress = false } = {}): Promise<boolean> {
     const sentAtMs = performance.now();
     const sent = batch.map(({ progress }) => progress);
-    const items = batch.map(({ task: { id, leaseToken }, progress }) => ({
+    const items = batch.map(({ task: { id, leaseToken }, progress, timeoutMs }) => ({
       id,
       leaseToken,
-      extendMs: this.#timeoutMs,
+      extendMs: timeoutMs,
       ...(progress === null || !withProgress ? {} : { progress: progress.value }),
     }));
-    const options = { signal: this.#ending.signal, timeoutMs: Math.ceil(this.#timeoutMs / 4) };
+    const options = { signal: this.#ending.signal, timeoutMs: Math.ceil(this.#shortestTimeoutMs(batch) / 4) };
     try {
       const { results } = await this.settings.client.tasks.keepaliveBatch(items, options);
       let refused = 0;
       for (const [index, held] of batch.entries()) {
         if (withProgress && held.progress === sent[index]) held.progress = null;
         // Counted from the request, the lease never ends later than by Spool's clock.
-        if (!this.#apply(held, results[index], sentAtMs + this.#timeoutMs)) refused += 1;
+        if (!this.#apply(held, results[index], sentAtMs + held.timeoutMs)) refused += 1;
       }
       const durationMs = performance.now() - sentAtMs;
       this.events.measure({ name: 'keepalive', leases: batch.length, refused, durationMs });
       return true;
     } catch (error) {
       if (!hadNoEffect(error))
-        for (const held of batch) held.mayLastUntilMs = performance.now() + this.#timeoutMs;
+        for (const held of batch) held.mayLastUntilMs = performance.now() + held.timeoutMs;
       if (!this.#ending.signal.aborted) this.events.reportError(error, 'keeping alive');
       return false;
     }

@@ -103,7 +103,7 @@ describe('The types that a worker asks for', () => {
 describe('The events of a worker', () => {
   afterEach(() => void jest.restoreAllMocks());
 
-  const emitter = () => new WorkerEmitter(() => undefined);
+  const emitter = () => new WorkerEmitter(null, (work) => work());
 
   it('reach every listener until it is removed', () => {
     const events = emitter();

@@ -1,4 +1,5 @@
 import { type LeasedTask, limits, type LogLevel, type SettledOutcome, taskType } from '@spool/contracts';
+import type { InContext } from '../async-context.js';
 import { positiveDuration, shown } from '../durations.js';
 import { childLogger, type Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
@@ -79,8 +80,8 @@ export interface WorkerBehaviour {
   /** The time limit of handlers without their own, in milliseconds; default none. */
   readonly timeoutMs?: number;
   /**
-   * How long a lease lasts without a keepalive, in milliseconds; default the queue's setting, or 30,000 with a key that
-   * may not read it.
+   * How long a lease lasts without a keepalive, in milliseconds; default the queue's setting at the time of each
+   * dequeue.
    */
   readonly keepaliveTimeoutMs?: number;
   /** How long one call waits for tasks, in milliseconds, 1,000 to 30,000; default 20,000. */
@@ -156,7 +157,10 @@ type Listeners<Names extends keyof WorkerEvents> = { [Name in Names]?: Set<Liste
 export class WorkerEmitter {
   readonly #listeners: Listeners<keyof WorkerEvents> = {};
 
-  constructor(private readonly onMetric: (metric: WorkerMetric) => void) {}
+  constructor(
+    private readonly onMetric: ((metric: WorkerMetric) => void) | null,
+    private readonly inContext: InContext,
+  ) {}
 
   /** Adds a listener; returns a function that removes it. */
   on<Name extends keyof WorkerEvents>(name: Name, listener: Listener<WorkerEvents[Name]>): () => void {
@@ -173,7 +177,7 @@ export class WorkerEmitter {
     if (listeners === undefined || listeners.size === 0) return false;
     for (const listener of listeners) {
       try {
-        const returned = listener(event);
+        const returned = this.inContext(() => listener(event));
         if (returned instanceof Promise) returned.catch((error) => this.reportError(error, 'listening'));
       } catch (error) {
         this.reportError(error, 'listening');
@@ -207,8 +211,10 @@ export class WorkerEmitter {
 
   /** Passes a measurement on. */
   measure(metric: WorkerMetric): void {
+    const { onMetric } = this;
+    if (onMetric === null) return;
     try {
-      this.onMetric(metric);
+      this.inContext(() => onMetric(metric));
     } catch (error) {
       this.reportError(error, 'listening');
     }
@@ -254,7 +260,7 @@ export interface WorkerSettings {
   readonly waitForQueue: boolean;
   /** The types that it dequeues together: those without a concurrency of their own; null for all. */
   readonly types: readonly string[] | null;
-  readonly onMetric: (metric: WorkerMetric) => void;
+  readonly onMetric: ((metric: WorkerMetric) => void) | null;
   readonly onRun: AroundRun;
 }
 
@@ -340,7 +346,7 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
     logger: options.logger ?? null,
     waitForQueue: options.waitForQueue ?? false,
     types: typesOf(options.handlers)?.filter((type) => !concurrencyByType.has(type)) ?? null,
-    onMetric: options.onMetric ?? (() => undefined),
+    onMetric: options.onMetric ?? null,
     onRun: aroundRunOf(options),
   };
 };

@@ -81,7 +81,7 @@ export class Reservation implements SharedLease {
   begin(nowMs: number): HeldTask | null {
     const task = nowMs - this.#confirmedAtMs < freshMs ? this.#ahead.pop() : undefined;
     if (task === undefined) return null;
-    const member = new HeldTask(task, this.#last.leaseEndsAtMs);
+    const member = new HeldTask(task, this.#last.leaseEndsAtMs, this.#last.timeoutMs);
     member.reservation = this;
     this.#begun.push(member);
     this.current = member;

@@ -1,4 +1,5 @@
 import { limits, logLevel, type LeasedTask, type LogLevel, type NewLogLine } from '@spool/contracts';
+import type { InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
 import { silentLogger, type Logger } from '../logger.js';
 import {
@@ -205,6 +206,7 @@ interface RunParts {
   readonly held: HeldTasks;
   readonly reservations: Reservations;
   readonly events: WorkerEmitter;
+  readonly inContext: InContext;
   readonly onProgress: () => void;
   readonly onReturn: () => void;
   /** Called after each run, when its slot is free. */
@@ -299,13 +301,13 @@ export class Runs {
   }
 
   async #handle(held: HeldTask): Promise<RunEnding> {
-    const { settings, onProgress } = this.parts;
+    const { settings, onProgress, inContext } = this.parts;
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
     const log = new RunLog(held, this.parts);
     const task = workerTaskOf(held, onProgress, settings.logger, log);
     const run = async () => await settings.onRun(task, async () => await handler.handle(task));
-    const running = run();
+    const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
     const lastLines = log.close();

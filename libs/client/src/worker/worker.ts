@@ -1,3 +1,4 @@
+import { captureContext, type InContext } from '../async-context.js';
 import { duration, startTimer } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
 import { Cancels } from './cancels.js';
@@ -81,6 +82,8 @@ export class Worker {
   readonly #limitedTypes: LimitedTypes;
   readonly #runs: Runs;
   readonly #startup: Startup;
+  /** The context of {@link start}, in which handlers, listeners and the worker's own calls begin. */
+  #inContext: InContext = (work) => work();
   /** Null until the queue's setting is known. */
   #keepaliveTimeoutMs: number | null = null;
   #isReadingQueue = false;
@@ -93,7 +96,8 @@ export class Worker {
   /** Throws a RangeError for an option out of range. {@link start} starts it. */
   constructor(options: WorkerOptions) {
     const settings = workerSettingsOf(options);
-    const events = new WorkerEmitter(settings.onMetric);
+    const inContext: InContext = (work) => this.#inContext(work);
+    const events = new WorkerEmitter(settings.onMetric, inContext);
     if (settings.logger !== null) logEvents(events, settings.logger);
     const held = this.#held;
     const reservations = this.#reservations;
@@ -122,9 +126,18 @@ export class Worker {
     };
     this.#exchanges = new Exchanges(parts);
     this.#limitedTypes = new LimitedTypes(parts);
-    const onProgress = (): void => void leases.sendProgress();
+    const onProgress = (): void => void inContext(() => leases.sendProgress());
     const onReturn = (): void => this.#waitLimit.noteEndOfRun();
-    this.#runs = new Runs({ settings, held, reservations, events, onProgress, onReturn, onEnd: schedule });
+    this.#runs = new Runs({
+      settings,
+      held,
+      reservations,
+      events,
+      inContext,
+      onProgress,
+      onReturn,
+      onEnd: schedule,
+    });
   }
 
   /** Its name in Spool. */
@@ -154,6 +167,7 @@ export class Worker {
     if (this.#stopping !== null) throw new Error('This worker was stopped: make a new one.');
     if (this.#isStarted) return this.#startup.ended;
     this.#isStarted = true;
+    this.#inContext = captureContext();
     const { keepaliveTimeoutMs } = this.#settings;
     if (keepaliveTimeoutMs !== null) this.#startLeases(keepaliveTimeoutMs);
     this.#schedule();
@@ -229,6 +243,11 @@ export class Worker {
   }
 
   #accept(taken: readonly HeldTask[]): void {
+    const timeoutMs = taken[0]?.timeoutMs;
+    if (timeoutMs !== undefined && timeoutMs !== this.#keepaliveTimeoutMs) {
+      this.#keepaliveTimeoutMs = timeoutMs;
+      this.#leases.changeTimeout(timeoutMs);
+    }
     if (this.#stopping === null) this.#runs.start();
     else this.#release(taken);
   }
@@ -238,7 +257,10 @@ export class Worker {
     this.#leases.start(keepaliveTimeoutMs);
   }
 
-  /** Reads the length of leases from the queue, unless that is under way or requests are delayed. */
+  /**
+   * Reads the length of leases from the queue, unless that is under way or requests are delayed. A service that does not
+   * know the header of the queue's timeout grants this length.
+   */
   async #readKeepaliveTimeout(): Promise<void> {
     const { client, queue } = this.#settings;
     if (this.#isReadingQueue || this.#backoff.isActive) return;
@@ -265,7 +287,7 @@ export class Worker {
     this.#isScheduled = true;
     setImmediate(() => {
       this.#isScheduled = false;
-      this.#advance();
+      this.#inContext(() => this.#advance());
     });
   }
 

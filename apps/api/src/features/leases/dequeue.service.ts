@@ -3,7 +3,6 @@ import type { DequeueRequest } from '@spool/contracts';
 import { RefusedLeases } from '../../core/change/repair.js';
 import { undoClaim } from '../../core/change/undo-claim.js';
 import {
-  type ClaimedTask,
   type ClaimRequest,
   type ClaimResult,
   claimTasks,
@@ -15,12 +14,15 @@ import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { WorkersSeen } from '../../store/workers.js';
+import { type DequeuedTask, withQueueTimeout } from './queue-timeout.js';
 
 /** A caller that claims tasks. */
 export interface Claimant extends Pick<ClaimRequest, 'leaseMsOf'> {
   readonly audit: AuditContext;
   /** Set where the caller gave its call an id. */
   readonly dequeueDigest?: string;
+  /** Whether the leases get the queue's keepalive timeout, whatever the request names. */
+  readonly usesQueueTimeout?: boolean;
   /** Aborts when the caller disconnects, or cancels the call. */
   readonly disconnected: AbortSignal;
   /** Whether the caller's credentials are still valid: they may have ended while it waited. Never throws. */
@@ -49,7 +51,7 @@ export class DequeueService {
     queueName: string,
     request: DequeueRequest,
     claimant: Claimant,
-  ): Promise<readonly ClaimedTask[]> {
+  ): Promise<readonly DequeuedTask[]> {
     const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
     const waiter = new Waiter(claimRequestOf(request, claimant), request.waitMs, disconnected);
@@ -77,7 +79,7 @@ export class DequeueService {
         this.transactions.run(purpose, (transaction) => claimTasks(transaction, queueName, requests)),
       );
       if (queue !== null) this.workers.note(queue.id, requests);
-      return { queue, shares: await shares(), ...next };
+      return { queue, shares: withQueueTimeout(await shares(), queue), ...next };
     } catch (error) {
       if (error instanceof QueuePausedMeanwhile)
         return { queue: error.queue, shares: [], isUnfinished: false };
@@ -88,11 +90,11 @@ export class DequeueService {
 
 export const claimRequestOf = (
   { max, workerId, keepaliveTimeoutMs, types, lookahead }: DequeueRequest,
-  { audit, dequeueDigest, leaseMsOf }: Claimant,
+  { audit, dequeueDigest, leaseMsOf, usesQueueTimeout = false }: Claimant,
 ): ClaimRequest => ({
   max,
   workerId,
-  keepaliveTimeoutMs: keepaliveTimeoutMs ?? null,
+  keepaliveTimeoutMs: usesQueueTimeout ? null : (keepaliveTimeoutMs ?? null),
   ...(lookahead === undefined ? {} : { lookahead }),
   ...(types === undefined ? {} : { types: new TypeFilter(types) }),
   ...(dequeueDigest === undefined ? {} : { dequeueDigest }),

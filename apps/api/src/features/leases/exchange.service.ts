@@ -3,13 +3,14 @@ import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@
 import { RefusedLeases } from '../../core/change/repair.js';
 import type { ReportResults, Reports } from '../../core/change/report.js';
 import { undoClaim } from '../../core/change/undo-claim.js';
-import { type ClaimedTask, type ClaimRequest, QueuePausedMeanwhile } from '../../core/claim/claim.js';
+import { type ClaimRequest, QueuePausedMeanwhile } from '../../core/claim/claim.js';
 import { exchangeTasks } from '../../core/claim/exchange.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transaction/call-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { WorkersSeen } from '../../store/workers.js';
 import { type Claimant, claimRequestOf, DequeueService } from './dequeue.service.js';
+import { type DequeuedTask, withQueueTimeout } from './queue-timeout.js';
 import { completeItems, completeResultOf, failItems, failResultOf } from './settle.service.js';
 
 /** The results of an exchange: of the items that it settled, and the tasks that it claimed. */
@@ -18,7 +19,7 @@ export interface Exchanged {
   readonly fail: readonly (FailResult | ItemRefusal)[];
   /** Undefined where the call named no member. */
   readonly running: ReportResults['running'] | undefined;
-  readonly tasks: readonly ClaimedTask[];
+  readonly tasks: readonly DequeuedTask[];
 }
 
 interface ExchangeCall extends Reports {
@@ -27,7 +28,7 @@ interface ExchangeCall extends Reports {
 }
 
 interface ExchangeResult extends ReportResults {
-  readonly tasks: readonly ClaimedTask[];
+  readonly tasks: readonly DequeuedTask[];
 }
 
 /** The exchanges that may share a transaction are of one queue, for the same types. A queue's name has no space. */
@@ -114,7 +115,7 @@ export class ExchangeService {
       calls.map((call) => call.running),
       results.running,
     );
-    const shares = [...(await claimed.shares())];
+    const shares = withQueueTimeout(await claimed.shares(), claimed.queue);
     return calls.map(({ claim }, index) => ({
       settled: settled[index] ?? [],
       running: running[index] ?? [],

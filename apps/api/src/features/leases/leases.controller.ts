@@ -3,13 +3,19 @@ import { dequeueId, dequeueIdHeader, routes } from '@spool/contracts';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { AccessControl } from '../../http/access-control.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
-import { onlyResult, toLeasedTaskResponse, toRunningResponse } from '../../http/task-presenter.js';
+import {
+  type DequeueCall,
+  onlyResult,
+  toLeasedTaskResponse,
+  toRunningResponse,
+} from '../../http/task-presenter.js';
 import { validationFailed } from '../../shared/spool-error.js';
 import { type Claimant, DequeueService } from './dequeue.service.js';
 import { ExchangeService } from './exchange.service.js';
 import { KeepaliveService } from './keepalive.service.js';
 import { LeaseCheckService } from './lease-check.service.js';
 import { dequeueDigestOf, NamedDequeues } from './named-dequeues.js';
+import { asksForQueueTimeout, type DequeuedTask } from './queue-timeout.js';
 import { SettleService } from './settle.service.js';
 import { TakeBackService } from './take-back.service.js';
 
@@ -87,6 +93,11 @@ type ClaimingCall = Pick<
   'params' | 'headers' | 'audit' | 'disconnected' | 'request'
 >;
 
+const toResponses = (tasks: readonly DequeuedTask[], dequeue: DequeueCall, { headers }: ClaimingCall) => {
+  const timeoutMs = asksForQueueTimeout(headers) ? tasks[0]?.queueTimeoutMs : undefined;
+  return tasks.map((task) => toLeasedTaskResponse(task, dequeue, timeoutMs));
+};
+
 /** The calls of workers that claim tasks. */
 @Controller()
 export class ClaimController implements OnApplicationShutdown {
@@ -106,7 +117,7 @@ export class ClaimController implements OnApplicationShutdown {
     const { params, body, caller } = call;
     const dequeue = { queue: params.queue, caller, arrivedAtMs: performance.now() };
     const tasks = await this.claim(call, (claimant) => this.dequeues.dequeue(params.queue, body, claimant));
-    return { tasks: tasks.map((task) => toLeasedTaskResponse(task, dequeue)) };
+    return { tasks: toResponses(tasks, dequeue, call) };
   }
 
   @Serves(routes.exchange)
@@ -120,7 +131,7 @@ export class ClaimController implements OnApplicationShutdown {
       complete,
       fail,
       running: running?.map((result) => toRunningResponse(result, dequeue)),
-      tasks: tasks.map((task) => toLeasedTaskResponse(task, dequeue)),
+      tasks: toResponses(tasks, dequeue, call),
     };
   }
 
@@ -143,17 +154,16 @@ export class ClaimController implements OnApplicationShutdown {
       throw validationFailed(
         id.error.issues.map(({ message }) => ({ path: `/headers/${dequeueIdHeader}`, message })),
       );
-    const { audit, isStillKnown } = claimant;
     const dequeueDigest = dequeueDigestOf(call.params.queue, id.data);
     return this.named.run(dequeueDigest, claimant.disconnected, (disconnected) =>
-      run({ audit, dequeueDigest, disconnected, isStillKnown }),
+      run({ ...claimant, dequeueDigest, disconnected }),
     );
   }
 
   /** A failed query does not revoke the caller's authentication. */
-  private claimantOf({ audit, disconnected, request }: ClaimingCall): Claimant {
+  private claimantOf({ audit, disconnected, request, headers }: ClaimingCall): Claimant {
     const isStillKnown = async (): Promise<boolean> =>
       (await this.access.authenticateAgain(request).catch(() => audit.caller)) !== null;
-    return { audit, disconnected, isStillKnown };
+    return { audit, disconnected, isStillKnown, usesQueueTimeout: asksForQueueTimeout(headers) };
   }
 }

@@ -1,0 +1,86 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { setImmediate as turn } from 'node:timers/promises';
+import { describe, expect, it } from '@jest/globals';
+import { silentLogger } from '../src/logger.js';
+import { Worker, type WorkerOptions } from '../src/index.js';
+import { OutboxRelay } from '../src/outbox/outbox.js';
+import { MemorySpool } from '../src/testing/memory-spool.js';
+
+const tenant = new AsyncLocalStorage<string>();
+
+/** A function that notes the store with which it begins, and then enters another. */
+const probe = () => {
+  const seen: unknown[] = [];
+  const visit = (): void => {
+    seen.push(tenant.getStore());
+    tenant.enterWith(`tenant ${seen.length}`);
+  };
+  return { seen, visit };
+};
+
+const work = async (lookahead: number, options: Pick<WorkerOptions, 'handlers'> & Partial<WorkerOptions>) => {
+  const memory = new MemorySpool({ queues: { orders: { lookahead } } });
+  const tasks = Array.from({ length: 30 }, (_, payload) => ({ payload, threadId: `${payload % 2}` }));
+  await memory.client.tasks.enqueueBatch('orders', tasks);
+  const worker = tenant.run('made', () => new Worker({ client: memory.client, queue: 'orders', ...options }));
+  const run = async (store: string | undefined): Promise<void> => {
+    await (store === undefined ? worker.start() : tenant.run(store, () => worker.start()));
+    await memory.drain();
+    await worker.stop();
+  };
+  return { worker, run };
+};
+
+describe.each([0, 100])('With lookahead %i, the context of start() is that of', (lookahead) => {
+  it.each(['start', undefined])('every handler, where the store is %s', async (store) => {
+    const { seen, visit } = probe();
+    const handlers = async ({ payload }: { payload: unknown }) => {
+      if (Number(payload) % 3 === 0) await turn();
+      visit();
+    };
+    await (await work(lookahead, { handlers })).run(store);
+    expect(seen).toEqual(Array.from({ length: 30 }, () => store));
+  });
+
+  it('every onRun, which passes its own store on to the handler', async () => {
+    const { seen, visit } = probe();
+    const inHandlers = new Set<unknown>();
+    const { run } = await work(lookahead, {
+      onRun: (_task, next) => {
+        visit();
+        return next();
+      },
+      handlers: () => void inHandlers.add(tenant.getStore()),
+    });
+    await run('start');
+    expect([new Set(seen), inHandlers.size]).toEqual([new Set(['start']), 30]);
+  });
+
+  it('every listener and measurement', async () => {
+    const { seen, visit } = probe();
+    const { worker, run } = await work(lookahead, { handlers: visit, onMetric: visit });
+    for (const name of ['taken', 'completed', 'completed', 'settled'] as const) worker.on(name, visit);
+    await run('start');
+    expect(seen.length).toBeGreaterThan(150);
+    expect(new Set(seen)).toEqual(new Set(['start']));
+  });
+});
+
+it('each round of a relay begins in the context of its start()', async () => {
+  const { seen, visit } = probe();
+  let onThird = (): void => undefined;
+  const table = {
+    readDue: async () => {
+      visit();
+      if (seen.length === 3) onThird();
+      return [];
+    },
+    markRefused: async () => undefined,
+    delete: async () => undefined,
+  };
+  const relay = new OutboxRelay(table, { client: new MemorySpool().client, pollMs: 1, logger: silentLogger });
+  tenant.run('start', () => relay.start());
+  await new Promise<void>((resolve) => (onThird = resolve));
+  await relay.stop();
+  expect(seen).toEqual(['start', 'start', 'start']);
+});
