@@ -17,6 +17,7 @@ import { registerPoolMetrics } from './database/connection-pool.js';
 import { databaseServerOf, readDataSourceOptions } from './database/data-source.js';
 import { Database, UrgentDatabase, urgentPoolSize } from './database/database.js';
 import { LivenessProbe } from './database/liveness.js';
+import type { OpenedDataSources } from './database/opened-data-sources.js';
 import { readCursorKey } from './database/server/schema.js';
 import { ActivityService } from './features/access/activity.service.js';
 import { ApiKeysController } from './features/access/api-keys.controller.js';
@@ -276,16 +277,17 @@ export interface ApplicationParts {
 type DatabaseArguments = ConstructorParameters<typeof Database>;
 
 /** The two pools of connections to the database, and the services that lend them. */
-const databaseModules = ({ config }: ApplicationParts): DynamicModule[] => {
+const databaseModules = ({ config }: ApplicationParts, opened: OpenedDataSources): DynamicModule[] => {
   const server = databaseServerOf(config);
   const connect = (poolSize: number) => async () => ({
     ...(await readDataSourceOptions({ ...server, poolSize })),
     // The database was prepared just before: a failure ends the start.
     toRetry: () => false,
   });
+  const dataSourceFactory = opened.open.bind(opened);
   return [
-    TypeOrmModule.forRootAsync({ useFactory: connect(config.databasePoolSize) }),
-    TypeOrmModule.forRootAsync({ name: 'urgent', useFactory: connect(urgentPoolSize) }),
+    TypeOrmModule.forRootAsync({ useFactory: connect(config.databasePoolSize), dataSourceFactory }),
+    TypeOrmModule.forRootAsync({ name: 'urgent', useFactory: connect(urgentPoolSize), dataSourceFactory }),
   ];
 };
 
@@ -344,10 +346,10 @@ export class AppModule {
     });
   }
 
-  static with(parts: ApplicationParts): DynamicModule {
+  static with(parts: ApplicationParts, dataSources: OpenedDataSources): DynamicModule {
     return {
       module: AppModule,
-      imports: [ScheduleModule.forRoot(), ...databaseModules(parts)],
+      imports: [ScheduleModule.forRoot(), ...databaseModules(parts, dataSources)],
       controllers,
       providers: [
         { provide: CONFIG, useValue: parts.config },

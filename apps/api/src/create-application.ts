@@ -16,6 +16,7 @@ import { useLoopbackCookies } from './http/loopback-cookies.js';
 import { type Config, ConfigError, databaseUrlWarnings } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import type { Database } from './database/database.js';
+import { OpenedDataSources } from './database/opened-data-sources.js';
 import { type DatabaseWait, prepareDatabase, whenDatabaseWorks } from './database/prepare-database.js';
 import { LoadShedder, RateLimits, useHooks } from './http/admission.js';
 import { ProblemFilter } from './http/problem.js';
@@ -45,7 +46,7 @@ export interface SpoolApplication {
   readonly parts: ApplicationParts;
   /** The credentials created by the first start; null on every later start. */
   readonly firstCredentials: FirstCredentials | null;
-  /** Begins to serve; returns the address. */
+  /** Begins to serve; returns the address. Closes the replica if it cannot. */
   listen(): Promise<string>;
   /** Drains, rejects new requests, finishes those under way, and closes the connections to the database. */
   close(): Promise<void>;
@@ -60,6 +61,7 @@ const createParts = async (config: Config, logger: Logger): Promise<ApplicationP
 const buildApplication = async (
   parts: ApplicationParts,
   connections: OpenConnections,
+  dataSources: OpenedDataSources,
 ): Promise<NestFastifyApplication> => {
   const adapter = new FastifyAdapter(fastifyOptions(parts.config, parts.logger));
   const server: FastifyInstance = adapter.getInstance();
@@ -68,7 +70,7 @@ const buildApplication = async (
   useSecurityHeaders(server);
   await useCors(server, parts.config.corsOrigins);
   await server.register(fastifyStatic, { serve: false, preCompressed: true });
-  const app = await NestFactory.create<NestFastifyApplication>(AppModule.with(parts), adapter, {
+  const app = await NestFactory.create<NestFastifyApplication>(AppModule.with(parts, dataSources), adapter, {
     logger: new NestLogger(parts.logger),
     bodyParser: false,
     abortOnError: false,
@@ -108,22 +110,33 @@ const runningApplication = (
   { app, parts, connections }: StartedParts,
   firstCredentials: FirstCredentials | null,
 ): SpoolApplication => {
+  let closing: Promise<void> | undefined;
+  const closeNow = async (): Promise<void> => {
+    parts.shutdown.begin();
+    connections.stop();
+    await app.close();
+    await parts.tracing.close();
+  };
   return {
     app,
     parts,
     firstCredentials,
     listen: async () => {
-      await listenAt(app, parts.config);
-      await app.get(FirstCredentialsFile).updateAddress();
-      return await app.getUrl();
+      try {
+        await listenAt(app, parts.config);
+        await app.get(FirstCredentialsFile).updateAddress();
+        return await app.getUrl();
+      } catch (error) {
+        // Its jobs run already, and may hold leases.
+        parts.shutdown.drain();
+        await (closing ??= closeNow());
+        throw error;
+      }
     },
     close: async () => {
       parts.shutdown.drain();
       await pause(parts.config.drainDelayMs);
-      parts.shutdown.begin();
-      connections.stop();
-      await app.close();
-      await parts.tracing.close();
+      await (closing ??= closeNow());
     },
   };
 };
@@ -152,14 +165,18 @@ interface StartedParts {
 /** Builds the replica, connects it to the database and starts its jobs. */
 const startParts = async (config: Config, logger: Logger): Promise<StartedParts> => {
   const parts = await createParts(config, logger);
+  const dataSources = new OpenedDataSources();
   let app: NestFastifyApplication | undefined;
   try {
     const connections = new OpenConnections();
-    app = await buildApplication(parts, connections);
+    app = await buildApplication(parts, connections, dataSources);
     await app.init();
     return { app, parts, connections };
   } catch (error) {
-    await app?.close();
+    parts.shutdown.begin();
+    // The cause of the failure matters more than an error of a part that never started.
+    await app?.close().catch(() => undefined);
+    await dataSources.close();
     await parts.tracing.close();
     throw error;
   }

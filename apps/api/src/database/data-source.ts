@@ -189,8 +189,11 @@ export const readDataSourceOptions = async (
 export const connectDataSource = async (
   settings: PoolSettings,
   migrations: readonly Migration[] = [],
-): Promise<DataSource> => {
-  const dataSource = new DataSource(await readDataSourceOptions(settings, migrations));
+): Promise<DataSource> => await openDataSource(await readDataSourceOptions(settings, migrations));
+
+/** Connects a data source, or leaves nothing open. */
+export const openDataSource = async (options: DataSourceOptions): Promise<DataSource> => {
+  const dataSource = new DataSource(options);
   try {
     return await dataSource.initialize();
   } catch (error) {

@@ -1,0 +1,26 @@
+import type { DataSource, DataSourceOptions } from 'typeorm';
+import { openDataSource } from './data-source.js';
+
+/** The data sources of one attempt to start. Nest closes none of them when it fails to build the application. */
+export class OpenedDataSources {
+  private readonly opening: Promise<DataSource>[] = [];
+  private isClosed = false;
+
+  async open(options: DataSourceOptions | undefined): Promise<DataSource> {
+    if (this.isClosed || options === undefined) throw new Error('This start has failed.');
+    const opening = openDataSource(options);
+    this.opening.push(opening);
+    return await opening;
+  }
+
+  /** Closes them, also those that are still connecting. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    await Promise.allSettled(
+      this.opening.map(async (opening) => {
+        const dataSource = await opening;
+        if (dataSource.isInitialized) await dataSource.destroy();
+      }),
+    );
+  }
+}
