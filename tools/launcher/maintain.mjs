@@ -1,4 +1,5 @@
-/** `node maintain.mjs check | migrate | reset-admin [options]`: runs that program on the database of this folder. */
+/** `node maintain.mjs backup | check | migrate | reset-admin | restore [options]`: runs that program on the database of this folder. */
+import { existsSync } from 'node:fs';
 import { listenForStop } from '../processes.mjs';
 import { runProgram } from './api-process.mjs';
 import { hasPrivateDatabase, namesDatabase, openInstallation } from './installation.mjs';
@@ -8,7 +9,10 @@ const failed = 2;
 /** @param {string[]} command */
 async function maintain([program = '', ...options]) {
   const installation = { directory: process.cwd(), environment: process.env };
-  if (!namesDatabase(installation) && !hasPrivateDatabase(installation))
+  // A restore creates the private database, but not for a mistyped file.
+  if (program === 'restore' && !existsSync(options[0] ?? ''))
+    throw new Error(`There is no file ${options[0]}.`);
+  if (program !== 'restore' && !namesDatabase(installation) && !hasPrivateDatabase(installation))
     throw new Error(
       'This folder has no private database. Set DATABASE_URL, or go to the folder where Spool was started.',
     );

@@ -16,7 +16,7 @@ import {
 import { Database } from './database.js';
 import { migrations } from './migrations/index.js';
 import { createBaseline } from './migrations/oceanbase-baseline.js';
-import { MigrationLock, readSchema, type Schema } from './server/schema.js';
+import { hasUnfinishedRestore, MigrationLock, readSchema, type Schema } from './server/schema.js';
 import { prepareSession } from './server/settings.js';
 
 const poolSize = 2;
@@ -102,6 +102,8 @@ export const prepareDatabase = async (preparation: Preparation): Promise<void> =
   const { server, migrates = true, afterMigrations } = preparation;
   await underMigrationLock(server, async (dataSource) => {
     const database = new Database(dataSource);
+    if (await database.read(hasUnfinishedRestore))
+      throw new ConfigError('A restore into this database has not finished: run spool restore again.');
     const schema = await database.read(readSchema);
     requireCompatible(schema);
     if (migrates) await migrateUp(dataSource);

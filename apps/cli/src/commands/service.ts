@@ -47,7 +47,7 @@ interface MigrateOptions extends ConfirmOptions {
   readonly dryRun?: true;
 }
 
-/** `spool server`, `spool check`, `spool migrate`, `spool reset-admin`, `spool demo` */
+/** `spool server`, `spool check`, `spool backup`, `spool restore`, `spool migrate`, `spool reset-admin`, `spool demo` */
 export const addService = (program: Program): void => {
   const { terminal } = program;
   const options = (): GlobalOptions => program.opts<GlobalOptions>();
@@ -61,6 +61,14 @@ export const addService = (program: Program): void => {
   subcommand(program, 'check', 'Check the consistency of every row of the database')
     .addHelpText('after', '\nExits with 0 without inconsistencies, 1 with some, 2 if it could not check.')
     .action(() => maintain('check', ...(options().json === true ? ['--json'] : [])));
+  subcommand(
+    program,
+    'backup <file>',
+    'Write the whole database to a new file, also while Spool runs',
+  ).action((file: string) => maintain('backup', file));
+  subcommand(program, 'restore <file>', 'Load a backup into an empty database').action((file: string) =>
+    maintain('restore', file),
+  );
   subcommand(
     program,
     'migrate <step>',

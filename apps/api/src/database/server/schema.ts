@@ -53,6 +53,12 @@ export const readSchema = async (sql: Sql): Promise<Schema> => {
   };
 };
 
+/** This table exists from the first change of a restore to its last. */
+export const restoreMark = 'unfinished_restore';
+
+export const hasUnfinishedRestore = async (sql: Sql): Promise<boolean> =>
+  (await sql.rows(`SHOW TABLES LIKE '${restoreMark}'`)).length > 0;
+
 const createTable = `
   CREATE TABLE IF NOT EXISTS migration_lock (id TINYINT NOT NULL, PRIMARY KEY (id))
   ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;

@@ -1,0 +1,48 @@
+import { existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { type DatabaseServer, openConnection } from '../data-source.js';
+import { restoreMark } from '../server/schema.js';
+import { type WholeTables, withWholeTables } from '../server/whole-tables.js';
+import { backupFormat, type BackupLine, writeBackupFile } from './backup-file.js';
+
+/** Every database has its own rows in these. */
+export const tablesOfMigrations: ReadonlySet<string> = new Set(['migrations', 'migration_lock']);
+
+async function* linesOf(tables: WholeTables, signal: AbortSignal): AsyncGenerator<BackupLine> {
+  await tables.beginSnapshot();
+  const all = await tables.list();
+  if (all.some(({ table }) => table === restoreMark))
+    throw new Error('A restore into this database has not finished.');
+  if (!all.some(({ table }) => table === 'migrations'))
+    throw new Error('Spool has never run on this database.');
+  const migrations = await tables.migrations();
+  const copied = all.filter(({ table }) => !tablesOfMigrations.has(table));
+  // These counters are not part of the snapshot. Read after its start, they are above all of its ids.
+  const nextIds: Record<string, string> = {};
+  for (const { table } of copied) {
+    const id = await tables.nextId(table);
+    if (id !== null) nextIds[table] = id;
+  }
+  yield { format: backupFormat, createdAt: new Date().toISOString(), migrations, nextIds };
+  for (const table of copied) {
+    yield table;
+    for await (const row of tables.read(table)) {
+      signal.throwIfAborted();
+      yield row;
+    }
+  }
+}
+
+/** Writes every table as of one instant, while replicas serve. The file gets its name only when it is complete. */
+export const backUp = async (server: DatabaseServer, file: string, signal: AbortSignal): Promise<void> => {
+  if (existsSync(file)) throw new Error(`${file} exists already: name a new file.`);
+  const partial = `${file}.${process.pid}.partial`;
+  try {
+    await withWholeTables(await openConnection(server), (tables) =>
+      writeBackupFile(partial, linesOf(tables, signal)),
+    );
+    await rename(partial, file);
+  } finally {
+    await rm(partial, { force: true });
+  }
+};

@@ -1,0 +1,124 @@
+import { connectDataSource, type DatabaseServer, openConnection } from '../data-source.js';
+import { migrations } from '../migrations/index.js';
+import { migrateUp, underMigrationLock } from '../prepare-database.js';
+import { restoreMark } from '../server/schema.js';
+import { type WholeTables, withWholeTables } from '../server/whole-tables.js';
+import { tablesOfMigrations } from './back-up.js';
+import {
+  type BackupHead,
+  type BackupRow,
+  type BackupTable,
+  readBackupFile,
+  verifyBackupFile,
+} from './backup-file.js';
+
+/** What a restore has written. */
+export interface Restored {
+  readonly createdAt: string;
+  readonly rows: number;
+  /** Tables of the backup that are not Spool's. */
+  readonly skippedTables: readonly string[];
+}
+
+/** Workers and producers may still hold ids and tokens that these tables issued after the backup. */
+const tablesWithHeldIds = ['tasks', 'leases'];
+/** More than an installation issues, and 15 digits with the clock, which a spreadsheet keeps. */
+const idsPerMs = 100n;
+const marginAboveClock = 1_000_000_000_000n;
+
+/**
+ * The first id or token after a restore. It follows the clock, so it is also above those that an earlier restore of any
+ * backup went on to issue.
+ */
+export const firstIdAfterRestore = (nextIdOfBackup: bigint, nowMs: number): bigint => {
+  const ofClock = BigInt(nowMs) * idsPerMs;
+  return ofClock > nextIdOfBackup ? ofClock : nextIdOfBackup + marginAboveClock;
+};
+
+const insertCharacters = 500_000;
+
+/** Each step has its own connection, since the server ends one that idles while migrations run. */
+const onTables = async <Result>(server: DatabaseServer, work: (tables: WholeTables) => Promise<Result>) =>
+  await withWholeTables(await openConnection(server), work);
+
+/** Marks an empty database, or empties the one of a restore that did not finish. */
+const begin = async (tables: WholeTables): Promise<void> => {
+  const names = (await tables.list()).map(({ table }) => table).filter((name) => name !== 'migration_lock');
+  if (names.length > 0 && !names.includes(restoreMark))
+    throw new Error(
+      'The database has tables already, and a restore overwrites nothing. Name an empty database in DATABASE_URL, ' +
+        'or stop Spool and rename the folder of the private database, .data/database.',
+    );
+  await tables.createRestoreMark();
+  for (const name of names) if (name !== restoreMark) await tables.drop(name);
+};
+
+/** The migrations make the tables, in the dialect of this server and as they were at the backup. */
+const createSchema = async (server: DatabaseServer, head: BackupHead): Promise<void> => {
+  const applied = migrations.filter((migration) => head.migrations.includes(new migration().name));
+  const dataSource = await connectDataSource({ ...server, poolSize: 2 }, applied);
+  try {
+    await migrateUp(dataSource);
+  } finally {
+    await dataSource.destroy();
+  }
+};
+
+async function* batchesOf(file: string): AsyncGenerator<readonly [BackupTable, BackupRow[]]> {
+  let table: BackupTable | undefined;
+  let rows: BackupRow[] = [];
+  let characters = 0;
+  for await (const line of readBackupFile(file)) {
+    if ('format' in line) continue;
+    if (table !== undefined && rows.length > 0 && ('table' in line || characters > insertCharacters)) {
+      yield [table, rows];
+      rows = [];
+      characters = 0;
+    }
+    if ('table' in line) {
+      table = line;
+      continue;
+    }
+    rows.push(line);
+    for (const value of line) characters += 1 + (value?.length ?? 0);
+  }
+  if (table !== undefined && rows.length > 0) yield [table, rows];
+}
+
+const load = async (tables: WholeTables, file: string, head: BackupHead): Promise<Restored> => {
+  const own = (await tables.list()).map(({ table }) => table).filter((name) => !tablesOfMigrations.has(name));
+  for (const name of own) await tables.clear(name);
+  const skipped = new Set<string>();
+  let count = 0;
+  for await (const [table, rows] of batchesOf(file)) {
+    if (own.includes(table.table)) {
+      await tables.insert(table, rows);
+      count += rows.length;
+    } else skipped.add(table.table);
+  }
+  for (const name of own) {
+    const nextId = BigInt(head.nextIds[name] ?? 1);
+    if (tablesWithHeldIds.includes(name))
+      await tables.setNextId(name, firstIdAfterRestore(nextId, Date.now()));
+    else if (nextId > 1n) await tables.setNextId(name, nextId);
+  }
+  await tables.drop(restoreMark);
+  return { createdAt: head.createdAt, rows: count, skippedTables: [...skipped] };
+};
+
+/**
+ * Loads a backup into an empty database, with the schema that it had. The file is checked before the first change. No
+ * replica starts on the database until a restore has finished.
+ */
+export const restore = async (server: DatabaseServer, file: string): Promise<Restored> => {
+  const head = await verifyBackupFile(file);
+  const known = migrations.map((migration) => new migration().name);
+  const newer = head.migrations.filter((name) => !known.includes(name));
+  if (newer.length > 0)
+    throw new Error(`The backup has a newer schema (${newer.join(', ')}): restore it with a newer version.`);
+  return await underMigrationLock(server, async () => {
+    await onTables(server, begin);
+    await createSchema(server, head);
+    return await onTables(server, (tables) => load(tables, file, head));
+  });
+};
