@@ -1,8 +1,9 @@
 /** `spool server`: runs the service, with a private database unless the settings name another. */
 import '../system-check.mjs';
 import { listenForStop } from '../processes.mjs';
-import { findPortProblem, runApi } from './api-process.mjs';
-import { openInstallation } from './installation.mjs';
+import { findPortProblem, runApi, runProgram } from './api-process.mjs';
+import { namesDatabase, openInstallation } from './installation.mjs';
+import { whenStarterEnds } from './starter.mjs';
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -20,33 +21,47 @@ async function serve(environment, signal) {
 }
 
 /**
- * Serves until a signal stops this process.
+ * Prints what is wrong with the settings, before a private database is created or started for them. With another
+ * database nothing comes before the API's own check.
  *
  * @param {import('./installation.mjs').Installation} installation
- * @param {(signal: AbortSignal) => Promise<void>} [prepare] runs while the database starts
+ * @param {AbortSignal} signal
+ */
+async function hasValidSettings(installation, signal) {
+  if (namesDatabase(installation)) return true;
+  const environment = { ...installation.environment, DATABASE_URL: 'mysql://spool:spool@127.0.0.1/spool' };
+  return (await runProgram('check-settings', [], { environment, signal })) === 0;
+}
+
+/**
+ * Serves until a signal stops this process, or the package manager that started it ends.
+ *
+ * @param {import('./installation.mjs').Installation} installation
+ * @param {(signal: AbortSignal) => Promise<void>} [prepare] builds the programs
  * @returns {Promise<number>} the exit code
  */
 export async function runServer(installation, prepare = async () => {}) {
   const { signal, exitCode } = listenForStop();
   signal.addEventListener('abort', () => report('Stopping; the data is kept.'), { once: true });
+  whenStarterEnds(() => process.kill(process.pid, 'SIGTERM'));
   const { HOST: host, PORT: port } = installation.environment;
   const problem = await findPortProblem(host || '127.0.0.1', port || '3000');
   if (problem !== undefined) {
     console.error(problem);
     return 1;
   }
-  const steps = await Promise.allSettled([
-    prepare(signal),
-    openInstallation(installation, { report, signal }),
-  ]);
-  const opened = steps[1].status === 'fulfilled' ? steps[1].value : undefined;
   try {
+    await prepare(signal);
+    if (!(await hasValidSettings(installation, signal))) return signal.aborted ? exitCode() : 1;
+    const { environment, release } = await openInstallation(installation, { report, signal });
+    try {
+      return signal.aborted ? exitCode() : await serve(environment, signal);
+    } finally {
+      await release();
+    }
+  } catch (error) {
     if (signal.aborted) return exitCode();
-    const failures = steps.filter((step) => step.status === 'rejected');
-    for (const { reason } of failures)
-      console.error(reason instanceof Error ? reason.message : String(reason));
-    return failures.length > 0 || opened === undefined ? 1 : await serve(opened.environment, signal);
-  } finally {
-    await opened?.release();
+    console.error(error instanceof Error ? error.message : String(error));
+    return 1;
   }
 }

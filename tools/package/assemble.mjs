@@ -86,15 +86,22 @@ function writeManifest(folder) {
 /** The page `/docs` needs two files of this package. As a dependency it would bring a script that reports installations. */
 function copySwaggerUi() {
   const manifest = createRequire(path.join(root, 'apps/api/')).resolve('swagger-ui-dist/package.json');
-  const to = 'apps/api/node_modules/swagger-ui-dist';
+  const to = 'apps/api/dist/http/docs-page/swagger-ui';
   for (const name of ['swagger-ui.css', 'swagger-ui-bundle.js', 'LICENSE', 'NOTICE'])
     copy(path.join(path.dirname(manifest), name), path.join(to, name));
-  writeManifest(to);
 }
 
 rmSync(target, { recursive: true, force: true });
 await Promise.all([
-  bundle('apps/api/dist', ['main.js', 'check.js', 'migrate.js', 'reset-admin.js']),
+  bundle('apps/api/dist', [
+    'main.js',
+    'backup.js',
+    'check.js',
+    'check-settings.js',
+    'migrate.js',
+    'reset-admin.js',
+    'restore.js',
+  ]),
   bundle('tools/launcher', ['server.mjs', 'maintain.mjs', 'end-with-parent.mjs']),
   bundle('tools/demo/dist', ['main.js', 'outage.js']),
 ]);

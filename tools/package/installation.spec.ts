@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
@@ -19,11 +19,26 @@ const stop = async (server: ChildProcess): Promise<void> => {
   await once(server, 'close');
 };
 
+/** Signals only the package manager. The output closes when the last process that shares it has ended. */
+const endStarter = async (server: ChildProcess, signal: NodeJS.Signals, folder: string): Promise<void> => {
+  server.kill(signal);
+  await once(server, 'close');
+  servers.delete(server);
+  expect(existsSync(path.join(folder, '.data/database/running.json'))).toBe(false);
+};
+
 afterEach(() => Promise.all([...servers].map(stop)));
 
-const start = (cwd: string): Promise<{ server: ChildProcess; output: string }> =>
+const start = (
+  cwd: string,
+  [program, ...options]: readonly [string, ...string[]] = ['npx', '--no'],
+): Promise<{ server: ChildProcess; output: string }> =>
   new Promise((resolve, reject) => {
-    const server = spawn('npx', ['--no', 'spool', 'server'], { cwd, env: userEnvironment, detached: true });
+    const server = spawn(program, [...options, 'spool', 'server'], {
+      cwd,
+      env: userEnvironment,
+      detached: true,
+    });
     servers.add(server);
     let output = '';
     for (const stream of [server.stdout, server.stderr])
@@ -68,6 +83,9 @@ const restartInBrowser = async (url: string, password: string): Promise<void> =>
 const expectToWork = async (folder: string): Promise<void> => {
   const spool = (...command: string[]) => run(folder, 'npx', '--no', '--', 'spool', ...command);
   const url = `http://127.0.0.1:${await findFreePort()}`;
+  writeFileSync(path.join(folder, 'spool.env'), 'PORT=abc\n');
+  await expect(start(folder)).rejects.toThrow('These settings are wrong:\n  PORT');
+  expect(existsSync(path.join(folder, '.data'))).toBe(false);
   writeFileSync(path.join(folder, 'spool.env'), `PORT=${new URL(url).port}\n`);
   writeFileSync(path.join(folder, '.env'), 'DATABASE_URL=the-database-of-the-shop\n');
   writeFileSync(path.join(folder, 'worker.js'), worker);
@@ -81,12 +99,20 @@ const expectToWork = async (folder: string): Promise<void> => {
   expect(await run(folder, 'node', 'worker.js')).toBe('charge\nship\n');
   await restartInBrowser(url, /password (\S+)/.exec(first.output)?.[1] ?? '');
   expect(await spool('check')).toContain('No inconsistencies.');
+  await spool('backup', 'shop.backup');
   await stop(first.server);
   expect(existsSync(path.join(folder, '.data/database/running.json'))).toBe(false);
 
   expect(await spool('migrate', 'status')).toContain('The schema is current.');
   expect(await spool('reset-admin')).toContain('Sign in as "admin"');
-  expect((await start(folder)).output).not.toContain('first start');
+  const second = await start(folder);
+  expect(second.output).not.toContain('first start');
+  expect(await run(folder, 'node', 'worker.js', 'mended')).toBe('charge\n');
+  await endStarter(second.server, 'SIGTERM', folder);
+
+  renameSync(path.join(folder, '.data/database'), path.join(folder, '.data/database.old'));
+  expect(await spool('restore', 'shop.backup')).toContain('Restored');
+  await start(folder);
   expect(await run(folder, 'node', 'worker.js', 'mended')).toBe('charge\n');
 };
 
@@ -126,6 +152,33 @@ describe('The package spool', () => {
     ).toContain('fastify ');
     await expectToWork(folder);
     expect(await run(folder, 'npx', '--no', 'spool', 'demo')).toContain('yes');
+  });
+
+  // Plug'n'Play refuses every package that is not declared, and pnpm hides most.
+  it.each([
+    ['@yarnpkg/cli-dist@4.19.0', 'yarn', '.pnp.cjs'],
+    ['pnpm@10.34.10', 'pnpm', 'node_modules/.pnpm'],
+  ])('serves and works under %s, and stops when that is killed', async (release, name, layout) => {
+    const [tools, folder] = [makeProject(), makeProject()];
+    await run(tools, 'npm', 'install', '--prefer-offline', '--ignore-scripts', release);
+    const manager = path.join(tools, 'node_modules/.bin', name);
+    const registry = (await run(tools, 'npm', 'config', 'get', 'registry')).trim();
+    const settings = { npmRegistryServer: registry, enableGlobalCache: false, enableTelemetry: false };
+    writeFileSync(path.join(folder, '.yarnrc.yml'), JSON.stringify(settings));
+    await run(folder, manager, 'add', `spool@file:${(await packAll())('spool')}`);
+    expect(existsSync(path.join(folder, layout))).toBe(true);
+    const url = `http://127.0.0.1:${await findFreePort()}`;
+    writeFileSync(path.join(folder, 'spool.env'), `PORT=${new URL(url).port}\n`);
+    const { server } = await start(folder, [manager]);
+    for (const page of ['/', '/docs', '/docs/swagger-ui.css', '/docs/swagger-ui-bundle.js'])
+      expect([page, (await fetch(url + page)).status]).toEqual([page, 200]);
+    const spool = (...command: string[]) => run(folder, manager, 'spool', '--url', url, ...command);
+    await spool('queues', 'create', 'orders');
+    await spool('enqueue', 'orders', '1');
+    await spool('work', 'orders', '--exec', 'cat > worked', '--until-empty');
+    expect(readFileSync(path.join(folder, 'worked'), 'utf8').trim()).toBe('1');
+    expect(await spool('check')).toContain('No inconsistencies.');
+    await endStarter(server, 'SIGKILL', folder);
   });
 
   it('does the same from a git URL', async () => {

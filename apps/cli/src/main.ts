@@ -1,5 +1,6 @@
 import { fstatSync, writeFileSync } from 'node:fs';
 import { Writable } from 'node:stream';
+import { whenStarterEnds } from '@spool/launcher/starter';
 import { exitCodes } from './errors.js';
 import { argumentsOfProcess } from './input/text.js';
 import { runProgram } from './program.js';
@@ -34,6 +35,7 @@ for (const name of ['SIGINT', 'SIGTERM'] as const) {
 // A terminal that closes sends more than one.
 process.on('SIGHUP', interrupt);
 process.on('SIGQUIT', force);
+whenStarterEnds(interrupt);
 
 /** Node's own stream reports no error when only a part of a text fits on the disk. */
 const fileOutput = (descriptor: number): Writable =>

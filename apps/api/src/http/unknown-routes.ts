@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,11 @@ import { type Config, CONFIG } from '../config/config.js';
 import { SpoolError } from '../shared/spool-error.js';
 
 const ownFolder = fileURLToPath(new URL('./docs-page', import.meta.url));
-const swaggerFolder = path.dirname(createRequire(import.meta.url).resolve('swagger-ui-dist/package.json'));
+/** The package `spool` has a copy of these files, and may not look for a package that it does not declare. */
+const copiedFolder = path.join(ownFolder, 'swagger-ui');
+const swaggerFolder = existsSync(copiedFolder)
+  ? copiedFolder
+  : path.dirname(createRequire(import.meta.url).resolve('swagger-ui-dist/package.json'));
 
 const docsFiles: ReadonlyMap<string, readonly [folder: string, name: string]> = new Map([
   ['/docs', [ownFolder, 'index.html']],

@@ -1,0 +1,10 @@
+import { ConfigError, readConfig } from './config/config.js';
+
+/** `node dist/check-settings.js`: reports wrong settings as a start would, before the launcher starts a database for it. */
+try {
+  readConfig(process.env);
+} catch (error) {
+  if (!(error instanceof ConfigError)) throw error;
+  process.stderr.write(`Spool cannot start. ${error.message}\n`);
+  process.exitCode = 1;
+}

@@ -1,0 +1,2 @@
+export function startersAmong(ancestors: Iterable<{ pid: number; command: string }>): number[];
+export function whenStarterEnds(onEnd: () => void): void;
