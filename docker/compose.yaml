@@ -56,6 +56,7 @@ services:
       DATABASE_URL: mysql://spool@database:3306/spool
       SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
       SPOOL_PUSH_ALLOW: ${SPOOL_PUSH_ALLOW:-}
+      SPOOL_ENCRYPTION_KEY: ${SPOOL_ENCRYPTION_KEY:-}
     ports:
       - '127.0.0.1:${SPOOL_PORT:-3000}:3000'
     volumes:

@@ -5,7 +5,7 @@ CREATE TABLE alert_channels (
   `name` VARCHAR(100) CHARACTER SET ascii NOT NULL,
   `settings` TEXT NOT NULL,
   `url` TEXT NOT NULL,
-  `secret` VARCHAR(100) NOT NULL,
+  `secret` VARCHAR(255),
   `told` MEDIUMTEXT,
   `checked_at` DATETIME(3),
   `message_id` VARCHAR(50) CHARACTER SET ascii,
@@ -16,6 +16,8 @@ CREATE TABLE alert_channels (
   `last_sent_at` DATETIME(3),
   `error` TEXT,
   `failing_since` DATETIME(3),
+  `previous_secret` VARCHAR(255),
+  `previous_until` DATETIME(3),
   PRIMARY KEY (name)
 );
 
@@ -424,8 +426,8 @@ CREATE TABLE push_targets (
   `queue_id` INT UNSIGNED NOT NULL,
   `url` TEXT NOT NULL,
   `headers` MEDIUMTEXT NOT NULL,
-  `secret` VARCHAR(100) NOT NULL,
-  `previous_secret` VARCHAR(100),
+  `secret` VARCHAR(255),
+  `previous_secret` VARCHAR(255),
   `previous_until` DATETIME(3),
   `refusal` TEXT,
   `refused_since` DATETIME(3),

@@ -44,6 +44,7 @@ import { DeathHistogramService } from './features/dead-tasks/death-histogram.ser
 import { ErrorGroupsService } from './features/dead-tasks/error-groups.service.js';
 import { DeadTaskExportService } from './features/dead-tasks/export.service.js';
 import { GroupDeadTasks } from './features/dead-tasks/group-dead-tasks.job.js';
+import { ConvertSecrets } from './features/encryption/convert-secrets.job.js';
 import { ChangeFeed } from './features/events/change-feed.js';
 import { EventsController } from './features/events/events.controller.js';
 import { EventsService } from './features/events/events.service.js';
@@ -101,6 +102,7 @@ import { OpenApiController } from './http/openapi.js';
 import { Redaction } from './http/redaction.js';
 import { UnknownRoutes } from './http/unknown-routes.js';
 import { Cursors } from './shared/cursor.js';
+import { Keyring } from './shared/keyring.js';
 import { Shutdown } from './shared/shutdown.js';
 import { WorkersSeen } from './store/workers.js';
 import { LOGGER } from './telemetry/logger.js';
@@ -207,6 +209,11 @@ const services: Provider[] = [
         return typeof address === 'object' && address !== null ? address.port : config.port;
       }),
   },
+  {
+    provide: Keyring,
+    inject: [CONFIG],
+    useFactory: ({ encryptionKeys }: Config) => new Keyring(encryptionKeys),
+  },
   { provide: LoadShedder, useFactory: () => new LoadShedder() },
   {
     provide: Cursors,
@@ -227,6 +234,7 @@ const services: Provider[] = [
 ];
 
 const jobs = [
+  ConvertSecrets,
   ExpireLeases,
   GroupDeadTasks,
   PruneFinished,
@@ -309,26 +317,28 @@ const databaseProviders = ({ config, metrics, tracing }: ApplicationParts): Prov
 
 const pushProvider = (parts: ApplicationParts): Provider => ({
   provide: PushTasks,
-  inject: [Database, Notifier, TaskTransactions, AddressGuard, ExchangeService, QueueStatsRecorder],
+  inject: [Database, Notifier, TaskTransactions, AddressGuard, ExchangeService, QueueStatsRecorder, Keyring],
   useFactory: (
-    ...[database, notifier, transactions, guard, exchanges, recorder]: [
+    ...[database, notifier, transactions, guard, exchanges, recorder, keyring]: [
       Database,
       Notifier,
       TaskTransactions,
       AddressGuard,
       ExchangeService,
       QueueStatsRecorder,
+      Keyring,
     ]
-  ) => new PushTasks({ ...parts, database, notifier, transactions, guard, exchanges, recorder }),
+  ) => new PushTasks({ ...parts, database, notifier, transactions, guard, exchanges, recorder, keyring }),
 });
 
 const alertsProvider = ({ config, logger }: ApplicationParts): Provider => ({
   provide: SendAlerts,
-  inject: [Database, AlertSender, ProblemsService],
-  useFactory: (database: Database, sender: AlertSender, problems: ProblemsService) =>
+  inject: [Database, AlertSender, ProblemsService, Keyring],
+  useFactory: (database: Database, sender: AlertSender, problems: ProblemsService, keyring: Keyring) =>
     new SendAlerts({
       database,
       sender,
+      keyring,
       logger,
       readFindings: () => problems.findings(),
       origin: serviceUrl(config),

@@ -1,12 +1,15 @@
-import { ConfigError, readDatabaseConfig } from './config/config.js';
+import { ConfigError, readDatabaseConfig, readEncryptionKeys } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import { type Database, withDatabase } from './database/database.js';
 import { readSchema } from './database/server/schema.js';
+import { describeSurvey, type SecretSurvey, surveySecrets } from './features/encryption/secret-survey.js';
+import { Keyring } from './shared/keyring.js';
 import { checkConsistency } from './store/consistency-check.js';
 
 /**
  * `node dist/check.js [--json]`: checks every row of the database of DATABASE_URL and lists inconsistencies. The exit code
- * is 0 for a consistent database, 1 for an inconsistent one, and 2 when the check failed.
+ * is 0 for a consistent database, 1 for an inconsistent one or one with secrets that cannot be decrypted, and 2 when the
+ * check failed.
  */
 const exitCodes = { consistent: 0, inconsistent: 1, failed: 2 } as const;
 
@@ -14,6 +17,8 @@ const exitCodes = { consistent: 0, inconsistent: 1, failed: 2 } as const;
 interface Findings {
   readonly contradictions: readonly string[];
   readonly lookedAt: Readonly<Record<string, number>>;
+  /** Only where a key is set or needed. */
+  readonly secrets?: SecretSurvey;
 }
 
 /** The check of this version needs its own schema. */
@@ -23,7 +28,7 @@ const requireSchema = async (database: Database): Promise<void> => {
     throw new ConfigError('Its schema is not that of this version: run "migrate status".');
 };
 
-const checkDatabase = async (database: Database): Promise<Findings> => {
+const checkDatabase = async (database: Database, keyring: Keyring): Promise<Findings> => {
   const lookedAt: Record<string, number> = {};
   await requireSchema(database);
   const contradictions = await checkConsistency(database, {
@@ -31,10 +36,12 @@ const checkDatabase = async (database: Database): Promise<Findings> => {
       lookedAt[walk] = (lookedAt[walk] ?? 0) + rows;
     },
   });
-  return { contradictions, lookedAt };
+  const secrets = await database.read((sql) => surveySecrets(sql, keyring));
+  const involvesKeys = keyring.ids.length > 0 || secrets.unreadable.length > 0;
+  return { contradictions, lookedAt, ...(involvesKeys ? { secrets } : {}) };
 };
 
-const asText = ({ contradictions, lookedAt }: Findings): string => {
+const asText = ({ contradictions, lookedAt, secrets }: Findings, keyring: Keyring): string => {
   const counts = Object.entries(lookedAt).map(([walk, rows]) => `${rows} ${walk}`);
   const sentence = counts.length === 0 ? 'There are no tasks.' : `Checked ${counts.join(', ')}.`;
   return [
@@ -43,13 +50,19 @@ const asText = ({ contradictions, lookedAt }: Findings): string => {
     contradictions.length === 0
       ? 'No inconsistencies.'
       : `Inconsistencies: ${contradictions.length}; the first twenty of each kind are listed.`,
+    ...(secrets === undefined ? [] : describeSurvey(secrets, keyring)),
   ].join('\n');
 };
 
 try {
-  const findings = await withDatabase(databaseServerOf(readDatabaseConfig(process.env)), checkDatabase);
-  process.stdout.write(`${process.argv.includes('--json') ? JSON.stringify(findings) : asText(findings)}\n`);
-  process.exitCode = findings.contradictions.length === 0 ? exitCodes.consistent : exitCodes.inconsistent;
+  const server = databaseServerOf(readDatabaseConfig(process.env));
+  const keyring = new Keyring(readEncryptionKeys(process.env));
+  const findings = await withDatabase(server, (database) => checkDatabase(database, keyring));
+  process.stdout.write(
+    `${process.argv.includes('--json') ? JSON.stringify(findings) : asText(findings, keyring)}\n`,
+  );
+  const isSound = findings.contradictions.length + (findings.secrets?.unreadable.length ?? 0) === 0;
+  process.exitCode = isSound ? exitCodes.consistent : exitCodes.inconsistent;
 } catch (error) {
   const reason = error instanceof Error ? error.message : String(error);
   process.stderr.write(`The database cannot be checked. ${reason}\n`);

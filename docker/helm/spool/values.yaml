@@ -11,6 +11,7 @@ replicas: 3
 
 # A secret of yours, there before the chart is installed. Its entries become settings (docs/reference/settings.md): DATABASE_URL;
 # for the first start SPOOL_ADMIN_PASSWORD and SPOOL_API_KEY, or both are random and printed in the log of one pod.
+# SPOOL_ENCRYPTION_KEY in it encrypts the stored secrets of pushes and alerts (docs/running/encryption.md).
 # A value below overrides the secret when it is set. An empty or null one leaves the setting to the secret.
 existingSecret: spool
 

@@ -29,6 +29,11 @@ export class Alerts {
     return this.transport.call(routes.getAlertChannelSecret, { params: { name } }, options);
   }
 
+  /** Makes a new secret for a webhook channel. The secret before it signs too for a day. */
+  rotateChannelSecret(name: string, options?: CallOptions) {
+    return this.transport.call(routes.rotateAlertChannelSecret, { params: { name }, body: {} }, options);
+  }
+
   /** Sends a test message. It resolves also when the channel fails: see `delivered`. */
   testChannel(name: string, options?: CallOptions) {
     return this.transport.call(routes.testAlertChannel, { params: { name }, body: {} }, options);

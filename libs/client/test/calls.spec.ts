@@ -144,6 +144,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   putAlertChannel: () => client.alerts.putChannel('on-call', { type: 'slack' }),
   deleteAlertChannel: () => client.alerts.deleteChannel('on-call'),
   getAlertChannelSecret: () => client.alerts.channelSecret('on-call'),
+  rotateAlertChannelSecret: () => client.alerts.rotateChannelSecret('on-call'),
   testAlertChannel: () => client.alerts.testChannel('on-call'),
   listAlertSilences: () => client.alerts.listSilences(),
   createAlertSilence: () => client.alerts.createSilence({ durationMs: 60_000 }),

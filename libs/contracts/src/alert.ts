@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { queuePattern, queuePatterns } from './api-key.js';
 import { healthProblemKind, healthProblemSeverity } from './monitoring.js';
-import { hiddenValue, outboundUrl } from './push.js';
+import { hiddenValue, outboundUrl, pushSecret } from './push.js';
 import { noMembers, route } from './route.js';
 import { decimalId, limits, orDefault, orUnset, timestampOut, wholeNumber } from './scalars.js';
 
@@ -90,7 +90,8 @@ export type AlertChannel = z.infer<typeof alertChannel>;
 export const alertChannels = z.object({ items: z.array(alertChannel) });
 
 /** The key with which a webhook channel signs its messages, by Standard Webhooks. */
-export const alertChannelSecret = z.object({ secret: z.string().meta({ examples: ['whsec_…'] }) });
+export const alertChannelSecret = z.object(pushSecret.shape);
+export type AlertChannelSecret = z.infer<typeof alertChannelSecret>;
 
 /** What came of sending a message. */
 export const alertDelivery = z.object({
@@ -164,6 +165,15 @@ export const alertRoutes = {
     summary: 'The signing secret of a webhook; the read is audited',
     params,
     query: noMembers,
+    responses: { 200: alertChannelSecret },
+  }),
+  rotateAlertChannelSecret: route('POST', '/v1/alert-channels/:name/secret/rotate', {
+    permission: ['admin'],
+    action: 'alert-channel.rotate-secret',
+    summary: 'Make a new secret for a webhook; the old one signs too for a day',
+    params,
+    query: noMembers,
+    body: noMembers.default({}),
     responses: { 200: alertChannelSecret },
   }),
   testAlertChannel: route('POST', '/v1/alert-channels/:name/test', {

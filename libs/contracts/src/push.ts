@@ -63,6 +63,29 @@ export const queuePush = z.strictObject({
 });
 export type QueuePush = z.output<typeof queuePush>;
 
+/** `whsec_` and 24 to 64 bytes in base64, as Standard Webhooks describes. Some of its libraries need the padding. */
+const isSigningSecret = (text: string): boolean => {
+  const base64 = /^whsec_([A-Za-z0-9+/]+={0,2})$/.exec(text)?.[1] ?? '';
+  const bytes = Math.floor((base64.replaceAll('=', '').length * 3) / 4);
+  return base64.length % 4 === 0 && bytes >= 24 && bytes <= 64;
+};
+
+/** The push of a request, which can also give the signing secret. */
+export const queuePushRequest = queuePush.extend({
+  secret: z
+    .string()
+    .refine(
+      (text) => text === hiddenValue || isSigningSecret(text),
+      'A signing secret is "whsec_" and 24 to 64 random bytes in base64: echo "whsec_$(openssl rand -base64 32)" makes one.',
+    )
+    .optional()
+    .meta({
+      description:
+        'Signs the deliveries, and is never returned with the queue. Without it, a new push gets a random secret and any other keeps its own. After a change, the secret before it signs too for a day.',
+    }),
+});
+export type QueuePushRequest = z.output<typeof queuePushRequest>;
+
 /** The key with which a queue signs its deliveries, by Standard Webhooks. */
 export const pushSecret = z.object({
   secret: z.string().meta({ examples: ['whsec_…'] }),

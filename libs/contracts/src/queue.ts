@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { queuePush } from './push.js';
+import { queuePush, queuePushRequest } from './push.js';
 import { listQuery, noMembers, route } from './route.js';
 import {
   keepaliveTimeoutMs,
@@ -111,7 +111,7 @@ export const queueConfiguration = z.strictObject({
   lookahead: wholeNumber(0, limits.lookahead)
     .default(0)
     .meta({ description: 'The max number of members that a lease reserves behind its task (A2).' }),
-  push: queuePush.nullable().default(null),
+  push: queuePushRequest.nullable().default(null),
   threadScope: z.enum(['installation', 'queue']).default('installation'),
   description: z.string().max(limits.descriptionCharacters).default(''),
 });
@@ -157,6 +157,7 @@ export type QueueCounts = z.infer<typeof queueCounts>;
 export const queue = z.object({
   name: queueName,
   ...queueConfiguration.shape,
+  push: queuePush.nullable().default(null),
   paused: z.boolean(),
   pauseReason: z.string().nullable(),
   pausedAt: timestampOut.nullable(),

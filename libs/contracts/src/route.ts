@@ -67,6 +67,7 @@ export const auditAction = z.enum([
   'alert-channel.put',
   'alert-channel.delete',
   'alert-channel.read-secret',
+  'alert-channel.rotate-secret',
   'alert-channel.test',
   'alert-silence.create',
   'alert-silence.delete',

@@ -1,4 +1,6 @@
 /** The part of the demo without a worker: Spool posts the orders itself. */
+import { createHmac, randomBytes } from 'node:crypto';
+import type { IncomingHttpHeaders } from 'node:http';
 import { type SpoolClient, SpoolProblem } from '@spool/client';
 import { print, untilIdle } from './demo.js';
 import { checkOrders, type Finding } from './proof.js';
@@ -11,11 +13,21 @@ const testOrder: Order = { customer: 'nobody', order: -1 };
 const statusOf = (order: number): number =>
   order !== testOrder.order && Math.random() * failsOneIn < 1 ? 503 : 204;
 
+const signingKey = randomBytes(32);
+
+/** A real receiver uses a library of Standard Webhooks, which also checks the time. */
+const isSigned = (body: string, headers: IncomingHttpHeaders): boolean => {
+  const signed = [headers['webhook-id'], headers['webhook-timestamp'], body].join('.');
+  return (
+    headers['webhook-signature'] === `v1,${createHmac('sha256', signingKey).update(signed).digest('base64')}`
+  );
+};
+
 /** Creates the queue. Returns why this Spool cannot push to the receiver; null if it can. */
 const setUpPush = async (client: SpoolClient, queue: string, { url }: Receiver): Promise<string | null> => {
   try {
     await client.queues.put(queue, {
-      push: { url, concurrency: 50 },
+      push: { url, secret: `whsec_${signingKey.toString('base64')}`, concurrency: 50 },
       maxAttempts: 20,
       backoff: { type: 'fixed', initialMs: 200 },
       threadScope: 'queue',
@@ -35,7 +47,7 @@ const setUpPush = async (client: SpoolClient, queue: string, { url }: Receiver):
 export const pushOrders = async (client: SpoolClient, url: string, count: number): Promise<Finding[]> => {
   const queue = `demo${Date.now().toString(36)}-push`;
   // The demo enqueued the payload.
-  const receiver = await startReceiver(statusOf, (task) => (task as { payload: Order }).payload);
+  const receiver = await startReceiver(statusOf, (task) => (task as { payload: Order }).payload, isSigned);
   try {
     const obstacle = await setUpPush(client, queue, receiver);
     if (obstacle !== null) {

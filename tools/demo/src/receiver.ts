@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage } from 'node:http';
-import { json } from 'node:stream/consumers';
+import { createServer, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker, type SpoolClient, type WorkerTask } from '@spool/client';
 
@@ -41,12 +41,15 @@ const orderOfWebhook = (body: unknown): Order => body as Order;
 export const startReceiver = async (
   statusOf: (order: number) => number,
   orderOf = orderOfWebhook,
+  isTrusted: (body: string, headers: IncomingHttpHeaders) => boolean = () => true,
 ): Promise<Receiver> => {
   const deliveries: Delivery[] = [];
 
   const receive = async (request: IncomingMessage): Promise<number> => {
     const startedMs = performance.now();
-    const { customer, order } = orderOf(await json(request));
+    const body = await text(request);
+    if (!isTrusted(body, request.headers)) return 401;
+    const { customer, order } = orderOf(JSON.parse(body));
     await pause(1 + Math.random() * maxDelayMs);
     const status = statusOf(order);
     deliveries.push({ customer, order, startedMs, endedMs: performance.now(), accepted: status < 300 });

@@ -5,6 +5,7 @@ import { isNativeError } from 'node:util/types';
 import { issueMessage, role, type Role } from '@spool/contracts';
 import { z } from 'zod';
 import { parseApiKey } from '../shared/credentials.js';
+import { isKeyEntry } from '../shared/keyring.js';
 import { parseAllowed } from './allowed-hosts.js';
 import { databaseTlsOf } from './database-tls.js';
 import { DatabaseUrlError, parameterWarnings, parseDatabaseUrl } from './database-url.js';
@@ -143,6 +144,16 @@ const groupRoles = z
   })
   .meta({ range: 'group=role, separated by semicolons' });
 
+/** A file may have one key per line. */
+const encryptionKeys = z
+  .string()
+  .transform((value) => value.split(/[\s,]+/).filter((entry) => entry !== ''))
+  .refine(
+    (entries) => entries.length > 0 && entries.every(isKeyEntry),
+    'must be keys of 32 bytes in base64 or hex, separated by commas; `openssl rand -base64 32` makes one',
+  )
+  .meta({ range: 'keys of 32 bytes in base64 or hex, or `none`, separated by commas' });
+
 /** Every setting of the service: one environment variable each. `npm run docs:settings` writes them to docs/reference/settings.md. */
 const environmentSchema = z
   .object({
@@ -182,6 +193,9 @@ const environmentSchema = z
       ),
     ).describe('The proxy for pushes, and for alerts to Slack and webhooks'),
     SPOOL_PUSH_NO_PROXY: optional(hostList).describe('What is reached without that proxy'),
+    SPOOL_ENCRYPTION_KEY: optional(encryptionKeys).describe(
+      '[Encrypts the stored secrets](../running/encryption.md) of pushes and alert channels with the first key',
+    ),
     SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
       .default('on')
       .describe('Whether `/openapi.json` can be read without credentials'),
@@ -317,6 +331,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   pushAllow: (environment.SPOOL_PUSH_ALLOW ?? []).flatMap((entry) => parseAllowed(entry) ?? []),
   pushProxy: environment.SPOOL_PUSH_PROXY,
   pushNoProxy: (environment.SPOOL_PUSH_NO_PROXY ?? []).flatMap((entry) => parseAllowed(entry) ?? []),
+  encryptionKeys: environment.SPOOL_ENCRYPTION_KEY ?? [],
   isOpenApiPublic: environment.SPOOL_PUBLIC_OPENAPI === 'on',
   adminPassword: environment.SPOOL_ADMIN_PASSWORD,
   apiKey: environment.SPOOL_API_KEY,
@@ -458,6 +473,14 @@ export const readDatabaseConfig = (variables: Variables): Config => {
   );
   for (const sentence of databaseUrlWarnings(config)) process.stderr.write(`${sentence}\n`);
   return config;
+};
+
+/** Reads only `SPOOL_ENCRYPTION_KEY`, for such a program. Throws as {@link readConfig}. */
+export const readEncryptionKeys = (variables: Variables): readonly string[] => {
+  const isRead = (name: string): boolean =>
+    connectionVariables.test(name) || name.startsWith('SPOOL_ENCRYPTION_KEY');
+  return readConfig(Object.fromEntries(Object.entries(variables).filter(([name]) => isRead(name))))
+    .encryptionKeys;
 };
 
 /** The address under which users reach the service. */

@@ -7,6 +7,7 @@ export const secretNames = [
   'SPOOL_ADMIN_PASSWORD',
   'SPOOL_API_KEY',
   'SPOOL_OIDC_CLIENT_SECRET',
+  'SPOOL_ENCRYPTION_KEY',
   'SPOOL_PUSH_PROXY',
 ] as const;
 

@@ -1,19 +1,29 @@
 import type { AlertChannel, AlertDelivery } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import type { Keyring } from '../shared/keyring.js';
+import {
+  convertedValuesOf,
+  raiseFloorIfEncrypting,
+  RowSecrets,
+  type SecretColumns,
+  type SigningRow,
+  type SigningSecrets,
+} from './secret-columns.js';
 import { msOrNull } from './sql.js';
 
 /** The part of a channel that may be shown and audited. */
 export type ChannelSettings = Pick<AlertChannel, 'type' | 'minSeverity' | 'queues' | 'from' | 'to'>;
 
 /** What it takes to send to a channel. */
-export interface ChannelTarget {
+export interface ChannelTarget extends SigningSecrets {
   readonly name: string;
   readonly settings: ChannelSettings;
   readonly url: string;
-  readonly secret: string;
 }
 
-export interface ChannelRecord extends ChannelTarget {
+export interface ChannelRecord extends Pick<ChannelTarget, 'name' | 'settings'> {
+  /** Its secrets, which may be encrypted. */
+  readonly stored: SigningRow & { readonly url: string };
   /** The time of the facts that it was last compared with. */
   readonly checkedAtMs: number | null;
   /** The message that is on its way. */
@@ -28,11 +38,10 @@ export interface ChannelRecord extends ChannelTarget {
   readonly nowMs: number;
 }
 
-interface ChannelRow {
+interface ChannelRow extends SigningRow {
   name: string;
   settings: string;
   url: string;
-  secret: string;
   checked_at: Date | null;
   message_id: string | null;
   attempts: number;
@@ -41,11 +50,10 @@ interface ChannelRow {
   last_sent_at: Date | null;
   error: string | null;
   failing_since: Date | null;
-  now: Date;
 }
 
-const columns = `name, settings, url, secret, checked_at, message_id, attempts, retry_at, leased_until, last_sent_at,
-  error, failing_since, NOW(3) AS now`;
+const columns = `name, settings, url, secret, previous_secret, previous_until, checked_at, message_id, attempts,
+  retry_at, leased_until, last_sent_at, error, failing_since, NOW(3) AS now`;
 const selectAll = `SELECT /* scan: the few channels */ ${columns} FROM alert_channels ORDER BY name`;
 const selectOne = `SELECT ${columns} FROM alert_channels WHERE name = ?`;
 const selectFailing = `
@@ -58,6 +66,9 @@ const upsert = `
   INSERT INTO alert_channels (name, settings, url, secret) VALUES (?, ?, ?, ?)
   ON DUPLICATE KEY UPDATE settings = VALUES(settings), url = VALUES(url), attempts = 0, retry_at = NULL,
     error = NULL, failing_since = NULL`;
+const updateSigning =
+  'UPDATE alert_channels SET secret = ?, previous_secret = ?, previous_until = ? WHERE name = ?';
+const updateSecrets = 'UPDATE alert_channels SET url = ?, secret = ?, previous_secret = ? WHERE name = ?';
 const deleteOne = 'DELETE FROM alert_channels WHERE name = ?';
 const updateChecked = 'UPDATE alert_channels SET checked_at = ? WHERE name = ?';
 const updateTold = 'UPDATE alert_channels SET told = ? WHERE name = ?';
@@ -76,6 +87,7 @@ const updateDelivered = `
 const updateFailed = `
   UPDATE alert_channels SET ${setError}, leased_until = NULL, retry_at = NOW(3) + INTERVAL ? MICROSECOND
   WHERE name = ? AND message_id = ?`;
+const updateError = `UPDATE alert_channels SET ${setError} WHERE name = ?`;
 const updateWorking = `
   UPDATE alert_channels SET retry_at = NULL, error = IF(message_id IS NULL, NULL, error),
     failing_since = IF(message_id IS NULL, NULL, failing_since) WHERE name = ?`;
@@ -84,8 +96,7 @@ const recordOf = (row: ChannelRow): ChannelRecord => ({
   name: row.name,
   // The contract checked them when they were stored.
   settings: JSON.parse(row.settings) as ChannelSettings,
-  url: row.url,
-  secret: row.secret,
+  stored: row,
   checkedAtMs: msOrNull(row.checked_at),
   messageId: row.message_id,
   attempts: row.attempts,
@@ -109,9 +120,64 @@ export const lockChannel = async (sql: Sql, name: string): Promise<ChannelRecord
 /** Makes those who add channels or silences take turns, so that the limits hold. An empty table has no row to lock. */
 export const lockAlertLimits = (sql: Sql): Promise<unknown> => sql.rows(lockSingleRow);
 
-/** A channel that exists keeps its secret and what it was told. Its message is tried again at once. */
-export const storeChannel = (sql: Sql, { name, settings, url, secret }: ChannelTarget): void =>
-  sql.defer(upsert, [name, JSON.stringify(settings), url, secret]);
+const rowName = (name: string): string => `alert_channels/${name}`;
+
+/** Throws `UnreadableSecret`. */
+export const urlOf = (keyring: Keyring, { name, stored }: ChannelRecord): string =>
+  new RowSecrets(keyring, rowName(name)).open('url', stored.url);
+
+/** Throws `UnreadableSecret`. */
+export const signingSecretsOf = (keyring: Keyring, { name, stored }: ChannelRecord): SigningSecrets =>
+  new RowSecrets(keyring, rowName(name)).openSigning(stored);
+
+/**
+ * A channel that exists keeps its secret and what it was told. Its message is tried again at once. The caller has
+ * {@link lockAlertLimits}.
+ */
+export const storeChannel = (
+  sql: Sql,
+  keyring: Keyring,
+  { name, settings, url, secret }: Omit<ChannelTarget, 'previous'>,
+): void => {
+  const secrets = new RowSecrets(keyring, rowName(name));
+  raiseFloorIfEncrypting(sql, keyring);
+  sql.defer(upsert, [
+    name,
+    JSON.stringify(settings),
+    secrets.seal('url', url),
+    secrets.seal('secret', secret),
+  ]);
+};
+
+/** Changes the settings of a channel whose address stays, whether or not this replica can decrypt it. */
+export const storeSettings = (sql: Sql, { name, stored }: ChannelRecord, settings: ChannelSettings): void =>
+  sql.defer(upsert, [name, JSON.stringify(settings), stored.url, stored.secret]);
+
+/** The caller has {@link lockAlertLimits}. */
+export const storeSigningSecrets = (
+  sql: Sql,
+  keyring: Keyring,
+  name: string,
+  secrets: SigningSecrets,
+): void => {
+  raiseFloorIfEncrypting(sql, keyring);
+  sql.defer(updateSigning, [...new RowSecrets(keyring, rowName(name)).sealSigning(secrets), name]);
+};
+
+const columnsOf = ({ name, stored: { url, secret, previous_secret } }: ChannelRecord): SecretColumns => ({
+  row: rowName(name),
+  values: { url, secret, previous_secret },
+});
+
+export const listChannelSecrets = async (sql: Sql): Promise<{ name: string; columns: SecretColumns }[]> =>
+  (await listChannels(sql)).map((channel) => ({ name: channel.name, columns: columnsOf(channel) }));
+
+/** Stores the secrets of a channel with the first key. */
+export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: string): Promise<void> => {
+  raiseFloorIfEncrypting(sql, keyring);
+  const channel = await lockChannel(sql, name);
+  if (channel !== null) sql.defer(updateSecrets, [...convertedValuesOf(keyring, columnsOf(channel)), name]);
+};
 
 export const deleteChannel = (sql: Sql, name: string): void => sql.defer(deleteOne, [name]);
 
@@ -150,6 +216,10 @@ export const settleMessage = (
   if (delivered) sql.defer(updateDelivered, [...failure, name, messageId]);
   else sql.defer(updateFailed, [...failure, backoffMs * 1_000, name, messageId]);
 };
+
+/** Begins or ends a failure that is no attempt of a message. */
+export const storeFailure = (sql: Sql, name: string, error: string | null): void =>
+  sql.defer(updateError, [error, Number(error !== null), name]);
 
 /** Ends the backoff of a channel. Its failure ends too, unless a message is still waiting to arrive. */
 export const storeWorking = (sql: Sql, name: string): void => sql.defer(updateWorking, [name]);

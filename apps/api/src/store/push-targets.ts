@@ -1,5 +1,14 @@
 import type { Sql } from '../database/pipelined-session.js';
+import type { Keyring } from '../shared/keyring.js';
 import type { QueueRecord } from './queues.js';
+import {
+  convertedValuesOf,
+  raiseFloorIfEncrypting,
+  RowSecrets,
+  type SecretColumns,
+  type SigningRow,
+  type SigningSecrets,
+} from './secret-columns.js';
 import { msOrNull } from './sql.js';
 
 /** The parts of a push that are never shown. */
@@ -9,24 +18,17 @@ export interface PushAddress {
 }
 
 /** Where a queue pushes to, and its signing secrets. It changes only under the lock of the queue, whose version grows. */
-export interface PushTarget extends PushAddress {
-  readonly secret: string;
-  /** The secret from before a rotation, while it signs too. */
-  readonly previous: { readonly secret: string; readonly untilMs: number } | null;
+export interface PushTarget extends PushAddress, SigningSecrets {
   /** Tasks that were enqueued until then have the `webhook-id` of 0.2.0. Null for a push that is younger. */
   readonly shortIdsUntilMs: number | null;
   /** The database's time of the read. */
   readonly nowMs: number;
 }
 
-interface TargetRow {
+interface TargetRow extends SigningRow {
   url: string;
   headers: string;
-  secret: string;
-  previous_secret: string | null;
-  previous_until: Date | null;
   short_ids_until: Date | null;
-  now: Date;
 }
 
 const selectByQueue =
@@ -34,28 +36,36 @@ const selectByQueue =
 const selectVersions = `
   SELECT /* scan: every queue that pushes */ q.id, q.name, q.version FROM push_targets p
   STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = p.queue_id`;
+const selectSecrets = `
+  SELECT /* scan: every queue that pushes */ q.id, q.name, p.url, p.headers, p.secret, p.previous_secret
+  FROM push_targets p STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = p.queue_id`;
 const upsert = `
-  INSERT INTO push_targets (queue_id, url, headers, secret) VALUES (?, ?, ?, ?)
-  ON DUPLICATE KEY UPDATE url = VALUES(url), headers = VALUES(headers), refusal = NULL, refused_since = NULL`;
-const rotate = `
-  UPDATE push_targets SET previous_secret = ?, previous_until = NOW(3) + INTERVAL ? MICROSECOND, secret = ?
-  WHERE queue_id = ?`;
+  INSERT INTO push_targets (queue_id, url, headers, secret, previous_secret, previous_until) VALUES (?, ?, ?, ?, ?, ?)
+  ON DUPLICATE KEY UPDATE url = VALUES(url), headers = VALUES(headers), secret = VALUES(secret),
+    previous_secret = VALUES(previous_secret), previous_until = VALUES(previous_until), refusal = NULL,
+    refused_since = NULL`;
+const updateSecrets =
+  'UPDATE push_targets SET url = ?, headers = ?, secret = ?, previous_secret = ? WHERE queue_id = ?';
 const deleteByQueue = 'DELETE FROM push_targets WHERE queue_id = ?';
 
-export const readPushTarget = async (sql: Sql, queueId: number): Promise<PushTarget | null> => {
+const rowName = (queueId: number): string => `push_targets/${queueId}`;
+
+/** Throws `UnreadableSecret`. */
+export const readPushTarget = async (
+  sql: Sql,
+  keyring: Keyring,
+  queueId: number,
+): Promise<PushTarget | null> => {
   const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
   if (row === undefined) return null;
-  const nowMs = row.now.getTime();
-  const untilMs = msOrNull(row.previous_until) ?? 0;
+  const secrets = new RowSecrets(keyring, rowName(queueId));
   return {
-    url: row.url,
+    url: secrets.open('url', row.url),
     // The contract checked them when they were stored.
-    headers: JSON.parse(row.headers) as Record<string, string>,
-    secret: row.secret,
-    previous:
-      row.previous_secret === null || untilMs <= nowMs ? null : { secret: row.previous_secret, untilMs },
+    headers: JSON.parse(secrets.open('headers', row.headers)) as Record<string, string>,
+    ...secrets.openSigning(row),
     shortIdsUntilMs: msOrNull(row.short_ids_until),
-    nowMs,
+    nowMs: row.now.getTime(),
   };
 };
 
@@ -68,23 +78,37 @@ export interface PushQueue {
 
 export const listPushQueues = (sql: Sql): Promise<PushQueue[]> => sql.rows<PushQueue>(selectVersions);
 
-/** Stores the address of a push. A queue that has a secret keeps it. */
 export const storePushTarget = (
   sql: Sql,
+  keyring: Keyring,
   queueId: number,
-  { url, headers }: PushAddress,
-  secret: string,
-): void => sql.defer(upsert, [queueId, url, JSON.stringify(headers), secret]);
+  target: PushAddress & SigningSecrets,
+): void => {
+  const secrets = new RowSecrets(keyring, rowName(queueId));
+  const address = [secrets.seal('url', target.url), secrets.seal('headers', JSON.stringify(target.headers))];
+  sql.defer(upsert, [queueId, ...address, ...secrets.sealSigning(target)]);
+  raiseFloorIfEncrypting(sql, keyring);
+};
 
-export const storeRotation = (
-  sql: Sql,
-  queueId: number,
-  {
-    previous,
-    secret,
-    overlapMs,
-  }: { readonly previous: string; readonly secret: string; readonly overlapMs: number },
-): void => sql.defer(rotate, [previous, overlapMs * 1_000, secret, queueId]);
+const columnsOf = (queueId: number, { url, headers, secret, previous_secret }: TargetRow): SecretColumns => ({
+  row: rowName(queueId),
+  values: { url, headers, secret, previous_secret },
+});
+
+/** The stored secrets of every push, by the name of its queue. */
+export const listPushSecrets = async (sql: Sql): Promise<{ name: string; columns: SecretColumns }[]> =>
+  (await sql.rows<TargetRow & { id: number; name: string }>(selectSecrets)).map((row) => ({
+    name: row.name,
+    columns: columnsOf(row.id, row),
+  }));
+
+/** Stores the secrets of a locked queue with the first key. They mean the same, so its version stays. */
+export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: number): Promise<void> => {
+  const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
+  if (row === undefined) return;
+  sql.defer(updateSecrets, [...convertedValuesOf(keyring, columnsOf(queueId, row)), queueId]);
+  raiseFloorIfEncrypting(sql, keyring);
+};
 
 export const removePushTarget = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);
 

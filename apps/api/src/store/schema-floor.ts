@@ -1,7 +1,11 @@
 import type { Sql } from '../database/pipelined-session.js';
 
 /** The migration from which replicas know each feature. Older ones would break its rules. */
-const floors = { lookahead: 1_764_770_000_000, push: 1_764_771_000_000 } as const;
+const floors = {
+  lookahead: 1_764_770_000_000,
+  push: 1_764_771_000_000,
+  encryption: 1_764_782_000_000,
+} as const;
 
 const raiseFloor = 'UPDATE schema_floor SET floor = ? WHERE id = 1 AND floor < ?';
 

@@ -205,15 +205,47 @@ describe('The check of spool apply', () => {
     expect((await apply(pushing('paid', ''))).lines).toEqual([]);
   });
 
+  it('takes a signing secret from the environment, and an export keeps it here and asks for it elsewhere', async () => {
+    const [one, two] = ['a', 'b'].map((letter) => `whsec_${letter.repeat(32)}`);
+    const text = pushing('signed', ', secret: { env: SECRET }');
+    const stored = async () => (await spool.call('GET', '/v1/queues/signed/push/secret')).body;
+    await applyWith({ SECRET: one }, text, '--yes');
+    const { stdout: file } = await exported('signed');
+    for (const same of [text, file])
+      expect(await applyWith({ SECRET: one }, same)).toEqual({
+        code: 0,
+        stdout: '0 changes applied.\n',
+        lines: [],
+      });
+    await apply(file.replace('signed:', 'signed:\n    maxAttempts: 2'), '--yes');
+    expect(await stored()).toEqual({ secret: one, previousUntil: null });
+    expect((await apply(file.replace('signed:', 'copy:'), '--yes')).lines[0]).toContain(
+      'push.secret: There is no stored value',
+    );
+
+    const { lines } = await applyWith({ SECRET: two }, text, '--yes');
+    expect(lines).toContainEqual(expect.stringMatching(/^ +push.secret: .* -> "\(given\)"$/));
+    expect(await stored()).toEqual({ secret: two, previousUntil: expect.any(String) });
+    const refused = await applyWith({ SECRET: 's3cret' }, text, '--yes');
+    expect(refused.lines[0]).toContain('A signing secret is');
+    expect(JSON.stringify([file, lines, refused])).not.toMatch(/aaaa|bbbb|s3cret/);
+  });
+
   it('gives a key that may not set a secret the same result for the right and a wrong value', async () => {
     const withSecret = (secret: string) =>
       `${pushing('guarded', `, headers: { Key: ${secret} }`)}schedules:\n  guarded: { queue: guarded, task: { payload: { card: ${secret} } }, specs: [{ cron: '@yearly' }] }`;
     await apply(withSecret('right'), '--yes');
-    for (const request of [{ scopes: ['read'] }, { scopes: ['read', 'admin'], queues: ['guarded'] }]) {
+    for (const [request, result] of [
+      [{ scopes: ['read'] }, { code: 0, stdout: '2 changes would be applied.\n' }],
+      [
+        { scopes: ['read', 'admin'], queues: ['guarded'] },
+        { code: 4, stdout: '' },
+      ],
+    ]) {
       const key = await keyWith(request);
       const right = await applyWith(key, withSecret('right'), '--dry-run');
       const wrong = await applyWith(key, withSecret('wrong'), '--dry-run');
-      expect(right).toMatchObject({ code: 0, stdout: '2 changes would be applied.\n' });
+      expect(right).toMatchObject(result);
       expect(JSON.stringify(wrong).replaceAll('wrong', 'right')).toBe(JSON.stringify(right));
     }
   });

@@ -47,6 +47,13 @@ describe('spool queues push', () => {
     });
   });
 
+  it('takes the signing secret from standard input', async () => {
+    const [queue, secret] = [await tasks.makeQueue(), `whsec_${'a'.repeat(32)}`];
+    const set = await push(['set', queue, '--to', receiver().url, '--secret-file', '-'], `${secret}\n`);
+    expect([set.code, set.stdout.includes(secret)]).toEqual([0, false]);
+    expect((await push(['secret', queue])).stdout).toBe(`${secret}\n`);
+  });
+
   it('replaces and removes headers whatever their case', async () => {
     const queue = await makePushQueue('--header', 'X-A: 1', '--header', 'X-B: 2', '--header', 'X-C: 3');
     await push(['set', queue, '--header', 'x-a: 4', '--remove-header', 'x-b']);
@@ -63,6 +70,7 @@ describe('spool queues push', () => {
     [['--header-file', '-'], 's3cret'.repeat(22_000), 'larger than 128 KiB'],
     [['--to-file', '-'], 'a\ns3cret', 'line 2: It takes the address alone'],
     [['--to-file', '-', '--header-file', '-'], '', 'Only one of'],
+    [['--secret-file', '-'], 'a\ns3cret', 'line 2: It takes the secret alone'],
     [['--remove-header', 'X-None'], '', 'has no header "X-None"'],
   ])('refuses %j (%#) without repeating a secret', async (options, input, message) => {
     const { code, stderr } = await push(['set', await tasks.makeQueue(), ...options], input);

@@ -17,7 +17,7 @@ import { setUpStore } from '../support/bare-store.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';
 import { runProgram } from '../support/replicas.js';
-import { adminPassword, createTestDatabase, forAllTests, setUpSpool } from '../support/spool.js';
+import { adminPassword, createTestDatabase, forAllTests, setUpSpool, startSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 import { SteadyLoad } from '../support/traffic.js';
 
@@ -63,18 +63,20 @@ const restoreDatabase = (databaseUrl: string, file: string): Promise<void> =>
 
 const spool = setUpSpool();
 
-const check = (
-  databaseUrl: string,
+const checkWith = (
+  env: Record<string, string>,
   ...options: string[]
 ): Promise<{ code: unknown; stdout: string; stderr: string }> =>
   new Promise((resolve) => {
     execFile(
       process.execPath,
       [...shortLivedNodeOptions, programOf('check'), ...options],
-      { env: { DATABASE_URL: databaseUrl } },
+      { env },
       (error, stdout, stderr) => resolve({ code: error === null ? 0 : error.code, stdout, stderr }),
     );
   });
+const check = (databaseUrl: string, ...options: string[]) =>
+  checkWith({ DATABASE_URL: databaseUrl }, ...options);
 
 describe('The program check', () => {
   const store = setUpStore();
@@ -102,6 +104,28 @@ describe('The program check', () => {
       lookedAt: { 'members of threads': 1, threads: 1, 'live tasks': 1 },
     });
     expect((await check(store.databaseUrl)).stdout).toContain('Inconsistencies: 2;');
+  });
+
+  it('tells which keys the secrets need, and fails without them', async () => {
+    const [key, other] = ['a', 'b'].map((digit) => digit.repeat(64));
+    const spool = await startSpool({
+      environment: { SPOOL_ENCRYPTION_KEY: key, SPOOL_PUSH_ALLOW: '127.0.0.1' },
+    });
+    try {
+      await new TaskCalls(spool.call).putQueue('pushed', { push: { url: 'http://127.0.0.1:1/tasks' } });
+      const withKeys = (keys: string) =>
+        checkWith({ DATABASE_URL: spool.databaseUrl, SPOOL_ENCRYPTION_KEY: keys });
+      const results = await Promise.all([`${key}\n${other}`, other, '', 's3cret'].map(withKeys));
+      expect(results).toMatchObject([
+        { code: 0, stdout: expect.stringMatching(/3 with the key \w+, 0 with .*\n.*no other key is needed/) },
+        { code: 1, stdout: expect.stringMatching(/The queue pushed: .* has only/) },
+        { code: 1, stdout: expect.stringMatching(/The queue pushed: .* is not set/) },
+        { code: 2, stderr: expect.stringContaining('SPOOL_ENCRYPTION_KEY must be keys of 32 bytes') },
+      ]);
+      expect(JSON.stringify(results)).not.toMatch(/aaaaaaaaa|s3cret/);
+    } finally {
+      await spool.close();
+    }
   });
 
   it('fails for a database that it cannot check', async () => {

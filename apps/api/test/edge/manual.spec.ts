@@ -97,7 +97,8 @@ const examples: Readonly<Record<string, Example>> = {
     ],
   },
   'push.md': {
-    check: ["[secret.slice(0, 6), (await spool.queues.get('parcels')).push?.concurrency]", ['whsec_', 10]],
+    given: `process.env.SPOOL_PUSH_SECRET = 'whsec_${'a'.repeat(32)}';`,
+    check: ["(await spool.queues.pushSecret('parcels')).secret", `whsec_${'a'.repeat(32)}`],
   },
   'retries-and-dead-tasks.md': {
     given: `await spool.queues.put('webhooks');

@@ -278,6 +278,7 @@ const ofAdministrators = new Set([
   'putAlertChannel',
   'deleteAlertChannel',
   'getAlertChannelSecret',
+  'rotateAlertChannelSecret',
   'testAlertChannel',
   'listAlertSilences',
   'createAlertSilence',

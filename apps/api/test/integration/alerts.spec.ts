@@ -12,6 +12,7 @@ import { type AlertDependencies, SendAlerts } from '../../src/features/alerts/se
 import { AlertSender } from '../../src/features/alerts/sender.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
+import { Keyring } from '../../src/shared/keyring.js';
 import { callerForQueues } from '../support/callers.js';
 import { commandLineOf } from '../support/command-line.js';
 import { byHand, readRows } from '../support/database-faults.js';
@@ -50,6 +51,7 @@ const newJob = (given: Partial<AlertDependencies> = {}) =>
   new SendAlerts({
     database: spool.application.app.get(Database),
     sender: spool.application.app.get(AlertSender),
+    keyring: spool.application.app.get(Keyring),
     logger: pino({}, { write: (line) => void logLines.push(line) }),
     readFindings,
     origin: 'https://spool.example',
@@ -95,6 +97,25 @@ describe('A webhook', () => {
       expect(webhook.verify(body, headers)).toMatchObject({ type: 'spool.alerts' });
       expect([path, body.includes('card 4111')]).toEqual(['/tasks/hush?key=hush', false]);
     }
+  });
+
+  it('is signed with both secrets for a day after a rotation', async () => {
+    const { name, deliveries } = await watch();
+    const { alerts } = client();
+    const before = await alerts.channelSecret(name);
+    const rotated = await alerts.rotateChannelSecret(name);
+    const verify = async ({ secret }) => {
+      await alerts.testChannel(name);
+      return new Webhook(secret).verify(deliveries.at(-1).body, deliveries.at(-1).headers);
+    };
+    for (const secret of [before, rotated])
+      expect(await verify(secret)).toMatchObject({ type: 'spool.test' });
+    expect(Math.round((Date.parse(rotated.previousUntil) - Date.now()) / 3_600_000)).toBe(24);
+    await byHand(spool, 'UPDATE alert_channels SET previous_until = NOW(3)');
+    await expect(verify(before)).rejects.toThrow('No matching signature');
+    expect(await alerts.channelSecret(name)).toEqual({ secret: rotated.secret, previousUntil: null });
+    const slack = await watch(undefined, 'slack');
+    await expect(alerts.rotateChannelSecret(slack.name)).rejects.toThrow('Only a webhook');
   });
 
   it('hears what is left when no task has died for five minutes', async () => {
@@ -397,6 +418,11 @@ it('The command line manages channels and silences', async () => {
   });
   expect((await cli.run(['alerts'])).stdout).toMatch(/pager +webhook +critical +shop-\*/);
   expect((await cli.run(['alerts', 'secret', 'pager'])).stdout).toMatch(/^whsec_\S+\n$/);
+  expect((await cli.run(['alerts', 'rotate', 'pager'])).code).toBe(2);
+  expect(await cli.run(['alerts', 'rotate', 'pager', '--yes'])).toEqual({
+    ...(await cli.run(['alerts', 'secret', 'pager'])),
+    stderr: expect.stringContaining('signs too until'),
+  });
   expect((await cli.run(['alerts', 'test', 'pager'])).code).toBe(0);
   close();
   expect(await cli.run(['alerts', 'test', 'pager'])).toMatchObject({

@@ -8,11 +8,12 @@ import { callerForQueues } from '../support/callers.js';
 import { byHand, readRows } from '../support/database-faults.js';
 import { eventually, makeSignal, until } from '../support/eventually.js';
 import { setUpPushes } from '../support/push-calls.js';
-import { loopbackAllowed } from '../support/push-receiver.js';
+import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
 import { freshName, setUpSpool } from '../support/spool.js';
 import { hourMs, idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
+const secretOfBytes = (count: number) => `whsec_${Buffer.alloc(count, count).toString('base64')}`;
 const here = new TaskCalls(spool.call);
 const { cleanUps, patch, secretOf, sendTest, untilState, makePush } = setUpPushes(spool);
 
@@ -221,6 +222,74 @@ describe('The secrets of a push', () => {
     await expect(verifies(before)).rejects.toThrow('No matching signature');
   });
 
+  it('cannot be guessed by an admin of some queues, who may send back what a read returns', async () => {
+    const { url, close } = await startReceiver();
+    const push = {
+      url: `${url.replace('//', '//a:b@')}?key=right`,
+      headers: { Key: 'right' },
+      secret: secretOfBytes(32),
+    };
+    const queue = await here.makeQueue({ push });
+    cleanUps.push(close, () => patch(queue, { push: null }));
+    const call = await callerForQueues(spool, [queue]);
+    const { push: shown } = await here.queue(queue);
+    const answersTo = async (part) => {
+      const configuration = { push: { ...shown, ...part } };
+      const responses = [
+        await call('PUT', `/v1/queues/${queue}`, configuration),
+        await patch(queue, { push: part }, call),
+        await call('POST', `/v1/queues/${queue}/check`, { configuration }),
+      ];
+      return responses.map(({ status, body }) => [status, body.detail, body.issues, body.unchangedSecrets]);
+    };
+    const refused = await answersTo({ concurrency: 1 });
+    expect(refused.map(([status]) => status)).toEqual([403, 403, 200]);
+    for (const guess of [
+      { url: push.url },
+      { url: push.url.replace('right', 'wrong') },
+      { url: shown.url.replace(`?${hiddenValue}`, '?key=right') },
+      { url: shown.url.replace(`${hiddenValue}@`, 'a:b@') },
+      { headers: { Key: 'right' } },
+      { headers: { Key: 'wrong' } },
+      { secret: push.secret },
+      { secret: secretOfBytes(24) },
+    ])
+      expect(await answersTo(guess)).toEqual(refused);
+    expect((await answersTo({ secret: hiddenValue })).map(([status]) => status)).toEqual([200, 200, 200]);
+  });
+
+  it('include a given signing secret, which signs the task that was waiting and is never shown', async () => {
+    const secret = secretOfBytes(24);
+    const { url, close, deliveries } = await startReceiver();
+    const queue = await here.makeQueue();
+    cleanUps.push(close, () => patch(queue, { push: null }));
+    const { id } = await here.enqueue(queue);
+    const shown = [await patch(queue, { push: { url, secret } })];
+    await untilState(id, 'COMPLETED');
+    expect(new Webhook(secret).verify(deliveries[0].body, deliveries[0].headers)).toMatchObject({ id });
+    for (const path of [`/v1/queues/${queue}`, '/v1/queues', `/v1/audit?target=queue:${queue}`])
+      shown.push(await spool.call('GET', path));
+    expect(JSON.stringify(shown.map(({ body }) => body))).not.toContain('whsec_');
+    expect(shown[3].body.items[0].after.push.secret).toBe(hiddenValue);
+  });
+
+  it('keep the signing secret unless another is given, which rotates it', async () => {
+    const [first, second] = [secretOfBytes(32), secretOfBytes(64)];
+    const { queue, url } = await makePush(undefined, { push: { secret: first } });
+    const read = async () => (await spool.call('GET', `/v1/queues/${queue}/push/secret`)).body;
+    for (const secret of [first, hiddenValue, undefined])
+      await here.putQueue(queue, { push: { url, secret } });
+    await patch(queue, { push: { secret: null, headers: { Key: 'a' } } });
+    expect(await read()).toEqual({ secret: first, previousUntil: null });
+    await patch(queue, { push: { secret: second } });
+    const rotated = await read();
+    expect(rotated).toEqual({ secret: second, previousUntil: expect.any(String) });
+    await patch(queue, { push: { secret: second } });
+    expect(await read()).toEqual(rotated);
+    const { body } = await patch(await here.makeQueue(), { push: { url, secret: hiddenValue } });
+    expect(body.errors).toMatchObject([{ path: '/push/secret' }]);
+  });
+
   it('are deleted with the push, which had raised the schema floor', async () => {
     const { queue } = await makePush();
     await spool.call('DELETE', `/v1/queues/${queue}`);
@@ -239,6 +308,12 @@ describe('The settings of a push', () => {
   it.each([
     [{ url: 'ftp://s3cret@127.0.0.1/' }, '/push/url'],
     [{ url: `http://127.0.0.1/${'s3cret'.repeat(400)}` }, '/push/url'],
+    [{ secret: 's3cret'.repeat(6) }, '/push/secret'],
+    [{ secret: `whsec_${'s3cret'.repeat(7)}` }, '/push/secret'],
+    [{ secret: `whsec_${'s3cret-_'.repeat(5)}` }, '/push/secret'],
+    [{ secret: `${secretOfBytes(32)}\n` }, '/push/secret'],
+    [{ secret: secretOfBytes(23) }, '/push/secret'],
+    [{ secret: secretOfBytes(65) }, '/push/secret'],
     [{ timeoutMs: 99 }, '/push/timeoutMs'],
     [{ timeoutMs: limits.pushTimeoutMs + 1 }, '/push/timeoutMs'],
     [{ graceMs: limits.pushGraceMs + 1 }, '/push/graceMs'],

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { findFreePort } from '@spool/test-bed/replica.js';
@@ -20,10 +21,11 @@ beforeAll(async () => {
 const startReceiver = async (commandFor: (port: string) => Command) => {
   const client = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
   const port = String(await findFreePort());
-  const settings = { maxAttempts: 1, push: { url: `http://127.0.0.1:${port}/tasks` } };
+  const url = `http://127.0.0.1:${port}/tasks`;
+  const secret = `whsec_${randomBytes(32).toString('base64')}`;
   const [queue, otherQueue] = [freshName('pushed'), freshName('pushed')];
-  for (const name of [queue, otherQueue]) await client.queues.put(name, settings);
-  const { secret } = await client.queues.pushSecret(queue);
+  await client.queues.put(queue, { maxAttempts: 1, push: { url, secret } });
+  await client.queues.put(otherQueue, { maxAttempts: 1, push: { url } });
   const receiver = start(commandFor(port), { PORT: port, SPOOL_PUSH_SECRET: secret });
   await receiver.until('it listens', async () => (await client.queues.testPush(otherQueue)).status !== null);
   const push = async (payload: unknown, to = queue) =>

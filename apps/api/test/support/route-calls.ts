@@ -287,6 +287,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   putAlertChannel: { params: byChannel, body: channel },
   deleteAlertChannel: { params: { name: 'nowhere' } },
   getAlertChannelSecret: { params: byChannel },
+  rotateAlertChannelSecret: { params: byChannel, body: {} },
   testAlertChannel: { params: byChannel, body: {} },
   listAlertSilences: {},
   createAlertSilence: {
@@ -575,6 +576,7 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
     body: { type: 'webhook', minSeverity: 'critical', queues: ['none'] },
   }),
   deleteAlertChannel: async (given) => ({ params: { name: await given.alertChannel() } }),
+  rotateAlertChannelSecret: async (given) => ({ params: { name: await given.alertChannel() } }),
   testAlertChannel: async (given) => ({ params: { name: await given.alertChannel() } }),
   createAlertSilence: async () => ({ body: { durationMs: hourMs } }),
   deleteAlertSilence: async ({ spool }) => {

@@ -14,6 +14,7 @@ import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, ReportedError, usageError } from '../errors.js';
 import { readTextFile } from '../input/text.js';
 import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { printSigningSecret } from './push.js';
 
 const channelColumns: readonly Column<AlertChannel>[] = [
   { title: 'CHANNEL', value: ({ name }) => name },
@@ -81,6 +82,20 @@ const testChannel = async ({ client, output }: CommandContext, name: string): Pr
   throw new ReportedError(exitCodes.refused);
 };
 
+const rotateSecret = async (
+  context: CommandContext,
+  name: string,
+  options: ConfirmOptions,
+): Promise<void> => {
+  const { client, output } = context;
+  await output.confirm(`Rotate the secret of ${name}? Its receiver needs the new one within a day.`, options);
+  await printSigningSecret(
+    context,
+    `spool alerts secret ${name}`,
+    await client.alerts.rotateChannelSecret(name),
+  );
+};
+
 const addChannelCommands = (alerts: Command): void => {
   alerts
     .command('list', { isDefault: true })
@@ -115,6 +130,13 @@ const addChannelCommands = (alerts: Command): void => {
       await output.result(result, result.secret);
     }),
   );
+  subcommand(
+    alerts,
+    'rotate <channel>',
+    'Print a new secret of a webhook; the present one signs too for a day',
+  )
+    .option('-y, --yes', 'do not ask')
+    .action(withContext(rotateSecret));
   subcommand(alerts, 'delete <channel>', 'Delete a channel')
     .option('-y, --yes', 'do not ask')
     .action(

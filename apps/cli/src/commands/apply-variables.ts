@@ -3,7 +3,7 @@ import type { Path } from '../input/settings.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-const secretSetting = /^push\.(?:url|headers\.[^.]+)$/;
+const secretSetting = /^push\.(?:url|secret|headers\.[^.]+)$/;
 const variable = /\$\{[^{}]{1,100}\}/;
 /** A secret is never shown again, so the rarer forms of shells and templates count there too. */
 const variableInSecret = /\$\{|(?:^|[\s=:/])(?:\$[A-Z_]{2}|\$\(|\$env:|%[A-Z_]{3,}%)|\{\{.*\}\}/;

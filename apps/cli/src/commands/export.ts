@@ -29,6 +29,8 @@ const queueEntry = (queue: Queue): Record<string, unknown> => {
   const usualMaxMs = queueConfiguration.parse({ backoff: { initialMs: backoff.initialMs } }).backoff.maxMs;
   const short = {
     ...others,
+    // Elsewhere the push would get a random secret, and its receiver would refuse every task.
+    push: others.push && { ...others.push, secret: hiddenValue },
     backoff: withoutDefaults(backoff, { ...queueDefaults.backoff, maxMs: usualMaxMs }),
     retention: withoutDefaults(retention, queueDefaults.retention),
   };
@@ -70,9 +72,6 @@ export const toYaml = (value: unknown): string => {
   return document.toString({ lineWidth: 0, blockQuote: false });
 };
 
-const hasHiddenValue = ({ push }: Queue): boolean =>
-  isObject(push) && JSON.stringify(push).includes(hiddenValue);
-
 const exportAll = async (context: CommandContext, names: readonly string[]): Promise<void> => {
   const { client, output } = context;
   const queues: Queue[] = [];
@@ -83,7 +82,7 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
     await readAll((paging) => whenAllowed(context, () => client.schedules.list(paging)))
   ).filter(({ queue }) => names.length === 0 || names.includes(queue));
   const elsewhere = 'They are kept when you apply the file here. Elsewhere, write the values themselves.';
-  for (const { name } of queues.filter(hasHiddenValue))
+  for (const { name } of queues.filter(({ push }) => isObject(push)))
     output.warning(
       `The push of queue ${name} has secrets, which are written as ${hiddenValue}. ${elsewhere}`,
     );

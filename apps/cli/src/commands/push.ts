@@ -17,6 +17,7 @@ import { openSource } from './enqueue-input.js';
 interface PushOptions {
   readonly to?: string;
   readonly toFile?: string;
+  readonly secretFile?: string;
   readonly timeout?: number;
   readonly grace?: number;
   readonly concurrency?: number;
@@ -58,10 +59,14 @@ const readLines = async ({ output }: CommandContext, file: string) => {
   return lines;
 };
 
-const readUrl = async (context: CommandContext, { to, toFile }: PushOptions): Promise<string | undefined> => {
-  if (toFile === undefined) return to;
-  const [first, second] = await readLines(context, toFile);
-  if (second !== undefined) throw second.refuse('It takes the address alone, on one line.');
+const readValue = async (
+  context: CommandContext,
+  file: string | undefined,
+  what: string,
+): Promise<string | undefined> => {
+  if (file === undefined) return undefined;
+  const [first, second] = await readLines(context, file);
+  if (second !== undefined) throw second.refuse(`It takes the ${what} alone, on one line.`);
   return first?.text;
 };
 
@@ -107,17 +112,20 @@ const headersPatchOf = async (context: CommandContext, queue: string, options: P
 
 const setPush = async (context: CommandContext, name: string, options: PushOptions): Promise<void> => {
   const { client, output } = context;
-  if (options.toFile === '-' && options.headerFile === '-')
-    throw usageError('Only one of --to-file and --header-file can read standard input.');
+  if ([options.toFile, options.secretFile, options.headerFile].filter((file) => file === '-').length > 1)
+    throw usageError('Only one of --to-file, --secret-file and --header-file can read standard input.');
   const push = {
-    url: await readUrl(context, options),
+    url: options.to ?? (await readValue(context, options.toFile, 'address')),
+    secret: await readValue(context, options.secretFile, 'secret'),
     timeoutMs: options.timeout,
     graceMs: options.grace,
     concurrency: options.concurrency,
     headers: await headersPatchOf(context, name, options),
   };
   const queue = await client.queues.patch(name, { push }).catch((error: unknown) => {
-    const lacksUrl = error instanceof SpoolProblem && error.errors.some(({ path }) => path === '/push/url');
+    const lacksUrl =
+      error instanceof SpoolProblem &&
+      error.errors.some(({ path, message }) => path === '/push/url' && !message.includes('decrypted'));
     throw lacksUrl && push.url === undefined
       ? usageError(`${name} does not push yet: give its address with --to or --to-file.`)
       : error;
@@ -127,10 +135,12 @@ const setPush = async (context: CommandContext, name: string, options: PushOptio
 
 const setExamples = `
 Settings and headers that you leave out are kept. Other users of a machine can
-see arguments, so give secrets in a file.
+see arguments, so give secrets in a file. Without --secret-file a new push gets
+a random secret, which its receiver does not have yet.
 
 Examples:
-  spool queues push set orders --to https://shop.example/tasks --timeout 10s
+  echo "whsec_$(openssl rand -base64 32)" > secret.txt
+  spool queues push set orders --to https://shop.example/tasks --secret-file secret.txt
   echo "Authorization: Bearer $TOKEN" | spool queues push set orders --header-file -`;
 
 const addSetCommand = (push: Command): void => {
@@ -139,6 +149,7 @@ const addSetCommand = (push: Command): void => {
     .addOption(
       new Option('--to-file <file>', 'a file with that address; - is standard input').conflicts('to'),
     )
+    .option('--secret-file <file>', 'a file with the signing secret; - is standard input')
     .option('--timeout <duration>', 'the time for a request and its response', durationArgument)
     .option(
       '--grace <duration>',
@@ -153,11 +164,19 @@ const addSetCommand = (push: Command): void => {
     .action(withContext(setPush));
 };
 
-const printSecret = async ({ output }: CommandContext, name: string, found: PushSecret): Promise<void> => {
-  await output.secret(found, found.secret, `Read it with: spool queues push secret ${name}`);
+/** `command` prints the secret again. */
+export const printSigningSecret = async (
+  { output }: CommandContext,
+  command: string,
+  found: PushSecret,
+): Promise<void> => {
+  await output.secret(found, found.secret, `Read it with: ${command}`);
   if (found.previousUntil !== null)
     output.note(`The secret before it signs too until ${formatTime(found.previousUntil)}.`);
 };
+
+const printSecret = (context: CommandContext, name: string, found: PushSecret): Promise<void> =>
+  printSigningSecret(context, `spool queues push secret ${name}`, found);
 
 const addSecretCommands = (push: Command): void => {
   subcommand(push, 'secret <queue>', 'Print the secret that signs the requests').action(

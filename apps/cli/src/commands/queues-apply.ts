@@ -6,6 +6,7 @@ import {
   type Queue,
   type QueueConfiguration,
   type QueuePush,
+  type QueuePushRequest,
 } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
 import type { ApplyCheck } from './apply-check.js';
@@ -27,10 +28,10 @@ export const configurationOf = (queue: Queue): QueueConfiguration =>
 const givenValue = '(given)';
 
 const withoutSecrets = (
-  push: QueuePush,
+  { secret = hiddenValue, ...push }: QueuePushRequest,
   present: QueuePush | null,
   unchanged: readonly string[],
-): QueuePush => {
+): QueuePushRequest => {
   const shown = (value: string): string => (value === hiddenValue ? value : givenValue);
   const url = new URL(push.url);
   url.hash = '';
@@ -40,6 +41,7 @@ const withoutSecrets = (
   const headers = Object.entries(push.headers ?? present?.headers ?? {});
   return {
     ...push,
+    ...(secret === hiddenValue || unchanged.includes('/push/secret') ? {} : { secret: givenValue }),
     url: present !== null && unchanged.includes('/push/url') ? present.url : url.href,
     headers: Object.fromEntries(
       headers.map(([name, value]) => [
@@ -70,6 +72,12 @@ const settingChanges = (
 /** A push without `headers` keeps the stored ones, unlike every other setting that a file lacks. */
 const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
   push === null || push.headers !== undefined ? [] : Object.keys(present?.push?.headers ?? {});
+
+/** Leaving it out keeps the signing secret too, and the service of an earlier release refuses the member. */
+const withoutKeptSecret = (wanted: QueueConfiguration, present: Queue | undefined): QueueConfiguration =>
+  wanted.push?.secret === hiddenValue && present?.push
+    ? { ...wanted, push: { ...wanted.push, secret: undefined } }
+    : wanted;
 
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
@@ -123,9 +131,10 @@ export class QueueApply {
       }));
   }
 
-  async #planPut({ name, settings: wanted, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
+  async #planPut({ name, settings: given, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
     const { queues } = this.context.client;
     const present = this.#present.get(name);
+    const wanted = withoutKeptSecret(given, present);
     const kept = keptHeadersOf(wanted, present);
     if (kept.length > 0)
       check.warn(

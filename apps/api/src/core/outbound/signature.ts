@@ -1,10 +1,18 @@
 /** Signs requests by Standard Webhooks. */
 import { createHmac, randomBytes } from 'node:crypto';
+import { limits } from '@spool/contracts';
+import type { SigningSecrets } from '../../store/secret-columns.js';
 
 const prefix = 'whsec_';
 const secretBytes = 32;
 
 export const newSigningSecret = (): string => `${prefix}${randomBytes(secretBytes).toString('base64')}`;
+
+/** The secrets after a change. The present one signs too for a day, so that receivers have time to follow. */
+export const rotated = (present: SigningSecrets, secret: string, nowMs: number): SigningSecrets =>
+  secret === present.secret
+    ? { secret, previous: present.previous }
+    : { secret, previous: { secret: present.secret, untilMs: nowMs + limits.pushSecretOverlapMs } };
 
 /** A request to sign. Its id is the same for every attempt, and has no dot. */
 export interface SignedMessage {

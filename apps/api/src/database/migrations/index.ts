@@ -41,6 +41,7 @@ import { KeepSketchesOfDurations1764773000000 } from './1764773000000-keep-sketc
 import { KeepFirstRuns1764779000000 } from './1764779000000-keep-first-runs.js';
 import { CreateRecentAttempts1764780000000 } from './1764780000000-create-recent-attempts.js';
 import { MarkOlderWebhookIds1764781000000 } from './1764781000000-mark-older-webhook-ids.js';
+import { WidenSecrets1764782000000 } from './1764782000000-widen-secrets.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -89,4 +90,5 @@ export const migrations: readonly Migration[] = [
   KeepFirstRuns1764779000000,
   CreateRecentAttempts1764780000000,
   MarkOlderWebhookIds1764781000000,
+  WidenSecrets1764782000000,
 ];

@@ -3,28 +3,37 @@ import { Inject, Injectable } from '@nestjs/common';
 import {
   type AlertChannel,
   type AlertChannelConfiguration,
+  type AlertChannelSecret,
   type AlertDelivery,
   hiddenValue,
   limits,
 } from '@spool/contracts';
 import { type Config, CONFIG, serviceUrl } from '../../config/config.js';
-import { newSigningSecret } from '../../core/outbound/signature.js';
+import { newSigningSecret, rotated } from '../../core/outbound/signature.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
+import { Keyring } from '../../shared/keyring.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTimeOrNull } from '../../shared/time.js';
 import {
   type ChannelRecord,
+  type ChannelTarget,
   deleteChannel,
   findChannel,
   listChannels,
   lockAlertLimits,
   lockChannel,
+  signingSecretsOf,
   storeChannel,
+  storeSettings,
+  storeSigningSecrets,
   storeWorking,
+  urlOf,
 } from '../../store/alert-channels.js';
 import { recordAudit } from '../../store/audit-log.js';
+import type { SigningSecrets } from '../../store/secret-columns.js';
+import { ifReadable, openChannel } from './channel-secrets.js';
 import { testMessageOf } from './message.js';
 import { AlertSender } from './sender.js';
 
@@ -44,8 +53,18 @@ const toChannelResponse = (channel: ChannelRecord): AlertChannel => ({
 
 const targetOf = (name: string) => ({ type: 'alert-channel', id: name }) as const;
 
-const keptUrl = (stored: ChannelRecord | null, { type }: AlertChannelConfiguration): string => {
-  if (stored?.settings.type === type) return stored.url;
+const webhook = (channel: ChannelRecord): ChannelRecord => {
+  if (channel.settings.type === 'webhook') return channel;
+  throw new SpoolError('conflict', `Only a webhook signs its messages, and "${channel.name}" is none.`);
+};
+
+const toSecretResponse = ({ secret, previous }: SigningSecrets): AlertChannelSecret => ({
+  secret,
+  previousUntil: isoTimeOrNull(previous?.untilMs ?? null),
+});
+
+const withKeptUrl = (stored: ChannelRecord | null, { type }: AlertChannelConfiguration): ChannelRecord => {
+  if (stored?.settings.type === type) return stored;
   const message = 'A new channel, or one of another type, has no address to keep: give its "url".';
   throw validationFailed([{ path: '/url', message }]);
 };
@@ -61,6 +80,7 @@ export class AlertChannelsService {
   constructor(
     private readonly database: Database,
     private readonly sender: AlertSender,
+    private readonly keyring: Keyring,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -91,17 +111,32 @@ export class AlertChannelsService {
     return await this.database.write(async (sql) => {
       await lockAlertLimits(sql);
       const stored = await lockChannel(sql, name);
-      const url = newUrl ?? keptUrl(stored, given);
-      if (stored === null) await requireRoom(sql);
-      storeChannel(sql, { name, settings, url, secret: newSigningSecret() });
+      if (newUrl === undefined) storeSettings(sql, withKeptUrl(stored, given), settings);
+      else await this.storeWithUrl(sql, stored, { name, settings, url: newUrl });
+      const storedUrl = stored && ifReadable(() => urlOf(this.keyring, stored));
       recordAudit(sql, audit, {
         target: targetOf(name),
         before: stored?.settings ?? null,
-        after: url === stored?.url ? settings : { ...settings, url: hiddenValue },
+        after: newUrl === undefined || newUrl === storedUrl ? settings : { ...settings, url: hiddenValue },
       });
       const channel = toChannelResponse(existing(name, await findChannel(sql, name)));
       return { channel, isNew: stored === null };
     });
+  }
+
+  private async storeWithUrl(
+    sql: Sql,
+    stored: ChannelRecord | null,
+    channel: Pick<ChannelTarget, 'name' | 'settings' | 'url'>,
+  ): Promise<void> {
+    const { keyring } = this;
+    const secret = newSigningSecret();
+    if (stored === null) await requireRoom(sql);
+    storeChannel(sql, keyring, { ...channel, secret });
+    // A receiver knows the secret of a webhook, so only a rotation replaces that one.
+    const isUsed = stored?.settings.type === 'webhook' && channel.settings.type === 'webhook';
+    if (stored !== null && !isUsed && ifReadable(() => signingSecretsOf(keyring, stored)) === null)
+      storeSigningSecrets(sql, keyring, channel.name, { secret, previous: null });
   }
 
   /** Throws `not_found`. */
@@ -115,14 +150,32 @@ export class AlertChannelsService {
   }
 
   /** Throws `not_found`, and `conflict` for a channel that signs nothing. */
-  async readSecret(name: string, audit: AuditContext): Promise<string> {
+  async readSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
     requireEveryQueue(audit.caller);
     return await this.database.write(async (sql) => {
-      const { settings, secret } = existing(name, await findChannel(sql, name));
-      if (settings.type !== 'webhook')
-        throw new SpoolError('conflict', `Only a webhook signs its messages, and "${name}" is none.`);
+      const target = openChannel(this.keyring, webhook(existing(name, await findChannel(sql, name))));
       recordAudit(sql, audit, { target: targetOf(name) });
-      return secret;
+      return toSecretResponse(target);
+    });
+  }
+
+  /**
+   * Throws as {@link readSecret} does. A secret that cannot be decrypted is replaced only once the address can be: else
+   * the replica may just have the wrong key.
+   */
+  async rotateSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
+    requireEveryQueue(audit.caller);
+    const { keyring } = this;
+    return await this.database.write(async (sql) => {
+      await lockAlertLimits(sql);
+      const channel = webhook(existing(name, await lockChannel(sql, name)));
+      urlOf(keyring, channel);
+      const present = ifReadable(() => signingSecretsOf(keyring, channel));
+      const secret = newSigningSecret();
+      const secrets = present === null ? { secret, previous: null } : rotated(present, secret, channel.nowMs);
+      storeSigningSecrets(sql, keyring, name, secrets);
+      recordAudit(sql, audit, { target: targetOf(name) });
+      return toSecretResponse(secrets);
     });
   }
 
@@ -135,7 +188,8 @@ export class AlertChannelsService {
       return found;
     });
     const message = testMessageOf({ channel: name, origin: serviceUrl(this.config), nowMs: channel.nowMs });
-    const { delivered, error } = await this.sender.send(channel, `test_${randomUUID()}`, message);
+    const target = openChannel(this.keyring, channel);
+    const { delivered, error } = await this.sender.send(target, `test_${randomUUID()}`, message);
     if (error === null && channel.error !== null)
       await this.database.write(async (sql) => storeWorking(sql, name));
     return { delivered, error };

@@ -36,9 +36,14 @@ export class AlertsController {
   }
 
   @Serves(routes.getAlertChannelSecret)
-  async getSecret({ params, caller, request }: Call<typeof routes.getAlertChannelSecret>) {
+  getSecret({ params, caller, request }: Call<typeof routes.getAlertChannelSecret>) {
     const audit = auditedRead('alert-channel.read-secret', caller, request);
-    return { secret: await this.channels.readSecret(params.name, audit) };
+    return this.channels.readSecret(params.name, audit);
+  }
+
+  @Serves(routes.rotateAlertChannelSecret)
+  rotateSecret({ params, audit }: Call<typeof routes.rotateAlertChannelSecret>) {
+    return this.channels.rotateSecret(params.name, audit);
   }
 
   @Serves(routes.testAlertChannel)

@@ -4,6 +4,7 @@ import type { Logger } from 'pino';
 import type { Job } from '../../core/job-scheduler.js';
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import type { Keyring } from '../../shared/keyring.js';
 import { withDeadline } from '../../shared/time.js';
 import {
   type ChannelRecord,
@@ -19,6 +20,7 @@ import {
 } from '../../store/alert-channels.js';
 import { listSilences } from '../../store/alert-silences.js';
 import { alertsOf, type Findings } from './alerts.js';
+import { ifReadable, noteUnreadable, openChannel } from './channel-secrets.js';
 import type { AlertMessage } from './message.js';
 import { nothingTold, type Pace, type Situation, type Told } from './news.js';
 import { nextMessage } from './next-message.js';
@@ -29,6 +31,7 @@ export interface AlertDependencies {
   readonly database: Database;
   readonly logger: Logger;
   readonly sender: AlertSender;
+  readonly keyring: Keyring;
   readonly readFindings: () => Promise<Findings>;
   /** The address of the console, for links. */
   readonly origin: string;
@@ -58,6 +61,7 @@ export class SendAlerts implements Job {
     const { database, pace } = this.service;
     const channels = await database.read(listChannels);
     if (channels.length === 0) return;
+    await noteUnreadable(this.service, channels);
     try {
       await this.check(channels.filter((channel) => needsCheck(channel, pace)));
     } finally {
@@ -114,19 +118,22 @@ export class SendAlerts implements Job {
   }
 
   private async deliver(name: string): Promise<void> {
-    const { database, sender, logger } = this.service;
+    const { database, sender, keyring, logger } = this.service;
     const leased = await database.write(async (sql) => {
       const channel = await lockChannel(sql, name);
       if (channel === null || channel.messageId === null || !channel.isDue) return null;
+      const target = ifReadable(() => openChannel(keyring, channel));
+      // The message waits for a replica that has the key.
+      if (target === null) return null;
       const text = await leaseMessage(sql, name, leaseMs);
-      return text === null ? null : { channel, id: channel.messageId, text };
+      return text === null ? null : { channel, target, id: channel.messageId, text };
     });
     if (leased === null) return;
-    const { channel, id, text } = leased;
+    const { channel, target, id, text } = leased;
     const renew = (): void =>
       void database.write(async (sql) => renewLease(sql, channel, leaseMs)).catch(() => undefined);
     const renewals = setInterval(renew, leaseMs / 3).unref();
-    const delivery = await sendOrShorten((formId, form) => sender.send(channel, formId, form), {
+    const delivery = await sendOrShorten((formId, form) => sender.send(target, formId, form), {
       id,
       message: JSON.parse(text) as AlertMessage,
       earlierAttempts: channel.attempts,

@@ -89,13 +89,14 @@ export class AlertSender {
   }
 
   private async post(
-    { url, secret, settings }: ChannelTarget,
+    { url, secret, previous, settings }: ChannelTarget,
     id: string,
     message: AlertMessage,
   ): Promise<SendResult> {
     const isSlack = settings.type === 'slack';
     const body = Buffer.from(JSON.stringify(isSlack ? slackBodyOf(message) : message));
-    const headers = isSlack ? {} : signatureHeaders([secret], { id, sentAtMs: Date.now(), body });
+    const secrets = previous === null ? [secret] : [secret, previous.secret];
+    const headers = isSlack ? {} : signatureHeaders(secrets, { id, sentAtMs: Date.now(), body });
     const endpoint = new Endpoint(url, this.guard);
     const result = await endpoint.post({ headers, body, timeoutMs: limits.alertTimeoutMs });
     endpoint.close();

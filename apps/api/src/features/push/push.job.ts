@@ -11,6 +11,7 @@ import type { QueueStatsRecorder } from '../../core/transaction/stats-recorder.j
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Database } from '../../database/database.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
+import { type Keyring, UnreadableSecret } from '../../shared/keyring.js';
 import type { Shutdown } from '../../shared/shutdown.js';
 import { listPushQueues, type PushQueue, storeRefusal } from '../../store/push-targets.js';
 import type { Metrics } from '../../telemetry/metrics.js';
@@ -42,6 +43,7 @@ export interface PushDependencies {
   readonly transactions: TaskTransactions;
   readonly recorder: QueueStatsRecorder;
   readonly guard: AddressGuard;
+  readonly keyring: Keyring;
   readonly exchanges: Exchanges;
 }
 
@@ -49,6 +51,7 @@ const audit: AuditContext = { ...systemAuditContext('task.exchange'), isAudited:
 const isStillKnown = (): Promise<boolean> => Promise.resolve(true);
 /** The part of a stop that deliveries may take. The rest is for closing. */
 const partOfStop = 0.8;
+const betweenReadsMs = 5_000;
 
 /** Keeps a pusher for each queue that pushes. While there is none, it reads nothing until it is notified of one. */
 export class PushTasks implements Job, BeforeApplicationShutdown {
@@ -57,11 +60,14 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
   private readonly pushers = new Map<number, QueuePusher>();
   /** Those that have stopped, until their last deliveries have ended. */
   private readonly ending = new Map<QueuePusher, Promise<void>>();
+  /** The queues whose secrets this replica cannot decrypt, as it last read them. */
+  private readonly unreadable = new Map<number, { readonly version: number; readonly atMs: number }>();
   private readonly parts: PusherParts;
   private mustRead = true;
 
   constructor(private readonly service: PushDependencies) {
-    const { database, shutdown, exchanges, logger, transactions, guard, metrics, recorder } = service;
+    const { database, shutdown, exchanges, logger, transactions, guard, keyring, metrics, recorder } =
+      service;
     const seconds = metrics.seconds({
       name: 'spool_push_duration_seconds',
       help: 'Time that a delivery took, by outcome; their number is the number of deliveries.',
@@ -73,7 +79,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
       exchange: (queue, request, disconnected) =>
         exchanges.exchange(queue, request, { audit, disconnected, isStillKnown, leaseMsOf: leaseMsIn }),
       handBack: (task) => undoClaim(transactions, [task]),
-      readReceiver: (queue) => database.readSnapshot((sql) => Receiver.read(sql, queue, guard)),
+      readReceiver: (queue) => database.readSnapshot((sql) => Receiver.read(sql, queue, guard, keyring)),
       noteRefusal: (queueId, reason) => database.write(async (sql) => storeRefusal(sql, queueId, reason)),
       noteResponse: (queueId, answer) => recorder.recordResponse(queueId, answer),
       observe: ({ kind }, durationMs) => seconds.observe({ outcome: kind }, durationMs / 1_000),
@@ -112,10 +118,22 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
     clearTimeout(timer);
   }
 
-  private async begin({ id, name }: PushQueue): Promise<void> {
-    const receiver = await this.parts.readReceiver(name);
-    if (receiver?.queue.id === id && !this.service.shutdown.draining.aborted)
-      this.pushers.set(id, new QueuePusher(this.parts, receiver));
+  /** Secrets that cannot be read are tried again, since another replica may convert them. */
+  private async begin({ id, name, version }: PushQueue): Promise<void> {
+    const last = this.unreadable.get(id);
+    if (last?.version === version && performance.now() - last.atMs < betweenReadsMs) return;
+    try {
+      const receiver = await this.parts.readReceiver(name);
+      this.unreadable.delete(id);
+      if (receiver?.queue.id === id && !this.service.shutdown.draining.aborted)
+        this.pushers.set(id, new QueuePusher(this.parts, receiver));
+    } catch (error) {
+      if (!(error instanceof UnreadableSecret)) throw error;
+      if (last === undefined)
+        this.service.logger.error({ queue: name, reason: error.message }, 'a queue cannot push');
+      this.unreadable.set(id, { version, atMs: performance.now() });
+      await this.parts.noteRefusal(id, error.message);
+    }
   }
 
   private endAllBut(queues: readonly PushQueue[]): void {

@@ -1,18 +1,20 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { defaultPriority, type LeasedTask, limits, type PushSecret, type PushTest } from '@spool/contracts';
+import { defaultPriority, type LeasedTask, type PushSecret, type PushTest } from '@spool/contracts';
 import { AddressGuard } from '../../core/outbound/address-guard.js';
-import { newSigningSecret } from '../../core/outbound/signature.js';
+import { newSigningSecret, rotated } from '../../core/outbound/signature.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { RawJson } from '../../http/json.js';
 import { type AuditContext, coversEveryQueue } from '../../shared/caller.js';
+import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
-import { type PushTarget, readPushTarget, storeRotation } from '../../store/push-targets.js';
+import { type PushTarget, readPushTarget, storePushTarget } from '../../store/push-targets.js';
 import { findQueue, lockQueue, type QueueRecord, storeConfiguration } from '../../store/queues.js';
+import type { SigningSecrets } from '../../store/secret-columns.js';
 import { outcomeOf, startOfBody } from './delivery-outcome.js';
 import { Receiver } from './receiver.js';
 
@@ -26,11 +28,12 @@ const doesNotPush = (name: string): SpoolError =>
 
 const targetOf = async (
   sql: Sql,
+  keyring: Keyring,
   name: string,
   queue: QueueRecord | null,
 ): Promise<{ readonly queue: QueueRecord; readonly target: PushTarget }> => {
   if (queue === null) throw queueNotFound(name);
-  const target = await readPushTarget(sql, queue.id);
+  const target = await readPushTarget(sql, keyring, queue.id);
   if (target === null) throw doesNotPush(name);
   return { queue, target };
 };
@@ -38,7 +41,7 @@ const targetOf = async (
 const auditOn = (sql: Sql, audit: AuditContext, name: string): void =>
   recordAudit(sql, audit, { target: { type: 'queue', id: name }, queue: name });
 
-const toSecretResponse = ({ secret, previous }: PushTarget): PushSecret => ({
+const toSecretResponse = ({ secret, previous }: SigningSecrets): PushSecret => ({
   secret,
   previousUntil: isoTimeOrNull(previous?.untilMs ?? null),
 });
@@ -65,11 +68,12 @@ export class PushService {
     private readonly database: Database,
     private readonly guard: AddressGuard,
     private readonly notifier: Notifier,
+    private readonly keyring: Keyring,
   ) {}
 
   readSecret(name: string, audit: AuditContext): Promise<PushSecret> {
     return this.database.write(async (sql) => {
-      const { target } = await targetOf(sql, name, await findQueue(sql, name));
+      const { target } = await targetOf(sql, this.keyring, name, await findQueue(sql, name));
       auditOn(sql, audit, name);
       return toSecretResponse(target);
     });
@@ -77,20 +81,16 @@ export class PushService {
 
   /** The queue gets a new version, by which every replica signs the next task that it dequeues with both secrets. */
   async rotateSecret(name: string, audit: AuditContext): Promise<PushSecret> {
-    const rotated = await this.database.write(async (sql) => {
-      const { queue, target } = await targetOf(sql, name, await lockQueue(sql, name));
-      const rotation = {
-        previous: target.secret,
-        secret: newSigningSecret(),
-        overlapMs: limits.pushSecretOverlapMs,
-      };
-      storeRotation(sql, queue.id, rotation);
+    const response = await this.database.write(async (sql) => {
+      const { queue, target } = await targetOf(sql, this.keyring, name, await lockQueue(sql, name));
+      const secrets = rotated(target, newSigningSecret(), target.nowMs);
+      storePushTarget(sql, this.keyring, queue.id, { ...target, ...secrets });
       await storeConfiguration(sql, queue, queue.configuration);
       auditOn(sql, audit, name);
-      return toSecretResponse((await targetOf(sql, name, queue)).target);
+      return toSecretResponse(secrets);
     });
     this.notifier.notifyPush();
-    return rotated;
+    return response;
   }
 
   /** Posts a task that does not exist. Throws `forbidden` unless the caller covers every queue. */
@@ -98,10 +98,12 @@ export class PushService {
     if (!coversEveryQueue(audit.caller))
       throw new SpoolError('forbidden', 'Only an admin of every queue sends a test request.');
     await this.database.write(async (sql) => {
-      await targetOf(sql, name, await findQueue(sql, name));
+      await targetOf(sql, this.keyring, name, await findQueue(sql, name));
       auditOn(sql, audit, name);
     });
-    const receiver = await this.database.readSnapshot((sql) => Receiver.read(sql, name, this.guard));
+    const receiver = await this.database.readSnapshot((sql) =>
+      Receiver.read(sql, name, this.guard, this.keyring),
+    );
     if (receiver === null) throw doesNotPush(name);
     const startedAtMs = performance.now();
     const task = testTaskOf(name, payload ?? 'null', Date.now());

@@ -6,6 +6,7 @@ import type { ClaimedTask } from '../../core/claim/claim.js';
 import { toLeasedTaskResponse } from '../../http/task-presenter.js';
 import { listedMessage, type PushAnswer } from '../../shared/attempt-summary.js';
 import { systemCaller } from '../../shared/caller.js';
+import { nullIfUnreadable } from '../../shared/keyring.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { type DeliveryOutcome, outcomeOf } from './delivery-outcome.js';
 import { deliverLease, emptyReport, lookaheadFor, type SlotHost, type SlotReport } from './push-slot.js';
@@ -157,7 +158,7 @@ export class QueuePusher implements SlotHost {
   }
 
   private async read(): Promise<void> {
-    const receiver = await this.parts.readReceiver(this.name);
+    const receiver = await this.parts.readReceiver(this.name).catch(nullIfUnreadable);
     const isSameQueue = receiver?.queue.id === this.receiver.queue.id;
     // An older version is that of a database which was restored.
     if (isSameQueue && receiver.queue.version > this.receiver.queue.version) this.use(receiver);

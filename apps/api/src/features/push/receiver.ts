@@ -5,6 +5,7 @@ import { Endpoint } from '../../core/outbound/endpoint.js';
 import { signatureHeaders } from '../../core/outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { writeJson } from '../../http/json.js';
+import type { Keyring } from '../../shared/keyring.js';
 import { type PushTarget, readPushTarget } from '../../store/push-targets.js';
 import { findQueue, type QueueRecord } from '../../store/queues.js';
 
@@ -22,12 +23,17 @@ export class Receiver {
     this.endpoint = new Endpoint(target.url, guard, { headers: target.headers, others: this.secrets });
   }
 
-  /** Null where the queue is gone or does not push. The caller reads in one snapshot. */
-  static async read(sql: Sql, queueName: string, guard: AddressGuard): Promise<Receiver | null> {
+  /** Null where the queue is gone or does not push. The caller reads in one snapshot. Throws `UnreadableSecret`. */
+  static async read(
+    sql: Sql,
+    queueName: string,
+    guard: AddressGuard,
+    keyring: Keyring,
+  ): Promise<Receiver | null> {
     const queue = await findQueue(sql, queueName);
     const push = queue?.configuration.push ?? null;
     if (queue === null || push === null) return null;
-    const target = await readPushTarget(sql, queue.id);
+    const target = await readPushTarget(sql, keyring, queue.id);
     return target === null ? null : new Receiver(queue, push, target, guard);
   }
 

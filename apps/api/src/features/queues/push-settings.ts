@@ -5,24 +5,38 @@ import {
   hiddenValue,
   type QueueConfiguration,
   type QueuePush,
+  type QueuePushRequest,
 } from '@spool/contracts';
 import type { AddressGuard } from '../../core/outbound/address-guard.js';
-import { newSigningSecret } from '../../core/outbound/signature.js';
+import { newSigningSecret, rotated } from '../../core/outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, mayCompareSecrets } from '../../shared/caller.js';
+import { type Keyring, UnreadableSecret } from '../../shared/keyring.js';
 import { type RequestIssue, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import {
   type PushAddress,
+  type PushTarget,
   readPushTarget,
   removePushTarget,
   storePushTarget,
 } from '../../store/push-targets.js';
 import type { QueueRecord } from '../../store/queues.js';
+import type { SigningSecrets } from '../../store/secret-columns.js';
 
-/** The push of a queue. */
-interface PushSettings {
-  readonly shown: QueuePush;
-  readonly address: PushAddress;
+/** A request to change a queue, which is locked, new, or only checked. */
+export interface QueueChange {
+  readonly current: QueueRecord | null;
+  readonly given: QueueConfiguration;
+  readonly caller: Caller;
+}
+
+/** The push that a change leads to. */
+interface PushPlan {
+  readonly shown: QueuePush | null;
+  /** The stored secrets, where they were read. */
+  readonly before: PushTarget | null;
+  /** Null where no secret is written. */
+  readonly after: (PushAddress & SigningSecrets) | null;
 }
 
 const hiddenQuery = `?${hiddenValue}`;
@@ -75,50 +89,115 @@ const addressOf = (given: QueuePush, stored: PushAddress | null): PushAddress =>
 const hiddenHeadersOf = (headers: PushAddress['headers']): Record<string, string> =>
   Object.fromEntries(Object.keys(headers).map((name) => [name, hiddenValue]));
 
-/** The push that a configuration leads to; null for none. Throws `validation_failed`. */
-const pushSettingsOf = (
-  { push, maxRunMs }: QueueConfiguration,
-  stored: PushAddress | null,
-): PushSettings | null => {
-  if (push === null) return null;
-  const leaseMs = push.timeoutMs + push.graceMs;
-  if (maxRunMs !== 0 && maxRunMs < leaseMs) {
-    const message = `"maxRunMs" is 0, or at least "push.timeoutMs" plus "push.graceMs": ${leaseMs}.`;
-    throw validationFailed([{ path: '/maxRunMs', message }]);
+/** Throws `validation_failed`. */
+const checkMaxRun = ({ push, maxRunMs }: QueueConfiguration): void => {
+  const leaseMs = push === null ? 0 : push.timeoutMs + push.graceMs;
+  if (maxRunMs === 0 || maxRunMs >= leaseMs) return;
+  const message = `"maxRunMs" is 0, or at least "push.timeoutMs" plus "push.graceMs": ${leaseMs}.`;
+  throw validationFailed([{ path: '/maxRunMs', message }]);
+};
+
+const isGiven = (secret: string | undefined): secret is string =>
+  secret !== undefined && secret !== hiddenValue;
+
+/** Whether a request has the address and the headers as a read shows them, and no signing secret. */
+const keepsSecrets = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): boolean =>
+  Object.assign(new URL(url), { hash: '' }).href === shown.url &&
+  (headers === undefined || isDeepStrictEqual(headers, shown.headers)) &&
+  !isGiven(secret);
+
+const givesSecrets = ({ url, headers = {}, secret }: QueuePushRequest): boolean =>
+  shownUrlOf(url) !== new URL(url).href || [secret, ...Object.values(headers)].some(isGiven);
+
+/** Throws `validation_failed`. */
+const signingSecretsOf = (given: string | undefined, stored: PushTarget | null): SigningSecrets => {
+  if (stored !== null) return rotated(stored, isGiven(given) ? given : stored.secret, stored.nowMs);
+  if (given === hiddenValue) throw validationFailed([missingValue('/push/secret')]);
+  return { secret: given ?? newSigningSecret(), previous: null };
+};
+
+/** The parts that a request takes from the stored secrets. */
+const keptPartsOf = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): string[] => {
+  const { username, search } = new URL(url);
+  return [
+    ...(username === hiddenValue || search === hiddenQuery ? ['/push/url'] : []),
+    ...Object.entries(headers ?? shown.headers ?? {})
+      .filter(([, value]) => !isGiven(value))
+      .map(([name]) => `/push/headers/${name}`),
+    ...(isGiven(secret) ? [] : ['/push/secret']),
+  ];
+};
+
+/** Secrets that cannot be decrypted are replaced only by a request that gives them all. Throws `validation_failed`. */
+const readStored = async (
+  sql: Sql,
+  keyring: Keyring,
+  current: QueueRecord | null,
+  given: QueuePushRequest,
+): Promise<PushTarget | null> => {
+  const shown = current?.configuration.push ?? null;
+  if (current === null || shown === null) return null;
+  try {
+    return await readPushTarget(sql, keyring, current.id);
+  } catch (error) {
+    if (!(error instanceof UnreadableSecret)) throw error;
+    const message = `${error.reason} Start Spool with the right key, or give this value again.`;
+    const issues = keptPartsOf(given, shown).map((path) => ({ path, message }));
+    if (issues.length > 0) throw validationFailed(issues);
+    return null;
   }
-  const address = addressOf(push, stored);
+};
+
+/**
+ * An address reaches the network of the whole installation, so only a caller who covers every queue changes a push. For
+ * any other the secrets are not even read, so the result confirms no guess. Throws `validation_failed`, `forbidden`.
+ */
+const planPush = async (
+  sql: Sql,
+  keyring: Keyring,
+  { current, given, caller }: QueueChange,
+): Promise<PushPlan> => {
+  checkMaxRun(given);
+  const present = current?.configuration.push ?? null;
+  const requireEveryQueue = (): void => {
+    if (coversEveryQueue(caller)) return;
+    throw new SpoolError(
+      'forbidden',
+      'Only an admin of every queue sets, changes or removes "push": send it back as a read returns it.',
+    );
+  };
+  if (given.push === null) {
+    if (present !== null) requireEveryQueue();
+    return { shown: null, before: null, after: null };
+  }
+  const { secret, ...settings } = given.push;
+  if (present !== null && keepsSecrets(given.push, present)) {
+    const shown = { ...settings, url: present.url, headers: present.headers };
+    if (!isDeepStrictEqual(shown, present)) requireEveryQueue();
+    return { shown, before: null, after: null };
+  }
+  requireEveryQueue();
+  const before = await readStored(sql, keyring, current, given.push);
+  const address = addressOf(settings, before);
   return {
-    address,
-    shown: { ...push, url: shownUrlOf(address.url), headers: hiddenHeadersOf(address.headers) },
+    shown: { ...settings, url: shownUrlOf(address.url), headers: hiddenHeadersOf(address.headers) },
+    before,
+    after: { ...address, ...signingSecretsOf(secret, before) },
   };
 };
 
-/** An address reaches the network of the whole installation. Throws `forbidden`. */
-const checkMayChangePush = <Push>(caller: Caller, before: Push, after: Push): void => {
-  if (coversEveryQueue(caller) || isDeepStrictEqual(before, after)) return;
-  throw new SpoolError(
-    'forbidden',
-    'Only an admin of every queue sets, changes or removes "push": send it back as it is.',
-  );
+const unchangedPartsOf = ({ shown, before, after }: PushPlan): string[] => {
+  const isSame = (partOf: (target: PushAddress & SigningSecrets) => string | undefined): boolean =>
+    after === null || (before !== null && partOf(before) === partOf(after));
+  if (shown === null) return [];
+  return [
+    ...(isSame(({ url }) => url) ? ['/push/url'] : []),
+    ...Object.keys(shown.headers ?? {})
+      .filter((name) => isSame(({ headers }) => headers[name]))
+      .map((name) => `/push/headers/${name}`),
+    ...(isSame(({ secret }) => secret) ? ['/push/secret'] : []),
+  ];
 };
-
-const readPushSettings = async (sql: Sql, queue: QueueRecord | null): Promise<PushSettings | null> => {
-  const shown = queue?.configuration.push ?? null;
-  const target = queue === null || shown === null ? null : await readPushTarget(sql, queue.id);
-  return shown === null || target === null
-    ? null
-    : { shown, address: { url: target.url, headers: target.headers } };
-};
-
-const unchangedPartsOf = (before: PushAddress, after: PushAddress): string[] => [
-  ...(before.url === after.url ? ['/push/url'] : []),
-  ...Object.keys(after.headers)
-    .filter((name) => before.headers[name] === after.headers[name])
-    .map((name) => `/push/headers/${name}`),
-];
-
-const givesSecrets = ({ url, headers = {} }: QueuePush): boolean =>
-  shownUrlOf(url) !== new URL(url).href || Object.values(headers).some((value) => value !== hiddenValue);
 
 /**
  * Throws as {@link separateSecrets} does, and compares the secrets. For a caller who may not set them, nothing in the
@@ -126,41 +205,45 @@ const givesSecrets = ({ url, headers = {} }: QueuePush): boolean =>
  */
 export const checkPush = async (
   sql: Sql,
-  current: QueueRecord | null,
-  given: QueueConfiguration,
-  caller: Caller,
+  keyring: Keyring,
+  change: QueueChange,
 ): Promise<Omit<ConfigurationCheck, 'issues'>> => {
-  const before = await readPushSettings(sql, current);
-  const after = pushSettingsOf(given, before?.address ?? null);
-  checkMayChangePush(caller, before?.shown, after?.shown);
-  if (before === null || after === null) return { warnings: [], unchangedSecrets: [] };
-  if (mayCompareSecrets(caller))
-    return { warnings: [], unchangedSecrets: unchangedPartsOf(before.address, after.address) };
+  const { current, given, caller } = change;
+  const plan = await planPush(sql, keyring, change);
+  if (given.push === null || (current?.configuration.push ?? null) === null)
+    return { warnings: [], unchangedSecrets: [] };
+  if (mayCompareSecrets(caller)) {
+    const isAsked = (path: string): boolean => path !== '/push/secret' || given.push?.secret !== undefined;
+    return { warnings: [], unchangedSecrets: unchangedPartsOf(plan).filter(isAsked) };
+  }
   const warning = `Only an admin of every queue compares or changes the secrets of a push. "${hiddenValue}" keeps a secret.`;
-  return { warnings: given.push !== null && givesSecrets(given.push) ? [warning] : [], unchangedSecrets: [] };
+  return { warnings: givesSecrets(given.push) ? [warning] : [], unchangedSecrets: [] };
 };
 
 /**
- * The configuration to store for a locked or new queue, and a function that stores its secrets. A queue without push
- * costs no statement. Throws `validation_failed`, `forbidden`.
+ * The configuration to store, the one to audit, and a function that stores the secrets. A queue without push costs no
+ * statement. Throws `validation_failed`, `forbidden`.
  */
 export const separateSecrets = async (
   sql: Sql,
-  current: QueueRecord | null,
-  given: QueueConfiguration,
-  caller: Caller,
+  keyring: Keyring,
+  change: QueueChange,
 ): Promise<{
   readonly configuration: QueueConfiguration;
+  readonly audited: QueueConfiguration;
   readonly storeSecrets: (queueId: number) => void;
 }> => {
-  const before = await readPushSettings(sql, current);
-  const after = pushSettingsOf(given, before?.address ?? null);
-  checkMayChangePush(caller, before, after);
+  const { current, given } = change;
+  const { shown, before, after } = await planPush(sql, keyring, change);
+  const configuration = { ...given, push: shown };
+  const setsSecret = shown !== null && isGiven(given.push?.secret) && after?.secret !== before?.secret;
   return {
-    configuration: { ...given, push: after?.shown ?? null },
+    configuration,
+    audited: setsSecret ? { ...given, push: { ...shown, secret: hiddenValue } } : configuration,
     storeSecrets: (queueId) => {
-      if (after !== null) storePushTarget(sql, queueId, after.address, newSigningSecret());
-      else if (before !== null) removePushTarget(sql, queueId);
+      if (after !== null) storePushTarget(sql, keyring, queueId, after);
+      else if (shown === null && (current?.configuration.push ?? null) !== null)
+        removePushTarget(sql, queueId);
     },
   };
 };

@@ -3,6 +3,7 @@ import type { ConfigurationCheck, QueueCheckRequest, QueueConfiguration } from '
 import { AddressGuard } from '../../core/outbound/address-guard.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
+import { Keyring } from '../../shared/keyring.js';
 import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { listQueues, type QueueRecord } from '../../store/queues.js';
@@ -31,6 +32,7 @@ export class QueueCheckService {
   constructor(
     private readonly database: Database,
     private readonly guard: AddressGuard,
+    private readonly keyring: Keyring,
   ) {}
 
   async check(name: string, request: QueueCheckRequest, caller: Caller): Promise<ConfigurationCheck> {
@@ -59,7 +61,7 @@ export class QueueCheckService {
       await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
     await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));
     const push = await refusals.of('/push', () =>
-      this.database.read((sql) => checkPush(sql, current, given, caller)),
+      this.database.read((sql) => checkPush(sql, this.keyring, { current, given, caller })),
     );
     if (current !== null)
       await refusals.of('/threadScope', () =>

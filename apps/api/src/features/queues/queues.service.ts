@@ -19,6 +19,7 @@ import { checkPrecondition, type Precondition } from '../../http/responses.js';
 import { validate } from '../../http/serves.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
+import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
@@ -61,6 +62,7 @@ import {
 @Injectable()
 export class QueuesService {
   @Inject(AddressGuard) declare private readonly guard: AddressGuard;
+  @Inject(Keyring) declare private readonly keyring: Keyring;
 
   constructor(
     private readonly database: Database,
@@ -82,10 +84,11 @@ export class QueuesService {
       const current = queues.find((queue) => queue.name === name) ?? null;
       checkPrecondition(precondition, { noun: 'queue', version: current?.version ?? null });
       checkForwarding(name, given, queues, audit.caller);
-      const { configuration, storeSecrets } = await separateSecrets(sql, current, given, audit.caller);
+      const change = { current, given, caller: audit.caller };
+      const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
       if (current === null) await insertQueue(sql, name, configuration);
       else await replaceConfiguration(sql, current, configuration);
-      recordConfiguration(sql, audit, name, { before: current?.configuration ?? null, after: configuration });
+      recordConfiguration(sql, audit, name, { before: current?.configuration ?? null, after: audited });
       const stored = await readAgain(sql, name);
       storeSecrets(stored.id);
       return { record: stored, isNew: current === null };
@@ -106,13 +109,17 @@ export class QueuesService {
       const queues = await lockForChange(sql, name, patch);
       const current = findIn(queues, name);
       checkPrecondition(precondition, { noun: 'queue', version: current.version });
-      const merged = mergeConfiguration(current.configuration, patch);
-      const { configuration, storeSecrets } = await separateSecrets(sql, current, merged, audit.caller);
+      const change = {
+        current,
+        given: mergeConfiguration(current.configuration, patch),
+        caller: audit.caller,
+      };
+      const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
       // Nobody deletes the target of a queue, so a target that stays is still there.
       if (targetOf(configuration) !== targetOf(current.configuration))
         checkForwarding(name, configuration, queues, audit.caller);
       await replaceConfiguration(sql, current, configuration);
-      recordConfiguration(sql, audit, name, { before: current.configuration, after: configuration });
+      recordConfiguration(sql, audit, name, { before: current.configuration, after: audited });
       storeSecrets(current.id);
       return await readAgain(sql, name);
     });

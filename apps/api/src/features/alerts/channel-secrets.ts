@@ -1,0 +1,57 @@
+/** What a replica does with the secrets of a channel, which it may be unable to decrypt. */
+import type { Logger } from 'pino';
+import type { Database } from '../../database/database.js';
+import { type Keyring, nullIfUnreadable, UnreadableSecret, unreadableWords } from '../../shared/keyring.js';
+import {
+  type ChannelRecord,
+  type ChannelTarget,
+  signingSecretsOf,
+  storeFailure,
+  urlOf,
+} from '../../store/alert-channels.js';
+
+const lostSecretRemedy = 'Start Spool with the right key, or rotate the secret of the channel.';
+
+/** Throws `UnreadableSecret`. */
+export const openChannel = (keyring: Keyring, channel: ChannelRecord): ChannelTarget => {
+  const url = urlOf(keyring, channel);
+  try {
+    return { name: channel.name, settings: channel.settings, url, ...signingSecretsOf(keyring, channel) };
+  } catch (error) {
+    throw error instanceof UnreadableSecret ? new UnreadableSecret(error.reason, lostSecretRemedy) : error;
+  }
+};
+
+/** The result of a read of secrets; null where they cannot be decrypted. */
+export const ifReadable = <Result>(read: () => Result): Result | null => {
+  try {
+    return read();
+  } catch (error) {
+    return nullIfUnreadable(error);
+  }
+};
+
+const failureOf = (keyring: Keyring, channel: ChannelRecord): string | null => {
+  try {
+    openChannel(keyring, channel);
+    return null;
+  } catch (error) {
+    if (error instanceof UnreadableSecret) return error.message;
+    throw error;
+  }
+};
+
+/** Shows a channel as failing while its secrets cannot be decrypted, so that nobody learns it from a missed alert. */
+export const noteUnreadable = async (
+  { database, keyring, logger }: { database: Database; keyring: Keyring; logger: Logger },
+  channels: readonly ChannelRecord[],
+): Promise<void> => {
+  for (const channel of channels) {
+    const { name, error } = channel;
+    const reason = failureOf(keyring, channel);
+    const wasUnreadable = error?.startsWith(unreadableWords) === true;
+    if (reason === null ? !wasUnreadable : reason === error) continue;
+    if (reason !== null) logger.error({ channel: name, reason }, 'an alert channel fails');
+    await database.write(async (sql) => storeFailure(sql, name, reason));
+  }
+};

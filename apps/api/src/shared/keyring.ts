@@ -1,0 +1,103 @@
+import { createHmac } from 'node:crypto';
+import { decrypt, encrypt } from './encryption.js';
+import { SpoolError } from './spool-error.js';
+
+/** The entry of `SPOOL_ENCRYPTION_KEY` that stands for plain text. */
+export const noKey = 'none';
+
+/** No URL, JSON or signing secret begins like this, so no release takes an encrypted value for a plain one. */
+const prefix = '$aes-256-gcm$';
+const idCharacters = 8;
+
+const bytesOf = (entry: string): Buffer | null => {
+  if (/^[0-9a-f]{64}$/i.test(entry)) return Buffer.from(entry, 'hex');
+  return /^[\w+/-]{43}=?$/.test(entry) ? Buffer.from(entry, 'base64') : null;
+};
+
+export const isKeyEntry = (entry: string): boolean => entry === noKey || bytesOf(entry) !== null;
+
+/** The id of the key that encrypted a stored value, or `none`. */
+export const keyIdOf = (stored: string): string =>
+  stored.startsWith(prefix) ? stored.slice(prefix.length, prefix.length + idCharacters) : noKey;
+
+/** A secret as the database has it. Its scope names its row and column, so it cannot be copied to another. */
+export interface StoredSecret {
+  readonly scope: string;
+  readonly stored: string;
+}
+
+/** The start of the reason of every {@link UnreadableSecret}. */
+export const unreadableWords = 'A secret cannot be decrypted';
+
+/** A stored secret that the keys of this replica do not decrypt. */
+export class UnreadableSecret extends SpoolError {
+  constructor(
+    readonly reason: string,
+    remedy = 'Start Spool with the right key, or give the secrets again.',
+  ) {
+    super('conflict', `${reason} ${remedy}`);
+  }
+}
+
+export const nullIfUnreadable = (error: unknown): null => {
+  if (error instanceof UnreadableSecret) return null;
+  throw error;
+};
+
+/** Encrypts and decrypts stored secrets. The first entry encrypts, all entries decrypt, and plain text is always read. */
+export class Keyring {
+  /** The ids of the entries, in their order. An id reveals nothing of its key. */
+  readonly ids: readonly string[];
+  readonly #keys = new Map<string, Buffer>();
+
+  constructor(entries: readonly string[]) {
+    this.ids = entries.map((entry) => {
+      const key = bytesOf(entry);
+      if (key === null) return noKey;
+      const id = createHmac('sha256', key).update('key id').digest('hex').slice(0, idCharacters);
+      this.#keys.set(id, key);
+      return id;
+    });
+  }
+
+  /** The id of the key that encrypts, or `none`. */
+  get firstId(): string {
+    return this.ids[0] ?? noKey;
+  }
+
+  /** The value to store. */
+  seal(scope: string, plain: string): string {
+    const key = this.#keys.get(this.firstId);
+    if (key === undefined) return plain;
+    return `${prefix}${this.firstId}$${encrypt(key, scope, plain).toString('base64url')}`;
+  }
+
+  /** The plain text; null where no key decrypts it. */
+  tryOpen({ scope, stored }: StoredSecret): string | null {
+    const id = keyIdOf(stored);
+    if (id === noKey) return stored;
+    const key = this.#keys.get(id);
+    const bytes = Buffer.from(stored.slice(prefix.length + idCharacters + 1), 'base64url');
+    return key === undefined ? null : decrypt(key, scope, bytes);
+  }
+
+  /** The plain text. Throws {@link UnreadableSecret}. */
+  open(secret: StoredSecret): string {
+    const plain = this.tryOpen(secret);
+    if (plain === null) throw new UnreadableSecret(this.whyUnreadable(secret));
+    return plain;
+  }
+
+  /** The value as the first key stores it. A value that cannot be read stays as it is. */
+  convert(secret: StoredSecret): string {
+    const plain = this.tryOpen(secret);
+    return plain === null ? secret.stored : this.seal(secret.scope, plain);
+  }
+
+  whyUnreadable({ stored }: StoredSecret): string {
+    const id = keyIdOf(stored);
+    if (this.#keys.has(id)) return `${unreadableWords}: its stored value is damaged.`;
+    const setting = this.ids.length === 0 ? 'is not set' : `has only ${this.ids.join(', ')}`;
+    return `${unreadableWords}: it needs the key with the id ${id}, and SPOOL_ENCRYPTION_KEY ${setting}.`;
+  }
+}
