@@ -377,7 +377,7 @@ export const operationPreview = z.object({
     .optional()
     .meta({
       description:
-        'For `restart`, on the first page: the threads in which a task stays dead that first ran before a restarted one, if any. `sample` has the earliest such task of up to ten threads.',
+        'For `restart` and `retry-now`, on the first page: the threads in which a task stays dead that first ran before a covered one, if any. `sample` names such a task for up to ten threads.',
     }),
 });
 export type OperationPreview = z.infer<typeof operationPreview>;

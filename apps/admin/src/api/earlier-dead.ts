@@ -5,10 +5,12 @@ import { client } from './client.js';
 /** The threads in which a task stays dead that ran before a restarted one. */
 export type EarlierDead = NonNullable<OperationPreview['earlierDead']>;
 
-/** What a restart of some tasks would leave dead before them; null for nothing. */
-export const findEarlierDead = async (ids: readonly string[]): Promise<EarlierDead | null> =>
-  (await client.operations.preview({ action: 'restart', filter: { ids: [...ids] } }, { limit: 1 }))
-    .earlierDead ?? null;
+/** What a restart or a retry of some tasks would leave dead before them; null for nothing. */
+export const findEarlierDead = async (
+  ids: readonly string[],
+  action: 'restart' | 'retry-now' = 'restart',
+): Promise<EarlierDead | null> =>
+  (await client.operations.preview({ action, filter: { ids: [...ids] } }, { limit: 1 })).earlierDead ?? null;
 
 /** The same for one task, read once. */
 export const useEarlierDead = (id: string) =>

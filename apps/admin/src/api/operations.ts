@@ -127,9 +127,13 @@ export const useRestartTasks = () =>
 export const undoOperation = async (id: string): Promise<Operation> =>
   pollWhile(await client.operations.undo(id), ({ undo }) => undo === 'running');
 
-/** Makes failed tasks due at once, with the other failed tasks of their threads; resolves when that is done. */
+/**
+ * Makes failed tasks due at once, with the other failed tasks of their threads; resolves when that is done. Where they
+ * would pass a dead task, it changes nothing and resolves to null.
+ */
 export const useRetryNow = () =>
   useChange(async (ids: readonly string[]) => {
+    if ((await findEarlierDead(ids, 'retry-now')) !== null) return null;
     const created = await client.operations.create({ action: 'retry-now', filter: { ids: [...ids] } });
     if (created.total === 0) throw new Error('No such task waits for a retry any longer.');
     return await pollWhile(created, ({ state }) => state === 'running');

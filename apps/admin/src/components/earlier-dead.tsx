@@ -11,20 +11,23 @@ interface EarlierDeadWarningProps {
   readonly earlier: EarlierDead;
   /** Whether each thread links to the plan of its whole restart; true by default. */
   readonly hasLinks?: boolean;
+  readonly isRetry?: boolean;
 }
 
-/** Warns that a restart would run tasks before earlier ones of their threads. */
+/** Warns that a restart or a retry would run tasks before earlier ones of their threads. */
 export const EarlierDeadWarning = ({
   earlier: { threadCount, sample },
   hasLinks = true,
+  isRetry = false,
 }: EarlierDeadWarningProps) => (
   <section className="hold-notice" aria-label="Earlier dead tasks">
     <div>
       <p>
         <strong>
-          An earlier task stays dead in {formatCounted(threadCount, 'thread')}, so this restart changes the
-          order.
+          An earlier task stays dead in {formatCounted(threadCount, 'thread')}, so this{' '}
+          {isRetry ? 'retry' : 'restart'} changes the order.
         </strong>
+        {isRetry && ' To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'}
       </p>
       {sample.slice(0, shownThreads).map(({ id, queue, threadId }) => (
         <p key={id}>
@@ -39,7 +42,7 @@ export const EarlierDeadWarning = ({
       {threadCount > shownThreads && (
         <p>
           The same holds for {formatCounted(threadCount - shownThreads, 'more thread')}.
-          {hasLinks && ' Widen the filter to include their tasks.'}
+          {hasLinks && !isRetry && ' Widen the filter to include their tasks.'}
         </p>
       )}
     </div>

@@ -29,9 +29,12 @@ interface RetryNowActionProps extends Pick<ActionButtonProps, 'isHidden' | 'size
   readonly onRetried?: () => void;
 }
 
-/** Ends the backoff of some tasks and of their threads, without a dialog; the toast offers an undo. */
+/** Ends the backoff of some tasks and of their threads, and the toast offers an undo. Behind a dead task it opens the plan. */
 export const RetryNowAction = ({ ids, onRetried, ...button }: RetryNowActionProps) => {
   const retry = useRetryNow();
+  const navigate = useNavigate();
+  const showPlan = () =>
+    void navigate({ to: '/operations/plan', search: { action: 'retry-now', ids: ids.join(',') } });
   return (
     <ActionButton
       {...button}
@@ -41,12 +44,14 @@ export const RetryNowAction = ({ ids, onRetried, ...button }: RetryNowActionProp
       isBusy={retry.isPending}
       onClick={() =>
         retry.run(ids, {
-          onSuccess: () => onRetried?.(),
-          notify: (operation) =>
+          onSuccess: (operation) => (operation === null ? showPlan() : onRetried?.()),
+          notify: (operation) => {
+            if (operation === null) return;
             showUndoable({
               message: <RetryMessage operation={operation} />,
               undo: async () => describeUndo(await undoOperation(operation.id)),
-            }),
+            });
+          },
           notifyFailure: (error) => showFailure('Nothing was retried', error),
         })
       }

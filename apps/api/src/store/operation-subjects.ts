@@ -10,7 +10,7 @@ import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { byFirstRun, firstTokenOfDead } from './first-runs.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
-import { selectRetried } from './retried-members.js';
+import { hasFailed, selectRetried } from './retried-members.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
 import { liveConditions, sharedConditions } from './task-search.js';
 import { fromView } from './task-views.js';
@@ -87,7 +87,7 @@ const liveTasks = (selection: OperationSelection, further: readonly Condition[])
 const enqueuedTasks = (selection: OperationSelection): Prepared => {
   const enqueued = liveConditions({ state: 'ENQUEUED', phase: selection.phase });
   return selection.action === 'retry-now'
-    ? selectRetried(liveTasks(selection, [...enqueued, ['t.attempt > 0']]), selection.coveredQueueIds)
+    ? selectRetried(liveTasks(selection, [...enqueued, hasFailed]), selection.coveredQueueIds)
     : liveTasks(selection, enqueued);
 };
 
@@ -158,7 +158,7 @@ const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
 };
 
 /** The subjects as a derived table `t`, and the condition for those that are left out. */
-const subjectsOf = (selection: OperationSelection) => {
+export const subjectsOf = (selection: OperationSelection) => {
   const [select, parameters] = selectSubjects({
     ...selection,
     queueIds: orNoQueue(selection.queueIds),

@@ -1,4 +1,3 @@
-import type { OperationPreview } from '@spool/contracts';
 import { hasRunPast } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
@@ -9,7 +8,6 @@ import { keyValues } from './sql.js';
 
 /** How many of a thread's dead tasks a dry run names. */
 const tasksAThread = 10;
-const threadsInSample = 10;
 
 /** A thread of which tasks would be restarted. */
 export interface SelectedThread {
@@ -93,51 +91,6 @@ export const selectFirstOfThreads = async (
     scheduledAtMs: row.scheduled_at.getTime(),
     diedAtMs: row.died_at.getTime(),
   }));
-};
-
-interface EarlierRow {
-  id: string;
-  name: string;
-  thread_id: Buffer;
-  threads: string | number;
-}
-
-/** The threads in which a restart would leave a task dead that first ran before a restarted one; undefined for none. */
-export const findEarlierDead = async (
-  sql: Sql,
-  selection: OperationSelection,
-): Promise<OperationPreview['earlierDead']> => {
-  const { queueIds, coveredQueueIds } = selection;
-  if (queueIds?.length === 0) return undefined;
-  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
-  const covered = deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
-  const isRestarted = `(${condition} AND NOT ${isDeadTaskTaken}) IS TRUE`;
-  const joinDead = `STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key`;
-  // Most threads come back whole, and cost no look at their attempts.
-  const splitThreads = `
-    SELECT DISTINCT t.thread_key FROM (
-      SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
-    ${joinDead} WHERE ${covered.condition} AND NOT (${isRestarted})`;
-  const statement = `
-    SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.thread_id, e.threads FROM (
-      SELECT g.id, COUNT(*) OVER () AS threads FROM (
-        SELECT MIN(IF(p.place = 1, p.id, NULL)) AS id FROM (
-          SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.is_restarted, ${byFirstRun('d')}) AS place FROM (
-            SELECT t.thread_key, t.id, ${firstTokenOfDead} AS first_token, ${isRestarted} AS is_restarted
-            FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}) d) p
-        GROUP BY p.thread_key
-        HAVING MIN(IF(p.is_restarted, NULL, p.first_token)) < MAX(IF(p.is_restarted, p.first_token, NULL))) g
-      ORDER BY g.id LIMIT ${threadsInSample}) e
-    STRAIGHT_JOIN dead_tasks t FORCE INDEX (PRIMARY) ON t.id = e.id
-    STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id ORDER BY t.id`;
-  const splitValues = [...parameters, ...covered.parameters, ...parameters];
-  const rows = await sql.rows<EarlierRow>(statement, [...parameters, ...splitValues, ...covered.parameters]);
-  const sample = rows.map((row) => ({
-    id: row.id,
-    queue: row.name,
-    threadId: row.thread_id.toString('utf8'),
-  }));
-  return rows[0] && { threadCount: Number(rows[0].threads), sample };
 };
 
 /** The most members of a thread that are counted. */

@@ -103,6 +103,19 @@ describe('tasks in backoff', () => {
     await expectGone(button(page, 'Retry now'));
     expect(await runAll('single')).toEqual(['create', 'pay']);
   });
+
+  it('are not retried past an earlier dead task without a warning', async () => {
+    await makeDead('passing');
+    const ship = await enqueue(stage.client, 'passing', { payload: 'ship', threadId: 'passing' });
+    await failNext('passing', hourMs);
+    const page = await stage.open(`/tasks/${ship}`);
+
+    await button(page, 'Retry now').click();
+
+    await expectShown(page.getByText('so this retry changes the order'));
+    await expectShown(button(page, 'Retry 1 task now'));
+    expect(await stage.client.tasks.get(ship)).toMatchObject({ phase: 'backoff' });
+  });
 });
 
 describe('a push that fails', () => {

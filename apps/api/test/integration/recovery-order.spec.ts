@@ -224,6 +224,38 @@ describe('R30: retry now', () => {
     expect(await typesRun(queue)).toEqual(steps);
   });
 
+  it('R23: orders the members whose backoff has ended behind a death', async () => {
+    const { queue, create, pay, ship } = await failedThread({ onDeath: 'hold' });
+    await reschedule(create, longAgo(0));
+    await here.fail([await here.takeOne(queue)]);
+    for (const [place, id] of [ship, pay].entries()) await reschedule(id, longAgo(place));
+    await retryNow({ queue });
+    await here.restart({ ids: [create] });
+    expect(await typesRun(queue)).toEqual(steps);
+  });
+
+  it('puts restarted tasks before those that arrived during the outage', async () => {
+    const { queue, threadId } = await deadThread();
+    await here.enqueue(queue, { threadId, type: 'mail' });
+    await operations.run({ action: 'restart', filter: { queue } });
+    await retryNow({ queue });
+    expect(await typesRun(queue)).toEqual([...steps, 'mail']);
+  });
+
+  it.each([
+    ['create', true],
+    ['ship', false],
+  ])('is previewed with a warning if %s is dead: %p', async (step, warns) => {
+    const thread = await failedThread();
+    const { queue, threadId } = thread;
+    await reschedule(thread[step], longAgo(0));
+    await here.fail([await here.takeOne(queue)]);
+    const { earlierDead } = await operations.preview({ action: 'retry-now', filter: { queue } });
+    expect(earlierDead).toEqual(
+      warns ? { threadCount: 1, sample: [{ id: thread.create, queue, threadId }] } : undefined,
+    );
+  });
+
   it('keeps the order of a thread that takes several steps', async () => {
     const [queue, threadId] = [await here.makeQueue(), freshName('order')];
     const tasks = await here.enqueueBatch(queue, repeat(120, { threadId }));

@@ -285,14 +285,19 @@ export const withVerifyOptions = (command: Command): Command =>
     .option('--canary <number>', 'so many first; the others if all of these passed', wholeNumberArgument)
     .option('--verify', 'follow until every restarted task has completed or failed again');
 
-/** Warns of a restart that passes a dead task of its thread. */
-export const warnOfEarlierDead = ({ output }: CommandContext, { earlierDead }: OperationPreview): void => {
+/** Warns of a restart or a retry that passes a dead task of its thread. */
+export const warnOfEarlierDead = (
+  { output }: CommandContext,
+  { action, earlierDead }: OperationPreview,
+): void => {
   if (earlierDead === undefined) return;
   const { threadCount, sample } = earlierDead;
   const tasks = sample.map(({ id, threadId }) => `task ${id} of ${threadId}`).join(', ');
   output.warning(
     `In ${formatCounted(threadCount, 'thread')}, an earlier task stays dead: ${tasks}${threadCount > sample.length ? ', …' : ''}. ` +
-      'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.',
+      (action === 'restart'
+        ? 'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.'
+        : 'To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'),
   );
 };
 
@@ -396,7 +401,7 @@ export const addBulk = (program: Command): void => {
   addAction(bulk, 'restore', 'Return cancelled tasks to their places');
   addAction(bulk, 'purge', 'Delete ENQUEUED tasks for good');
   addAction(bulk, 'reschedule', 'Give ENQUEUED tasks another time');
-  addAction(bulk, 'retry-now', 'End the backoff of failed tasks; their threads keep their order');
+  addAction(bulk, 'retry-now', 'Make failed tasks due, in the order in which they first ran');
   addAction(bulk, 'prioritize', 'Give ENQUEUED tasks another priority');
   addAction(bulk, 'move', 'Move ENQUEUED tasks to another queue; threads keep their order');
   addAction(bulk, 'hold', 'Hold the threads of the live tasks that match; needs --reason');

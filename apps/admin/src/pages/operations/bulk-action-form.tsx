@@ -121,7 +121,7 @@ const ValueField = ({ parameter, control }: ValueFieldProps) => {
 };
 
 const describeNoMatch = ({ action }: NewOperation): string =>
-  `The filter matches no ${action === 'retry-now' ? 'task in backoff' : actionTraits[action].subject}.`;
+  `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
 
 interface BulkActionFormProps {
   readonly operation: NewOperation;

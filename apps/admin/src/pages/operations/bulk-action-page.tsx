@@ -318,7 +318,9 @@ export const BulkActionPage = () => {
             {preview.heldThreads !== undefined && (
               <HeldThreadsWarning held={preview.heldThreads} search={search} />
             )}
-            {preview.earlierDead !== undefined && <EarlierDeadWarning earlier={preview.earlierDead} />}
+            {preview.earlierDead !== undefined && (
+              <EarlierDeadWarning earlier={preview.earlierDead} isRetry={preview.action === 'retry-now'} />
+            )}
             {action === 'restart' && threads.length > 0 && (
               <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
             )}

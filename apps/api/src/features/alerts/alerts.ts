@@ -9,6 +9,7 @@ export interface Findings {
   readonly problems: readonly HealthProblem[];
   /** When the latest dead task of each queue died. */
   readonly lastDeathsMs: ReadonlyMap<string, number | null>;
+  readonly lastCompletionsMs: ReadonlyMap<string, number | null>;
 }
 
 export interface AlertIdentity {
@@ -20,6 +21,8 @@ export interface Alert extends AlertIdentity {
   readonly severity: HealthProblemSeverity;
   /** False for what is left of an alert that is over. */
   readonly isActive: boolean;
+  /** It begins no alert, but one that has begun is not over. */
+  readonly isLingering?: true;
   readonly problems: readonly HealthProblem[];
 }
 
@@ -42,8 +45,7 @@ const identityOf = (problem: HealthProblem): AlertIdentity => ({
   queue: problem.queue,
 });
 
-/** The alerts, the most urgent first. */
-export const alertsOf = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =>
+const ofProblems = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =>
   [...groupBy(all, (problem) => keyOf(identityOf(problem))).values()].flatMap((problems) => {
     const [first] = problems;
     if (first === undefined) return [];
@@ -53,3 +55,25 @@ export const alertsOf = ({ problems: all, nowMs, lastDeathsMs }: Findings): Aler
     const isDying = unresolved.length > 0 && nowMs - (lastDeathsMs.get(alert.queue) ?? -Infinity) < dyingMs;
     return isDying ? alert : { ...alert, isActive: false, problems: unresolved };
   });
+
+/** An outage is not over just because its tasks have died. */
+const lingeringOutages = ({ nowMs, lastDeathsMs, lastCompletionsMs }: Findings): Alert[] =>
+  [...lastDeathsMs].flatMap(([queue, diedAtMs]) =>
+    diedAtMs !== null && nowMs - diedAtMs < dyingMs && diedAtMs > (lastCompletionsMs.get(queue) ?? -Infinity)
+      ? {
+          kind: 'failing-attempts',
+          queue,
+          severity: 'critical',
+          isActive: false,
+          isLingering: true,
+          problems: [],
+        }
+      : [],
+  );
+
+/** The alerts, the most urgent first. */
+export const alertsOf = (findings: Findings): Alert[] => {
+  const alerts = ofProblems(findings);
+  const keys = new Set(alerts.map(keyOf));
+  return [...alerts, ...lingeringOutages(findings).filter((alert) => !keys.has(keyOf(alert)))];
+};

@@ -19,6 +19,7 @@ const problem = (kind: HealthProblem['kind'], given: Partial<HealthProblem> = {}
 interface Moment extends Partial<Pick<Situation, 'silences' | 'settings' | 'isSending'>> {
   readonly problems: readonly HealthProblem[];
   readonly lastDeathS?: number;
+  readonly lastCompletionS?: number;
 }
 
 /** Checks every five seconds. Returns each message as its second and its alerts, `+` begun and `-` ended. */
@@ -26,11 +27,16 @@ const play = (seconds: number, at: (second: number) => Moment): string[] => {
   const messages: string[] = [];
   let told = nothingTold;
   for (let second = 0; second <= seconds; second += 5) {
-    const { problems, lastDeathS = second, ...given } = at(second);
+    const { problems, lastDeathS = second, lastCompletionS = second, ...given } = at(second);
     const nowMs = second * 1_000;
     const next = newsFor(told, {
       nowMs,
-      alerts: alertsOf({ nowMs, problems, lastDeathsMs: new Map([['orders', lastDeathS * 1_000]]) }),
+      alerts: alertsOf({
+        nowMs,
+        problems,
+        lastCompletionsMs: new Map([['orders', lastCompletionS * 1_000]]),
+        lastDeathsMs: new Map([['orders', lastDeathS * 1_000]]),
+      }),
       silences: [],
       settings: { minSeverity: 'warning', queues: ['*'] },
       isSending: false,
@@ -87,6 +93,17 @@ describe('Tasks that die', () => {
     const held = problem('held-threads', { severity: 'critical', numbers: { deaths: 1 } });
     const at = (second: number) => ({ problems: [...during(second, 0, 1_000, held), dead], lastDeathS: 0 });
     expect(play(2_000, at)).toEqual(['0 +dead-tasks', '1030 -dead-tasks']);
+  });
+});
+
+describe('Failing attempts', () => {
+  it('are not over between tasks that die, until one completes', () => {
+    const at = (second: number) => ({
+      problems: second % 70 < 15 && second < 400 ? [problem('failing-attempts')] : [],
+      lastDeathS: Math.min(second - ((second + 55) % 70), 365),
+      lastCompletionS: second < 500 ? -100 : 500,
+    });
+    expect(play(1_000, at)).toEqual(['0 +failing-attempts', '530 -failing-attempts']);
   });
 });
 
@@ -172,7 +189,7 @@ describe('The size of a message', () => {
     const problems = queues.map((queue) => problem('no-workers', { queue, message: '🧵'.repeat(200) }));
     const [sizes, named]: [number[], string[]] = [[], []];
     for (let [told, nowMs] = [nothingTold, 0]; nowMs < 300_000; nowMs += usualPace.gapMs) {
-      const alerts = alertsOf({ problems, nowMs, lastDeathsMs: new Map() });
+      const alerts = alertsOf({ problems, nowMs, lastDeathsMs: new Map(), lastCompletionsMs: new Map() });
       const settings = { minSeverity: 'warning' as const, queues: ['*'] };
       const situation = { nowMs, alerts, silences: [], settings, isSending: false, pace: usualPace };
       const next = nextMessage(told, situation, { channel: 'pager', origin: 'https://spool.example', nowMs });

@@ -36,7 +36,7 @@ export interface Told {
 
 export const nothingTold: Told = { lastMessageAtMs: null, alerts: [] };
 
-export interface NewsItem extends Omit<Alert, 'isActive'> {
+export interface NewsItem extends Omit<Alert, 'isActive' | 'isLingering'> {
   readonly beganAtMs: number;
 }
 
@@ -84,8 +84,8 @@ const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Sit
     const { nowMs } = situation;
     if (!isCovered(alert, situation)) return [];
     if (alert.endedAtMs !== null) return nowMs - alert.endedAtMs < rememberedMs ? alert : [];
-    const isActive = current.get(keyOf(alert))?.isActive === true;
-    return { ...alert, goneSinceMs: isActive ? null : (alert.goneSinceMs ?? nowMs) };
+    const { isActive = false, isLingering = false } = current.get(keyOf(alert)) ?? {};
+    return { ...alert, goneSinceMs: isActive || isLingering ? null : (alert.goneSinceMs ?? nowMs) };
   });
 
 /** The next message of a channel, if it is time for one, and what the channel knows then. */

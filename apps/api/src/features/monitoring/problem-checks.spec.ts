@@ -214,7 +214,7 @@ it.each([
   [2, 2],
   [60, 10],
 ])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
-  const flow = { enqueued: 100, finished: 20, waitP95Ms: null };
+  const flow = { enqueued: 100, finished: 5, waitP95Ms: null };
   const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
   const facts = {
     nowMs,
@@ -232,9 +232,14 @@ it.each([
   expect(findProblems(facts)).toMatchObject([
     {
       since: new Date(nowMs - minutes * minuteMs).toISOString(),
-      numbers: { enqueuedPerMinute: 100 / minutes, drainMs: minutes * minuteMs },
+      numbers: { enqueuedPerMinute: 100 / minutes, drainMs: 4 * minutes * minuteMs },
     },
   ]);
+});
+
+it('A batch that ends before its last task has waited for five minutes is no problem', () => {
+  const flow = { enqueued: 40, finished: 20, waitP95Ms: null };
+  expect(problemsOf({ queues: [queueWith({ ageMs: 2 * minuteMs, flow })] })).toEqual([]);
 });
 
 it.each([

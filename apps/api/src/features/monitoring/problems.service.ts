@@ -134,7 +134,10 @@ export class ProblemsService {
   async findings() {
     const facts = await this.cache.read();
     const lastDeathsMs = new Map(facts.queues.map((queue) => [queue.name, lastDeathMsOf(queue)]));
-    return { nowMs: facts.nowMs, problems: findProblems(facts), lastDeathsMs };
+    const lastCompletionsMs = new Map(
+      facts.queues.map(({ name, attempts }) => [name, attempts.lastCompletedAtMs]),
+    );
+    return { nowMs: facts.nowMs, problems: findProblems(facts), lastDeathsMs, lastCompletionsMs };
   }
 
   /** All problems in the queues that the caller covers, for metrics. */

@@ -75,7 +75,13 @@ const waitOf = (queue: QueueFacts): number => Math.max(queue.oldestReadyAgeMs, q
 const waitSeverity = (queue: QueueFacts): HealthProblemSeverity =>
   waitOf(queue) >= criticalWaitMs ? 'critical' : 'warning';
 
+/** The time that the backlog takes at the recent rate; Infinity where no task has ended. */
+const drainMsOf = (queue: QueueFacts): number =>
+  (backlogOf(queue) * minutesOf(queue) * minuteMs) / queue.flow.finished;
+
+/** A batch that is worked off before any of its tasks has waited long is healthy. */
 const fallsBehind = (queue: QueueFacts): boolean =>
+  waitOf(queue) + drainMsOf(queue) > longWaitMs &&
   isFlowing(queue) &&
   !hasNoWorkers(queue) &&
   surplusOf(queue) >= Math.max(leastSurplus, queue.flow.enqueued * leastSurplusPart) &&
@@ -91,9 +97,7 @@ const waitNumbers = (queue: QueueFacts): Record<string, number> => ({
   ...(queue.flow.waitP95Ms === null ? {} : { waitP95Ms: queue.flow.waitP95Ms }),
   enqueuedPerMinute: queue.flow.enqueued / minutesOf(queue),
   finishedPerMinute: queue.flow.finished / minutesOf(queue),
-  ...(queue.flow.finished === 0
-    ? {}
-    : { drainMs: Math.round((backlogOf(queue) * minutesOf(queue) * minuteMs) / queue.flow.finished) }),
+  ...(queue.flow.finished === 0 ? {} : { drainMs: Math.round(drainMsOf(queue)) }),
 });
 
 const drainText = (queue: QueueFacts): string => {

@@ -15,6 +15,7 @@ import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import { countHeldBySelected } from '../../store/death-holds.js';
+import { findEarlierDead } from '../../store/earlier-dead.js';
 import { readLeases } from '../../store/leases.js';
 import {
   countByQueue,
@@ -26,7 +27,6 @@ import {
 import { listQueues } from '../../store/queues.js';
 import {
   countRanPast,
-  findEarlierDead,
   readSurroundings,
   type SelectedThread,
   selectFirstOfThreads,
@@ -57,6 +57,7 @@ export class OperationPreviewService {
         action,
         takenAt: isoTime(nowMs),
         ...toTotals(action, await countByQueue(sql, selection)),
+        earlierDead: page.after === null ? await findEarlierDead(sql, selection) : undefined,
       };
       if (actionTraits[action].subject !== 'dead task')
         return { ...totals, ...(await previewSample(sql, selection)) };
@@ -75,8 +76,6 @@ export class OperationPreviewService {
         lookedBackTo,
         threads: { items: threads, nextCursor },
         heldThreads: action === 'delete' ? await countHeldBySelected(sql, selection) : undefined,
-        earlierDead:
-          action === 'restart' && page.after === null ? await findEarlierDead(sql, selection) : undefined,
       };
     });
   }

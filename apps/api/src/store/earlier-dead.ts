@@ -1,0 +1,77 @@
+/** Finds the dead tasks that a restart or a retry would pass: those that first ran before one of its tasks. */
+import type { OperationPreview } from '@spool/contracts';
+import type { Sql } from '../database/pipelined-session.js';
+import { deadTaskSearch } from './dead-task-search.js';
+import { byFirstRun, firstTokenOfDead } from './first-runs.js';
+import { isDeadTaskTaken, type OperationSelection, subjectsOf } from './operation-subjects.js';
+import type { Prepared } from './sql.js';
+
+const threadsInSample = 10;
+
+const joinDead =
+  'STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key';
+
+const inCoveredQueues = ({ coveredQueueIds }: OperationSelection) =>
+  deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
+
+/** The `id` of the earliest task that stays dead, for each thread in which a restart passes one. */
+const passedByRestart = (selection: OperationSelection): Prepared => {
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const covered = inCoveredQueues(selection);
+  const isRestarted = `(${condition} AND NOT ${isDeadTaskTaken}) IS TRUE`;
+  // Most threads come back whole, and cost no look at their attempts.
+  const splitThreads = `
+    SELECT DISTINCT t.thread_key FROM (
+      SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
+    ${joinDead} WHERE ${covered.condition} AND NOT (${isRestarted})`;
+  const splitValues = [...parameters, ...covered.parameters, ...parameters];
+  return [
+    `SELECT MIN(IF(p.place = 1, p.id, NULL)) AS id FROM (
+       SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.is_restarted, ${byFirstRun('d')}) AS place FROM (
+         SELECT t.thread_key, t.id, ${firstTokenOfDead} AS first_token, ${isRestarted} AS is_restarted
+         FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}) d) p
+     GROUP BY p.thread_key
+     HAVING MIN(IF(p.is_restarted, NULL, p.first_token)) < MAX(IF(p.is_restarted, p.first_token, NULL))`,
+    [...parameters, ...splitValues, ...covered.parameters],
+  ];
+};
+
+/** The `id` of a passed dead task, for each thread in which a retry passes one. */
+const passedByRetry = (selection: OperationSelection): Prepared => {
+  const { table, parameters } = subjectsOf(selection);
+  const covered = inCoveredQueues(selection);
+  return [
+    `SELECT MIN(t.id) AS id FROM (SELECT t.thread_key, MAX(t.run_token) AS last_token FROM ${table} GROUP BY t.thread_key) k
+     ${joinDead} WHERE ${covered.condition} AND ${firstTokenOfDead} < k.last_token GROUP BY t.thread_key`,
+    [...parameters, ...covered.parameters],
+  ];
+};
+
+interface EarlierRow {
+  id: string;
+  name: string;
+  thread_id: Buffer;
+  threads: string | number;
+}
+
+/** The threads in which an operation would pass a dead task; undefined for none, and for other actions. */
+export const findEarlierDead = async (
+  sql: Sql,
+  selection: OperationSelection,
+): Promise<OperationPreview['earlierDead']> => {
+  const { action, queueIds } = selection;
+  if (queueIds?.length === 0 || (action !== 'restart' && action !== 'retry-now')) return undefined;
+  const [passed, parameters] = (action === 'restart' ? passedByRestart : passedByRetry)(selection);
+  const statement = `
+    SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.thread_id, e.threads FROM (
+      SELECT g.id, COUNT(*) OVER () AS threads FROM (${passed}) g ORDER BY g.id LIMIT ${threadsInSample}) e
+    STRAIGHT_JOIN dead_tasks t FORCE INDEX (PRIMARY) ON t.id = e.id
+    STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id ORDER BY t.id`;
+  const rows = await sql.rows<EarlierRow>(statement, parameters);
+  const sample = rows.map((row) => ({
+    id: row.id,
+    queue: row.name,
+    threadId: row.thread_id.toString('utf8'),
+  }));
+  return rows[0] && { threadCount: Number(rows[0].threads), sample };
+};
