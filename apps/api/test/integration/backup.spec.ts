@@ -8,7 +8,7 @@ import { createApplication } from '../../src/create-application.js';
 import { backUp } from '../../src/database/backup/back-up.js';
 import { firstIdAfterRestore, restore } from '../../src/database/backup/restore.js';
 import { Database } from '../../src/database/database.js';
-import { migrateDown, underMigrationLock } from '../../src/database/prepare-database.js';
+import { readReleases } from '../compatibility/releases.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';
 import { createTestDatabase, freshName, setUpSpool, type TestDatabase } from '../support/spool.js';
@@ -29,7 +29,7 @@ const emptyDatabase = async (): Promise<TestDatabase> => {
 };
 
 const query = async (url: string, statement: string): Promise<RowDataPacket[]> => {
-  const connection = await createConnection(url);
+  const connection = await createConnection({ uri: url, charset: 'utf8mb4', multipleStatements: true });
   return (await connection.query<RowDataPacket[]>(statement).finally(() => connection.end()))[0];
 };
 
@@ -126,19 +126,23 @@ describe('A backup taken under load', () => {
   });
 });
 
-it('a backup of an older schema is restored as it was, without tables of others, and a start migrates it', async () => {
-  const [older, target] = [await emptyDatabase(), await emptyDatabase()];
-  await (await startOn(older.url)).close();
-  await underMigrationLock(older, migrateDown);
-  await query(older.url, 'CREATE TABLE invoices (id INT PRIMARY KEY)');
-  await query(older.url, 'INSERT INTO invoices VALUES (1)');
-  expect(await restore(target, await backupOf(older.url))).toMatchObject({ skippedTables: ['invoices'] });
-  const names = 'SELECT name FROM migrations ORDER BY name';
-  expect(await query(target.url, names)).toEqual(await query(older.url, names));
-  const replica = await startOn(target.url);
-  await replica.close();
-  expect(replica.firstCredentials).toBeNull();
-});
+it.each(readReleases())(
+  'the data of $name is restored as it was, without tables of others, and a start migrates it',
+  async ({ dump }) => {
+    const [older, target] = [await emptyDatabase(), await emptyDatabase()];
+    await query(older.url, dump);
+    const rows = await rowsOf(await backupOf(older.url));
+    await query(older.url, 'CREATE TABLE invoices (id INT PRIMARY KEY)');
+    await query(older.url, 'INSERT INTO invoices VALUES (1)');
+    expect(await restore(target, await backupOf(older.url))).toMatchObject({ skippedTables: ['invoices'] });
+    expect(await rowsOf(await backupOf(target.url))).toEqual(rows);
+    const names = 'SELECT name FROM migrations ORDER BY name';
+    expect(await query(target.url, names)).toEqual(await query(older.url, names));
+    const replica = await startOn(target.url);
+    await replica.close();
+    expect(replica.firstCredentials).toBeNull();
+  },
+);
 
 it('a backup that is interrupted leaves no file', async () => {
   const before = await readdir(folder());
