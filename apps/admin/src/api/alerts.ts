@@ -22,9 +22,13 @@ export const useDeleteChannel = (name: string) => useChange(() => client.alerts.
 
 export const useTestChannel = (name: string) => useChange(() => client.alerts.testChannel(name));
 
-/** The read is audited, so it happens only on request. */
+/** The read is audited, so it happens only on request. No cache keeps the secret. */
 export const useChannelSecret = (name: string) =>
-  useAction({ mutationFn: () => client.alerts.channelSecret(name) });
+  useAction({
+    mutationFn: (command: 'read' | 'rotate') =>
+      command === 'read' ? client.alerts.channelSecret(name) : client.alerts.rotateChannelSecret(name),
+    gcTime: 0,
+  });
 
 export const useAlertSilences = () =>
   useQuery({

@@ -1,4 +1,4 @@
-import type { QueuePush } from '@spool/contracts';
+import type { QueuePush, QueuePushRequest } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLive } from '../live/live-updates.js';
 import { bodyWithPayload, client, useAction, useChange } from './client.js';
@@ -6,7 +6,7 @@ import { storedLateMs } from './monitoring.js';
 
 /** Replaces the push of a queue as it was at `version`; refused when the queue has changed since. */
 export const useConfigurePush = (queue: string, version: number, before: QueuePush | null) =>
-  useChange((push: QueuePush) => {
+  useChange((push: QueuePushRequest) => {
     // A patch merges headers, and null removes one.
     const removed = Object.fromEntries(Object.keys(before?.headers ?? {}).map((name) => [name, null]));
     return client.queues.patch(

@@ -33,6 +33,11 @@ describe('alerts', () => {
     await expectValue(panel.getByLabel('Address'), '');
     await panel.getByRole('button', { name: 'Show the signing secret' }).click();
     await expectShown(panel.getByText('whsec_'));
+    await panel.getByRole('button', { name: 'Rotate secret' }).click();
+    await page.getByRole('button', { name: 'Rotate it' }).click();
+    await expectShown(panel.getByText('The secret before it expires'));
+    await expectShown(panel.getByText((await stage.client.alerts.channelSecret('pager')).secret));
+    await expectGone(page.getByRole('dialog'));
     await expectNoBarrier(page);
     status = 200;
     await panel.getByLabel('Is told of').selectOption('critical');

@@ -1,7 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { Webhook } from 'standardwebhooks';
 import { signInNew } from '../support/callers.js';
 import { chooseAction, rowWith, setUpConsole, toast } from '../support/console.js';
+import { startReceiver } from '../support/push-receiver.js';
 import { setUpRecordingReceiver } from '../support/recording-receiver.js';
 import {
   expectGone,
@@ -34,6 +36,52 @@ const nextRequest = async (queue: string) => {
 };
 
 describe('the push of a queue', () => {
+  it('delivers the waiting task of a new user at its first attempt, to a receiver that verifies it', async () => {
+    const page = await stage.open('/');
+    await page.getByLabel('Name of the queue').fill('first');
+    await click(page, 'Create queue');
+    await expectShown(page.locator('summary:focus', { hasText: 'Enqueue a task' }));
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expectText(page, '2 of 4 done');
+    await page.getByRole('tab', { name: 'A push address' }).click();
+    await page.getByRole('link', { name: 'Set the push address of first' }).click();
+    const webhook = new Webhook(await page.getByLabel('Signing secret').inputValue());
+    const verifying = await startReceiver(({ body, headers, response }) => {
+      try {
+        webhook.verify(body, headers);
+      } catch {
+        response.statusCode = 401;
+      }
+      response.end();
+    });
+    await page.getByLabel('URL', { exact: true }).fill(verifying.url);
+    await expectNoBarrier(page);
+    await click(page, 'Save');
+    await expectShown(rowWith(page, 'Last responses', '200'));
+    expect(verifying.deliveries).toHaveLength(1);
+    expect(await stage.client.tasks.get(verifying.deliveries[0].task.id)).toMatchObject({
+      state: 'COMPLETED',
+      attempt: 1,
+    });
+    verifying.close();
+  });
+
+  it('says when its deliveries rest', async () => {
+    const throttling = await startReceiver(({ response }) =>
+      response.writeHead(429, { 'retry-after': '60' }).end(),
+    );
+    await stage.client.queues.put('throttled', { push: { url: throttling.url, concurrency: 1 } });
+    await stage.client.tasks.enqueueBatch(
+      'throttled',
+      Array.from({ length: 6 }, () => ({ payload: 1 })),
+    );
+    const page = await stage.open('/queues/throttled');
+    await expectText(page, 'Deliveries rest, because the endpoint responded to several tasks with 429.');
+    await stage.client.queues.patch('throttled', { push: null });
+    throttling.close();
+  });
+
   it('is set up with errors at their fields, tested and removed', async () => {
     await stage.client.queues.put('posted', {});
     const page = await stage.open('/queues/posted');
@@ -77,6 +125,7 @@ describe('the push of a queue', () => {
 
   it('keeps its hidden values through both forms, and drops a deleted header', async () => {
     await pushWithSecrets('kept');
+    const secret = await stage.client.queues.pushSecret('kept');
     const page = await stage.open('/queues/kept?edit=yes');
     await page.getByLabel('Attempts', { exact: true }).fill('9');
     await click(page, 'Save');
@@ -87,13 +136,17 @@ describe('the push of a queue', () => {
     await expectValue(page.getByLabel('URL', { exact: true }), `${receiver().url}?(hidden)`);
     await expectValue(page.getByLabel('Headers'), 'Authorization: (hidden)\nX-Old: (hidden)');
     await page.getByLabel('Headers').fill('Authorization: (hidden)');
+    await page.getByLabel('Signing secret').fill('s3cret');
     await page.getByLabel('Concurrency').fill('3');
+    await expectFieldError(page, 'Signing secret', 'A signing secret is "whsec_"');
+    await page.getByLabel('Signing secret').fill('');
     await click(page, 'Save');
     await expectText(page, '3 per replica');
 
     const request = await nextRequest('kept');
     expect(request).toMatchObject({ url: '/tasks?key=k1', headers: { authorization: 'Bearer a:b' } });
     expect(request?.headers).not.toHaveProperty('x-old');
+    expect(await stage.client.queues.pushSecret('kept')).toEqual(secret);
   });
 
   it('reveals and rotates its secret, which the audit log records', async () => {

@@ -1,4 +1,4 @@
-import { NativeSelect, TextInput } from '@mantine/core';
+import { Group, NativeSelect, TextInput } from '@mantine/core';
 import {
   alertChannelConfiguration,
   alertChannelName,
@@ -13,6 +13,7 @@ import { useChannelSecret, usePutChannel } from '../../api/alerts.js';
 import { ActionButton, CopyText } from '../../components/buttons.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { SidePanel } from '../../components/page.js';
+import { PreviousSecret, RotateSecret } from '../../components/signing-secret.js';
 import { UntrustedBlock } from '../../components/text.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { queuePatternsText, QueuesField } from '../settings/operator-settings.js';
@@ -69,21 +70,43 @@ const valuesOf = (channel: AlertChannel | undefined): z.input<ReturnType<typeof 
 });
 
 const SigningSecret = ({ name }: { readonly name: string }) => {
-  const { run, data, isPending } = useChannelSecret(name);
-  return data === undefined ? (
+  const { run, data, isPending, variables } = useChannelSecret(name);
+  return (
     <div>
-      <ActionButton
-        label="Show the signing secret"
-        isBusy={isPending}
-        onClick={() =>
-          run(undefined, { notifyFailure: (error) => showFailure('The secret was not read', error) })
-        }
-      />
-    </div>
-  ) : (
-    <div>
-      <UntrustedBlock label="Signing secret" text={data.secret} />
-      <CopyText text={data.secret} label="Copy the secret" />
+      {data !== undefined && (
+        <>
+          <p className="dialog-text">
+            The receiver verifies each message with this secret.
+            <PreviousSecret previousUntil={data.previousUntil} />
+          </p>
+          <UntrustedBlock label="Signing secret" text={data.secret} />
+        </>
+      )}
+      <Group gap="xs" mt="xs">
+        {data === undefined ? (
+          <ActionButton
+            label="Show the signing secret"
+            size="compact-xs"
+            isBusy={isPending && variables === 'read'}
+            onClick={() =>
+              run('read', { notifyFailure: (error) => showFailure('The secret was not read', error) })
+            }
+          />
+        ) : (
+          <CopyText text={data.secret} label="Copy the secret" />
+        )}
+        <RotateSecret
+          owner={name}
+          size="compact-xs"
+          isBusy={isPending}
+          onConfirm={(close) =>
+            run('rotate', {
+              notifyFailure: (error) => showFailure('The secret was not rotated', error),
+              onSettled: close,
+            })
+          }
+        />
+      </Group>
     </div>
   );
 };

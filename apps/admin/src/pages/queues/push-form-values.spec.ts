@@ -1,6 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import { issueMessage, queuePush } from '@spool/contracts';
-import { fieldErrorOf, pushForm, pushValuesOf, type PushValues } from './push-form-values.js';
+import {
+  fieldErrorOf,
+  newPushForm,
+  newSigningSecret,
+  pushForm,
+  pushValuesOf,
+  type PushValues,
+} from './push-form-values.js';
 
 const url = 'https://shop.example/tasks';
 const parse = (change: Partial<PushValues>) =>
@@ -19,6 +26,13 @@ describe('the form of push', () => {
       headers: { Authorization: '(hidden)', 'X-Shop': '(hidden)' },
     });
     expect(pushForm.parse(pushValuesOf(push))).toEqual(push);
+  });
+
+  it('needs a secret for a new push, and makes one that the contract takes', () => {
+    const [values, secret] = [{ ...pushValuesOf(null), url }, newSigningSecret()];
+    expect(newPushForm.safeParse(values).error?.issues).toMatchObject([{ path: ['secret'] }]);
+    expect(newPushForm.parse({ ...values, secret: ` ${secret}\n` }).secret).toBe(secret);
+    expect(newSigningSecret()).not.toBe(secret);
   });
 
   it('keeps the colons and commas of a value', () => {

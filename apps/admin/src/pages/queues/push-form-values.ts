@@ -1,4 +1,4 @@
-import { issueMessage, queuePush, type QueuePush } from '@spool/contracts';
+import { issueMessage, queuePush, queuePushRequest, type QueuePush } from '@spool/contracts';
 import { z } from 'zod';
 import { formatExactDuration } from '../../format.js';
 import { duration, number } from './queue-form-values.js';
@@ -25,13 +25,23 @@ const headerLines = z.string().transform((text, context) => {
 export const pushForm = z
   .object({
     url: z.string().trim(),
+    secret: z.string().transform((text) => text.trim() || undefined),
     timeoutMs: duration,
     graceMs: duration,
     concurrency: number,
     headers: headerLines,
   })
   .transform((given): unknown => given)
-  .pipe(queuePush);
+  .pipe(queuePushRequest);
+
+/** Without a secret, a new push would sign with one that its receiver cannot have yet. */
+export const newPushForm = pushForm.refine(({ secret }) => secret !== undefined, {
+  path: ['secret'],
+  message: 'A new push needs a secret.',
+});
+
+export const newSigningSecret = (): string =>
+  `whsec_${btoa(String.fromCodePoint(...crypto.getRandomValues(new Uint8Array(32))))}`;
 
 export type PushValues = z.input<typeof pushForm>;
 
@@ -41,6 +51,7 @@ export const pushValuesOf = (push: QueuePush | null): PushValues => {
   const { url, timeoutMs, graceMs, concurrency, headers = {} } = push ?? defaults;
   return {
     url,
+    secret: '',
     timeoutMs: formatExactDuration(timeoutMs),
     graceMs: formatExactDuration(graceMs),
     concurrency: String(concurrency),
@@ -50,7 +61,7 @@ export const pushValuesOf = (push: QueuePush | null): PushValues => {
   };
 };
 
-const fields = ['url', 'timeoutMs', 'graceMs', 'concurrency', 'headers'] as const;
+const fields = ['url', 'secret', 'timeoutMs', 'graceMs', 'concurrency', 'headers'] as const;
 
 /** Places an issue that the service found. The form has no `maxRunMs`, which bounds the timeout. */
 export const fieldErrorOf = ({ path, message }: { readonly path: string; readonly message: string }) => {

@@ -1,16 +1,44 @@
-import { SimpleGrid, Textarea, TextInput } from '@mantine/core';
+import { Input, SimpleGrid, Textarea, TextInput } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
 import { hiddenValue, type Queue } from '@spool/contracts';
 import { useState } from 'react';
+import { useWatch, type UseFormRegisterReturn } from 'react-hook-form';
 import { useConfigurePush } from '../../api/push.js';
+import { CopyText } from '../../components/buttons.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { SidePanel } from '../../components/page.js';
 import { showSuccess } from '../../components/toasts.js';
-import { fieldErrorOf, pushForm, pushValuesOf } from './push-form-values.js';
+import { fieldErrorOf, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
 import { describeRefusal } from './queue-form.js';
 
 const fieldErrorsOf = (error: Error | null) =>
   error instanceof SpoolProblem ? error.errors.map(fieldErrorOf) : [];
+
+interface SecretFieldProps {
+  readonly isNew: boolean;
+  readonly value: string;
+  readonly field: UseFormRegisterReturn & { readonly error: string | undefined };
+}
+
+const SecretField = ({ isNew, value, field }: SecretFieldProps) => (
+  <div>
+    <Textarea
+      label="Signing secret"
+      description={
+        isNew
+          ? 'Give it to the receiver before you save, because deliveries begin at once. Or paste the secret that the receiver has.'
+          : 'Leave it empty to keep the secret. After a change, the secret before it signs too for a day.'
+      }
+      autosize
+      autoComplete="off"
+      spellCheck={false}
+      styles={{ input: { fontFamily: 'var(--mono)', wordBreak: 'break-all' } }}
+      mb={isNew ? 6 : 0}
+      {...field}
+    />
+    {isNew && <CopyText text={value.trim()} label="Copy secret" />}
+  </div>
+);
 
 interface PushPanelProps {
   readonly queue: Queue;
@@ -20,7 +48,10 @@ interface PushPanelProps {
 /** Sets or changes the push of a queue; refused when the queue was changed since the panel was opened. */
 export const PushPanel = ({ queue, onClose }: PushPanelProps) => {
   const [{ name, version, push }] = useState(queue);
-  const { form, field, submit } = useSchemaForm(pushForm, pushValuesOf(push));
+  const isNew = push === null;
+  const [values] = useState(() => ({ ...pushValuesOf(push), secret: isNew ? newSigningSecret() : '' }));
+  const { form, field, submit } = useSchemaForm(isNew ? newPushForm : pushForm, values);
+  const secret = useWatch({ control: form.control, name: 'secret' });
   const configure = useConfigurePush(name, version, push);
   const save = submit((changed) =>
     configure.run(changed, {
@@ -52,9 +83,16 @@ export const PushPanel = ({ queue, onClose }: PushPanelProps) => {
           spellCheck={false}
           {...field('url')}
         />
+        <SecretField isNew={isNew} value={secret} field={field('secret')} />
         <SimpleGrid cols={2} spacing="sm">
-          <TextInput label="Timeout" description="For a request and its response" {...field('timeoutMs')} />
-          <TextInput label="Grace" description="For a handler that may still run" {...field('graceMs')} />
+          <TextInput label="Timeout" description="The longest a handler may take" {...field('timeoutMs')} />
+          <TextInput label="Grace" description="Extra time for a late handler" {...field('graceMs')} />
+        </SimpleGrid>
+        <Input.Description>
+          After a timeout, a broken connection or a gateway’s error, the handler may still run. Its thread
+          then waits until timeout plus grace after the request began.
+        </Input.Description>
+        <SimpleGrid cols={2} spacing="sm">
           <TextInput
             label="Concurrency"
             description="Requests at once, per replica"

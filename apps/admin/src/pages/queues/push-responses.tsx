@@ -4,6 +4,7 @@ import { TaskLink } from '../../components/links.js';
 import { PartResult } from '../../components/query-result.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { Dash, ErrorSummary } from '../../components/text.js';
+import { RelativeTime, useNow } from '../../components/time.js';
 import { formatPreciseDuration } from '../../format.js';
 import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 
@@ -27,14 +28,29 @@ const columns: readonly Column<PushResponse>[] = [
   timeColumn('Time', ({ at }) => at),
 ];
 
+const Rest = ({ until }: { readonly until: string }) => {
+  const nowMs = useNow();
+  return (
+    Date.parse(until) > nowMs && (
+      <p className="banner push-rest">
+        <span>
+          Deliveries rest, because the endpoint responded to several tasks with 429. They go on{' '}
+          <RelativeTime at={until} />.
+        </span>
+      </p>
+    )
+  );
+};
+
 /** The last responses of a queue's receiver. */
 export const PushResponses = ({ queue }: { readonly queue: string }) => (
   <PartResult query={usePushResponses(queue)} name="Last responses">
-    {({ items }) =>
+    {({ items, restingUntil }) =>
       items.length === 0 ? (
         <p className="faint section-text">No response is recorded yet.</p>
       ) : (
         <>
+          {restingUntil !== null && <Rest until={restingUntil} />}
           <h3 className="push-responses">Last responses</h3>
           <DataTable
             label="Last responses"

@@ -6,8 +6,8 @@ import { useMissingPermission, useSession } from '../../api/session.js';
 import { ActionMenu } from '../../components/action-menu.js';
 import { ActionButton, ConfirmedAction, CopyText, DialogAction } from '../../components/buttons.js';
 import { Facts, PageActions, Section } from '../../components/page.js';
+import { PreviousSecret, RotateSecret } from '../../components/signing-secret.js';
 import { IsolatedText, UntrustedBlock } from '../../components/text.js';
-import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
 import { PushResponses } from './push-responses.js';
@@ -43,12 +43,7 @@ const SigningSecret = ({ secret, previousUntil, onClose }: PushSecret & { readon
   <Modal opened onClose={onClose} title="Signing secret" size="lg">
     <p className="dialog-text">
       The receiver verifies each request with it, by Standard Webhooks.
-      {previousUntil !== null && (
-        <>
-          {' '}
-          The secret before it expires <RelativeTime at={previousUntil} />.
-        </>
-      )}
+      <PreviousSecret previousUntil={previousUntil} />
     </p>
     <UntrustedBlock label="Secret" text={secret} />
     <Group justify="flex-end" gap="xs" mt="md">
@@ -71,11 +66,9 @@ const SecretActions = ({ queue }: QueueProps) => {
           run('read', { notifyFailure: (error) => showFailure('The secret was not read', error) })
         }
       />
-      <ConfirmedAction
-        label="Rotate secret"
+      <RotateSecret
+        owner={queue}
         disabledReason={disabledReason}
-        title={`Rotate the secret of ${queue}?`}
-        confirmLabel="Rotate it"
         isBusy={isPending}
         onConfirm={(close) =>
           run('rotate', {
@@ -83,10 +76,7 @@ const SecretActions = ({ queue }: QueueProps) => {
             onSettled: close,
           })
         }
-      >
-        The present secret signs too for a day, and any older one stops now. Give the receiver the new one in
-        that time.
-      </ConfirmedAction>
+      />
       {data !== undefined && <SigningSecret {...data} onClose={reset} />}
     </>
   );

@@ -1,0 +1,31 @@
+import type { PushSecret } from '@spool/contracts';
+import { ConfirmedAction, type ActionButtonProps } from './buttons.js';
+import { RelativeTime } from './time.js';
+
+/** Says until when the secret from before a rotation signs too; nothing without one. */
+export const PreviousSecret = ({ previousUntil }: Pick<PushSecret, 'previousUntil'>) =>
+  previousUntil !== null && (
+    <>
+      {' '}
+      The secret before it expires <RelativeTime at={previousUntil} />.
+    </>
+  );
+
+interface RotateSecretProps extends Pick<ActionButtonProps, 'disabledReason' | 'size'> {
+  /** The name of the queue or the channel. */
+  readonly owner: string;
+  readonly isBusy: boolean;
+  readonly onConfirm: (close: () => void) => void;
+}
+
+export const RotateSecret = ({ owner, ...action }: RotateSecretProps) => (
+  <ConfirmedAction
+    label="Rotate secret"
+    title={`Rotate the secret of ${owner}?`}
+    confirmLabel="Rotate it"
+    {...action}
+  >
+    The present secret signs too for a day, and any older one stops now. Give the receiver the new one in that
+    time.
+  </ConfirmedAction>
+);
