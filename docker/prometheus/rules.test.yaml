@@ -70,7 +70,7 @@ tests:
           - exp_labels: { severity: critical }
             exp_annotations:
               summary: Spool refuses the push address of a queue
-              description: Its tasks wait. spool problems names the queue. Add its address to SPOOL_PUSH_ALLOW, or change it.
+              description: Its tasks wait. spool problems names the queue. Its address is not in SPOOL_PUSH_ALLOW, or SPOOL_ENCRYPTION_KEY is wrong.
               runbook: docs/running/runbooks.md#a-push-is-refused-or-fails
 
   - name: an operation that failures stopped alerts, and one that is only paused does not

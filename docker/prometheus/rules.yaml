@@ -86,7 +86,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Spool refuses the push address of a queue'
-          description: 'Its tasks wait. spool problems names the queue. Add its address to SPOOL_PUSH_ALLOW, or change it.'
+          description: 'Its tasks wait. spool problems names the queue. Its address is not in SPOOL_PUSH_ALLOW, or SPOOL_ENCRYPTION_KEY is wrong.'
           runbook: docs/running/runbooks.md#a-push-is-refused-or-fails
 
       - alert: SpoolOperationStopped

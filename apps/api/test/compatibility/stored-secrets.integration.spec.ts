@@ -23,7 +23,10 @@ afterEach(async () => {
 const restore = async (httpPort: number, mailPort: number) => {
   const database = await createTestDatabase();
   const connection = await createConnection({ uri: database.url, multipleStatements: true });
-  closers.push(database.drop, () => connection.end());
+  closers.push(
+    () => database.drop(),
+    () => connection.end(),
+  );
   const query = async (statement: string) => (await connection.query(statement))[0];
   await query(dump);
   const local = `REPLACE(REPLACE(url, 'shop.invalid', '127.0.0.1:${httpPort}'), 'slack.invalid', '127.0.0.1:${httpPort}')`;

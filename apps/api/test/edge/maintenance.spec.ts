@@ -108,13 +108,13 @@ describe('The program check', () => {
 
   it('tells which keys the secrets need, and fails without them', async () => {
     const [key, other] = ['a', 'b'].map((digit) => digit.repeat(64));
-    const spool = await startSpool({
+    const keyed = await startSpool({
       environment: { SPOOL_ENCRYPTION_KEY: key, SPOOL_PUSH_ALLOW: '127.0.0.1' },
     });
     try {
-      await new TaskCalls(spool.call).putQueue('pushed', { push: { url: 'http://127.0.0.1:1/tasks' } });
+      await new TaskCalls(keyed.call).putQueue('pushed', { push: { url: 'http://127.0.0.1:1/tasks' } });
       const withKeys = (keys: string) =>
-        checkWith({ DATABASE_URL: spool.databaseUrl, SPOOL_ENCRYPTION_KEY: keys });
+        checkWith({ DATABASE_URL: keyed.databaseUrl, SPOOL_ENCRYPTION_KEY: keys });
       const results = await Promise.all([`${key}\n${other}`, other, '', 's3cret'].map(withKeys));
       expect(results).toMatchObject([
         { code: 0, stdout: expect.stringMatching(/3 with the key \w+, 0 with .*\n.*no other key is needed/) },
@@ -124,7 +124,7 @@ describe('The program check', () => {
       ]);
       expect(JSON.stringify(results)).not.toMatch(/aaaaaaaaa|s3cret/);
     } finally {
-      await spool.close();
+      await keyed.close();
     }
   });
 
