@@ -192,7 +192,7 @@ describe('With a key', () => {
   it('the migration is reverted only after none has decrypted the secrets', async () => {
     const encrypting = await restart(plain, oldKey);
     const secrets = await plant(encrypting);
-    const migration = new WidenSecrets1764782000000();
+    const migration = withoutRecording(new WidenSecrets1764782000000());
     const migrate = async ({ database }: Replica, step: 'up' | 'down') => {
       const runner = database.dataSource.createQueryRunner();
       await migration[step](runner).finally(() => runner.release());
