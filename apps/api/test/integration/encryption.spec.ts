@@ -216,6 +216,20 @@ describe('A replica that lacks the key', () => {
   };
   const reason = `needs the key with the id ${new Keyring([oldKey]).firstId}`;
 
+  it('writes no alert, which would be outdated when the key is back', async () => {
+    const writer = await restart(plain, oldKey);
+    await writer.client.queues.put('pushed', { push: { url: receiver.url } });
+    await writer.client.alerts.putChannel('hook', { type: 'webhook', url: receiver.url });
+    const { call, tasks, query, sendAlerts } = await restart(writer, nextKey);
+    await tasks.enqueue('pushed');
+    await eventually('the problem', async () => (await call('GET', '/v1/problems')).body.items.length > 0);
+    await query('UPDATE alert_channels SET checked_at = NULL');
+    await sendAlerts();
+    expect(await query('SELECT message_id, checked_at FROM alert_channels')).toEqual([
+      { message_id: null, checked_at: null },
+    ]);
+  });
+
   it.each([
     ['none', []],
     ['another', [nextKey]],

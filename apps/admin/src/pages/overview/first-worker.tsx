@@ -73,9 +73,9 @@ const PushGuide = ({ queue }: { readonly queue: string }) => {
     <>
       <p>
         Spool can post each task to an HTTP endpoint in any language. A response with a status of 2xx
-        completes the task. Start Spool with the host of the endpoint in <code>SPOOL_PUSH_ALLOW</code>, such
-        as <code>SPOOL_PUSH_ALLOW=127.0.0.1</code>. The form shows the secret with which the endpoint verifies
-        the requests.
+        completes the task. The setting <code>SPOOL_PUSH_ALLOW</code> must list the host of the endpoint. With
+        the private database, it has 127.0.0.1 by default. The form shows the secret with which the endpoint
+        verifies the requests.
       </p>
       <p>
         {coversEveryQueue ? (

@@ -6,6 +6,7 @@ const long = 'x-y.'.repeat(1_000);
 const headers = {
   authorization: 'Bearer ey.J9',
   cookie: 'session=c00kie; lang=en',
+  'x-login': `Basic ${Buffer.from('clerk:open:sesame').toString('base64')}`,
   'x-env': 'prod',
   'x-long': long,
 };
@@ -23,6 +24,7 @@ describe('A response', () => {
     ['päss word, p\\u00e4ss+word, p&#228;ss&#x20;word', '(hidden), (hidden), (hidden)'],
     [`Basic ${Buffer.from('shop:päss word').toString('base64')}`, 'Basic (hidden)'],
     ['The token ey.J9 has expired; c00kie too', 'The token (hidden) has expired; (hidden) too'],
+    ['No user clerk with open:sesame', 'No user (hidden) with (hidden)'],
     [`<${long}>`, '<(hidden)>'],
     ['Error 1 in 🧵 en', 'Error 1 in 🧵 en'],
   ])('loses the secrets that it repeats (%#)', (text, expected) => {

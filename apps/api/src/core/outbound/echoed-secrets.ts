@@ -7,6 +7,14 @@ const minLength = { error: 4, result: 8 } as const;
 /** A long secret is matched in parts, which keeps each pattern small. */
 const partLength = 200;
 
+/** An endpoint decodes `Basic …`, and can repeat the user or the password in it. */
+const basicCredentialsOf = (value: string): string[] => {
+  const [, encoded = ''] = /^basic +(\S+)$/i.exec(value) ?? [];
+  const text = Buffer.from(encoded, 'base64').toString();
+  const colon = text.indexOf(':');
+  return colon < 0 ? [] : [text, text.slice(0, colon), text.slice(colon + 1)];
+};
+
 /** What a request to this address with these headers must not reveal. */
 export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): string[] => {
   const [user, password] = [unescape(url.username), unescape(url.password)];
@@ -19,6 +27,7 @@ export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): 
     ...credentials.slice(0, 1).map((text) => Buffer.from(text).toString('base64')),
     ...[query, ...pairs, ...pairs.map((pair) => pair.replace(/^.*?=/, ''))].map((text) => unescape(text)),
     ...values,
+    ...values.flatMap(basicCredentialsOf),
     // The token of `Bearer token`, and the values of cookies.
     ...values.flatMap((value) =>
       value.split(/\s*;\s*/).map((part) => part.replace(/^[\w-]+(?: +|=(?!=|$))/, '')),

@@ -58,12 +58,14 @@ export class SendAlerts implements Job {
   constructor(private readonly service: AlertDependencies) {}
 
   async run(): Promise<void> {
-    const { database, pace } = this.service;
+    const { database, keyring, pace } = this.service;
     const channels = await database.read(listChannels);
     if (channels.length === 0) return;
     await noteUnreadable(this.service, channels);
+    // A message that this replica cannot send would be outdated when the key is back.
+    const readable = channels.filter((channel) => ifReadable(() => openChannel(keyring, channel)) !== null);
     try {
-      await this.check(channels.filter((channel) => needsCheck(channel, pace)));
+      await this.check(readable.filter((channel) => needsCheck(channel, pace)));
     } finally {
       // A message that is written goes out even while the facts cannot be read.
       await this.deliverDue();
