@@ -217,8 +217,8 @@ export const controls: readonly Control[] = [
     name: 'an answer is given before its commit',
     layers: wrongApi(
       'database/database.js',
-      'await session.flush();\n        return {\n            result,\n            commitError: null\n        };',
-      'if (result?.transaction === undefined) await session.flush(); else { const release = connection.release.bind(connection); connection.release = async ()=>{}; setTimeout(()=>session.flush().then(release, release), 150); }\n        return { result, commitError: null };',
+      'session.manager.transaction(run)',
+      'new Promise((respond, fail) => { const release = connection.release.bind(connection); let isEarly = false; session.manager.transaction(async () => { await run(); if (result?.transaction === undefined) return; isEarly = true; connection.release = () => {}; respond(); await pause(150); }).then(respond, fail).finally(() => isEarly && release()); })',
     ),
     reason: /^(audit: .*nowhere|order|R12|R13)/,
     trouble: 'kill-a-replica',

@@ -57,7 +57,7 @@ class StatementReader {
 
 /** The point at which a transaction loses its connection. */
 export interface Cut {
-  /** A statement of the next transaction, where START TRANSACTION is 1; or the next COMMIT of any transaction. */
+  /** A statement of the next transaction, where START TRANSACTION is 1; or the next COMMIT of any transaction that may write. */
   readonly atStatement: number | 'COMMIT';
   /** `before` the database receives the statement, or `after` it has run it, so that only the response is lost. */
   readonly side: 'before' | 'after';
@@ -83,6 +83,7 @@ interface CountedConnection {
   readonly toServer: Socket;
   /** The number of statements in the open transaction; 0 outside a transaction. */
   statements: number;
+  isReadOnly: boolean;
   /** Whether the next response is dropped. */
   dropsResponse: boolean;
 }
@@ -90,6 +91,7 @@ interface CountedConnection {
 const starts = /^\s*START TRANSACTION/i;
 /** A packet may hold several statements; these two end one. */
 const ends = /(^|;\s*)(COMMIT|ROLLBACK)\s*$/i;
+const startsReading = /START TRANSACTION.*READ ONLY/i;
 const commits = /(^|;\s*)COMMIT\s*$/i;
 
 /** A proxy between the service and its database that cuts a connection before or after a chosen statement. */
@@ -160,7 +162,13 @@ export class StatementProxy {
 
   private accept(fromClient: Socket): void {
     const toServer = connectTo(this.target);
-    const connection: CountedConnection = { fromClient, toServer, statements: 0, dropsResponse: false };
+    const connection: CountedConnection = {
+      fromClient,
+      toServer,
+      statements: 0,
+      isReadOnly: false,
+      dropsResponse: false,
+    };
     this.connections.add(connection);
     for (const socket of [fromClient, toServer]) {
       socket.setNoDelay(true);
@@ -191,6 +199,7 @@ export class StatementProxy {
   }
 
   private count(connection: CountedConnection, statement: string): void {
+    if (starts.test(statement)) connection.isReadOnly = startsReading.test(statement);
     if (starts.test(statement)) connection.statements = 1;
     else if (connection.statements > 0) connection.statements += 1;
     if (connection.statements === 0) return;
@@ -201,7 +210,8 @@ export class StatementProxy {
   private cutIfArmed(connection: CountedConnection, statement: string): void {
     const { armed } = this;
     if (armed === null || armed.happened) return;
-    if (armed.atStatement === 'COMMIT' ? !commits.test(statement) : !this.isNextOf(connection, armed)) return;
+    const isCommit = commits.test(statement) && !connection.isReadOnly;
+    if (armed.atStatement === 'COMMIT' ? !isCommit : !this.isNextOf(connection, armed)) return;
     armed.statements.push(statement);
     if (armed.atStatement !== 'COMMIT' && connection.statements !== armed.atStatement) return;
     armed.happened = true;

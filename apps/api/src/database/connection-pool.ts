@@ -1,5 +1,5 @@
 import type { PoolConnection } from 'mysql2';
-import { type DataSource, QueryFailedError, type QueryRunner } from 'typeorm';
+import { type DataSource, QueryFailedError } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
 import { resetConnection, serverTypeOf, socketOf } from './data-source.js';
 import { DatabaseUnavailable, hasTimedOut, isConnectionLost, isServerError } from './database-error.js';
@@ -15,13 +15,13 @@ const poolBusy = (): Error =>
   new DatabaseUnavailable('Every connection to the database has been in use for 10 s: try again shortly.');
 
 /** Waits for a connection of the pool. One that comes too late goes back. */
-const connectInTime = async (runner: QueryRunner): Promise<PoolConnection> => {
+const connectInTime = async ({ driver }: DataSource): Promise<PoolConnection> => {
   // TypeORM does not type its driver's connections.
-  const connecting = runner.connect() as Promise<PoolConnection>;
+  const connecting = driver.obtainMasterConnection() as Promise<PoolConnection>;
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
-      connecting.then(() => runner.release()).catch(() => undefined);
+      connecting.then((connection) => connection.release()).catch(() => undefined);
       reject(poolBusy());
     }, borrowTimeoutMs);
   });
@@ -39,11 +39,10 @@ const serverIds = new WeakMap<PoolConnection, string>();
 export class BorrowedConnection implements Connection {
   readonly serverKind: ServerKind;
   readonly isPipelined: boolean;
-  private isUsable = true;
+  isUsable = true;
 
   constructor(
     readonly dataSource: DataSource,
-    private readonly runner: QueryRunner,
     private readonly connection: PoolConnection,
     private readonly liveness: LivenessProbe,
   ) {
@@ -73,10 +72,9 @@ export class BorrowedConnection implements Connection {
     }
   }
 
-  /** Sends a packet by the driver itself. All that TypeORM's runner would add is a cost for each packet. */
   private send(statement: string, parameters: readonly unknown[]): Promise<unknown> {
     const values = [...parameters];
-    this.dataSource.logger.logQuery(statement, values, this.runner);
+    this.dataSource.logger.logQuery(statement, values);
     return new Promise((resolve, reject) => {
       this.connection.query(statement, values, (error, response) => {
         if (error === null) resolve(response);
@@ -85,17 +83,6 @@ export class BorrowedConnection implements Connection {
     });
   }
 
-  /** Rolls the transaction back. Where that fails, ends the connection, so that the server rolls back. */
-  async rollBack(): Promise<void> {
-    if (!this.isUsable) return;
-    try {
-      await this.query('ROLLBACK');
-    } catch {
-      this.discard();
-    }
-  }
-
-  /** Ends the connection, and with it any transaction that is open on it. */
   discard(): void {
     if (!this.isUsable) return;
     this.isUsable = false;
@@ -103,8 +90,8 @@ export class BorrowedConnection implements Connection {
   }
 
   /** Gives a usable connection back to the pool. */
-  async release(): Promise<void> {
-    if (this.isUsable) await this.runner.release();
+  release(): void {
+    if (this.isUsable) this.connection.release();
   }
 }
 
@@ -138,7 +125,7 @@ export class ConnectionPool {
       return await work(borrowed);
     } finally {
       this.inUse -= 1;
-      await borrowed.release();
+      borrowed.release();
     }
   }
 
@@ -146,17 +133,16 @@ export class ConnectionPool {
     const { circuitBreaker } = this.liveness;
     circuitBreaker.admit();
     for (;;) {
-      const runner = this.dataSource.createQueryRunner();
-      const connection = await this.connect(runner);
-      if (circuitBreaker.isTrusted(connection)) return await this.lend(runner, connection);
+      const connection = await this.connect();
+      if (circuitBreaker.isTrusted(connection)) return await this.lend(connection);
       resetConnection(connection);
     }
   }
 
-  private async connect(runner: QueryRunner): Promise<PoolConnection> {
+  private async connect(): Promise<PoolConnection> {
     this.waiting += 1;
     try {
-      return await connectInTime(runner);
+      return await connectInTime(this.dataSource);
     } catch (error) {
       if (hasTimedOut(error)) this.liveness.circuitBreaker.trip();
       throw error;
@@ -165,8 +151,8 @@ export class ConnectionPool {
     }
   }
 
-  private async lend(runner: QueryRunner, connection: PoolConnection): Promise<BorrowedConnection> {
-    const borrowed = new BorrowedConnection(this.dataSource, runner, connection, this.liveness);
+  private async lend(connection: PoolConnection): Promise<BorrowedConnection> {
+    const borrowed = new BorrowedConnection(this.dataSource, connection, this.liveness);
     this.inUse += 1;
     if (this.known.has(connection)) return borrowed;
     try {

@@ -9,7 +9,7 @@ import type {
 } from '../telemetry/transaction-kinds.js';
 import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, serverOf } from './data-source.js';
-import { adviceOn, errorKindOf, hasNoEffect, isDatabaseDown } from './database-error.js';
+import { adviceOn, errorKindOf, isDatabaseDown } from './database-error.js';
 import { LivenessProbe } from './liveness.js';
 import { PipelinedSession, type Sql } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
@@ -122,33 +122,28 @@ interface Attempt<Result> {
   readonly commitError: Error | null;
 }
 
-/**
- * Runs a transaction once. START TRANSACTION travels with the first statements, COMMIT with the last ones. Throws errors
- * of a transaction that certainly had no effect.
- */
+/** Runs a transaction once. Throws the errors of a transaction that certainly had no effect. */
 const attemptTransaction = async <Result>(
   connection: BorrowedConnection,
   marker: CommitMarker,
   work: (sql: Sql) => Promise<Result>,
 ): Promise<Attempt<Result>> => {
-  const session = new PipelinedSession(connection, marker);
-  const rollBack = async (error: unknown): Promise<never> => {
-    session.abort(error);
-    await connection.rollBack();
-    throw error;
-  };
-  session.defer('START TRANSACTION');
-  const result = await work(session).catch(rollBack);
-  marker.write(session);
-  session.defer('COMMIT');
-  try {
-    await session.flush();
-    return { result, commitError: null };
-  } catch (error) {
-    if (!session.hasSentAll || hasNoEffect(error)) return await rollBack(error);
-    connection.discard();
-    return { result, commitError: error instanceof Error ? error : new Error(String(error)) };
-  }
+  const session = new PipelinedSession(connection, { marker });
+  // TypeORM drops the result when the COMMIT fails, but the transaction may have taken effect.
+  let result: Result;
+  const run = async (): Promise<Result> => (result = await work(session));
+  return await session.manager.transaction(run).then(
+    () => ({ result, commitError: null }),
+    (error: unknown) => {
+      if (session.commitOutcome === 'none') throw error;
+      // After a commit, only a subscriber can have failed.
+      const isKnown = session.commitOutcome === 'committed';
+      return {
+        result,
+        commitError: isKnown ? null : error instanceof Error ? error : new Error(String(error)),
+      };
+    },
+  );
 };
 
 /**
@@ -180,14 +175,9 @@ export class Database {
    * of several statements, between which a task could move from one table to another.
    */
   readSnapshot<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
-    return this.retried(async (connection) => {
-      const session = new PipelinedSession(connection);
-      try {
-        await beginSnapshot(session);
-        return await work(session);
-      } finally {
-        await connection.rollBack();
-      }
+    return this.retried((connection) => {
+      const session = new PipelinedSession(connection, { begin: beginSnapshot });
+      return session.manager.transaction(() => work(session));
     });
   }
 

@@ -1,8 +1,9 @@
 import { type DataSource, type EntityManager, QueryResult } from 'typeorm';
 import type { MysqlDriver } from 'typeorm/driver/mysql/MysqlDriver.js';
 import { MysqlQueryRunner } from 'typeorm/driver/mysql/MysqlQueryRunner.js';
-import { countWithin } from '../shared/collections.js';
+import { hasNoEffect } from './database-error.js';
 import type { ServerKind } from './server/kinds.js';
+import { type PacketSender, StatementQueue } from './statement-queue.js';
 
 /** The result of a statement that changes rows. */
 interface Change {
@@ -11,8 +12,9 @@ interface Change {
   readonly insertId: string;
 }
 
-/** The part of a commit marker that an INSERT uses. It keeps the generated ids in case their response is lost. */
+/** The commit marker of a transaction. It also keeps the ids that an INSERT generates, in case their response is lost. */
 interface IdMarker {
+  write(sql: Sql): void;
   insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]>;
 }
 
@@ -42,41 +44,22 @@ export interface Sql {
 }
 
 /** The connection of a session. */
-export interface Connection {
+export interface Connection extends PacketSender {
   readonly dataSource: DataSource;
   readonly serverKind: ServerKind;
-  /** Whether several statements may travel in one packet. */
-  readonly isPipelined: boolean;
-  query(statement: string, parameters?: readonly unknown[]): Promise<unknown>;
+  /** False once it is lost or discarded. */
+  readonly isUsable: boolean;
+  /** Ends the connection, and with it any transaction that is open on it. */
+  discard(): void;
 }
 
-interface QueuedStatement {
-  readonly statement: string;
-  readonly parameters: readonly unknown[];
-  /** Whether somebody waits for the result now. */
-  readonly isAwaited: boolean;
-  /** Null for a deferred statement. */
-  readonly caller: {
-    readonly resolve: (response: unknown) => void;
-    readonly reject: (error: unknown) => void;
-  } | null;
+/** How the transaction of a session differs from a plain one. */
+export interface TransactionOptions {
+  /** It is written with the COMMIT. */
+  readonly marker?: IdMarker;
+  /** Takes the place of START TRANSACTION. */
+  readonly begin?: (sql: Sql) => Promise<void>;
 }
-
-/** Servers accept packets of 16 MiB by default; in a statement, a byte may become two. */
-const packetBytes = 1024 * 1024;
-/** Of a number, a time or a key. */
-const bytesOfShortValue = 30;
-
-const bytesOf = (parameter: unknown): number => {
-  if (typeof parameter === 'string') return Buffer.byteLength(parameter);
-  if (!Array.isArray(parameter))
-    return parameter instanceof Uint8Array ? parameter.length : bytesOfShortValue;
-  let bytes = 0;
-  for (const one of parameter) bytes += bytesOf(one);
-  return bytes;
-};
-
-const sizeOf = ({ statement, parameters }: QueuedStatement): number => statement.length + bytesOf(parameters);
 
 const changeOf = (header: unknown): Change => {
   // The driver's response to a statement that changes rows.
@@ -84,28 +67,38 @@ const changeOf = (header: unknown): Change => {
   return { affectedRows, insertId: String(insertId) };
 };
 
+const structured = (response: unknown): QueryResult => {
+  const result = new QueryResult();
+  result.raw = response;
+  if (Array.isArray(response)) result.records = response;
+  else result.affected = changeOf(response).affectedRows;
+  return result;
+};
+
 /**
- * The statements of one connection and at most one transaction. The first failure ends the session: the server skips
- * the rest of the packet and nothing more is sent, so that no statement runs outside its transaction.
+ * TypeORM's query runner for one connection and at most one transaction. The statements of TypeORM and those of the
+ * store take turns in one queue, and so share packets (ADR 35).
  */
-export class PipelinedSession implements Sql {
-  private queue: QueuedStatement[] = [];
-  private isSendScheduled = false;
-  private isSending = false;
-  private failure: { readonly error: unknown } | null = null;
-  private ownManager: EntityManager | undefined;
+export class PipelinedSession extends MysqlQueryRunner implements Sql {
+  /** What came of the COMMIT. `unknown`: its response is missing, or does not rule out that it took effect. */
+  commitOutcome: 'none' | 'committed' | 'unknown' = 'none';
+  private readonly statements: StatementQueue;
 
   constructor(
-    private readonly connection: Connection,
-    private readonly transactionMarker: IdMarker | null = null,
-  ) {}
+    private readonly link: Connection,
+    private readonly options: TransactionOptions = {},
+  ) {
+    super(link.dataSource.driver as MysqlDriver, 'master');
+    this.statements = new StatementQueue(link);
+    this.manager = link.dataSource.createEntityManager(this);
+  }
 
   get serverKind(): ServerKind {
-    return this.connection.serverKind;
+    return this.link.serverKind;
   }
 
   get marker(): IdMarker | null {
-    return this.connection.isPipelined ? this.transactionMarker : null;
+    return this.link.isPipelined ? (this.options.marker ?? null) : null;
   }
 
   async rows<Row>(statement: string, parameters: readonly unknown[] = []): Promise<Row[]> {
@@ -118,118 +111,67 @@ export class PipelinedSession implements Sql {
   }
 
   defer(statement: string, parameters: readonly unknown[] = []): void {
-    this.queue.push({ statement, parameters, isAwaited: false, caller: null });
+    this.statements.defer(statement, parameters);
   }
 
   async rowsAtEnd<Row>(statement: string, parameters: readonly unknown[] = []): Promise<Row[]> {
-    return (await this.enqueue(statement, parameters, false)) as Row[];
+    return (await this.statements.sendAtEnd(statement, parameters)) as Row[];
   }
 
   async changeAtEnd(statement: string, parameters: readonly unknown[] = []): Promise<Change> {
-    return changeOf(await this.enqueue(statement, parameters, false));
-  }
-
-  get manager(): EntityManager {
-    const { dataSource } = this.connection;
-    this.ownManager ??= dataSource.createEntityManager(new SessionQueryRunner(dataSource, this));
-    return this.ownManager;
-  }
-
-  /** Whether every statement has been sent, even if the last packet failed. */
-  get hasSentAll(): boolean {
-    return this.queue.length === 0;
-  }
-
-  /** Sends the statements that are still queued. */
-  async flush(): Promise<void> {
-    while (this.queue.length > 0 && this.failure === null) await this.sendPacket(this.nextPacket());
-    if (this.failure !== null) throw this.failure.error;
-  }
-
-  /** Rejects every statement from now on. */
-  abort(error: unknown): void {
-    this.failure ??= { error };
+    return changeOf(await this.statements.sendAtEnd(statement, parameters));
   }
 
   /** Queues a statement and waits for the driver's response to it. */
   send(statement: string, parameters: readonly unknown[]): Promise<unknown> {
-    const response = this.enqueue(statement, parameters, true);
-    if (!this.isSendScheduled && !this.isSending) {
-      this.isSendScheduled = true;
-      queueMicrotask(() => {
-        this.isSendScheduled = false;
-        void this.sendQueue();
-      });
-    }
-    return response;
+    return this.statements.send(statement, parameters);
   }
 
-  private enqueue(statement: string, parameters: readonly unknown[], isAwaited: boolean): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      this.queue.push({ statement, parameters, isAwaited, caller: { resolve, reject } });
-    });
-  }
-
-  private async sendQueue(): Promise<void> {
-    this.isSending = true;
-    while (this.queue.some(({ isAwaited }) => isAwaited)) await this.sendPacket(this.nextPacket());
-    this.isSending = false;
-  }
-
-  private nextPacket(): QueuedStatement[] {
-    return this.queue.splice(
-      0,
-      this.connection.isPipelined ? countWithin(this.queue, packetBytes, sizeOf) : 1,
-    );
-  }
-
-  private async sendPacket(packet: readonly QueuedStatement[]): Promise<void> {
-    try {
-      if (this.failure !== null) throw this.failure.error;
-      const responses = await this.responsesTo(packet);
-      for (const [index, { caller }] of packet.entries()) caller?.resolve(responses[index]);
-    } catch (error) {
-      this.abort(error);
-      for (const { caller } of packet) caller?.reject(error);
-    }
-  }
-
-  private async responsesTo(packet: readonly QueuedStatement[]): Promise<readonly unknown[]> {
-    const text = packet.map(({ statement }) => statement).join(';\n');
-    const parameters = packet.flatMap((queued) => queued.parameters);
-    const response: unknown = await this.connection.query(text, parameters);
-    return packet.length === 1 ? [response] : (response as readonly unknown[]);
-  }
-}
-
-/** The query runner of a session's repositories: it sends their statements through the session. */
-class SessionQueryRunner extends MysqlQueryRunner {
-  constructor(
-    dataSource: DataSource,
-    private readonly session: PipelinedSession,
-  ) {
-    super(dataSource.driver as MysqlDriver, 'master');
-    // Else TypeORM would begin a transaction of its own, which commits the one that is open.
-    this.isTransactionActive = true;
-  }
-
+  /** TypeORM sends everything through this method, also the start and the end of a transaction. */
   override query(
     statement: string,
     parameters: unknown[] | undefined,
     isStructured: true,
   ): Promise<QueryResult>;
   override query(statement: string, parameters?: unknown[], isStructured?: boolean): Promise<unknown>;
-  override async query(
-    statement: string,
-    parameters: unknown[] = [],
-    isStructured = false,
-  ): Promise<unknown> {
-    const response = await this.session.send(statement, parameters);
-    if (!isStructured) return response;
-    const result = new QueryResult();
-    result.raw = response;
-    if (Array.isArray(response)) result.records = response;
-    else result.affected = (response as Change).affectedRows;
-    return result;
+  override query(statement: string, parameters: unknown[] = [], isStructured = false): Promise<unknown> {
+    if (statement === 'START TRANSACTION') return this.begin();
+    if (statement === 'COMMIT') return this.commit();
+    if (statement === 'ROLLBACK') return this.rollBack();
+    const response = this.send(statement, parameters);
+    return isStructured ? response.then(structured) : response;
+  }
+
+  /** START TRANSACTION travels with the first statements. */
+  private async begin(): Promise<void> {
+    if (this.options.begin === undefined) this.defer('START TRANSACTION');
+    else await this.options.begin(this);
+  }
+
+  /** COMMIT travels with the last statements and the marker. */
+  private async commit(): Promise<void> {
+    this.options.marker?.write(this);
+    this.defer('COMMIT');
+    try {
+      await this.statements.flush();
+      this.commitOutcome = 'committed';
+    } catch (error) {
+      if (this.statements.hasSentAll && !hasNoEffect(error)) {
+        this.commitOutcome = 'unknown';
+        this.link.discard();
+      }
+      throw error;
+    }
+  }
+
+  /**
+   * ROLLBACK passes the queue, which sends nothing after a failure. TypeORM ignores an error here, so the connection
+   * ends instead: otherwise its next transaction would commit half of this one.
+   */
+  private async rollBack(): Promise<void> {
+    this.statements.abort(new Error('The transaction was rolled back.'));
+    // The error keeps TypeORM from telling its subscribers of a rollback.
+    if (this.commitOutcome === 'unknown') throw new Error('The transaction may have been committed.');
+    if (this.link.isUsable) await this.link.query('ROLLBACK').catch(() => this.link.discard());
   }
 }

@@ -1,52 +1,37 @@
 import type { HealthProblemKind } from '@spool/contracts';
+import { Column, Entity, PrimaryGeneratedColumn, Raw } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
-import { deletionById } from './sql.js';
+import { TimeColumn } from './columns.js';
 
-export interface SilenceRecord {
-  readonly id: string;
+@Entity('alert_silences')
+export class SilenceRecord {
+  @PrimaryGeneratedColumn({ type: 'bigint' }) declare readonly id: string;
   /** A pattern. */
-  readonly queue: string;
-  readonly kind: HealthProblemKind | null;
-  readonly untilMs: number;
-  readonly reason: string | null;
-  readonly createdBy: string;
+  @Column('varchar', { name: 'queue_pattern' }) declare readonly queue: string;
+  @Column('varchar', { nullable: true }) declare readonly kind: HealthProblemKind | null;
+  @TimeColumn('ends_at') declare readonly untilMs: number;
+  @Column('varchar', { nullable: true }) declare readonly reason: string | null;
+  @Column('varchar', { name: 'created_by' }) declare readonly createdBy: string;
 }
 
-interface SilenceRow {
-  id: string;
-  queue_pattern: string;
-  kind: HealthProblemKind | null;
-  ends_at: Date;
-  reason: string | null;
-  created_by: string;
-}
-
-const selectInForce = `
-  SELECT /* scan: the few silences */ id, queue_pattern, kind, ends_at, reason, created_by FROM alert_silences
-  WHERE ends_at > NOW(3) ORDER BY ends_at, id`;
-const deleteEnded = 'DELETE /* scan: the few silences */ FROM alert_silences WHERE ends_at <= NOW(3)';
-const insertOne =
-  'INSERT INTO alert_silences (queue_pattern, kind, ends_at, reason, created_by) VALUES (?, ?, ?, ?, ?)';
-const deletion = deletionById('alert_silences');
+/** Compares the end of a silence with the database's time (R15). */
+const ending = (comparison: '>' | '<=') =>
+  Raw((column) => `/* scan: the few silences */ ${column} ${comparison} NOW(3)`);
 
 /** The silences in force, the first to end first. */
-export const listSilences = async (sql: Sql): Promise<SilenceRecord[]> =>
-  (await sql.rows<SilenceRow>(selectInForce)).map((row) => ({
-    id: row.id,
-    queue: row.queue_pattern,
-    kind: row.kind,
-    untilMs: row.ends_at.getTime(),
-    reason: row.reason,
-    createdBy: row.created_by,
-  }));
+export const listSilences = ({ manager }: Sql): Promise<SilenceRecord[]> =>
+  manager.find(SilenceRecord, { where: { untilMs: ending('>') }, order: { untilMs: 'ASC', id: 'ASC' } });
 
 /** Stores a silence and returns its id. Those that have ended go with it, so the table needs no job. */
 export const insertSilence = async (
-  sql: Sql,
-  { queue, kind, untilMs, reason, createdBy }: Omit<SilenceRecord, 'id'>,
+  { manager }: Sql,
+  silence: Omit<SilenceRecord, 'id'>,
 ): Promise<string> => {
-  sql.defer(deleteEnded);
-  return (await sql.change(insertOne, [queue, kind, new Date(untilMs), reason, createdBy])).insertId;
+  await manager.delete(SilenceRecord, { untilMs: ending('<=') });
+  const { identifiers } = await manager.insert(SilenceRecord, { ...silence });
+  return String(identifiers[0]?.['id']);
 };
 
-export const deleteSilence = (sql: Sql, id: string): void => sql.defer(...deletion([id]));
+export const deleteSilence = async ({ manager }: Sql, id: string): Promise<void> => {
+  await manager.delete(SilenceRecord, { id });
+};

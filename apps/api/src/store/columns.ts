@@ -23,7 +23,8 @@ export const flag = transformer(
   (stored: number | string) => Number(stored) === 1,
   (value: boolean) => (value ? 1 : 0),
 );
-const utf8 = transformer(
+/** VARBINARY as text. */
+export const utf8 = transformer(
   (bytes: Buffer) => bytes.toString('utf8'),
   (text: string) => Buffer.from(text, 'utf8'),
 );

@@ -1,64 +1,53 @@
 import { limits, type NewView } from '@spool/contracts';
+import { Column, Entity, PrimaryGeneratedColumn, VirtualColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
-import { idsOf } from '../shared/collections.js';
-import { deletionById } from './sql.js';
+import { BytesTextColumn, digits, FlagColumn, utf8 } from './columns.js';
+
+const ownerOf = (alias: string): string =>
+  `SELECT o.username FROM operators o WHERE o.id = ${alias}.operator_id`;
 
 /** A saved view with its owner. */
-export interface ViewRecord extends NewView {
-  readonly id: string;
-  readonly operatorId: string;
-  readonly owner: string;
+@Entity('saved_views')
+export class ViewRecord implements NewView {
+  @PrimaryGeneratedColumn({ type: 'bigint' }) declare readonly id: string;
+  @Column('int', { name: 'operator_id', transformer: digits }) declare readonly operatorId: string;
+  @VirtualColumn('varbinary', { query: ownerOf, transformer: utf8 }) declare readonly owner: string;
+  @BytesTextColumn('name') declare readonly name: string;
+  @Column('varchar') declare readonly filter: string;
+  @FlagColumn('shared') declare readonly shared: boolean;
 }
-
-interface ViewRow {
-  id: string;
-  operator_id: number;
-  username: Buffer;
-  name: Buffer;
-  filter: string;
-  shared: number;
-}
-
-const selectBy = (index: string): string => `
-  SELECT v.id, v.operator_id, o.username, v.name, v.filter, v.shared
-  FROM saved_views v FORCE INDEX (${index}) STRAIGHT_JOIN operators o ON o.id = v.operator_id`;
-const selectOwn = `${selectBy('saved_views_by_operator')} WHERE v.operator_id = ? LIMIT ${limits.ownViews}`;
-const selectShared = `${selectBy('saved_views_by_sharing')} WHERE v.shared = 1 LIMIT ${limits.sharedViews}`;
-const insertOne = 'INSERT INTO saved_views (operator_id, name, filter, shared) VALUES (?, ?, ?, ?)';
-const updateOne = 'UPDATE saved_views SET filter = ?, shared = ? WHERE id = ?';
-const deletion = deletionById('saved_views');
-
-const recordOf = (row: ViewRow): ViewRecord => ({
-  id: row.id,
-  operatorId: String(row.operator_id),
-  owner: row.username.toString('utf8'),
-  name: row.name.toString('utf8'),
-  filter: row.filter,
-  shared: row.shared === 1,
-});
 
 /** The views of an operator. */
-export const readOwnViews = async (sql: Sql, operatorId: string): Promise<ViewRecord[]> =>
-  (await sql.rows<ViewRow>(selectOwn, [operatorId])).map(recordOf);
+export const readOwnViews = ({ manager }: Sql, operatorId: string): Promise<ViewRecord[]> =>
+  manager.find(ViewRecord, { where: { operatorId }, take: limits.ownViews });
 
 /** The shared views of all operators. */
-export const readSharedViews = async (sql: Sql): Promise<ViewRecord[]> =>
-  (await sql.rows<ViewRow>(selectShared)).map(recordOf);
+export const readSharedViews = ({ manager }: Sql): Promise<ViewRecord[]> =>
+  manager.find(ViewRecord, { where: { shared: true }, take: limits.sharedViews });
 
 /** Stores a new view; returns its id. */
 export const insertView = async (
-  sql: Sql,
+  { manager }: Sql,
   operatorId: string,
   { name, filter, shared }: NewView,
-): Promise<string> =>
-  (await sql.change(insertOne, [operatorId, Buffer.from(name, 'utf8'), filter, Number(shared)])).insertId;
-
-/** Replaces the filter and the sharing of a view. */
-export const updateView = (sql: Sql, id: string, { filter, shared }: NewView): void => {
-  sql.defer(updateOne, [filter, Number(shared), id]);
+): Promise<string> => {
+  const { identifiers } = await manager.insert(ViewRecord, { operatorId, name, filter, shared });
+  return String(identifiers[0]?.['id']);
 };
 
-/** Deletes views. */
-export const deleteViews = (sql: Sql, views: readonly Pick<ViewRecord, 'id'>[]): void => {
-  if (views.length > 0) sql.defer(...deletion(idsOf(views)));
+/** Replaces the filter and the sharing of a view. */
+export const updateView = async (
+  { manager }: Sql,
+  id: string,
+  { filter, shared }: NewView,
+): Promise<void> => {
+  await manager.update(ViewRecord, { id }, { filter, shared });
+};
+
+/** Deletes views one by one, since a list of keys would lock the whole of a small table. */
+export const deleteViews = async (
+  { manager }: Sql,
+  views: readonly Pick<ViewRecord, 'id'>[],
+): Promise<void> => {
+  await Promise.all(views.map(({ id }) => manager.delete(ViewRecord, { id })));
 };

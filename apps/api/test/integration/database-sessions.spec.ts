@@ -171,6 +171,7 @@ const openSession = async (isPipelined = true): Promise<{ sql: PipelinedSession;
   const sql = new PipelinedSession({
     dataSource,
     isPipelined,
+    isUsable: true,
     query: (text: string, parameters?: unknown[]) => {
       packets.push(text);
       return runner.query(text, parameters);
@@ -201,10 +202,10 @@ describe('A session', () => {
     await commit();
   });
 
-  it('runs the remaining deferred statements when it is flushed', async () => {
-    const { sql } = await openSession();
-    sql.defer(insert, [[[1, 'one']]]);
-    await sql.flush();
+  it('runs the remaining deferred statements with its commit', async () => {
+    const { sql, packets } = await openSession();
+    await sql.manager.transaction(async () => sql.defer(insert, [[[1, 'one']]]));
+    expect(packets).toEqual([`START TRANSACTION;\n${insert};\nCOMMIT`]);
     expect(await commit()).toEqual(['1']);
   });
 
@@ -218,7 +219,7 @@ describe('A session', () => {
     expect(sent.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
     await expect(sql.change(insert, [[[2, 'later']]])).rejects.toThrow('nothing');
     sql.defer(insert, [[[3, 'deferred']]]);
-    await expect(sql.flush()).rejects.toThrow('nothing');
+    await expect(sql.query('COMMIT')).rejects.toThrow('nothing');
     expect(packets).toHaveLength(1);
     expect(await commit()).toEqual([]);
   });
@@ -230,11 +231,10 @@ describe('A session', () => {
     expect(await commit()).toEqual([]);
   });
 
-  it('sends nothing after it was aborted', async () => {
+  it('sends nothing after a rollback', async () => {
     const { sql } = await openSession();
     const branch = sql.rows(countNotes).then(() => sql.change(insert, [[[1, 'too late']]]));
-    sql.abort(new Error('The other branch failed.'));
-    await expect(branch).rejects.toThrow('The other branch failed.');
+    await Promise.all([expect(branch).rejects.toThrow('rolled back'), sql.query('ROLLBACK')]);
     expect(await commit()).toEqual([]);
   });
 
@@ -246,9 +246,15 @@ describe('A session', () => {
       sql.rows('SELECT COUNT(*) + 1 AS count FROM notes'),
     ]);
     sql.defer(insert, [[[2, 'two']]]);
-    await sql.flush();
+    await sql.query('COMMIT');
     expect([before, after]).toEqual([[{ count: '1' }], [{ count: '2' }]]);
-    expect(packets.map((text) => text.slice(0, 6))).toEqual(['INSERT', 'SELECT', 'SELECT', 'INSERT']);
+    expect(packets.map((text) => text.slice(0, 6))).toEqual([
+      'INSERT',
+      'SELECT',
+      'SELECT',
+      'INSERT',
+      'COMMIT',
+    ]);
     expect(await commit()).toEqual(['1', '2']);
   });
 

@@ -47,17 +47,15 @@ interface Queryable {
 }
 
 /** Calls `listener` with a connection whenever a replica borrows it. */
-const onEveryUse = ({ dataSource }: Database, listener: (connection: Queryable) => void): void => {
-  const createQueryRunner = dataSource.createQueryRunner.bind(dataSource);
-  dataSource.createQueryRunner = (mode) => {
-    const runner = createQueryRunner(mode);
-    const borrow: () => Promise<Queryable> = runner.connect.bind(runner);
-    runner.connect = async () => {
-      const connection = await borrow();
-      listener(connection);
-      return connection;
-    };
-    return runner;
+const onEveryUse = (
+  { dataSource: { driver } }: Database,
+  listener: (connection: Queryable) => void,
+): void => {
+  const borrow: () => Promise<Queryable> = driver.obtainMasterConnection.bind(driver);
+  driver.obtainMasterConnection = async () => {
+    const connection = await borrow();
+    listener(connection);
+    return connection;
   };
 };
 

@@ -112,7 +112,7 @@ export class OperatorsService {
       const all = await lockOperators(sql);
       const before = findIn(all, id);
       requireAdministrator(all, id, null);
-      deleteViews(sql, await readOwnViews(sql, id));
+      await deleteViews(sql, await readOwnViews(sql, id));
       await deleteOperator(sql, id);
       await deleteSessionsOf(sql, before.username);
       recordAudit(sql, audit, { target: { type: 'operator', id }, before: toAuditState(before) });

@@ -67,7 +67,7 @@ export class AlertSilencesService {
       const silence = (await listSilences(sql)).find((one) => one.id === id);
       if (silence === undefined)
         throw new SpoolError('not_found', `There is no silence ${id}, or it has ended.`);
-      deleteSilence(sql, id);
+      await deleteSilence(sql, id);
       recordAudit(sql, audit, { target: { type: 'alert-silence', id }, before: toAuditState(silence) });
     });
   }

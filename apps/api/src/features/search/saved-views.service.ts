@@ -49,7 +49,7 @@ export class SavedViewsService {
           'conflict',
           `At most ${limits.sharedViews} views are shared: delete one, or save this one without sharing.`,
         );
-      if (before !== undefined) updateView(sql, before.id, view);
+      if (before !== undefined) await updateView(sql, before.id, view);
       const id = before?.id ?? (await insertView(sql, operatorId, view));
       recordAudit(sql, audit, {
         target: { type: 'view', id },
@@ -71,7 +71,7 @@ export class SavedViewsService {
       );
     await this.database.write(async (sql) => {
       await lockOperators(sql);
-      deleteViews(sql, [view]);
+      await deleteViews(sql, [view]);
       recordAudit(sql, audit, { target: { type: 'view', id }, before: toAuditState(view) });
     });
   }

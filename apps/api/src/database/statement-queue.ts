@@ -1,0 +1,125 @@
+import { countWithin } from '../shared/collections.js';
+
+/** Where the packets of a queue go. */
+export interface PacketSender {
+  /** Whether several statements may travel in one packet. */
+  readonly isPipelined: boolean;
+  query(statement: string, parameters?: readonly unknown[]): Promise<unknown>;
+}
+
+interface QueuedStatement {
+  readonly statement: string;
+  readonly parameters: readonly unknown[];
+  /** Whether somebody waits for the result now. */
+  readonly isAwaited: boolean;
+  /** Null for a deferred statement. */
+  readonly caller: {
+    readonly resolve: (response: unknown) => void;
+    readonly reject: (error: unknown) => void;
+  } | null;
+}
+
+/** Servers accept packets of 16 MiB by default; in a statement, a byte may become two. */
+const packetBytes = 1024 * 1024;
+/** Of a number, a time or a key. */
+const bytesOfShortValue = 30;
+
+const bytesOf = (parameter: unknown): number => {
+  if (typeof parameter === 'string') return Buffer.byteLength(parameter);
+  if (!Array.isArray(parameter))
+    return parameter instanceof Uint8Array ? parameter.length : bytesOfShortValue;
+  let bytes = 0;
+  for (const one of parameter) bytes += bytesOf(one);
+  return bytes;
+};
+
+const sizeOf = ({ statement, parameters }: QueuedStatement): number => statement.length + bytesOf(parameters);
+
+/**
+ * Sends statements in order, as many in a packet as fit. The first failure ends the queue: the server skips the rest of
+ * the packet and nothing more is sent, so that no statement runs outside its transaction.
+ */
+export class StatementQueue {
+  private queue: QueuedStatement[] = [];
+  private isSendScheduled = false;
+  private isSending = false;
+  private failure: { readonly error: unknown } | null = null;
+
+  constructor(private readonly connection: PacketSender) {}
+
+  /** Queues a statement whose response nobody needs. */
+  defer(statement: string, parameters: readonly unknown[]): void {
+    this.queue.push({ statement, parameters, isAwaited: false, caller: null });
+  }
+
+  /** Queues a statement that causes no packet by itself. */
+  sendAtEnd(statement: string, parameters: readonly unknown[]): Promise<unknown> {
+    return this.enqueue(statement, parameters, false);
+  }
+
+  /** Whether every statement has been sent, even if the last packet failed. */
+  get hasSentAll(): boolean {
+    return this.queue.length === 0;
+  }
+
+  /** Sends the statements that are still queued. */
+  async flush(): Promise<void> {
+    while (this.queue.length > 0 && this.failure === null) await this.sendPacket(this.nextPacket());
+    if (this.failure !== null) throw this.failure.error;
+  }
+
+  /** Rejects every statement from now on. */
+  abort(error: unknown): void {
+    this.failure ??= { error };
+  }
+
+  /** Queues a statement and waits for the driver's response to it. */
+  send(statement: string, parameters: readonly unknown[]): Promise<unknown> {
+    const response = this.enqueue(statement, parameters, true);
+    if (!this.isSendScheduled && !this.isSending) {
+      this.isSendScheduled = true;
+      queueMicrotask(() => {
+        this.isSendScheduled = false;
+        void this.sendQueue();
+      });
+    }
+    return response;
+  }
+
+  private enqueue(statement: string, parameters: readonly unknown[], isAwaited: boolean): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.queue.push({ statement, parameters, isAwaited, caller: { resolve, reject } });
+    });
+  }
+
+  private async sendQueue(): Promise<void> {
+    this.isSending = true;
+    while (this.queue.some(({ isAwaited }) => isAwaited)) await this.sendPacket(this.nextPacket());
+    this.isSending = false;
+  }
+
+  private nextPacket(): QueuedStatement[] {
+    return this.queue.splice(
+      0,
+      this.connection.isPipelined ? countWithin(this.queue, packetBytes, sizeOf) : 1,
+    );
+  }
+
+  private async sendPacket(packet: readonly QueuedStatement[]): Promise<void> {
+    try {
+      if (this.failure !== null) throw this.failure.error;
+      const responses = await this.responsesTo(packet);
+      for (const [index, { caller }] of packet.entries()) caller?.resolve(responses[index]);
+    } catch (error) {
+      this.abort(error);
+      for (const { caller } of packet) caller?.reject(error);
+    }
+  }
+
+  private async responsesTo(packet: readonly QueuedStatement[]): Promise<readonly unknown[]> {
+    const text = packet.map(({ statement }) => statement).join(';\n');
+    const parameters = packet.flatMap((queued) => queued.parameters);
+    const response: unknown = await this.connection.query(text, parameters);
+    return packet.length === 1 ? [response] : (response as readonly unknown[]);
+  }
+}
