@@ -387,16 +387,16 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a dequeue that is undone counts as an attempt',
-    layers: wrongApi('core/change/undo-claim.js', '...released\n', '...released,\n                attempt\n'),
+    layers: wrongApi('core/claim/undo-claim.js', '...released\n', '...released,\n                attempt\n'),
     reason: /^(order: .*as attempt|audit)/,
     trouble: 'hang-ups',
   },
   {
     name: 'an exchange that meets a pause answers without settling',
     layers: wrongApi(
-      'features/leases/exchange.service.js',
-      'return await this.runOnce(queueName, calls.map((call)=>({\n                    ...call,\n                    claim: null\n                })));',
-      "return calls.map(({ items })=>({ settled: items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), tasks: [] }));",
+      'core/claim/exchange.js',
+      'const results = await applyReports(transaction, reports);',
+      "const results = seen?.isPaused && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports);",
     ),
     reason: /^(order|R1|R12|R13): /,
     trouble: 'pauses',

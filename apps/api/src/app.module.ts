@@ -5,8 +5,9 @@ import { ScheduleModule } from '@nestjs/schedule';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import type { Logger } from 'pino';
 import { type Config, CONFIG, serviceUrl } from './config/config.js';
-import { RefusedLeases } from './core/change/repair.js';
-import { LongPollQueues } from './core/claim/long-poll-queue.js';
+import { Claims } from './core/claim/claims.js';
+import { LongPollQueues } from './core/claim/long-poll-queues.js';
+import { RefusedLeases } from './core/claim/refused-leases.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
 import { type Job, JOBS, JobScheduler } from './core/job-scheduler.js';
 import { AddressGuard } from './core/outbound/address-guard.js';
@@ -163,6 +164,7 @@ const services: Provider[] = [
   InstallationCache,
   KeepaliveService,
   LeaseCheckService,
+  Claims,
   LongPollQueues,
   Notifier,
   OperationPreviewService,

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { systemAuditContext } from '@spool/api/shared/caller.js';
-import type { ClaimedTask } from '@spool/api/core/claim/claim.js';
+import { type ClaimedTask, sharesOf } from '@spool/api/core/claim/claim.js';
 import { exchangeTasks } from '@spool/api/core/claim/exchange.js';
 import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/change/insert.js';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
@@ -81,6 +81,6 @@ export class PlainSqlSide implements Side {
     const { claim } = await this.transactions.run({ kind: 'exchange' }, (transaction) =>
       exchangeTasks(transaction, queueName, { items, running: [] }, requests),
     );
-    return (await claim.shares()).flat();
+    return (await sharesOf(claim)).flat();
   }
 }

@@ -126,14 +126,14 @@ export const lockLeases = async (sql: Sql, keys: readonly string[]): Promise<Map
 export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(selectByKey, [keyValues(keys)]));
 
-/**
- * Inserts leases; returns a function that resolves to them by task id once the transaction has ended. The primary key
- * refuses a second lease of a thread or a task (R1).
- */
-export const insertLeases = async (
-  sql: Sql,
-  leases: readonly NewLease[],
-): Promise<() => Promise<Map<string, Lease>>> => {
+/** Leases whose tokens come with the commit. */
+export interface InsertedLeases {
+  /** Resolves once the transaction has been committed. */
+  byTask(): Promise<Map<string, Lease>>;
+}
+
+/** The primary key refuses a second lease of a thread or a task (R1). */
+export const insertLeases = async (sql: Sql, leases: readonly NewLease[]): Promise<InsertedLeases> => {
   const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
   const rows = sorted.map((lease): unknown[] => [
     new HexBytes(lease.key),
@@ -151,11 +151,12 @@ export const insertLeases = async (
     for (const [index, { reservation, dequeuedAtMs }] of sorted.entries())
       rows[index]?.push(reservation?.ids.join() ?? null, sqlTime(dequeuedAtMs));
   const tokens = await insertGeneratingAtEnd(sql, isReserving ? insertReservingRows : insertRows, rows);
-  return async () => {
+  const byTask = async (): Promise<Map<string, Lease>> => {
     const generated = await tokens();
     const inserted = sorted.map((lease, index) => ({ token: generated[index] ?? '', ...lease }));
     return indexBy(inserted, ({ taskId }) => taskId);
   };
+  return { byTask };
 };
 
 const selectByToken = `

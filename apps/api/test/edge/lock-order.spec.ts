@@ -14,8 +14,10 @@ import { z } from 'zod';
 import { changeTasks } from '../../src/core/change/change-tasks.js';
 import { deleteDeadTasks } from '../../src/core/change/delete.js';
 import { failedOutcome } from '../../src/core/change/failure.js';
-import { RefusedLeases, repair } from '../../src/core/change/repair.js';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queue.js';
+import { repair } from '../../src/core/change/repair.js';
+import { Claims } from '../../src/core/claim/claims.js';
+import { RefusedLeases } from '../../src/core/claim/refused-leases.js';
+import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { ErrorGroupFolding } from '../../src/core/error-groups.js';
 import { loadLockedTasks, lockOrder } from '../../src/core/transaction/locked-tasks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
@@ -210,8 +212,13 @@ const connect = () => {
   const workers = new WorkersSeen(database);
   const cursors = new Cursors(Buffer.alloc(32));
   const refusedLeases = new RefusedLeases(transactions, logger, metrics);
-  const longPolls = new LongPollQueues(database, notifier, new Shutdown(), metrics);
-  const dequeues = new DequeueService(transactions, longPolls, workers, refusedLeases);
+  const longPolls = new LongPollQueues(
+    database,
+    notifier,
+    new Claims(transactions, workers, refusedLeases),
+    metrics,
+  );
+  const dequeues = new DequeueService(transactions, longPolls, new Shutdown());
   return {
     database,
     transactions,

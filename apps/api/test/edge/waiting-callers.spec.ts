@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queue.js';
+import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { expectConsistent } from '../support/consistency.js';
 import { countStatements } from '../support/database-faults.js';
 import { until } from '../support/eventually.js';

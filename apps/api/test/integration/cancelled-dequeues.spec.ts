@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queue.js';
+import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { expectConsistent } from '../support/consistency.js';
 import { holdOpen } from '../support/database-faults.js';
 import { until } from '../support/eventually.js';

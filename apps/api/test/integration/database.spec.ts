@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { newTask } from '@spool/contracts';
-import { claimTasks } from '../../src/core/claim/claim.js';
+import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
 import { Database } from '../../src/database/database.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 import { testAuditContext } from '../support/callers.js';
@@ -116,7 +116,7 @@ describe('A transaction that stalls', () => {
     const many = await elsewhere.dequeue(queue, { max: 500 });
     expect(idsOf([...one, ...many])).toEqual(enqueued.slice(500, 1_001));
     frozen.thaw.send();
-    const taken = (await (await taking).shares()).flat();
+    const taken = (await sharesOf(await taking)).flat();
     expect(idsOf(taken)).toEqual(enqueued.slice(0, 500));
     for (const held of [one, many, taken]) await here.complete(held);
   });

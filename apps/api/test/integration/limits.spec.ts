@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Problem } from '@spool/contracts';
 import * as fc from 'fast-check';
-import { findInconsistencies, repair } from '../../src/core/change/repair.js';
+import { findInconsistencies } from '../../src/core/change/find-inconsistencies.js';
+import { repair } from '../../src/core/change/repair.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { checkConsistency } from '../../src/store/consistency-check.js';
 import { countQueues } from '../../src/store/counters.js';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
-import { claimTasks, QueuePausedMeanwhile } from '../../src/core/claim/claim.js';
+import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -249,7 +249,7 @@ describe('A dequeue', () => {
       );
       return await claimTasks(new TaskTransaction(watched), 'orders', [demand]);
     });
-    await expect(taking).rejects.toThrow(QueuePausedMeanwhile);
+    expect(await sharesOf(await taking)).toEqual([[]]);
     expect(await store.take(10)).toEqual([]);
     await setPaused(0);
     const taken = await store.take(10);
@@ -273,7 +273,7 @@ describe('An exchange', () => {
           { max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null },
         ]),
       );
-      expect(await claim.shares()).toMatchObject([[{ id: nextId, attempt: 1 }]]);
+      expect(await sharesOf(claim)).toMatchObject([[{ id: nextId, attempt: 1 }]]);
       expect(await store.database.read((sql) => readWholeTask(sql, nextId))).toMatchObject({
         task: { attempt: 1 },
       });

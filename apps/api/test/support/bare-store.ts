@@ -3,7 +3,7 @@ import { queueConfiguration } from '@spool/contracts';
 import type { DataSource } from 'typeorm';
 import { changeTasks, promotedFor } from '../../src/core/change/change-tasks.js';
 import { arrivalOf, insertPlaced, placeTasks } from '../../src/core/change/insert.js';
-import { type ClaimedTask, claimTasks, QueuePausedMeanwhile } from '../../src/core/claim/claim.js';
+import { type ClaimedTask, claimTasks, sharesOf } from '../../src/core/claim/claim.js';
 import { loadLockedTasks, type Outcome } from '../../src/core/transaction/locked-tasks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -94,15 +94,10 @@ export class BareStore {
   /** Claims up to `max` tasks. */
   async take(max: number, queueName = 'orders'): Promise<readonly ClaimedTask[]> {
     const request = { max, workerId: 'worker-1', keepaliveTimeoutMs: null };
-    try {
-      const { shares } = await this.transactions.run({ kind: 'other' }, (transaction) =>
-        claimTasks(transaction, queueName, [request]),
-      );
-      return (await shares())[0] ?? [];
-    } catch (error) {
-      if (error instanceof QueuePausedMeanwhile) return [];
-      throw error;
-    }
+    const claim = await this.transactions.run({ kind: 'other' }, (transaction) =>
+      claimTasks(transaction, queueName, [request]),
+    );
+    return (await sharesOf(claim))[0] ?? [];
   }
 
   /** Applies outcomes to live tasks; returns each task's promoted head. */

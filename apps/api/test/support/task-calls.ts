@@ -30,8 +30,8 @@ import {
 } from '@spool/contracts';
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queue.js';
-import { TypeFilter } from '../../src/core/claim/type-search.js';
+import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
+import { TypeFilter } from '../../src/core/transaction/type-walks.js';
 import { expectNoRepairs } from './consistency.js';
 import { until } from './eventually.js';
 import { freshName, setUpSibling, setUpSpool, type TestSibling } from './spool.js';

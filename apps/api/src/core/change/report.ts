@@ -9,7 +9,8 @@ import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transacti
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ChangeOptions } from './changes.js';
 import { type NamedMember, orderReports, type OrderedReports, type ReportedLease } from './report-order.js';
-import { refusalOf, type SettleItem, settleLocked, type SettleResult, withTokenStates } from './settle.js';
+import { type SettleItem, settleLocked, type SettleResult } from './settle.js';
+import { refusalOf, withTokenStates } from './token-states.js';
 
 /** What workers report: the tasks that they settle, and the members that they are running (A3). */
 export interface Reports {

@@ -9,6 +9,7 @@ import {
   type Limit,
   nextProbeAtMs,
   type OpenBreaker,
+  rampOf,
   rateFreeAtMs,
   type ReadyPosition,
   splitRank,
@@ -31,7 +32,6 @@ import {
 import type { QueueRecord } from '../../store/queues.js';
 import { firstPosition } from '../../store/ready-index.js';
 import { readClock } from '../../store/sql.js';
-import { causeOfBreaker } from './breakers.js';
 
 interface Keyed {
   readonly limitKey: string | null;
@@ -251,3 +251,16 @@ export class Allowances {
     return { inProgress: this.leases.get(key) ?? 0, bucket: this.buckets.get(key) ?? null };
   }
 }
+
+/** How a breaker holds ready tasks back while so many are in progress; null if it does not. */
+const causeOfBreaker = ({ policy, breaker, nowMs }: BreakerNow, inProgress: number): Cause | null => {
+  if (breaker.state === 'open')
+    return {
+      code: 'breaker_open',
+      since: isoTime(breaker.sinceMs),
+      until: isoTime(nextProbeAtMs(policy, breaker)),
+    };
+  const ramp = rampOf(policy, breaker, nowMs);
+  if (ramp === null || inProgress < ramp.slots) return null;
+  return { code: 'breaker_ramp', limit: ramp.slots, until: isoTime(ramp.untilMs) };
+};

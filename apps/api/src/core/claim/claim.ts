@@ -4,7 +4,13 @@ import { TransactionConflict } from '../../database/database-error.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases.js';
+import {
+  type InsertedLeases,
+  insertLeases,
+  type Lease,
+  leaseKeyOf,
+  type NewLease,
+} from '../../store/leases.js';
 import { findQueue, type QueueNow, type QueueRecord } from '../../store/queues.js';
 import { markClaimed, type ReadyTask } from '../../store/ready-index.js';
 import type { ReservedMember } from '../../store/reservations.js';
@@ -14,7 +20,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { lockWithinLimits } from './limited-claim.js';
 import { type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
 import { noReservations, type Reservations, reserveMembers } from './reserve.js';
-import type { TypeFilter } from './type-search.js';
+import type { TypeFilter } from '../transaction/type-walks.js';
 
 /** A caller's request for tasks of a queue. */
 export interface ClaimRequest {
@@ -57,6 +63,8 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   /** The lease lasts at least until then, by the same clock. */
   readonly leaseEndsAtMs: number;
   readonly queueVersion: number;
+  /** The keepalive timeout that its queue had at the claim. */
+  readonly queueTimeoutMs: number;
 }
 
 /** The tasks of each request of a claim, by position. */
@@ -68,19 +76,20 @@ export interface ClaimResult extends Pick<LockedReady, 'isUnfinished' | 'retryIn
   readonly shares: ClaimShares;
 }
 
-/** A claim in a transaction. */
+/** A claim within its transaction. Its lease tokens come with the commit, after which {@link sharesOf} has its tasks. */
 export interface Claim extends Omit<ClaimResult, 'shares'> {
-  /** Resolves once the transaction has ended: the lease tokens come with the commit. */
-  readonly shares: () => Promise<ClaimShares>;
+  /** The tasks of each request, by position. */
+  readonly chosen: readonly (readonly ReadyTask[])[];
+  /** Null where no task was claimed. */
+  readonly leased: Leased | null;
 }
 
-/** Thrown when a queue was paused while its tasks were being claimed: the transaction must be rolled back. */
-export class QueuePausedMeanwhile extends Error {
-  override readonly name = 'QueuePausedMeanwhile';
-
-  constructor(readonly queue: QueueRecord | null) {
-    super('The queue was paused meanwhile.');
-  }
+interface Leased {
+  readonly queue: QueueRecord;
+  readonly leases: InsertedLeases;
+  readonly reservations: Reservations;
+  /** Of the transaction, by `performance.now()`. */
+  readonly startedAtMs: number;
 }
 
 /**
@@ -111,7 +120,10 @@ export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimReq
   types: requests[0]?.types,
 });
 
-/** Claims locked tasks. Throws if their queue was deleted, limited or paused since it was `seen`. */
+/**
+ * Claims locked tasks. If their queue was deleted, limited or paused since it was `seen`, the transaction starts over,
+ * and then sees the queue as it is.
+ */
 export const claimLocked = async (
   transaction: TaskTransaction,
   seen: QueueRecord,
@@ -127,7 +139,7 @@ export const claimLocked = async (
   if (queueNow.queue.hasHadLimits && queueNow.queue.version !== seen.version)
     throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
   if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
-  if (queueNow.queue.isPaused) throw new QueuePausedMeanwhile(queueNow.queue);
+  if (queueNow.queue.isPaused) throw new TransactionConflict(`Queue ${seen.name} was paused.`);
   const shares = shareOut(tasks, requests);
   const reservations =
     queueNow.queue.configuration.lookahead === 0
@@ -162,7 +174,7 @@ const leaseTasks = async (
   );
   // The successors of an exchange were never eligible: their promotion has counted the attempt.
   markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
-  const leasesByTask = await insertLeases(sql, leases);
+  const inserted = await insertLeases(sql, leases);
   cache.noteLocations(tasks);
   for (const members of reservations.members.values()) cache.noteLocations(members);
   for (const [index, { audit, workerId }] of requests.entries()) {
@@ -171,14 +183,17 @@ const leaseTasks = async (
     recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
   }
   recordClaims(transaction, queueNow, tasks);
-  const origin = { startedAtMs: transaction.startedAtMs, queueVersion: queue.version };
-  const sharesOf = async (): Promise<ClaimShares> => {
-    const inserted = await leasesByTask();
-    return shares.map((share) =>
-      share.map((task) => claimedOf(task, inserted.get(task.id), reservations, origin)),
-    );
-  };
-  return { queue, shares: sharesOf, isUnfinished: false };
+  const leased = { queue, leases: inserted, reservations, startedAtMs: transaction.startedAtMs };
+  return { queue, chosen: shares, leased, isUnfinished: false };
+};
+
+/** The tasks of a committed claim, with their leases. */
+export const sharesOf = async ({ chosen, leased }: Claim): Promise<ClaimShares> => {
+  if (leased === null) return chosen.map(() => []);
+  const leases = await leased.leases.byTask();
+  return chosen.map((share) =>
+    share.map((task) => claimedOf(task, leases.get(task.id), leased.reservations, leased)),
+  );
 };
 
 const recordClaims = (
@@ -197,7 +212,7 @@ const claimedOf = (
   task: ReservedMember,
   lease: Lease | undefined,
   { members, confirmedAtMs }: Reservations,
-  origin: { readonly startedAtMs: number; readonly queueVersion: number },
+  origin: Pick<Leased, 'queue' | 'startedAtMs'>,
 ): ClaimedTask => {
   if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
   return {
@@ -218,13 +233,15 @@ const claimedOf = (
       ?.map((member) => claimedOf(member, lease, noReservations, origin)),
     confirmedAtMs,
     leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs,
-    queueVersion: origin.queueVersion,
+    queueVersion: origin.queue.version,
+    queueTimeoutMs: origin.queue.configuration.keepaliveTimeoutMs,
   };
 };
 
 const noTasks = (queue: QueueRecord | null, requests: readonly ClaimRequest[]): Claim => ({
   queue,
-  shares: () => Promise.resolve(requests.map(() => [])),
+  chosen: requests.map(() => []),
+  leased: null,
   isUnfinished: false,
 });
 

@@ -14,7 +14,7 @@ import {
 } from '../../store/ready-index.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Allowances } from './allowances.js';
-import { exactTasks, type TypeFilter, type TypeWalk } from './type-search.js';
+import { exactTasks, type TypeFilter, type TypeWalk } from '../transaction/type-walks.js';
 
 const smallestPage = 20;
 

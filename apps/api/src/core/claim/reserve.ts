@@ -13,7 +13,7 @@ import {
 import { readClock } from '../../store/sql.js';
 import { readThreads } from '../../store/threads.js';
 import type { Allowances } from './allowances.js';
-import type { TypeFilter } from './type-search.js';
+import type { TypeFilter } from '../transaction/type-walks.js';
 
 /** The tasks that one request gets, and what it asks for behind them. */
 export interface ReservingShare {

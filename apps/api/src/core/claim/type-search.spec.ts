@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import type { ReadyPosition } from '@spool/thread-engine';
 import { firstPosition, type ReadyStep } from '../../store/ready-index.js';
 import { ReadyNotices } from '../transaction/notifier.js';
-import { exactTasks, includesFor, TypeFilter, TypeSearch, TypeWalks } from './type-search.js';
+import { exactTasks, includesFor, TypeFilter, TypeWalks } from '../transaction/type-walks.js';
+import { TypeSearch } from './type-search.js';
 
 const queueId = 7;
 const mail = new TypeFilter(['mail']);

@@ -1,6 +1,6 @@
 import type { QueueRecord } from '../../store/queues.js';
 import type { TaskLocation } from '../../store/tasks.js';
-import { TypeWalks } from '../claim/type-search.js';
+import { TypeWalks } from './type-walks.js';
 
 const maxQueues = 10_000;
 const maxLocations = 100_000;

@@ -1,20 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
-import { RefusedLeases } from '../../core/change/repair.js';
-import { undoClaim } from '../../core/change/undo-claim.js';
-import {
-  type ClaimRequest,
-  type ClaimResult,
-  claimTasks,
-  QueuePausedMeanwhile,
-} from '../../core/claim/claim.js';
-import { LongPollQueues, Waiter } from '../../core/claim/long-poll-queue.js';
-import { TypeFilter } from '../../core/claim/type-search.js';
+import { undoClaim } from '../../core/claim/undo-claim.js';
+import type { ClaimedTask, ClaimRequest } from '../../core/claim/claim.js';
+import { Waiter } from '../../core/claim/long-poll-queue.js';
+import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
+import { TypeFilter } from '../../core/transaction/type-walks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
-import { WorkersSeen } from '../../store/workers.js';
-import { type DequeuedTask, withQueueTimeout } from './queue-timeout.js';
+import { Shutdown } from '../../shared/shutdown.js';
 
 /** A caller that claims tasks. */
 export interface Claimant extends Pick<ClaimRequest, 'leaseMsOf'> {
@@ -38,9 +32,10 @@ export class DequeueService {
   constructor(
     private readonly transactions: TaskTransactions,
     private readonly longPolls: LongPollQueues,
-    private readonly workers: WorkersSeen,
-    private readonly refusedLeases: RefusedLeases,
-  ) {}
+    { draining }: Shutdown,
+  ) {
+    draining.addEventListener('abort', () => longPolls.close());
+  }
 
   /**
    * Claims up to `max` tasks, waiting up to `waitMs` for the first. When the caller disconnects before its response,
@@ -51,13 +46,11 @@ export class DequeueService {
     queueName: string,
     request: DequeueRequest,
     claimant: Claimant,
-  ): Promise<readonly DequeuedTask[]> {
+  ): Promise<readonly ClaimedTask[]> {
     const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
     const waiter = new Waiter(claimRequestOf(request, claimant), request.waitMs, disconnected);
-    const tasks = await this.longPolls.waitIn(queueName, waiter, (requests) =>
-      this.claim(queueName, requests),
-    );
+    const tasks = await this.longPolls.waitIn(queueName, waiter);
     if (tasks === null) throw queueNotFound(queueName);
     if (tasks.length === 0) return tasks;
     const isKnown = performance.now() - startedAtMs < authenticatedForMs || (await isStillKnown());
@@ -70,21 +63,6 @@ export class DequeueService {
   /** Whether an exchange may take the slots that it frees. A worker of some types would keep them from all others. */
   mayRetakeSlots(queueName: string, { types }: ClaimRequest): boolean {
     return types === undefined || !this.longPolls.hasRivals(queueName, types);
-  }
-
-  private async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
-    const purpose = { kind: 'dequeue', callers: requests.length } as const;
-    try {
-      const { queue, shares, ...next } = await this.refusedLeases.claimAgain(queueName, () =>
-        this.transactions.run(purpose, (transaction) => claimTasks(transaction, queueName, requests)),
-      );
-      if (queue !== null) this.workers.note(queue.id, requests);
-      return { queue, shares: withQueueTimeout(await shares(), queue), ...next };
-    } catch (error) {
-      if (error instanceof QueuePausedMeanwhile)
-        return { queue: error.queue, shares: [], isUnfinished: false };
-      throw error;
-    }
   }
 }
 

@@ -1,16 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
-import { RefusedLeases } from '../../core/change/repair.js';
 import type { ReportResults, Reports } from '../../core/change/report.js';
-import { undoClaim } from '../../core/change/undo-claim.js';
-import { type ClaimRequest, QueuePausedMeanwhile } from '../../core/claim/claim.js';
+import { undoClaim } from '../../core/claim/undo-claim.js';
+import { type ClaimedTask, type ClaimRequest, sharesOf } from '../../core/claim/claim.js';
 import { exchangeTasks } from '../../core/claim/exchange.js';
+import { RefusedLeases } from '../../core/claim/refused-leases.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transaction/call-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { WorkersSeen } from '../../store/workers.js';
 import { type Claimant, claimRequestOf, DequeueService } from './dequeue.service.js';
-import { type DequeuedTask, withQueueTimeout } from './queue-timeout.js';
 import { completeItems, completeResultOf, failItems, failResultOf } from './settle.service.js';
 
 /** The results of an exchange: of the items that it settled, and the tasks that it claimed. */
@@ -19,7 +18,7 @@ export interface Exchanged {
   readonly fail: readonly (FailResult | ItemRefusal)[];
   /** Undefined where the call named no member. */
   readonly running: ReportResults['running'] | undefined;
-  readonly tasks: readonly DequeuedTask[];
+  readonly tasks: readonly ClaimedTask[];
 }
 
 interface ExchangeCall extends Reports {
@@ -28,7 +27,7 @@ interface ExchangeCall extends Reports {
 }
 
 interface ExchangeResult extends ReportResults {
-  readonly tasks: readonly DequeuedTask[];
+  readonly tasks: readonly ClaimedTask[];
 }
 
 /** The exchanges that may share a transaction are of one queue, for the same types. A queue's name has no space. */
@@ -84,13 +83,10 @@ export class ExchangeService {
 
   private async run(queueName: string, calls: readonly ExchangeCall[]): Promise<ExchangeResult[]> {
     try {
-      return await this.refusedLeases.claimAgain(queueName, () => this.runOnce(queueName, calls));
+      return await this.runOnce(queueName, calls);
     } catch (error) {
-      if (!(error instanceof QueuePausedMeanwhile)) throw error;
-      return await this.runOnce(
-        queueName,
-        calls.map((call) => ({ ...call, claim: null })),
-      );
+      await this.refusedLeases.repairOrThrow(queueName, error);
+      return await this.runOnce(queueName, calls);
     }
   }
 
@@ -115,7 +111,7 @@ export class ExchangeService {
       calls.map((call) => call.running),
       results.running,
     );
-    const shares = withQueueTimeout(await claimed.shares(), claimed.queue);
+    const shares = [...(await sharesOf(claimed))];
     return calls.map(({ claim }, index) => ({
       settled: settled[index] ?? [],
       running: running[index] ?? [],

@@ -1,5 +1,6 @@
 import { Controller, type OnApplicationShutdown } from '@nestjs/common';
 import { dequeueId, dequeueIdHeader, routes } from '@spool/contracts';
+import type { ClaimedTask } from '../../core/claim/claim.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { AccessControl } from '../../http/access-control.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
@@ -15,7 +16,7 @@ import { ExchangeService } from './exchange.service.js';
 import { KeepaliveService } from './keepalive.service.js';
 import { LeaseCheckService } from './lease-check.service.js';
 import { dequeueDigestOf, NamedDequeues } from './named-dequeues.js';
-import { asksForQueueTimeout, type DequeuedTask } from './queue-timeout.js';
+import { asksForQueueTimeout } from './queue-timeout.js';
 import { SettleService } from './settle.service.js';
 import { TakeBackService } from './take-back.service.js';
 
@@ -93,7 +94,7 @@ type ClaimingCall = Pick<
   'params' | 'headers' | 'audit' | 'disconnected' | 'request'
 >;
 
-const toResponses = (tasks: readonly DequeuedTask[], dequeue: DequeueCall, { headers }: ClaimingCall) => {
+const toResponses = (tasks: readonly ClaimedTask[], dequeue: DequeueCall, { headers }: ClaimingCall) => {
   const timeoutMs = asksForQueueTimeout(headers) ? tasks[0]?.queueTimeoutMs : undefined;
   return tasks.map((task) => toLeasedTaskResponse(task, dequeue, timeoutMs));
 };

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { limits } from '@spool/contracts';
-import { undoClaim } from '../../core/change/undo-claim.js';
+import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';

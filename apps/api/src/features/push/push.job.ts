@@ -3,7 +3,7 @@ import type { BeforeApplicationShutdown } from '@nestjs/common';
 import type { ExchangeRequest } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { Config } from '../../config/config.js';
-import { undoClaim } from '../../core/change/undo-claim.js';
+import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { Job } from '../../core/job-scheduler.js';
 import type { AddressGuard } from '../../core/outbound/address-guard.js';
 import type { Notifier } from '../../core/transaction/notifier.js';

@@ -9,7 +9,7 @@ import {
   type QueuePatch,
 } from '@spool/contracts';
 import { Allowances } from '../../core/claim/allowances.js';
-import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/claim/breakers.js';
+import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
 import { AddressGuard } from '../../core/outbound/address-guard.js';
 import { everyType, Notifier } from '../../core/transaction/notifier.js';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';

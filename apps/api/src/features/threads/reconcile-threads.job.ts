@@ -4,10 +4,10 @@ import type { Logger } from 'pino';
 import {
   findInconsistencies,
   type Inconsistency,
-  repair,
   type WalkPosition,
   walkStart,
-} from '../../core/change/repair.js';
+} from '../../core/change/find-inconsistencies.js';
+import { repair } from '../../core/change/repair.js';
 import type { Job } from '../../core/job-scheduler.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';

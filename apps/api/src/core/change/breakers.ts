@@ -1,4 +1,4 @@
-import type { BreakerStatus, Cause } from '@spool/contracts';
+import type { BreakerStatus } from '@spool/contracts';
 import {
   type Breaker,
   closeBreaker,
@@ -131,16 +131,3 @@ export const breakerStatusOf = ({ policy, breaker, nowMs }: BreakerNow): Breaker
   nextProbeAt: breaker.state === 'open' ? isoTime(nextProbeAtMs(policy, breaker)) : null,
   rampUntil: isoTimeOrNull(rampOf(policy, breaker, nowMs)?.untilMs ?? null),
 });
-
-/** How a breaker holds ready tasks back while so many are in progress; null if it does not. */
-export const causeOfBreaker = ({ policy, breaker, nowMs }: BreakerNow, inProgress: number): Cause | null => {
-  if (breaker.state === 'open')
-    return {
-      code: 'breaker_open',
-      since: isoTime(breaker.sinceMs),
-      until: isoTime(nextProbeAtMs(policy, breaker)),
-    };
-  const ramp = rampOf(policy, breaker, nowMs);
-  if (ramp === null || inProgress < ramp.slots) return null;
-  return { code: 'breaker_ramp', limit: ramp.slots, until: isoTime(ramp.untilMs) };
-};

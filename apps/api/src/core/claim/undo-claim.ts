@@ -2,10 +2,10 @@ import { decideRelease } from '@spool/thread-engine';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
-import type { ClaimedTask } from '../claim/claim.js';
+import { changeTasks } from '../change/change-tasks.js';
 import { loadLockedTasks, type Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';
-import { changeTasks } from './change-tasks.js';
+import type { ClaimedTask } from './claim.js';
 
 /**
  * Hands back the tasks of a caller without a response: their leases end, and their attempts do not count (R11). Returns

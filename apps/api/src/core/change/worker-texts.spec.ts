@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { failureOf } from './settle.js';
+import { failureOf } from './worker-texts.js';
 
 const bytesOf = (text: string | null): number => Buffer.byteLength(text ?? '', 'utf8');
 

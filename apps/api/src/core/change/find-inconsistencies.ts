@@ -1,0 +1,110 @@
+/** Walks over every thread, lease, task and counter, and finds the rows that contradict each other. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import { findQueuesToCount, hasDrifted, readDrifts } from '../../store/counters.js';
+import {
+  findInconsistentLeases,
+  findInconsistentTasks,
+  findInconsistentThreads,
+  type InconsistencyPage,
+  type InconsistentRow,
+} from '../../store/inconsistencies.js';
+
+/** A thread, or a task without one, whose rows contradict each other. */
+export interface InconsistentThread {
+  readonly kind: 'thread';
+  readonly leaseKey: string;
+  /** The tasks in which the inconsistency was found. */
+  readonly taskIds: readonly string[];
+}
+
+/** A queue whose counters differ from its tables. */
+interface InconsistentCounters {
+  readonly kind: 'counters';
+  readonly queueId: number;
+}
+
+/** A lane whose row does not lead to one of its tasks. */
+interface InconsistentLane {
+  readonly kind: 'lane';
+  readonly queueId: number;
+  readonly limitKey: string;
+}
+
+/** An inconsistency that was read without a lock. It may be gone once its rows are locked. */
+export type Inconsistency = InconsistentThread | InconsistentCounters | InconsistentLane;
+
+/** A position in the walk over every thread, lease, task and counter. */
+export interface WalkPosition {
+  readonly walk: 'threads' | 'leases' | 'tasks' | 'counters';
+  /** The key or id checked last; empty before the first. */
+  readonly after: string;
+}
+
+/** The inconsistencies of a page, and the position of the next; null after the last. */
+export interface WalkedPage {
+  readonly inconsistencies: readonly Inconsistency[];
+  readonly next: WalkPosition | null;
+}
+
+/** The start of a walk. */
+export const walkStart: WalkPosition = { walk: 'threads', after: '' };
+
+const nextWalk = { threads: 'leases', leases: 'tasks', tasks: 'counters', counters: null } as const;
+const countedTasksPerPage = 20_000;
+
+/**
+ * Reads a page of up to `limit` rows, without a lock, and finds the inconsistent ones. Each page is one statement and
+ * so one snapshot: it has all of a concurrent dequeue or nothing of it.
+ */
+export const findInconsistencies = async (
+  sql: Sql,
+  position: WalkPosition,
+  limit: number,
+): Promise<WalkedPage> => {
+  if (position.walk === 'counters') return await findWrongCounters(sql, position.after);
+  const { found, wrongLanes = [], next } = await readPage(sql, position.walk, position.after, limit);
+  const lanes = wrongLanes.map((lane): InconsistentLane => ({ kind: 'lane', ...lane }));
+  return {
+    inconsistencies: [...inconsistentThreads(found), ...lanes],
+    next: positionAfter(position.walk, next),
+  };
+};
+
+const readPage = (
+  sql: Sql,
+  walk: Exclude<WalkPosition['walk'], 'counters'>,
+  after: string,
+  limit: number,
+): Promise<InconsistencyPage<string>> => {
+  switch (walk) {
+    case 'threads':
+      return findInconsistentThreads(sql, after, limit);
+    case 'leases':
+      return findInconsistentLeases(sql, after, limit);
+    case 'tasks':
+      return findInconsistentTasks(sql, after === '' ? '0' : after, limit);
+  }
+};
+
+const findWrongCounters = async (sql: Sql, after: string): Promise<WalkedPage> => {
+  const { queueIds, next } = await findQueuesToCount(sql, Number(after), countedTasksPerPage);
+  const drifted = (await readDrifts(sql, queueIds)).filter(hasDrifted);
+  return {
+    inconsistencies: drifted.map(({ queueId }) => ({ kind: 'counters', queueId })),
+    next: positionAfter('counters', next === null ? null : String(next)),
+  };
+};
+
+const positionAfter = (walk: WalkPosition['walk'], last: string | null): WalkPosition | null => {
+  if (last !== null) return { walk, after: last };
+  const next = nextWalk[walk];
+  return next === null ? null : { walk: next, after: '' };
+};
+
+export const inconsistentThreads = (rows: readonly InconsistentRow[]): InconsistentThread[] =>
+  [...groupBy(rows, ({ leaseKey }) => leaseKey)].map(([leaseKey, found]) => ({
+    kind: 'thread',
+    leaseKey,
+    taskIds: found.flatMap(({ taskId }) => taskId ?? []),
+  }));

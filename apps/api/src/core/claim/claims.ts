@@ -1,0 +1,34 @@
+import { Injectable } from '@nestjs/common';
+import { WorkersSeen } from '../../store/workers.js';
+import { TaskTransactions } from '../transaction/task-transactions.js';
+import { type ClaimRequest, type ClaimResult, claimTasks, sharesOf } from './claim.js';
+import { RefusedLeases } from './refused-leases.js';
+
+/** Runs the transaction of a dequeue, for all callers that wait in one queue. */
+@Injectable()
+export class Claims {
+  constructor(
+    private readonly transactions: TaskTransactions,
+    private readonly workers: WorkersSeen,
+    private readonly refusedLeases: RefusedLeases,
+  ) {}
+
+  async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
+    try {
+      return await this.claimOnce(queueName, requests);
+    } catch (error) {
+      await this.refusedLeases.repairOrThrow(queueName, error);
+      return await this.claimOnce(queueName, requests);
+    }
+  }
+
+  private async claimOnce(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
+    const purpose = { kind: 'dequeue', callers: requests.length } as const;
+    const claim = await this.transactions.run(purpose, (transaction) =>
+      claimTasks(transaction, queueName, requests),
+    );
+    const { queue, isUnfinished, retryInMs } = claim;
+    if (queue !== null) this.workers.note(queue.id, requests);
+    return { queue, shares: await sharesOf(claim), isUnfinished, retryInMs };
+  }
+}

@@ -1,0 +1,176 @@
+import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type QueueRecord, readQueues } from '../../store/queues.js';
+import { readReadyTypes, readWaits } from '../../store/ready-index.js';
+import { Metrics } from '../../telemetry/metrics.js';
+import { Notifier } from '../transaction/notifier.js';
+import { includesFor, type TypeFilter } from '../transaction/type-walks.js';
+import type { ClaimRequest } from './claim.js';
+import { Claims } from './claims.js';
+import { findOpening } from './limited-claim.js';
+import { LongPollQueue, type Share, type Waiter } from './long-poll-queue.js';
+import { TypeSearch } from './type-search.js';
+
+const pollEveryMs = 50;
+const afterFailureMs = 500;
+/** The search for types begins no further step after this time; the next search goes on with the next queue. */
+const typeSearchMs = 25;
+
+/**
+ * The callers of dequeue by queue and types. A commit of this replica that makes tasks eligible polls the callers that
+ * take their types. Tasks that another replica enqueued, and tasks that fall due, are found by one statement every 50 ms
+ * for all queues while a caller waits; where callers wait for types, a walk then finds the types that are ready.
+ */
+@Injectable()
+export class LongPollQueues implements OnApplicationShutdown {
+  private readonly byKey = new Map<string, LongPollQueue>();
+  private readonly typeSearch = new TypeSearch();
+  private typeSearches = 0;
+  private timer: NodeJS.Timeout | undefined;
+  private isSearching = false;
+  private isClosed = false;
+  private isStopped = false;
+
+  constructor(
+    private readonly database: Database,
+    private readonly notifier: Notifier,
+    private readonly claims: Claims,
+    metrics: Metrics,
+  ) {
+    metrics.gauge(
+      { name: 'spool_dequeue_callers', help: 'Callers of dequeue that are waiting or being served.' },
+      () => [{ labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) }],
+    );
+    notifier.onReady((queueId, ready) => {
+      for (const queue of this.queues())
+        if (queue.queueId === queueId && !queue.isEmpty && includesFor(ready, queue.types)) queue.poll();
+    });
+  }
+
+  /** The number of queues with callers, apart by the types that they take. */
+  get size(): number {
+    return this.byKey.size;
+  }
+
+  /** The callers of a queue that take these types, or every task; if it has any. */
+  find(queueName: string, types?: TypeFilter): LongPollQueue | undefined {
+    return this.byKey.get(keyOf(queueName, types));
+  }
+
+  /** Whether callers that take other types than these may be waiting for a slot of a queue. */
+  hasRivals(queueName: string, types: TypeFilter): boolean {
+    return this.queues().some(
+      (one) => one.slotsOf === queueName && one.types?.key !== types.key && one.length > 0,
+    );
+  }
+
+  /** Waits in a queue for the caller's response. One claim serves it and those that wait with it. */
+  async waitIn(queueName: string, waiter: Waiter): Promise<Share> {
+    const { types } = waiter.request;
+    const key = keyOf(queueName, types);
+    let queue = this.byKey.get(key);
+    if (queue === undefined) {
+      const claim = (requests: readonly ClaimRequest[]) => this.claims.claim(queueName, requests);
+      queue = new LongPollQueue(claim, () => this.startSearch(), types);
+      this.byKey.set(key, queue);
+      if (this.isClosed) queue.close();
+    }
+    queue.add(waiter);
+    try {
+      return await waiter.response;
+    } finally {
+      if (queue.isEmpty && this.byKey.get(key) === queue) this.byKey.delete(key);
+    }
+  }
+
+  /** From now on no caller waits, since the replica is about to stop. */
+  close(): void {
+    this.isClosed = true;
+    for (const queue of this.queues()) queue.close();
+  }
+
+  onApplicationShutdown(): void {
+    this.isStopped = true;
+    clearTimeout(this.timer);
+  }
+
+  private queues(): LongPollQueue[] {
+    return [...this.byKey.values()];
+  }
+
+  private startSearch(): void {
+    if (!this.isSearching && this.timer === undefined) this.searchIn(pollEveryMs);
+  }
+
+  private searchIn(delayMs: number): void {
+    if (this.isStopped) return;
+    this.timer = setTimeout(() => void this.search(), delayMs);
+  }
+
+  /** Polls the queues with callers and a ready task. */
+  private async search(): Promise<void> {
+    this.timer = undefined;
+    const waiting = this.queues().filter(({ waitingCount }) => waitingCount > 0);
+    const queueIds = [...new Set(waiting.flatMap(({ queueId }) => queueId ?? []))];
+    if (queueIds.length === 0) return;
+    this.isSearching = true;
+    let nextMs = pollEveryMs;
+    try {
+      const waits = await this.database.read((sql) => this.readWaitsWithinLimits(sql, waiting, queueIds));
+      for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
+      const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
+      for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
+      await this.searchTypes(ready.filter(({ types }) => types !== undefined));
+    } catch {
+      nextMs = afterFailureMs;
+    }
+    this.isSearching = false;
+    this.searchIn(nextMs);
+  }
+
+  /** The time until each main lane has a task that limits allow. Callers for whom a parked task may be are polled. */
+  private async readWaitsWithinLimits(
+    sql: Sql,
+    waiting: readonly LongPollQueue[],
+    queueIds: readonly number[],
+  ): Promise<Map<number, number>> {
+    const found = await readWaits(sql, queueIds, pollEveryMs);
+    const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
+    const limited = await readQueues(
+      sql,
+      queueIds.filter((id) => found.get(id)?.hasHadLimits),
+    );
+    const lookInto = async (queue: QueueRecord): Promise<void> => {
+      const callers = waiting.filter(({ queueId, isResting }) => queueId === queue.id && !isResting);
+      const startedAtMs = performance.now();
+      const opening = callers.length === 0 ? 'none' : await findOpening(sql, queue);
+      if (opening === 'none') waits.delete(queue.id);
+      for (const one of callers) {
+        one.restAfter(startedAtMs);
+        if (opening === 'parked' && !one.isEmpty) one.poll();
+      }
+    };
+    await Promise.all([...limited.values()].map(lookInto));
+    return waits;
+  }
+
+  /** Notifies of the types that are ready in the queues of these callers, in turn as far as the time allows. */
+  private async searchTypes(waiting: readonly LongPollQueue[]): Promise<void> {
+    const queueIds = [...new Set(waiting.flatMap(({ queueId }) => queueId ?? []))];
+    if (queueIds.length === 0) return;
+    const now = (): number => performance.now();
+    const untilMs = now() + typeSearchMs;
+    for (let count = 0; count < queueIds.length && now() <= untilMs; count += 1) {
+      this.typeSearches += 1;
+      const queueId = queueIds[this.typeSearches % queueIds.length] ?? 0;
+      const ready = await this.database.read((sql) =>
+        this.typeSearch.step(queueId, (step) => readReadyTypes(sql, step), now),
+      );
+      this.notifier.notifyReady(queueId, ready);
+    }
+  }
+}
+
+const keyOf = (queueName: string, types: TypeFilter | undefined): string =>
+  types === undefined ? queueName : `${queueName} ${types.key}`;

@@ -1,0 +1,129 @@
+/** The types that callers take, and how far this replica has passed the ready tasks of other types. */
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import { firstPosition } from '../../store/ready-index.js';
+import type { ReadyTypes } from './notifier.js';
+
+/** The types that a caller of dequeue takes; null stands for tasks without a type. */
+export class TypeFilter {
+  /** Equal for filters of the same types. */
+  readonly key: string;
+  private readonly types: ReadonlySet<string | null>;
+
+  constructor(types: readonly (string | null)[]) {
+    this.types = new Set(types);
+    const texts = [...this.types].map((type) => JSON.stringify(type));
+    this.key = texts.sort((left, right) => (left < right ? -1 : 1)).join();
+  }
+
+  /** The types, each once. */
+  get list(): readonly (string | null)[] {
+    return [...this.types];
+  }
+
+  has(type: string | null): boolean {
+    return this.types.has(type);
+  }
+}
+
+/** Whether a task of a type that the filter takes is among them. A caller without a filter takes every task. */
+export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): boolean =>
+  filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
+
+/** The first rank of a type that the filter takes; Infinity for none. */
+const earliestFor = (ready: ReadyTypes, filter: TypeFilter): number => {
+  let firstRank = Infinity;
+  for (const [type, rank] of ready)
+    if (type === undefined || filter.has(type)) firstRank = Math.min(firstRank, rank);
+  return firstRank;
+};
+
+/** A walk that passed no more tasks than this is not kept: the next one begins at the first task again. */
+export const exactTasks = 1_000;
+/** A walk may begin at the first task again after this many times the duration of the last. */
+export const pauseFactor = 20;
+const maxKept = 200;
+
+/** One walk along the ready index of a queue, past tasks that the filter does not take. */
+export class TypeWalk {
+  /** No task up to here is ready for the filter. */
+  position = firstPosition;
+  passedTasks = 0;
+  spentMs = 0;
+  /** The walk is forgotten at this time; Infinity until it has found a task or the end. */
+  validUntilMs = Infinity;
+
+  constructor(
+    readonly queueId: number,
+    readonly filter: TypeFilter,
+  ) {}
+
+  /** A walk that goes on where this one is. */
+  resumed(): TypeWalk {
+    return Object.assign(new TypeWalk(this.queueId, this.filter), this);
+  }
+
+  /** Passes the tasks up to a position. Reading them took `spentMs`. */
+  pass(position: ReadyPosition, tasks: number, spentMs: number): void {
+    this.position = position;
+    this.passedTasks += tasks;
+    this.spentMs += spentMs;
+  }
+
+  /** Goes back for a task that became eligible behind this position. */
+  goBackTo(rank: number): void {
+    if (rank <= this.position.rank) this.position = { rank, id: '0' };
+  }
+}
+
+/**
+ * How far this replica has walked the ready index of queues for callers that dequeue by type, so that a claim does not
+ * read again the many tasks of other types in front of its own. A task that becomes eligible among those is noticed when
+ * this replica commits it. One of another replica is found when the walk begins again, after twenty times the time that
+ * the walk took.
+ */
+export class TypeWalks {
+  private readonly kept = new Map<string, TypeWalk>();
+  /** The walks under way, with the earliest task that each has not seen: it became eligible since the walk began. */
+  private readonly running = new Map<TypeWalk, number>();
+
+  /** Begins a walk: at the first task, or where the last one ended. */
+  begin(queueId: number, filter: TypeFilter, nowMs: number): TypeWalk {
+    const known = this.kept.get(keyOf(queueId, filter));
+    const isValid = known !== undefined && nowMs < known.validUntilMs;
+    const walk = isValid ? known.resumed() : new TypeWalk(queueId, filter);
+    this.running.set(walk, Infinity);
+    return walk;
+  }
+
+  /** Ends a walk. `isFinished`: it has found a task or the end. */
+  end(walk: TypeWalk, isFinished: boolean, nowMs: number): void {
+    walk.goBackTo(this.running.get(walk) ?? Infinity);
+    this.running.delete(walk);
+    if (walk.passedTasks <= exactTasks) return;
+    if (isFinished) walk.validUntilMs = Math.min(walk.validUntilMs, nowMs + pauseFactor * walk.spentMs);
+    const key = keyOf(walk.queueId, walk.filter);
+    const known = this.kept.get(key);
+    if (
+      known !== undefined &&
+      nowMs < known.validUntilMs &&
+      comparePositions(walk.position, known.position) <= 0
+    ) {
+      known.validUntilMs = Math.min(known.validUntilMs, walk.validUntilMs);
+      return;
+    }
+    if (known === undefined && this.kept.size >= maxKept) this.kept.clear();
+    this.kept.set(key, walk);
+  }
+
+  /** Notes that tasks became eligible in a queue. */
+  notice(queueId: number, ready: ReadyTypes): void {
+    if (this.kept.size === 0 && this.running.size === 0) return;
+    for (const walk of this.kept.values())
+      if (walk.queueId === queueId) walk.goBackTo(earliestFor(ready, walk.filter));
+    for (const [walk, unseenRank] of this.running)
+      if (walk.queueId === queueId)
+        this.running.set(walk, Math.min(unseenRank, earliestFor(ready, walk.filter)));
+  }
+}
+
+const keyOf = (queueId: number, filter: TypeFilter): string => `${queueId} ${filter.key}`;
