@@ -12,14 +12,16 @@ import {
   FirstCredentialsFile,
   makeFirstCredentials,
 } from './features/access/first-credentials.js';
+import { LoadShedder } from './http/load-shedder.js';
 import { useLoopbackCookies } from './http/loopback-cookies.js';
 import { type Config, ConfigError, databaseUrlWarnings } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import type { Database } from './database/database.js';
 import { OpenedDataSources } from './database/opened-data-sources.js';
 import { type DatabaseWait, prepareDatabase, whenDatabaseWorks } from './database/prepare-database.js';
-import { LoadShedder, RateLimits, useHooks } from './http/admission.js';
+import { useHooks } from './http/admission.js';
 import { ProblemFilter } from './http/problem.js';
+import { RateLimits } from './http/rate-limits.js';
 import { Redaction } from './http/redaction.js';
 import { useBodyParser } from './http/request-body.js';
 import { useResponseHeaders } from './http/responses.js';

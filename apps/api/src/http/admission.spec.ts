@@ -2,7 +2,10 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
 import { testCaller } from '../../test/support/callers.js';
 import { SpoolError } from '../shared/spool-error.js';
-import { type LoadClass, loadClassOf, LoadShedder, logResponse, RateLimit } from './admission.js';
+import { type LoadClass, loadClassOf } from './load-class.js';
+import { LoadShedder } from './load-shedder.js';
+import { RateLimit } from './rate-limits.js';
+import { logResponse } from './request-log.js';
 
 const refusal = 'more requests than it can hold';
 const limits = { requests: 4, bodyBytes: 100, publicBodyBytes: 10 };

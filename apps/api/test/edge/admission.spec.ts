@@ -5,7 +5,7 @@ import { describe, expect, it } from '@jest/globals';
 import { newTask, type Problem } from '@spool/contracts';
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
-import { LoadShedder } from '../../src/http/admission.js';
+import { LoadShedder } from '../../src/http/load-shedder.js';
 import { callerForQueues, testAuditContext } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { FrozenTransactions } from '../support/database-faults.js';

@@ -5,7 +5,9 @@ import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fa
 import { permission, type Permission, type Problem, type Role, type Route, routes } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { AccessControl, LastKnownCallers } from '../../src/http/access-control.js';
-import { LoadShedder, RateLimits, useHooks } from '../../src/http/admission.js';
+import { useHooks } from '../../src/http/admission.js';
+import { LoadShedder } from '../../src/http/load-shedder.js';
+import { RateLimits } from '../../src/http/rate-limits.js';
 import { Redaction } from '../../src/http/redaction.js';
 import { OpenConnections } from '../../src/http/server.js';
 import { UnknownRoutes } from '../../src/http/unknown-routes.js';

@@ -1,0 +1,38 @@
+import { routes } from '@spool/contracts';
+import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
+import { authorize } from '../shared/caller.js';
+import { SpoolError } from '../shared/spool-error.js';
+import type { AccessControl, LastKnownCallers } from './access-control.js';
+import { RateLimits } from './rate-limits.js';
+import { checkAccept } from './responses.js';
+
+/** The parts that decide whether a caller may make a call. */
+export interface AccessParts {
+  readonly access: AccessControl;
+  readonly lastKnownCallers: LastKnownCallers;
+  readonly rates: RateLimits;
+}
+
+/** Runs before the body is read: the bytes of an unauthenticated caller are never parsed. */
+export const checkAccess = async (
+  parts: AccessParts,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): Promise<void> => {
+  const route = request.routeOptions.config.spoolRoute;
+  if (route === undefined)
+    throw new SpoolError('forbidden', 'This route names no permission, so no caller has it.');
+  if (route.permission === 'public') return checkAccept(route, request);
+  const isScrape = route.path === routes.metrics.path;
+  request.caller = await (isScrape ? parts.lastKnownCallers : parts.access).authenticate(request);
+  request.load?.assign(request.caller.name);
+  parts.rates.admitCaller(request.caller, route, reply);
+  authorize(route, request.caller, request.params);
+  checkAccept(route, request);
+};
+
+/** A route without a permission is never registered, so it cannot be reached. */
+export const requirePermission = (options: RouteOptions): void => {
+  if (options.config?.spoolRoute !== undefined) return;
+  throw new Error(`${String(options.method)} ${options.url} names no permission: serve it with @Serves.`);
+};

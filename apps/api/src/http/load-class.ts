@@ -1,0 +1,53 @@
+import { type Route, routes } from '@spool/contracts';
+import type { FastifyRequest } from 'fastify';
+
+/**
+ * Classes of requests that are limited apart: idle long polls must not crowd out producers, and nobody may crowd out
+ * health checks and sign-ins.
+ */
+export type LoadClass = 'settling' | 'waiting' | 'public' | 'health' | 'other';
+
+const settlingRoutes = new Set<Route>([
+  routes.exchange,
+  routes.keepaliveTask,
+  routes.keepaliveTasks,
+  routes.completeTask,
+  routes.completeTasks,
+  routes.failTask,
+  routes.failTasks,
+  routes.releaseTask,
+  routes.releaseTasks,
+  routes.cancelDequeues,
+]);
+
+/** Whether a request reads a task with `waitMs`. Its query has not been validated yet. */
+export const isWaitingRead = (route: Route | undefined, url: string): boolean =>
+  route === routes.getTask && url.includes('waitMs=');
+
+export const healthRoutes = new Set<Route | undefined>([routes.live, routes.ready]);
+
+/** The load class of a route. */
+export const loadClassOf = (route: Route | undefined): LoadClass => {
+  if (route === undefined) return 'other';
+  if (route === routes.dequeue || route === routes.streamEvents) return 'waiting';
+  if (healthRoutes.has(route)) return 'health';
+  if (route.permission === 'public') return 'public';
+  return settlingRoutes.has(route) ? 'settling' : 'other';
+};
+
+/** Long polls and streams take long on purpose. */
+const waitingRoutes = new Set<Route | undefined>([
+  routes.dequeue,
+  routes.exchange,
+  routes.streamEvents,
+  routes.exportDeadTasks,
+]);
+
+/** The parts of a request that tell its route. */
+export interface RoutedRequest extends Pick<FastifyRequest, 'url'> {
+  readonly routeOptions: { readonly config: { readonly spoolRoute?: Route } };
+}
+
+/** Whether a request may wait on purpose. */
+export const isWaitingRoute = ({ routeOptions: { config }, url }: RoutedRequest): boolean =>
+  waitingRoutes.has(config.spoolRoute) || isWaitingRead(config.spoolRoute, url);

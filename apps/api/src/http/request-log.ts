@@ -1,0 +1,40 @@
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import { isWaitingRoute, type RoutedRequest } from './load-class.js';
+
+/** The parts of a request that its line in the log is made of. */
+interface LoggedRequest
+  extends RoutedRequest, Pick<FastifyRequest, 'method' | 'caller'>, Partial<Pick<FastifyRequest, 'span'>> {
+  readonly log: Record<'debug' | 'info' | 'warn', (fields: object, text: string) => void>;
+}
+
+const forbidden = 403;
+
+const lineOf = (isSlow: boolean, status: number): readonly ['debug' | 'info' | 'warn', string] => {
+  if (isSlow) return ['warn', 'A request was slow'];
+  if (status === forbidden) return ['info', 'A caller lacked a permission'];
+  return ['debug', 'A request ended'];
+};
+
+/** Logs a response: slow ones as a warning, those to callers without the permission as information, others for debugging. */
+export const logResponse = (
+  request: LoggedRequest,
+  reply: Pick<FastifyReply, 'statusCode' | 'elapsedTime'>,
+  slowMs: number,
+): void => {
+  const ms = Math.round(reply.elapsedTime);
+  const route = request.routeOptions.config.spoolRoute?.path ?? null;
+  const isSlow = ms >= slowMs && !isWaitingRoute(request);
+  const [level, message] = lineOf(isSlow, reply.statusCode);
+  const traceId = request.span?.context.traceId;
+  const fields = {
+    method: request.method,
+    // Without the query, which may contain secrets such as the code of a sign-in.
+    path: request.url.split('?', 1)[0],
+    route,
+    status: reply.statusCode,
+    ms,
+    caller: request.caller?.name ?? null,
+    ...(traceId === undefined ? {} : { traceId }),
+  };
+  request.log[level](fields, message);
+};
