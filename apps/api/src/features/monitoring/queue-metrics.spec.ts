@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { QueueNumbers } from '../../store/installation-numbers.js';
 import { QueueStats } from '../../store/queue-stats.js';
-import { groupQueues, installationMetrics, replicaMetrics } from './metrics.controller.js';
+import { groupQueues, installationMetrics, replicaMetrics } from './queue-metrics.js';
 
 const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers => ({
   id,
