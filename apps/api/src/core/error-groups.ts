@@ -7,19 +7,21 @@ import { groupBy } from '../shared/collections.js';
 import { markChanged } from '../store/changes.js';
 import {
   addedDeadOf,
-  addGroupHours,
-  addToGroups,
   deathsOf,
   type GroupChange,
+  hasGroupChanges,
+  holdGroupFold,
+  takeGroupChanges,
+} from '../store/error-group-changes.js';
+import {
+  addGroupHours,
+  addToGroups,
   type GroupHour,
   type GroupThread,
   groupThreadKey,
   type GroupUpdate,
-  hasGroupChanges,
-  holdGroupFold,
   readGroupThreads,
   readNewestDead,
-  takeGroupChanges,
   writeGroupThreads,
 } from '../store/error-groups.js';
 import { readLatestErrors } from '../store/failed-attempts.js';

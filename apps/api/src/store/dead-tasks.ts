@@ -1,7 +1,7 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import { sqlTime } from '../shared/time.js';
-import { noteDeaths, noteRemovals } from './error-groups.js';
+import { noteDeaths, noteRemovals } from './error-group-changes.js';
 import { idList, idTable, rowLists, rowTable, textOrNull } from './sql.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaggedTask } from './task-tags.js';

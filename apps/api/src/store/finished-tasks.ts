@@ -2,7 +2,7 @@ import type { FirstRun } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
-import { noteReturns } from './error-groups.js';
+import { noteReturns } from './error-group-changes.js';
 import { leaseKeyOfTask } from './leases.js';
 import { deferRows, idList, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
 import type { TaggedTask } from './task-tags.js';

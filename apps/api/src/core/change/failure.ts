@@ -1,5 +1,5 @@
 import { decideFailure } from '@spool/thread-engine';
-import { fingerprintOf } from '../../store/error-groups.js';
+import { fingerprintOf } from '../../shared/error-fingerprint.js';
 import { parseBackoff } from '../../store/tasks.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import { queueOf } from './changes.js';

@@ -8,7 +8,7 @@ import {
   type PushAnswer,
   summaryOfFailure,
 } from '../../shared/attempt-summary.js';
-import { fingerprintOf } from '../../store/error-groups.js';
+import { fingerprintOf } from '../../shared/error-fingerprint.js';
 
 /** So many summaries of a queue are collected before they are merged. */
 const mergedAt = 100;

@@ -3,7 +3,8 @@ import { ErrorGroupFolding } from '../../core/error-groups.js';
 import type { Job } from '../../core/job-scheduler.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { findUngrouped, fingerprintOf, groupDead, lockUngrouped } from '../../store/error-groups.js';
+import { fingerprintOf } from '../../shared/error-fingerprint.js';
+import { findUngrouped, groupDead, lockUngrouped } from '../../store/error-groups.js';
 
 /** Few, since each task may have 40 KiB of text. */
 const tasksPerTransaction = 100;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { type ErrorTraits, fingerprintOf, normalisedMessage } from './error-groups.js';
+import { type ErrorTraits, fingerprintOf, normalisedMessage } from './error-fingerprint.js';
 
 const groupOf = (traits: Partial<ErrorTraits>): string =>
   fingerprintOf({ queue: 'orders', type: 'Error', message: 'broken', stack: null, ...traits });

@@ -1,0 +1,84 @@
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+import type { Sql } from '../database/pipelined-session.js';
+import { sqlTime } from '../shared/time.js';
+import { EntityRows, HexColumn, TimeColumn } from './columns.js';
+import { idList, idTable, rowLists, rowTable } from './sql.js';
+
+/** The changes of dead tasks in the journal. A return is no death: it makes no group regress. */
+const steps = { death: 1, removal: -1, return: 2 } as const;
+
+/** A change of the DLQ that is not counted in the groups yet: an entry of the journal. */
+@Entity('error_group_changes')
+export class GroupChange {
+  @PrimaryColumn('bigint', { name: 'task_id' }) declare readonly taskId: string;
+  @TimeColumn('died_at') declare readonly diedAtMs: number;
+  @Column('tinyint') declare readonly step: number;
+  @Column('smallint') declare readonly times: number;
+  /** Null for a task that had no group yet. */
+  @HexColumn('error_group') declare readonly group: string | null;
+  @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
+  @HexColumn('thread_key') declare readonly threadKey: string | null;
+  @Column('varchar', { name: 'error_type' }) declare readonly errorType: string | null;
+  @Column('varchar') declare readonly message: string;
+}
+
+/** How many deaths a change stands for. */
+export const deathsOf = ({ step, times }: GroupChange): number => (step === steps.death ? times : 0);
+
+/** How many dead tasks a change adds, or removes. */
+export const addedDeadOf = ({ step, times }: GroupChange): number =>
+  step === steps.removal ? -times : times;
+
+const changeRows = new EntityRows(GroupChange);
+const messageCharacters = 500;
+const insertChanges = (step: number, lock: '' | 'FOR UPDATE'): string => `
+  INSERT INTO error_group_changes
+    (task_id, died_at, step, times, error_group, queue_id, thread_key, error_type, message)
+  SELECT d.id, d.died_at, ${step}, 1, d.error_group, d.queue_id, d.thread_key, d.error_type,
+    LEFT(d.error_message, ${messageCharacters})
+  FROM ${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id ${lock}
+  ON DUPLICATE KEY UPDATE times = times + 1`;
+const noteDeathsById = insertChanges(steps.death, '');
+const noteReturnsById = insertChanges(steps.return, '');
+/** Locks the tasks, so that two transactions that remove the same task record one removal. */
+const noteRemovalsById = insertChanges(steps.removal, 'FOR UPDATE');
+const selectAny = 'SELECT 1 FROM error_group_changes WHERE task_id > 0 LIMIT 1';
+const lockFold = 'SELECT id FROM error_group_folds WHERE id = 1 FOR UPDATE';
+const lockChanges = `
+  SELECT ${changeRows.select('c')} FROM error_group_changes c FORCE INDEX (PRIMARY)
+  WHERE c.task_id > 0 ORDER BY c.task_id, c.died_at, c.step LIMIT ? FOR UPDATE SKIP LOCKED`;
+const deleteChanges = `
+  DELETE c FROM ${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', step: 'INT' })} j
+  STRAIGHT_JOIN error_group_changes c FORCE INDEX (PRIMARY)
+    ON c.task_id = j.id AND c.died_at = j.died AND c.step = j.step`;
+
+/** Records deaths in the journal: inserts, so that no two deaths wait for each other's row. */
+export const noteDeaths = (sql: Sql, ids: readonly string[]): void => {
+  sql.defer(noteDeathsById, [idList(ids)]);
+};
+
+/** Records tasks that were put back into the DLQ as they had been. */
+export const noteReturns = (sql: Sql, ids: readonly string[]): void => {
+  sql.defer(noteReturnsById, [idList(ids)]);
+};
+
+/** Locks dead tasks and records that they leave the DLQ. */
+export const noteRemovals = (sql: Sql, ids: readonly string[]): void => {
+  sql.defer(noteRemovalsById, [idList(ids)]);
+};
+
+/** Whether the journal has changes that the groups do not count yet. */
+export const hasGroupChanges = async (sql: Sql): Promise<boolean> => (await sql.rows(selectAny)).length > 0;
+
+/** Takes the lock that admits one fold at a time in the installation, until this transaction ends. */
+export const holdGroupFold = async (sql: Sql): Promise<void> => {
+  await sql.rows(lockFold);
+};
+
+/** Takes some committed changes out of the journal, without those of transactions that are still open. */
+export const takeGroupChanges = async (sql: Sql, limit: number): Promise<GroupChange[]> => {
+  const changes = (await sql.rows<Record<string, unknown>>(lockChanges, [limit])).map(changeRows.entityOf);
+  const keys = changes.map(({ taskId, diedAtMs, step }) => ({ id: taskId, died: sqlTime(diedAtMs), step }));
+  for (const list of rowLists(keys)) await sql.change(deleteChanges, [list]);
+  return changes;
+};
