@@ -1,4 +1,5 @@
-import { ConfigError, readConfig, serviceUrl, unknownSettings } from './config/config.js';
+import { ConfigError, readConfig, serviceUrl } from './config/config.js';
+import { unknownSettings } from './config/unknown-settings.js';
 import { createApplication, type SpoolApplication } from './create-application.js';
 import { weaknessOf } from './shared/credentials.js';
 

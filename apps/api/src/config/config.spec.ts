@@ -1,14 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
-import {
-  ConfigError,
-  readConfig,
-  readDatabaseConfig,
-  serviceUrl,
-  settingsTable,
-  unknownSettings,
-} from './config.js';
+import { ConfigError, readConfig, readDatabaseConfig, serviceUrl } from './config.js';
+import { settingsTable } from './settings-table.js';
+import { unknownSettings } from './unknown-settings.js';
 
 const databaseUrl = 'mysql://root@127.0.0.1:3306/spool';
 const key = `spool_test_${'a'.repeat(40)}`;

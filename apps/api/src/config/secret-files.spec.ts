@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
-import { readConfig, readDatabaseConfig, unknownSettings } from './config.js';
+import { readConfig, readDatabaseConfig } from './config.js';
+import { unknownSettings } from './unknown-settings.js';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'spool-secrets-'));
 afterAll(() => rmSync(folder, { recursive: true }));

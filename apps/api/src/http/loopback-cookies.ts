@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { isSecureOrigin } from '../config/config.js';
+import { isSecureOrigin } from '../config/setting-types.js';
 import { sessionCookieName, signInCookieName } from '../shared/credentials.js';
 
 declare module 'fastify' {

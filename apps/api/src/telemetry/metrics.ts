@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-import { spoolVersion } from '../config/config.js';
+import { spoolVersion } from '../config/version.js';
 import {
   type DatabaseObserver,
   transactionKinds,

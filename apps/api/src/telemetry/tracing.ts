@@ -3,7 +3,8 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { type NewTask, type Route, routes, type TaskDetail, traceparent } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Logger } from 'pino';
-import { type Config, spoolVersion } from '../config/config.js';
+import type { Config } from '../config/config.js';
+import { spoolVersion } from '../config/version.js';
 import type { TransactionPurpose } from './transaction-kinds.js';
 
 declare module 'fastify' {

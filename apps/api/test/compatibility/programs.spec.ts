@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { settingsTable, spoolVersion } from '../../src/config/config.js';
+import { settingsTable } from '../../src/config/settings-table.js';
 import { readTracingSettings } from '../../src/config/tracing-settings.js';
+import { spoolVersion } from '../../src/config/version.js';
 import { commandLine } from '../support/command-line.js';
 import { setUpSpool } from '../support/spool.js';
 import { commandBreaks, readCommands } from './commands.js';

@@ -1,7 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
-import { type Config, CONFIG, isSecureOrigin } from '../../config/config.js';
+import { type Config, CONFIG } from '../../config/config.js';
+import { isSecureOrigin } from '../../config/setting-types.js';
 import { checkOrigin } from '../../http/access-control.js';
 import { setCookie } from '../../http/loopback-cookies.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
