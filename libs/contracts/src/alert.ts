@@ -1,9 +1,11 @@
 import { z } from 'zod';
 import { queuePattern, queuePatterns } from './api-key.js';
+import { limits } from './limits.js';
 import { healthProblemKind, healthProblemSeverity } from './monitoring.js';
 import { hiddenValue, outboundUrl, pushSecret } from './push.js';
 import { noMembers, route } from './route.js';
-import { decimalId, limits, orDefault, orUnset, timestampOut, wholeNumber } from './scalars.js';
+import { decimalId, orDefault, orUnset, wholeNumber } from './scalars.js';
+import { timestampOut } from './time.js';
 
 export const alertChannelName = z
   .string()

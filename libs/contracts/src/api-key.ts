@@ -1,6 +1,9 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
+import { pageOf } from './paging.js';
 import { listQuery, noMembers, permission, route } from './route.js';
-import { apiKeyName, limits, pageOf, timestampIn, timestampOut, wholeNumber } from './scalars.js';
+import { apiKeyName, wholeNumber } from './scalars.js';
+import { timestampIn, timestampOut } from './time.js';
 
 /** A pattern of queue names; `*` matches any characters. */
 export const queuePattern = z

@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { pageOf, paging } from './paging.js';
 import { auditAction, route } from './route.js';
-import { decimalId, pageOf, paging, queueName, timeRange, timestampOut } from './scalars.js';
+import { decimalId, queueName } from './scalars.js';
+import { timeRange, timestampOut } from './time.js';
 
 /** The actor of an action. The id is null for an unknown user who failed to sign in. */
 export const auditActor = z.object({

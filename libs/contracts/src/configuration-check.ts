@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
 import { problemCode } from './problem.js';
 import { queueConfiguration, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
-import { limits, queueName } from './scalars.js';
+import { queueName } from './scalars.js';
 import { scheduleConfiguration, scheduleName } from './schedule.js';
 
 /** A change of a queue that is not made, and the changes of other queues that would come before it. */

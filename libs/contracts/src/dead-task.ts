@@ -1,20 +1,11 @@
 import { z } from 'zod';
+import { jsonText } from './json.js';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
 import { noMembers, route } from './route.js';
-import {
-  jsonText,
-  limits,
-  pageOf,
-  paging,
-  queueName,
-  tag,
-  taskId,
-  taskType,
-  threadId,
-  timeRange,
-  timestampIn,
-  timestampOut,
-} from './scalars.js';
+import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
 import { deathHold, deleteResult, resultsOf, taskAttempt, taskError, taskIds, taskSummary } from './task.js';
+import { timeRange, timestampIn, timestampOut } from './time.js';
 
 /** A dead task, with its last error and its error group. */
 export const deadTask = z.object({

@@ -1,19 +1,13 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
 import { operationFilter, refuseOtherFilters } from './operation.js';
+import { paging } from './paging.js';
 import { queueLimits, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
-import {
-  limits,
-  paging,
-  priority,
-  queueName,
-  taskId,
-  threadId,
-  timestampIn,
-  timestampOut,
-} from './scalars.js';
+import { priority, queueName, taskId, threadId } from './scalars.js';
 import { cause, taskIds, taskSummary } from './task.js';
 import { resolution, threadSummary } from './thread.js';
+import { timestampIn, timestampOut } from './time.js';
 
 /** A task that may not be dequeued yet, with the nearest reason. */
 export const laterTask = z.object({

@@ -1,23 +1,20 @@
 import { z } from 'zod';
+import { jsonText } from './json.js';
+import { limits } from './limits.js';
 import { queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
-  delayMs,
-  jsonText,
-  keepaliveTimeoutMs,
   leaseToken,
-  limits,
   orDefault,
   orUnset,
   queueName,
   taskId,
   taskType,
-  timestampIn,
-  timestampOut,
   wholeNumber,
   workerId,
 } from './scalars.js';
 import { itemRefusal, possiblyRun, resultsOf, shownAttributes, taskParams } from './task.js';
+import { delayMs, keepaliveTimeoutMs, timestampIn, timestampOut } from './time.js';
 
 const typesToDequeue = z
   .array(taskType.nullable())

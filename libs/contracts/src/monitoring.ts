@@ -1,16 +1,9 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
+import { pageOf } from './paging.js';
 import { listQuery, noMembers, route } from './route.js';
-import {
-  decimalId,
-  deployNote,
-  durationText,
-  limits,
-  pageOf,
-  queueName,
-  taskId,
-  timeRange,
-  timestampOut,
-} from './scalars.js';
+import { decimalId, deployNote, queueName, taskId } from './scalars.js';
+import { durationText, timeRange, timestampOut } from './time.js';
 
 /** The kinds of problems, the most urgent first among those of one severity. */
 export const healthProblemKind = z.enum([

@@ -1,22 +1,12 @@
 import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
 import { pauseRequest, queueParams } from './queue.js';
 import { listQuery, noMembers, route, type AuditAction } from './route.js';
-import {
-  decimalId,
-  limits,
-  pageOf,
-  paging,
-  priority,
-  queueName,
-  taskId,
-  taskType,
-  threadId,
-  timestampIn,
-  timestampOut,
-  wholeNumber,
-} from './scalars.js';
+import { decimalId, priority, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
 import { deathHold, liveTaskFilter, taskPhase } from './task.js';
+import { timestampIn, timestampOut } from './time.js';
 
 /** An operation's id: a decimal string. */
 export const operationId = decimalId('An operation id').meta({

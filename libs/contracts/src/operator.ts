@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { queuePatterns } from './api-key.js';
+import { limits } from './limits.js';
+import { pageOf } from './paging.js';
 import { listQuery, noMembers, route } from './route.js';
-import { decimalId, limits, pageOf, timestampOut, username } from './scalars.js';
+import { decimalId, username } from './scalars.js';
+import { timestampOut } from './time.js';
 
 /** An operator's role: a viewer reads, an operator also intervenes, an admin may do everything. */
 export const role = z.enum(['viewer', 'operator', 'admin']);

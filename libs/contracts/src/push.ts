@@ -1,6 +1,9 @@
 import { z } from 'zod';
+import { jsonText } from './json.js';
+import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
-import { jsonText, limits, queueName, timestampOut, wholeNumber } from './scalars.js';
+import { queueName, wholeNumber } from './scalars.js';
+import { timestampOut } from './time.js';
 
 /** Stands for a secret in a response. In a request it keeps the stored one. */
 export const hiddenValue = '(hidden)';

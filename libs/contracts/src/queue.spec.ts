@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { z } from 'zod';
+import { limits } from './limits.js';
 import { issueMessage } from './problem.js';
 import { queueConfiguration } from './queue.js';
-import { limits } from './scalars.js';
 import { newTaskBatch } from './task.js';
 
 const dayMs = 86_400_000;

@@ -1,16 +1,10 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
+import { pageOf } from './paging.js';
 import { queuePush, queuePushRequest } from './push.js';
 import { listQuery, noMembers, route } from './route.js';
-import {
-  keepaliveTimeoutMs,
-  limits,
-  orDefault,
-  orUnset,
-  pageOf,
-  queueName,
-  timestampOut,
-  wholeNumber,
-} from './scalars.js';
+import { orDefault, orUnset, queueName, wholeNumber } from './scalars.js';
+import { keepaliveTimeoutMs, timestampOut } from './time.js';
 
 /** The delays between the attempts of a task. Every part has a default. */
 export const backoff = z

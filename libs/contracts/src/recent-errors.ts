@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
-import { limits, queueName, taskId, timestampOut } from './scalars.js';
+import { queueName, taskId } from './scalars.js';
+import { timestampOut } from './time.js';
 
 const listedMessage = z.string().meta({
   description: `One line of max ${limits.listedErrorCharacters} characters. An HTML page is given by its title.`,

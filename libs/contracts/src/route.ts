@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { limits, paging } from './scalars.js';
+import { limits } from './limits.js';
+import { paging } from './paging.js';
 
 /** A permission: `enqueue` produces, `work` consumes, `read` reads, `operate` intervenes, `admin` configures. */
 export const permission = z.enum(['enqueue', 'work', 'read', 'operate', 'admin']);

@@ -1,25 +1,22 @@
 import { describe, expect, it } from '@jest/globals';
 import type { z } from 'zod';
+import { findJsonIssue, jsonText } from './json.js';
+import { limits } from './limits.js';
 import {
   apiKeyName,
   dedupKey,
-  delayMs,
-  durationText,
-  findJsonIssue,
-  jsonText,
   leaseToken,
-  limits,
   queueName,
   taskId,
   taskType,
   threadId,
-  timestampIn,
   traceparent,
   username,
-  utf8Bytes,
   wholeNumber,
   workerId,
 } from './scalars.js';
+import { delayMs, durationText, timestampIn } from './time.js';
+import { utf8Bytes } from './utf8.js';
 
 const accepts = (schema: z.ZodType, value: unknown): [unknown, boolean] => [
   value,

@@ -1,21 +1,12 @@
 import { z } from 'zod';
+import { jsonText } from './json.js';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
 import { backoff } from './queue.js';
 import { noMembers, route } from './route.js';
-import {
-  jsonText,
-  limits,
-  orUnset,
-  pageOf,
-  paging,
-  queueName,
-  taskId,
-  taskType,
-  threadId,
-  timestampIn,
-  timestampOut,
-  wholeNumber,
-} from './scalars.js';
+import { orUnset, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
 import { givenAttributes, taskState } from './task.js';
+import { timestampIn, timestampOut } from './time.js';
 
 /** A schedule's name, unique in the installation. */
 export const scheduleName = z

@@ -1,11 +1,10 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
 import { noMembers, route } from './route.js';
 import {
   decimalId,
   limitKey,
-  limits,
-  pageOf,
-  paging,
   priorityText,
   queueName,
   tag,

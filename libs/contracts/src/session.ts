@@ -1,7 +1,10 @@
 import { z } from 'zod';
+import { limits } from './limits.js';
 import { newPassword, operatorSource, role } from './operator.js';
+import { pageOf } from './paging.js';
 import { listQuery, noMembers, permission, route } from './route.js';
-import { limits, pageOf, timestampOut, username } from './scalars.js';
+import { username } from './scalars.js';
+import { timestampOut } from './time.js';
 
 /** Credentials of a local account. */
 export const credentials = z.strictObject({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { dequeueRequest } from './lease.js';
-import { limits } from './scalars.js';
+import { limits } from './limits.js';
 import { newTask, newTaskBatch } from './task.js';
 
 const issuePaths = (given: unknown): string[] | undefined =>

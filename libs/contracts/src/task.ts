@@ -1,16 +1,15 @@
 import { z } from 'zod';
+import { jsonText } from './json.js';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
 import { problemCode } from './problem.js';
 import { backoff, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
   dedupKey,
-  delayMs,
-  jsonText,
   leaseToken,
   limitKey,
-  limits,
-  pageOf,
-  paging,
+  orUnset,
   priority,
   priorityText,
   queueName,
@@ -19,15 +18,12 @@ import {
   taskId,
   taskType,
   threadId,
-  orUnset,
-  timeRange,
-  timestampIn,
-  timestampOut,
   traceparent,
   wholeNumber,
   wholeNumberText,
   workerId,
 } from './scalars.js';
+import { delayMs, timeRange, timestampIn, timestampOut } from './time.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
 export const taskState = z.enum([

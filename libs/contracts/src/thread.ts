@@ -1,8 +1,11 @@
 import { z } from 'zod';
 import { errorGroupId } from './dead-task.js';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
-import { limits, pageOf, paging, queueName, taskId, threadId, timestampIn, timestampOut } from './scalars.js';
+import { queueName, taskId, threadId } from './scalars.js';
 import { deadTaskGone, nextStep, taskAttempt, taskError, taskSummary } from './task.js';
+import { timestampIn, timestampOut } from './time.js';
 
 /** A member in a queue that the caller may not read. */
 export const hiddenMember = z.object({ hidden: z.literal(true) });

@@ -1,0 +1,107 @@
+import { z } from 'zod';
+import { limits } from './limits.js';
+import { utf8Bytes } from './utf8.js';
+
+/** Whether a parsed JSON value is an object, and not an array or null. */
+export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** A JSON text that {@link jsonText} has checked. It is stored and returned as it is, and never parsed again. */
+export type JsonText = string & { readonly __json: unique symbol };
+
+interface JsonIssue {
+  readonly path: (string | number)[];
+  readonly message: string;
+}
+
+/**
+ * Whether a number is written as a whole number whose last digits may be rounded, as happens to a long id. A double
+ * keeps any 15 digits, and from 1e21 on it is written with an exponent.
+ */
+const mayBeRounded = (value: number): boolean =>
+  Math.abs(value) > Number.MAX_SAFE_INTEGER &&
+  Math.abs(value) < 1e21 &&
+  Number(value.toPrecision(15)) !== value;
+
+/** Why a number would not come out of the API as it went in; null for any other number. */
+export const findNumberIssue = (value: number): string | null => {
+  if (Number.isNaN(value)) return 'JSON has no NaN: send null, or a string.';
+  if (!Number.isFinite(value)) return 'This number is too large for JSON consumers: send it as a string.';
+  if (mayBeRounded(value)) return 'A whole number beyond ±(2^53 − 1) would lose digits: send it as a string.';
+  return Object.is(value, -0) ? '-0 would lose its sign: send 0, or a string.' : null;
+};
+
+/** The path is in reverse. Recursion is safe, because it ends at the limit of levels. */
+const issueWithin = (value: unknown, level: number): JsonIssue | null => {
+  if (typeof value === 'number') {
+    const message = findNumberIssue(value);
+    return message === null ? null : { path: [], message };
+  }
+  if (typeof value !== 'object' || value === null) return null;
+  if (level >= limits.payloadLevels)
+    return { path: [], message: `Nesting may go ${limits.payloadLevels} levels deep: flatten the value.` };
+  const children: unknown[] = Array.isArray(value) ? value : Object.values(value);
+  for (let index = 0; index < children.length; index += 1) {
+    const issue = issueWithin(children[index], level + 1);
+    if (issue === null) continue;
+    issue.path.push(Array.isArray(value) ? index : (Object.keys(value)[index] ?? ''));
+    return issue;
+  }
+  return null;
+};
+
+/**
+ * Finds the first part of a parsed JSON value that would not come out as it went in: a number that JSON consumers
+ * would change, or nesting beyond the limit. Null when there is none.
+ */
+export const findJsonIssue = (root: unknown): JsonIssue | null => {
+  const issue = issueWithin(root, 0);
+  return issue === null ? null : { ...issue, path: issue.path.toReversed() };
+};
+
+/** A JSON value in a request that was checked and written as compact text before its validation. */
+export class PreparedJson {
+  readonly issue: JsonIssue | null;
+  /** Empty where there is an issue. */
+  readonly text: string;
+  /** The length of the text in UTF-8. */
+  readonly bytes: number;
+
+  constructor(value: unknown) {
+    this.issue = findJsonIssue(value);
+    this.text = this.issue === null ? JSON.stringify(value) : '';
+    this.bytes = utf8Bytes(this.text);
+  }
+}
+
+/** Whether an issue reports a valid value that is too large. The API reports it as `payload_too_large`. */
+export const isTooLarge = (issue: z.core.$ZodIssue): boolean =>
+  issue.code === 'custom' && issue.params?.['isTooLarge'] === true;
+
+/**
+ * Any JSON value, as its compact text. Refuses an absent value, a text over `maxBytes` bytes of UTF-8, more than 100
+ * levels, and a number that JSON consumers would change (docs/reference/rest.md).
+ */
+export const jsonText = (maxBytes: number, name: string) =>
+  z
+    .unknown()
+    .transform((value, context): JsonText => {
+      const refuse = (
+        message: string,
+        more: { path?: (string | number)[]; params?: object } = {},
+      ): JsonText => {
+        context.issues.push({ code: 'custom', input: undefined, message, path: [], ...more });
+        return z.NEVER;
+      };
+      if (value === undefined) return refuse(`"${name}" is required; null is a value.`);
+      const { issue, text, bytes } = value instanceof PreparedJson ? value : new PreparedJson(value);
+      if (issue !== null) return refuse(issue.message, { path: issue.path });
+      if (bytes > maxBytes) {
+        return refuse(
+          `"${name}" may have ${maxBytes} bytes as compact JSON: store it elsewhere and send a reference.`,
+          { params: { isTooLarge: true } },
+        );
+      }
+      return text as JsonText;
+    })
+    .meta({ description: `Any JSON value, at most ${maxBytes} bytes as compact JSON.` });

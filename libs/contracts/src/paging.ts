@@ -1,0 +1,20 @@
+import { z } from 'zod';
+import { limits } from './limits.js';
+import { wholeNumberText } from './scalars.js';
+
+/** The query parameters that every list has: page size and cursor. */
+export const paging = {
+  limit: wholeNumberText('limit', 1, limits.listItems)
+    .default(limits.defaultListItems)
+    .meta({ description: `1 to ${limits.listItems}, default ${limits.defaultListItems}.` }),
+  cursor: z.string().min(1).max(2_000).optional().meta({ description: 'The nextCursor of the page before.' }),
+};
+
+/** One page of a list; `nextCursor` is null on the last. */
+export const pageOf = <Item extends z.ZodType>(item: Item) =>
+  z.object({ items: z.array(item), nextCursor: z.string().nullable() });
+/** One page of a list; `nextCursor` is null on the last. */
+export interface Page<Item> {
+  readonly items: readonly Item[];
+  readonly nextCursor: string | null;
+}
