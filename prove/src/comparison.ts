@@ -1,4 +1,6 @@
 import type { TaskDetail, TaskSummary } from '@spool/contracts';
+import type { ItemResult as ModelResult, LeaseProof } from '@spool/oracle/commands.js';
+import { retryDelayMs } from '@spool/oracle/failures.js';
 import {
   hasSlot,
   type Installation as Model,
@@ -10,12 +12,7 @@ import {
   retentionEndMs,
   type Task,
 } from '@spool/oracle/installation.js';
-import {
-  type ItemResult as ModelResult,
-  type LeaseProof,
-  perform,
-  retryDelayMs,
-} from '@spool/oracle/model.js';
+import { perform } from '@spool/oracle/model.js';
 import { holderOf, standingMembers } from '@spool/oracle/reservation.js';
 import { clockSlackMs } from './checker/evidence.js';
 import { batchesOf, commandOf, formatResult } from './checker/replay.js';

@@ -1,5 +1,5 @@
+import type { LeaseProof } from '@spool/oracle/commands.js';
 import type { Backoff, DeadLetter, Queue } from '@spool/oracle/installation.js';
-import type { LeaseProof } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
 import { longWaitMs, type ModelWorld } from './comparison.js';
 import {

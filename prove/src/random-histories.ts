@@ -1,7 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OperationTask, TaskDetail, TaskSummary } from '@spool/contracts';
+import { threadName } from '@spool/oracle/enqueue.js';
+import { setHeld } from '@spool/oracle/holds.js';
 import { headOf, phaseOf, queueNamed, retentionEndMs, type Task } from '@spool/oracle/installation.js';
-import { perform, setHeld, threadName } from '@spool/oracle/model.js';
+import { perform } from '@spool/oracle/model.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
 import { findRestartDisorder, restartsIn } from './checker/replay.js';

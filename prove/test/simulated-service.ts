@@ -1,5 +1,6 @@
+import type { Command, ItemResult } from '@spool/oracle/commands.js';
 import { isLive, newInstallation, type Installation, type Task } from '@spool/oracle/installation.js';
-import { perform, type Command, type ItemResult } from '@spool/oracle/model.js';
+import { perform } from '@spool/oracle/model.js';
 import type { Attempt, FinalState, ListedTask, OperationRecord } from '../src/checker/evidence.js';
 import { commandOf } from '../src/checker/replay.js';
 import {

@@ -1,3 +1,4 @@
+import type { Command, ItemResult } from './commands.js';
 import {
   isEligible,
   isLive,
@@ -6,7 +7,6 @@ import {
   type Installation,
   type TaskState,
 } from './installation.js';
-import type { Command, ItemResult } from './model.js';
 
 /** The visible state of a live task. */
 export interface LiveTask {

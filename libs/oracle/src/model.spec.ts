@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
+import { backoffMs } from './failures.js';
 import { phaseOf, type Queue } from './installation.js';
-import { backoffMs } from './model.js';
 import { modelWith, play, rowsOf } from './scenario.js';
 
 function expectScenario(

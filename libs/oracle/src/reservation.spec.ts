@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Command, ItemResult } from './commands.js';
 import type { Queue } from './installation.js';
 import { brokenByStep, brokenInvariants, type LiveTask, type Observation } from './invariants.js';
-import type { Command, ItemResult } from './model.js';
 import { modelWith, play, rowsOf } from './scenario.js';
 
 const reserved = `

@@ -1,14 +1,7 @@
+import type { Command, Failure, ItemResult, LeaseProof, NewTask, ReportItem } from './commands.js';
 import { type Installation, newInstallation, type Queue, type QueueSettings } from './installation.js';
 import { brokenByStep, brokenInvariants, type LiveTask, type Observation, observe } from './invariants.js';
-import {
-  type Command,
-  type Failure,
-  type ItemResult,
-  type LeaseProof,
-  type NewTask,
-  perform,
-  type ReportItem,
-} from './model.js';
+import { perform } from './model.js';
 
 /** The model, whose every step is checked against the invariants. */
 class CheckedModel {

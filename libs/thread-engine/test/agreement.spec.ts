@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Command } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
+import type { Command } from '@spool/oracle/commands.js';
 import { findDisagreement, history, hotHistory } from './random-histories.js';
 import {
   earliestMs,

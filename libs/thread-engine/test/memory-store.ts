@@ -1,5 +1,3 @@
-import { newInstallation, type Queue, type QueueSettings } from '@spool/oracle/installation.js';
-import type { EndedTask, LiveTask, LiveThread, Observation } from '@spool/oracle/invariants.js';
 import type {
   Accepted,
   Command,
@@ -8,7 +6,9 @@ import type {
   LeaseProof,
   NewTask,
   ReportItem,
-} from '@spool/oracle/model.js';
+} from '@spool/oracle/commands.js';
+import { newInstallation, type Queue, type QueueSettings } from '@spool/oracle/installation.js';
+import type { EndedTask, LiveTask, LiveThread, Observation } from '@spool/oracle/invariants.js';
 import * as threadEngine from '../src/index.js';
 import type {
   BackoffPolicy,

@@ -1,6 +1,6 @@
+import type { Command, LeaseProof, NewTask, ReportItem } from '@spool/oracle/commands.js';
 import { phaseOf, type QueueSettings } from '@spool/oracle/installation.js';
 import { brokenInvariants } from '@spool/oracle/invariants.js';
-import type { Command, LeaseProof, NewTask, ReportItem } from '@spool/oracle/model.js';
 import * as fc from 'fast-check';
 import type { Engine } from './memory-store.js';
 import { emptyWorld, step, type World } from './search.js';

@@ -1,3 +1,4 @@
+import type { Command, ItemResult, LeaseProof, ReportItem } from '@spool/oracle/commands.js';
 import {
   copyInstallation,
   isLive,
@@ -13,13 +14,7 @@ import {
   type LiveTask,
   type Observation,
 } from '@spool/oracle/invariants.js';
-import {
-  perform,
-  type Command,
-  type ItemResult,
-  type LeaseProof,
-  type ReportItem,
-} from '@spool/oracle/model.js';
+import { perform } from '@spool/oracle/model.js';
 import { MemoryStore, type Engine } from './memory-store.js';
 
 /** Ids grow from one digit to two early, so that a comparison of ids as text shows. */

@@ -1,5 +1,5 @@
+import { backoffMs } from '@spool/oracle/failures.js';
 import { type Backoff, newInstallation, type QueueSettings } from '@spool/oracle/installation.js';
-import { backoffMs } from '@spool/oracle/model.js';
 import type { Entry, Finding, SentTask } from '../history.js';
 import {
   clockSlackMs,

@@ -1,6 +1,8 @@
+import type { Command, ItemResult as ModelResult } from '@spool/oracle/commands.js';
+import { retryDelayMs } from '@spool/oracle/failures.js';
 import { firstTokenOf } from '@spool/oracle/first-runs.js';
 import { type Installation, isLive, membersOf, type Task, visibleTask } from '@spool/oracle/installation.js';
-import { type Command, type ItemResult as ModelResult, perform, retryDelayMs } from '@spool/oracle/model.js';
+import { perform } from '@spool/oracle/model.js';
 import type { Item, ServiceResult } from '../history.js';
 import { clockSlackMs, type Step, type TaskFacts, type ThreadEvent } from './evidence.js';
 

@@ -1,0 +1,118 @@
+import type { Backoff, Settlement } from './installation.js';
+
+/** A task as a producer sends it. Without `scheduledAtMs` it is scheduled at its arrival (R4). */
+export interface NewTask {
+  queue: string;
+  threadId: string | null;
+  scheduledAtMs?: number;
+  maxAttempts?: number;
+  backoff?: Backoff;
+  type?: string | null;
+  payload?: unknown;
+  dedupKey?: string;
+  priority?: number;
+  limitKey?: string;
+}
+
+/** The proof of a lease (R12). */
+export interface LeaseProof {
+  id: number;
+  token: number;
+}
+
+/** A failed attempt as its worker reports it. */
+export interface Failure extends LeaseProof {
+  retryable?: boolean;
+  retryAfterMs?: number;
+  errorType?: string;
+}
+
+/** A completed attempt as its worker reports it. */
+export interface Completion extends LeaseProof {
+  result?: unknown;
+}
+
+/** A lease that its worker extends, with the progress that it reports. */
+export interface Extension extends LeaseProof {
+  extendMs?: number;
+  progress?: unknown;
+}
+
+/** A task that its worker hands back. */
+type Release = LeaseProof & { delayMs?: number };
+
+/** An item of a report (A3). */
+export type ReportItem =
+  | ({ verb: 'complete' } & Completion)
+  | ({ verb: 'fail' } & Failure)
+  | ({ verb: 'release' } & Release)
+  | ({ verb: 'running'; handBack?: boolean } & LeaseProof);
+
+/** A worker's request for tasks; with `types` it takes only tasks of these, null for tasks without a type. */
+export interface Dequeue {
+  queue: string;
+  max: number;
+  workerId: string;
+  keepaliveTimeoutMs?: number;
+  types?: readonly (string | null)[];
+  lookahead?: number;
+}
+
+/**
+ * A command to an installation. `lapse` ends the leases whose time has passed, `prune` deletes the tasks whose
+ * retention has ended. `delete-dead` and `revert` are what operations do besides restarts: they delete tasks of the
+ * DLQ, and undo restarts by their new ids. `report` is the settling part of an exchange.
+ */
+export type Command =
+  | { kind: 'enqueue'; tasks: readonly NewTask[] }
+  | ({ kind: 'dequeue' } & Dequeue)
+  | { kind: 'complete'; items: readonly Completion[] }
+  | { kind: 'fail'; items: readonly Failure[] }
+  | { kind: 'release'; items: readonly Release[] }
+  | { kind: 'report'; items: readonly ReportItem[] }
+  | { kind: 'undo'; items: readonly LeaseProof[] }
+  | { kind: 'keepalive'; items: readonly Extension[] }
+  | { kind: 'lapse' }
+  | { kind: 'delete'; ids: readonly number[] }
+  | { kind: 'reschedule'; id: number; scheduledAtMs: number }
+  | { kind: 'delete-dead'; ids: readonly number[] }
+  | { kind: 'restart'; ids: readonly number[]; scheduledAtMs?: number; payload?: unknown }
+  | { kind: 'revert'; ids: readonly number[] }
+  | { kind: 'prune' }
+  | { kind: 'pause'; queue: string }
+  | { kind: 'resume'; queue: string };
+
+/** The result of an accepted item; each command sets some of the fields. */
+export interface Accepted {
+  id: number;
+  status: 'ok';
+  token?: number;
+  attempt?: number;
+  leaseExpiresAtMs?: number;
+  outcome?: 'retrying' | 'dead';
+  scheduledAtMs?: number;
+  newId?: number;
+  promoted?: number;
+  /** The members that the worker may start next (A2, A5). */
+  reservedIds?: readonly number[];
+  /** Set if an earlier task of the same `dedupKey` stands for the item. */
+  deduplicated?: true;
+}
+
+/** The result of a refused item, which changes nothing. The codes are those of the API. */
+export interface Refused {
+  id: number;
+  status: 'error';
+  code:
+    | 'task_not_found'
+    | 'lease_lost'
+    | 'already_settled'
+    | 'already_restarted'
+    | 'task_not_enqueued'
+    | 'conflict';
+  outcome?: Settlement['outcome'];
+  newId?: number;
+}
+
+/** The result of one item. A command returns its results in request order. */
+export type ItemResult = Accepted | Refused;

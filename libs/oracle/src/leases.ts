@@ -1,0 +1,85 @@
+import { applyChange } from './changes.js';
+import type { Accepted, Dequeue, Extension, ItemResult, LeaseProof, Refused } from './commands.js';
+import {
+  hasSlot,
+  type Installation,
+  type Queue,
+  queueNamed,
+  readyTasks,
+  type Task,
+  visibleTask,
+} from './installation.js';
+import { type HeldTask, holderOf, lineOf, reserve } from './reservation.js';
+
+export function expiry(queue: Queue, startedAtMs: number, wantedMs: number): number {
+  return queue.maxRunMs === 0 ? wantedMs : Math.min(wantedMs, startedAtMs + queue.maxRunMs);
+}
+
+/** Gives a task to a worker with the next token and counts the attempt (R11). */
+function claim(
+  installation: Installation,
+  task: Task,
+  worker: { workerId: string; keepaliveTimeoutMs?: number },
+  nowMs: number,
+): HeldTask {
+  const queue = queueNamed(installation, task.queue);
+  const token = installation.nextToken;
+  installation.nextToken += 1;
+  const timeoutMs = worker.keepaliveTimeoutMs ?? queue.keepaliveTimeoutMs;
+  const expiresAtMs = expiry(queue, nowMs, nowMs + timeoutMs);
+  const lease = { token, workerId: worker.workerId, startedAtMs: nowMs, expiresAtMs, timeoutMs };
+  applyChange(installation, nowMs, () => {
+    task.state = 'IN_PROGRESS';
+    task.attempt += 1;
+    task.lease = lease;
+  });
+  return { task, lease };
+}
+
+/** Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types and saturated keys. */
+export function dequeue(installation: Installation, request: Dequeue, nowMs: number): ItemResult[] {
+  const { queue, max, types } = request;
+  const claimed: HeldTask[] = [];
+  for (const task of readyTasks(installation, queue, nowMs)) {
+    const isWanted = claimed.length < max && (types === undefined || types.includes(task.type));
+    if (isWanted && hasSlot(installation, task)) claimed.push(claim(installation, task, request, nowMs));
+  }
+  const threads = claimed.filter(({ task }) => task.thread !== null).length;
+  return claimed.map(({ task, lease }): ItemResult => {
+    const { token, expiresAtMs: leaseExpiresAtMs } = lease;
+    const result: Accepted = { id: task.id, status: 'ok', token, attempt: task.attempt, leaseExpiresAtMs };
+    const reservedIds = reserve(installation, { task, lease }, request, threads);
+    return reservedIds.length === 0 ? result : { ...result, reservedIds };
+  });
+}
+
+/** R12: the held task if the token is current, else the refusal. */
+export function proveLease(installation: Installation, proof: LeaseProof): HeldTask | Refused {
+  const task = visibleTask(installation, proof.id);
+  if (task === undefined) return { id: proof.id, status: 'error', code: 'task_not_found' };
+  if (task.lease?.token === proof.token) return { task, lease: task.lease };
+  const settlement = task.settlements.find(({ token }) => token === proof.token);
+  if (settlement !== undefined) {
+    return { id: proof.id, status: 'error', code: 'already_settled', outcome: settlement.outcome };
+  }
+  const holder = holderOf(installation, proof.token);
+  const isReserved = holder !== undefined && lineOf(installation, holder).includes(task);
+  return { id: proof.id, status: 'error', code: isReserved ? 'conflict' : 'lease_lost' };
+}
+
+/** Extends leases to now + `extendMs` (default: the timeout of their dequeue), at most to `maxRunMs` after their start. */
+export function keepalive(
+  installation: Installation,
+  items: readonly Extension[],
+  nowMs: number,
+): ItemResult[] {
+  return items.map((item): ItemResult => {
+    const held = proveLease(installation, item);
+    if ('status' in held) return held;
+    const queue = queueNamed(installation, held.task.queue);
+    const wantedMs = nowMs + (item.extendMs ?? held.lease.timeoutMs);
+    held.lease.expiresAtMs = expiry(queue, held.lease.startedAtMs, wantedMs);
+    if (item.progress !== undefined) held.lease.progress = item.progress;
+    return { id: item.id, status: 'ok', leaseExpiresAtMs: held.lease.expiresAtMs };
+  });
+}
