@@ -26,6 +26,7 @@ import { ApiKeysService } from './features/access/api-keys.service.js';
 import { AuditController } from './features/access/audit.controller.js';
 import { AuditService } from './features/access/audit.service.js';
 import { FirstCredentialsFile } from './features/access/first-credentials.js';
+import { ForgetFirstPassword } from './features/access/forget-first-password.job.js';
 import { IdentityProvider } from './features/access/identity-provider.js';
 import { OperatorsController } from './features/access/operators.controller.js';
 import { OperatorsService } from './features/access/operators.service.js';
@@ -55,6 +56,7 @@ import { ExpireLeases } from './features/leases/expire-leases.job.js';
 import { KeepaliveService } from './features/leases/keepalive.service.js';
 import { LeaseCheckService } from './features/leases/lease-check.service.js';
 import { ClaimController, LeasesController } from './features/leases/leases.controller.js';
+import { RecordWorkers } from './features/leases/record-workers.job.js';
 import { SettleService } from './features/leases/settle.service.js';
 import { TakeBackService } from './features/leases/take-back.service.js';
 import { WorkersController } from './features/leases/workers.controller.js';
@@ -65,6 +67,7 @@ import { MetricsController } from './features/monitoring/metrics.controller.js';
 import { ProblemsController } from './features/monitoring/problems.controller.js';
 import { ProblemFactsCache, ProblemsService } from './features/monitoring/problems.service.js';
 import { RecentAttemptsService } from './features/monitoring/recent-attempts.service.js';
+import { RecordStatistics } from './features/monitoring/record-statistics.job.js';
 import { StatisticsController } from './features/monitoring/statistics.controller.js';
 import { StatisticsService } from './features/monitoring/statistics.service.js';
 import { OperationPreviewService } from './features/operations/operation-preview.service.js';
@@ -92,6 +95,7 @@ import { TaskLogsService } from './features/tasks/task-logs.service.js';
 import { EndWaiters, TaskWaitService } from './features/tasks/task-wait.service.js';
 import { TasksController } from './features/tasks/tasks.controller.js';
 import { TasksService } from './features/tasks/tasks.service.js';
+import { ExpireHolds } from './features/threads/expire-holds.job.js';
 import { ForecastsController } from './features/threads/forecasts.controller.js';
 import { ForecastsService } from './features/threads/forecasts.service.js';
 import { ReconcileThreads } from './features/threads/reconcile-threads.job.js';
@@ -239,42 +243,23 @@ const services: Provider[] = [
 
 const jobs = [
   ConvertSecrets,
+  ExpireHolds,
   ExpireLeases,
+  ForgetFirstPassword,
   GroupDeadTasks,
   PruneFinished,
   PruneHousekeeping,
   ReconcileThreads,
+  RecordStatistics,
+  RecordWorkers,
   RunSchedules,
   StepOperations,
 ];
 
-/** The scheduled jobs. Those that are one call of a service have no class of their own. */
 const jobsProvider: Provider = {
   provide: JOBS,
-  inject: [
-    QueueStatsRecorder,
-    WorkersSeen,
-    FirstCredentialsFile,
-    ThreadHoldsService,
-    PushTasks,
-    SendAlerts,
-    ...jobs,
-  ],
-  useFactory: (
-    ...[statistics, workers, credentials, holds, ...others]: [
-      QueueStatsRecorder,
-      WorkersSeen,
-      FirstCredentialsFile,
-      ThreadHoldsService,
-      ...Job[],
-    ]
-  ): readonly Job[] => [
-    ...others,
-    { name: 'expire-holds', intervalMs: 500, run: () => holds.releaseExpired() },
-    { name: 'record-statistics', intervalMs: 5_000, run: () => statistics.flush() },
-    { name: 'record-workers', intervalMs: 1_000, run: () => workers.flush() },
-    { name: 'forget-first-password', intervalMs: 5_000, run: () => credentials.removeChangedPassword() },
-  ],
+  inject: [PushTasks, SendAlerts, ...jobs],
+  useFactory: (...all: Job[]): readonly Job[] => all,
 };
 
 /** The parts that exist before the Nest application, and are injectable in it. */

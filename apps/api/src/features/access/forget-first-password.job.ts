@@ -1,0 +1,16 @@
+import { Injectable } from '@nestjs/common';
+import type { Job } from '../../core/job-scheduler.js';
+import { FirstCredentialsFile } from './first-credentials.js';
+
+/** Removes the first password from its file after it was changed. */
+@Injectable()
+export class ForgetFirstPassword implements Job {
+  readonly name = 'forget-first-password';
+  readonly intervalMs = 5_000;
+
+  constructor(private readonly credentials: FirstCredentialsFile) {}
+
+  run(): Promise<unknown> {
+    return this.credentials.removeChangedPassword();
+  }
+}

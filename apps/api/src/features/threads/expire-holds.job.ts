@@ -1,0 +1,16 @@
+import { Injectable } from '@nestjs/common';
+import type { Job } from '../../core/job-scheduler.js';
+import { ThreadHoldsService } from './thread-holds.service.js';
+
+/** Releases the threads whose hold has reached its end. */
+@Injectable()
+export class ExpireHolds implements Job {
+  readonly name = 'expire-holds';
+  readonly intervalMs = 500;
+
+  constructor(private readonly holds: ThreadHoldsService) {}
+
+  run(): Promise<unknown> {
+    return this.holds.releaseExpired();
+  }
+}
