@@ -35,7 +35,8 @@ import {
 import { UnknownRoutes } from './http/unknown-routes.js';
 import { createLogger, NestLogger } from './telemetry/logger.js';
 import { Metrics } from './telemetry/metrics.js';
-import { startTracing, traceRequests } from './telemetry/tracing.js';
+import { startTracing } from './telemetry/start-tracing.js';
+import { traceRequests } from './telemetry/tracing.js';
 import { Shutdown } from './shared/shutdown.js';
 
 /** Connections that may wait to be accepted. The system has a limit too (net.core.somaxconn). */

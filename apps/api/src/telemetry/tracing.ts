@@ -2,9 +2,6 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { IncomingHttpHeaders } from 'node:http';
 import { type NewTask, type Route, routes, type TaskDetail, traceparent } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import type { Logger } from 'pino';
-import type { Config } from '../config/config.js';
-import { spoolVersion } from '../config/version.js';
 import type { TransactionPurpose } from './transaction-kinds.js';
 
 declare module 'fastify' {
@@ -135,15 +132,6 @@ export const withTraceparent = (
     if (!('traceparent' in task)) return { traceparent: ofRequest, ...task };
     return readTraceparent(task.traceparent ?? '') === null ? { ...task, traceparent: ofRequest } : task;
   });
-};
-
-/** Starts tracing when a collector is configured. Otherwise OpenTelemetry is not loaded. */
-export const startTracing = async (config: Config, logger: Logger): Promise<Tracing> => {
-  const { settings, warnings } = config.tracing;
-  for (const sentence of warnings) logger.warn(sentence);
-  if (settings === null) return noTracing;
-  const { OpenTelemetry } = await import('./open-telemetry.js');
-  return new OpenTelemetry({ ...settings, version: spoolVersion, logger });
 };
 
 /** The traced calls of producers and workers. Keepalives are not traced: they are many, and change no task. */
