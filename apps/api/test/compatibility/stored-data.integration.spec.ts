@@ -9,7 +9,7 @@ import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { migrateUp } from '../../src/database/prepare-database.js';
-import { type Job, JOBS } from '../../src/core/job-scheduler.js';
+import { type Job, JOBS } from '../../src/scheduler/job-scheduler.js';
 import { signIn } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';

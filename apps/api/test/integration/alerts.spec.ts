@@ -4,7 +4,7 @@ import { SpoolClient } from '@spool/client';
 import { hiddenValue, limits, type Problem } from '@spool/contracts';
 import { pino } from 'pino';
 import { Webhook } from 'standardwebhooks';
-import { AddressGuard } from '../../src/core/outbound/address-guard.js';
+import { AddressGuard } from '../../src/outbound/address-guard.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { Database } from '../../src/database/database.js';
 import type { AlertMessage } from '../../src/features/alerts/message.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { FirstCredentialsFile } from './first-credentials.js';
 
 /** Removes the first password from its file after it was changed. */

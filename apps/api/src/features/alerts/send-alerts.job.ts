@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { limits } from '@spool/contracts';
 import type { Logger } from 'pino';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Keyring } from '../../shared/keyring.js';

@@ -1,10 +1,10 @@
 import { unescape } from 'node:querystring';
 import { Injectable } from '@nestjs/common';
 import { hiddenValue, limits } from '@spool/contracts';
-import { AddressGuard, hostOf } from '../../core/outbound/address-guard.js';
-import type { PostResult } from '../../core/outbound/answer.js';
-import { Endpoint } from '../../core/outbound/endpoint.js';
-import { signatureHeaders } from '../../core/outbound/signature.js';
+import { AddressGuard, hostOf } from '../../outbound/address-guard.js';
+import type { PostResult } from '../../outbound/answer.js';
+import { Endpoint } from '../../outbound/endpoint.js';
+import { signatureHeaders } from '../../outbound/signature.js';
 import { withDeadline } from '../../shared/time.js';
 import type { ChannelTarget } from '../../store/alert-channels.js';
 import { sendMail, smtpServerOf } from './mail.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ErrorGroupFolding } from '../../core/error-groups.js';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';

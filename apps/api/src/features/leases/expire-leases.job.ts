@@ -5,7 +5,7 @@ import { type Config, CONFIG } from '../../config/config.js';
 import { changeTasks } from '../../core/change/change-tasks.js';
 import { failedOutcome } from '../../core/change/failure.js';
 import { countInBreakers } from '../../core/change/breakers.js';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import {
   type Failure,
   loadLockedTasks,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { WorkersSeen } from '../../store/workers.js';
 
 /** Writes which workers this replica has heard from. */

@@ -1,6 +1,6 @@
 /** The problems of tasks that run for too long, or whose worker is silent. */
 import { type HealthProblem, type QueuePush } from '@spool/contracts';
-import { leaseMsOf } from '../../core/outbound/push-lease.js';
+import { leaseMsOf } from '../../outbound/push-lease.js';
 import { groupBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import type { LeaseBounds, LeaseFacts } from '../../store/long-leases.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 
 /** Writes the statistics that this replica has counted in memory. */

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { operationAction, type OperationAction } from '@spool/contracts';
 import type { Logger } from 'pino';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';

@@ -1,6 +1,6 @@
 /** What the response of a receiver means for its task. */
 import { completeItem, type CompleteItem, isHtmlPage, limits } from '@spool/contracts';
-import type { Answer, PostResult } from '../../core/outbound/answer.js';
+import type { Answer, PostResult } from '../../outbound/answer.js';
 import { parseBody } from '../../http/json-parse.js';
 import { JsonScan } from '../../http/json-scan.js';
 

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { defaultPriority, type LeasedTask, type PushSecret, type PushTest } from '@spool/contracts';
-import { AddressGuard } from '../../core/outbound/address-guard.js';
-import { newSigningSecret, rotated } from '../../core/outbound/signature.js';
+import { AddressGuard } from '../../outbound/address-guard.js';
+import { newSigningSecret, rotated } from '../../outbound/signature.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';

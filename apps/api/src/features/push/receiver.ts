@@ -1,8 +1,8 @@
 import type { LeasedTask, QueuePush } from '@spool/contracts';
-import type { AddressGuard } from '../../core/outbound/address-guard.js';
-import type { PostResult } from '../../core/outbound/answer.js';
-import { Endpoint } from '../../core/outbound/endpoint.js';
-import { signatureHeaders } from '../../core/outbound/signature.js';
+import type { AddressGuard } from '../../outbound/address-guard.js';
+import type { PostResult } from '../../outbound/answer.js';
+import { Endpoint } from '../../outbound/endpoint.js';
+import { signatureHeaders } from '../../outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { writeJson } from '../../http/json.js';
 import type { Keyring } from '../../shared/keyring.js';

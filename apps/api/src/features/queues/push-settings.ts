@@ -7,8 +7,8 @@ import {
   type QueuePush,
   type QueuePushRequest,
 } from '@spool/contracts';
-import type { AddressGuard } from '../../core/outbound/address-guard.js';
-import { newSigningSecret, rotated } from '../../core/outbound/signature.js';
+import type { AddressGuard } from '../../outbound/address-guard.js';
+import { newSigningSecret, rotated } from '../../outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, mayCompareSecrets } from '../../shared/caller.js';
 import { type Keyring, UnreadableSecret } from '../../shared/keyring.js';

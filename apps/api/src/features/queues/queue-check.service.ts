@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ConfigurationCheck, QueueCheckRequest, QueueConfiguration } from '@spool/contracts';
-import { AddressGuard } from '../../core/outbound/address-guard.js';
+import { AddressGuard } from '../../outbound/address-guard.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Keyring } from '../../shared/keyring.js';

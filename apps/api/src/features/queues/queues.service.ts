@@ -10,7 +10,7 @@ import {
 } from '@spool/contracts';
 import { Allowances } from '../../core/claim/allowances.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
-import { AddressGuard } from '../../core/outbound/address-guard.js';
+import { AddressGuard } from '../../outbound/address-guard.js';
 import { everyType, Notifier } from '../../core/transaction/notifier.js';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';

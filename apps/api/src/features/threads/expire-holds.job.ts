@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { ThreadHoldsService } from './thread-holds.service.js';
 
 /** Releases the threads whose hold has reached its end. */

@@ -8,7 +8,7 @@ import {
   walkStart,
 } from '../../core/change/find-inconsistencies.js';
 import { repair } from '../../core/change/repair.js';
-import type { Job } from '../../core/job-scheduler.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { LOGGER } from '../../telemetry/logger.js';

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
-import type { AllowedEntry } from '../../config/allowed-hosts.js';
+import type { AllowedEntry } from '../config/allowed-hosts.js';
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;
 

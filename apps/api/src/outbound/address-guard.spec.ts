@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { readConfig } from '../../config/config.js';
+import { readConfig } from '../config/config.js';
 import { AddressGuard } from './address-guard.js';
 import { Endpoint } from './endpoint.js';
 

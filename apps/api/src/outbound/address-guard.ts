@@ -2,9 +2,9 @@ import type { LookupAddress } from 'node:dns';
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import type { Config } from '../../config/config.js';
-import { parseDatabaseUrl } from '../../config/database-url.js';
-import { withDeadline } from '../../shared/time.js';
+import type { Config } from '../config/config.js';
+import { parseDatabaseUrl } from '../config/database-url.js';
+import { withDeadline } from '../shared/time.js';
 import {
   isListedHost,
   listsHost,
