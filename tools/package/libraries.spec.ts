@@ -50,6 +50,35 @@ const nestProgram = (client: string): string => `
   NestFactory.createApplicationContext(SpoolModule.forRoot({ client }), { logger: false })
     .then((application) => console.log(application.get(SpoolClient) === client));`;
 
+/** Each wrong call follows a right one, so that the compiler has only the stated reason to refuse it. */
+const refusals = `
+  import { defineJobs, type SpoolClient } from '@spool/client';
+  import { z } from 'zod';
+  const day = z.iso.date().transform((text) => new Date(text));
+  const jobs = defineJobs({ ship: { payload: z.object({ on: day }), result: day } });
+  export const calls = (client: SpoolClient) => {
+    client.tasks.enqueue('orders', { payload: { ids: [1] } });
+    // @ts-expect-error JSON loses a Set.
+    client.tasks.enqueue('orders', { payload: { ids: new Set([1]) } });
+    client.tasks.enqueue('orders', { payload: null });
+    // @ts-expect-error JSON has no undefined.
+    client.tasks.enqueue('orders', { payload: undefined });
+    client.tasks.enqueueBatch('orders', [{ payload: 1 }, { payload: { send: 1 } }]);
+    // @ts-expect-error JSON loses a function.
+    client.tasks.enqueueBatch('orders', [{ payload: 1 }, { payload: { send: () => 1 } }]);
+    const orders = jobs.queue(client, 'orders');
+    orders.enqueue('ship', { on: '2026-01-01' });
+    // @ts-expect-error The day is a text.
+    orders.enqueue('ship', { on: 1 });
+    orders.enqueueBatch([{ type: 'ship', payload: { on: '2026-01-01' } }]);
+    // @ts-expect-error There is no such job.
+    orders.enqueueBatch([{ type: 'toString', payload: { on: '2026-01-01' } }]);
+    jobs.handlers({ ship: () => '2026-01-01' });
+    // @ts-expect-error The result is a day.
+    jobs.handlers({ ship: () => 7 });
+  };
+  console.log(Object.keys(jobs.definitions).join());`;
+
 describe('From its tarball alone', () => {
   it('@spool/client compiles and runs', async () => {
     const folder = await install(tarball('spool-client'));
@@ -58,6 +87,14 @@ describe('From its tarball alone', () => {
       new MemorySpool().client.queues.put('orders').then(({ name }) => console.log(name));`;
     expect(await outputsOf(folder, program)).toEqual(['orders\n', 'orders\n']);
     expectLicenceAndLinks(folder, '@spool/client');
+  });
+
+  it('@spool/client has the compiler refuse what JSON loses, and wrong jobs', async () => {
+    const folder = await install(tarball('spool-client'), 'zod@4.6.7');
+    expect(await outputsOf(folder, refusals)).toEqual(['ship\n', 'ship\n']);
+    await expect(outputsOf(folder, refusals.replace('new Set([1])', '[1]'))).rejects.toThrow(
+      "Unused '@ts-expect-error' directive",
+    );
   });
 
   it('@spool/cli runs, and says where the service is', async () => {

@@ -318,13 +318,10 @@ describe('A payload', () => {
     expect(server.requests).toEqual([]);
   });
 
-  it('is refused by the compiler where its type is known', async () => {
+  it('is refused with a NotSerializableError, alone or in a batch', async () => {
     const calls = [
-      // @ts-expect-error JSON loses a Set.
       client.tasks.enqueue('orders', { payload: { ids: new Set([1]) } }),
-      // @ts-expect-error JSON has no undefined.
       client.tasks.enqueue('orders', { payload: undefined }),
-      // @ts-expect-error JSON loses a function.
       client.tasks.enqueueBatch('orders', [{ payload: 1 }, { payload: { send: () => 1 } }]),
     ];
     await Promise.all(calls.map((call) => expect(call).rejects.toBeInstanceOf(NotSerializableError)));

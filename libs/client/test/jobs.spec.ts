@@ -34,11 +34,9 @@ describe('A typed job', () => {
     expect(spool.tasks()).toMatchObject([{ payload: { on: '2026-01-01' }, result: '2026-01-03' }]);
   });
 
-  it('is refused by the compiler and the producer when it is wrong, or would be after JSON', async () => {
+  it('is refused by the producer when it is wrong, or would be after JSON', async () => {
     const orders = jobs.queue(spool.client, 'orders');
-    // @ts-expect-error The day is a text.
     await expect(orders.enqueue('ship', { on: 1 })).rejects.toThrow('The payload of "ship" is invalid: on: ');
-    // @ts-expect-error There is no such job.
     await expect(orders.enqueueBatch([{ type: 'toString', payload: 1 }])).rejects.toThrow(
       'Defined are: ship, note.',
     );
@@ -47,7 +45,6 @@ describe('A typed job', () => {
   });
 
   it('dies at once of an invalid payload or result', async () => {
-    // @ts-expect-error The result is a day.
     await work(jobs.handlers({ ship: ({ payload }) => (payload.days === 2 ? 7 : new Map()) }));
     const unchecked = defineJobs(jobs.definitions, { validate: 'worker' }).queue(spool.client, 'orders');
     await expect(unchecked.enqueueAndWait('ship', { on: 'never' })).rejects.toThrow(
