@@ -35,5 +35,7 @@ export default {
   reporters: ['clear-text', 'json'],
   jsonReporter: { fileName: '.data/mutations.json' },
   clearTextReporter: { allowColor: false, logTests: false, reportTests: false },
+  // The mutants without an effect are 8 of 500.
+  thresholds: { high: 98, low: 98, break: 98 },
   allowEmpty: false,
 };
