@@ -118,6 +118,18 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
   return [page, detailsFile];
 };
 
+/** Prints the counts of correct and wrong rounds, which `.ci/run` reads, and returns the exit code. */
+const reportCorrectness = (results: readonly RunResult[]): number => {
+  if (results.length === 0) {
+    console.log('Nothing was measured: no chosen workload has a chosen side that runs here.');
+    console.log('\n0 passed, 1 failed');
+    return 1;
+  }
+  const failed = results.filter(({ errors }) => errors.length > 0).length;
+  console.log(`\n${results.length - failed} passed, ${failed} failed`);
+  return failed === 0 ? 0 : 1;
+};
+
 const measure = async (options: Options, signal: AbortSignal): Promise<number> => {
   const planned = choose(options);
   const sqlServers = JSON.parse(process.env['SPOOL_BENCH_SERVERS'] ?? '[]') as SqlServer[];
@@ -140,7 +152,7 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
     if (signal.aborted) return 1;
     for (const file of writeReport(options, servers, results))
       console.log(`Written: ${path.relative(process.cwd(), file)}`);
-    return results.some(({ errors }) => errors.length > 0) ? 1 : 0;
+    return reportCorrectness(results);
   } finally {
     await servers.close();
   }
