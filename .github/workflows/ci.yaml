@@ -26,3 +26,28 @@ jobs:
       # seekdb runs in a network namespace, which Ubuntu denies to ordinary users.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    env:
+      COMPOSE_FILE: docker/compose.yaml
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build the image, and start it beside MySQL
+        run: docker compose up --build --wait --wait-timeout 300
+      - name: Load the console and work a task
+        run: |
+          for page in /health/ready / /docs; do
+            curl --fail --silent --show-error --output /dev/null "http://127.0.0.1:3000$page"
+          done
+          spool() { docker compose exec -T spool spool --url http://127.0.0.1:3000 "$@"; }
+          spool queues create orders
+          spool enqueue orders '"charge"' --thread customer-42
+          spool work orders --exec 'cat > /var/lib/spool/worked' --until-empty
+          docker compose exec -T spool grep charge /var/lib/spool/worked
+          spool check
+      - if: failure()
+        run: docker compose logs
