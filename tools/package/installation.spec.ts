@@ -1,53 +1,14 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { chromium } from 'playwright-core';
-import { makeProject, packAll, root, run, userEnvironment } from './support.js';
+import { endStarter, start, stop, stopAll } from './installed-server.js';
+import { makeProject, packAll, root, run } from './support.js';
 
 jest.setTimeout(900_000);
 
-const servers = new Set<ChildProcess>();
-
-/** Ctrl-C reaches the whole group, and npx passes it on once more. */
-const stop = async (server: ChildProcess): Promise<void> => {
-  servers.delete(server);
-  if (server.pid === undefined || server.exitCode !== null) return;
-  process.kill(-server.pid, 'SIGINT');
-  await once(server, 'close');
-};
-
-/** Signals only the package manager. The output closes when the last process that shares it has ended. */
-const endStarter = async (server: ChildProcess, signal: NodeJS.Signals, folder: string): Promise<void> => {
-  server.kill(signal);
-  await once(server, 'close');
-  servers.delete(server);
-  expect(existsSync(path.join(folder, '.data/database/running.json'))).toBe(false);
-};
-
-afterEach(() => Promise.all([...servers].map(stop)));
-
-const start = (
-  cwd: string,
-  [program, ...options]: readonly [string, ...string[]] = ['npx', '--no'],
-): Promise<{ server: ChildProcess; output: string }> =>
-  new Promise((resolve, reject) => {
-    const server = spawn(program, [...options, 'spool', 'server'], {
-      cwd,
-      env: userEnvironment,
-      detached: true,
-    });
-    servers.add(server);
-    let output = '';
-    for (const stream of [server.stdout, server.stderr])
-      stream.on('data', (text) => {
-        output += String(text);
-        if (output.includes('Spool is ready at ')) resolve({ server, output });
-      });
-    server.once('close', () => reject(new Error(output)));
-  });
+afterEach(stopAll);
 
 /** Works the thread until it is empty. The first step dies unless the program is told that it is mended. */
 const worker = `
