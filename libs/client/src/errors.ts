@@ -1,6 +1,12 @@
-import { problem, problemCode, problemStatus, type Problem, type ProblemCode } from '@spool/contracts';
+import {
+  parseRetryAfter,
+  problem,
+  problemCode,
+  problemStatus,
+  type Problem,
+  type ProblemCode,
+} from '@spool/contracts';
 import { z } from 'zod';
-import { parseRetryAfter } from './retry-after.js';
 
 /**
  * Makes `instanceof` recognise the errors of every copy of this package: another version, a bundle, or the CommonJS
@@ -136,6 +142,11 @@ export interface ResponseHead extends Pick<Response, 'ok' | 'status' | 'statusTe
 const redirectOf = ({ redirected, url }: ResponseHead): string =>
   redirected ? ` after a redirect to ${url.replace(/[?#].*/s, '')}` : '';
 
+const retryAfterMsOf = ({ headers }: ResponseHead): number | null => {
+  const delayMs = parseRetryAfter(headers.get('retry-after'), Date.now());
+  return delayMs === null ? null : Math.ceil(delayMs);
+};
+
 /** The error for a response that is not Spool's to the call. The effect of the call is unknown. */
 export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
   const { ok, status, statusText, headers } = response;
@@ -149,7 +160,7 @@ export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
       : `${received} without a problem document.`,
     requestId: headers.get('x-request-id'),
     errors: [],
-    retryAfterMs: parseRetryAfter(headers.get('retry-after'), Date.now()),
+    retryAfterMs: retryAfterMsOf(response),
     taskId: null,
   });
 };
@@ -179,6 +190,6 @@ export const problemFrom = (response: ResponseHead, text: string): SpoolProblem 
   const code = problemCode.safeParse(parsed.data.code).data ?? 'unexpected_answer';
   // A redirect can turn a POST into a GET, and drop the key.
   const detail = `${parsed.data.detail}${response.redirected ? ` Spool responded${redirectOf(response)}.` : ''}`;
-  const retryAfterMs = parseRetryAfter(response.headers.get('retry-after'), Date.now());
+  const retryAfterMs = retryAfterMsOf(response);
   return new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs, taskId });
 };

@@ -16,6 +16,7 @@ export * from './problem.js';
 export * from './push.js';
 export * from './queue.js';
 export * from './recent-errors.js';
+export * from './retry-after.js';
 export * from './route.js';
 export * from './routes.js';
 export * from './scalars.js';

@@ -95,6 +95,8 @@ export const dequeueId = z
 export const keepaliveTimeoutHeader = 'spool-keepalive-timeout';
 /** The max number of ids in one cancel. */
 export const maxCancelledDequeues = 100;
+/** A reserved member starts only this long after Spool has confirmed it (A4). */
+export const freshMs = 100;
 
 const leased = { id: taskId, leaseToken };
 const keepaliveFields = {

@@ -1,5 +1,12 @@
 /** What the response of a receiver means for its task. */
-import { completeItem, type CompleteItem, isHtmlPage, limits } from '@spool/contracts';
+import {
+  completeItem,
+  type CompleteItem,
+  isHtmlPage,
+  limits,
+  parseHttpDate,
+  parseRetryAfter,
+} from '@spool/contracts';
 import type { Answer, PostResult } from '../../outbound/answer.js';
 import { parseBody } from '../../http/json-parse.js';
 import { JsonScan } from '../../http/json-scan.js';
@@ -41,16 +48,9 @@ export const startOfBody = (answer: Answer): string => {
   return isHtmlPage(start) && !/<\/title/i.test(start) ? textOf(answer, limits.errorMessageBytes) : start;
 };
 
-/** The three forms of RFC 9110, or NaN. That of `asctime` names no zone, and is in GMT too. */
-const parseHttpDate = (text = ''): number => {
-  if (/^[a-z]{3} [a-z]{3} +\d{1,2} \d\d:\d\d:\d\d \d{4}$/i.test(text)) return Date.parse(`${text} GMT`);
-  return /^[a-z]{3}.* GMT$/i.test(text) ? Date.parse(text) : Number.NaN;
-};
-
 /** `Retry-After` is a number of seconds, or a date by the receiver's clock. Anything else leaves the backoff. */
 export const retryAfterMsOf = (header: string | undefined, nowMs: number): number | undefined => {
-  const text = header?.trim() ?? '';
-  const delayMs = /^\d+(\.\d+)?$/.test(text) ? Math.round(Number(text) * 1_000) : parseHttpDate(text) - nowMs;
+  const delayMs = Math.round(parseRetryAfter(header?.trim() ?? null, nowMs) ?? 0);
   return delayMs >= minRetryAfterMs ? Math.min(limits.pushRetryAfterMs, delayMs) : undefined;
 };
 
@@ -99,7 +99,7 @@ export const outcomeOf = async (
       message: startOfBody(result).trim() || `The receiver responded with ${status}.`,
     },
     retryable: String(headers['spool-retry']).trim().toLowerCase() !== 'never',
-    retryAfterMs: retryAfterMsOf(headers['retry-after'], parseHttpDate(headers.date) || nowMs),
+    retryAfterMs: retryAfterMsOf(headers['retry-after'], parseHttpDate(headers.date ?? '', nowMs) || nowMs),
     mayStillRun,
   };
 };

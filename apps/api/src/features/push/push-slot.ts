@@ -1,6 +1,7 @@
 import {
   type CompleteItem,
   type FailItem,
+  freshMs,
   limits,
   type QueueConfiguration,
   type QueuePush,
@@ -32,9 +33,6 @@ export interface SlotHost {
   /** Fires when a stopping replica can wait no longer. */
   readonly abandoned: AbortSignal;
 }
-
-/** A reserved member starts only this long after its confirmation (A4). */
-const freshMs = 100;
 
 /** A handler that ends within this time of its request is never overlapped. */
 const handlerMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs;
