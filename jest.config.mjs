@@ -26,7 +26,7 @@ const sandboxed = [
   '<rootDir>/apps/api/src/core/claim/long-poll-queue.spec.ts',
   '<rootDir>/apps/api/src/features/events/events.service.spec.ts',
   '<rootDir>/apps/api/src/http/request-body.spec.ts',
-  '<rootDir>/libs/client/src/worker/runs.spec.ts',
+  '<rootDir>/libs/client/src/worker/settlement.spec.ts',
 ];
 
 /** `npm test` starts the servers itself, and shares them between its runs of Jest. */

@@ -66,6 +66,7 @@ export {
   WorkerStoppedError,
   type LeaseLoss,
 } from './worker/errors.js';
+export type { WorkerActivity, WorkerEvents, WorkerMetric } from './worker/events.js';
 export type {
   AroundRun,
   Handler,
@@ -74,11 +75,8 @@ export type {
   Handlers,
   HandlersByType,
   TimedHandler,
-  WorkerActivity,
   WorkerBehaviour,
   WorkerConnection,
-  WorkerEvents,
-  WorkerMetric,
   WorkerOptions,
   WorkerTask,
 } from './worker/options.js';

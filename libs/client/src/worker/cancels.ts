@@ -25,19 +25,23 @@ interface Cancel {
 
 /** Cancels dequeues whose tasks the worker will never run, so that they lose no attempt (R11). */
 export class Cancels {
-  /** When the last cancel was added, by `performance.now()`. */
-  addedAtMs = 0;
+  #addedAtMs = 0;
   #pending: Cancel[] = [];
   #sending: Promise<void> | null = null;
   readonly #ending = new AbortController();
 
   constructor(private readonly settings: WorkerSettings) {}
 
+  /** When the last cancel was added, by `performance.now()`. */
+  get addedAtMs(): number {
+    return this.#addedAtMs;
+  }
+
   /** Cancels a dequeue, and tries again for up to `withinMs`. */
   add(dequeueId: string, withinMs: number, onConfirmed?: () => void): void {
     if (this.#ending.signal.aborted) return;
-    this.addedAtMs = performance.now();
-    this.#pending.push({ dequeueId, untilMs: this.addedAtMs + withinMs, onConfirmed });
+    this.#addedAtMs = performance.now();
+    this.#pending.push({ dequeueId, untilMs: this.#addedAtMs + withinMs, onConfirmed });
     this.#sending ??= this.#sendAll();
   }
 

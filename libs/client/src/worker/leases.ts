@@ -1,127 +1,9 @@
-import { limits, type ItemRefusal, type KeepaliveResult, type LeasedTask } from '@spool/contracts';
+import { limits, type ItemRefusal, type KeepaliveResult } from '@spool/contracts';
 import { hadNoEffect } from '../retry.js';
-import { LeaseLostError, type Failure, type LeaseLoss } from './errors.js';
-import type { WorkerEmitter, WorkerSettings } from './options.js';
-
-/** The settlement of a task; `bytes` is its approximate size in a request. */
-export type Settlement =
-  | {
-      readonly kind: 'complete';
-      readonly result: unknown;
-      readonly loss: Error | null;
-      readonly bytes: number;
-    }
-  | { readonly kind: 'fail'; readonly failure: Failure; readonly thrown: unknown; readonly bytes: number }
-  | { readonly kind: 'release'; readonly bytes: number };
-
-/**
- * The stage of a held task: `waiting` for a free slot, `running`, `settled` but not sent, `sending` its settlement, or
- * `done`. A member of a reservation is `finished` instead of `settled`: only a report may send its settlement.
- */
-export type LeaseStage = 'waiting' | 'running' | 'settled' | 'finished' | 'sending' | 'done';
-
-/** A lease with several members, as their runs see it. */
-export interface SharedLease {
-  /** The member that starts next. */
-  readonly next: LeasedTask | undefined;
-  /** The next member, which the caller must start at once; null if none may start. */
-  begin(nowMs: number): HeldTask | null;
-  /** The run of the current member has ended. */
-  finish(): void;
-  /** Starts no further member. */
-  close(): void;
-}
-
-/** A task that the worker holds. */
-export class HeldTask {
-  stage: LeaseStage = 'waiting';
-  readonly takenAtMs = performance.now();
-  /** The latest end of the lease, if keepalives whose responses are missing have reached Spool. */
-  mayLastUntilMs = 0;
-  /** Whether its lease is lost. Its run may not have returned yet. */
-  isLost = false;
-  settlement: Settlement | null = null;
-  /** Whether its settlement is sent alone, after a request with others was refused. */
-  isSentAlone = false;
-  /** Whether it arrived during the stop, whose cancel may release it before the worker does. */
-  isTakenAtStop = false;
-  /** The progress that Spool does not have yet. */
-  progress: { readonly value: unknown } | null = null;
-  /** Why its run was cancelled; null while it was not. */
-  cancelReason: Error | null = null;
-  onCancel: (() => void) | null = null;
-  /** Whether its handler has read the signal, and so can react to a lost lease. */
-  isSignalUsed = false;
-  /** The members behind it, until it begins. */
-  reserved: LeasedTask[] = [];
-  /** When the request was sent whose response listed them. */
-  askedAtMs = 0;
-  /** Set while it shares its lease with other members. Reports then extend the lease, and keepalives leave it out. */
-  reservation: SharedLease | null = null;
-  readonly #controller = new AbortController();
-
-  constructor(
-    readonly task: LeasedTask,
-    /** The end of the lease by the worker's monotonic clock, unless it is extended. */
-    public leaseEndsAtMs: number,
-    /** How long the lease lasts without a keepalive. A change of the queue applies only to later leases. */
-    readonly timeoutMs: number,
-  ) {}
-
-  /** Fires on {@link cancel}, with the reason. The platform creates it on first use: most handlers never use it. */
-  get signal(): AbortSignal {
-    this.isSignalUsed = true;
-    return this.#controller.signal;
-  }
-
-  /** Cancels its run, unless it is cancelled already. */
-  cancel(reason: Error): void {
-    if (this.cancelReason !== null) return;
-    this.cancelReason = reason;
-    this.#controller.abort(reason);
-    this.onCancel?.();
-  }
-}
-
-/** The tasks that a worker holds, by stage and in order of arrival there. */
-export class HeldTasks {
-  readonly #byStage: Record<Exclude<LeaseStage, 'done'>, Set<HeldTask>> = {
-    waiting: new Set(),
-    running: new Set(),
-    settled: new Set(),
-    finished: new Set(),
-    sending: new Set(),
-  };
-
-  /** The tasks in a stage. */
-  in(stage: Exclude<LeaseStage, 'done'>): ReadonlySet<HeldTask> {
-    return this.#byStage[stage];
-  }
-
-  /** Adds a task, which waits unless it starts at once. */
-  add(held: HeldTask, stage: 'waiting' | 'running' = 'waiting'): void {
-    held.stage = stage;
-    this.#byStage[stage].add(held);
-  }
-
-  /** Moves a task to the end of a stage; a task that is done stays done. */
-  move(held: HeldTask, stage: LeaseStage): void {
-    if (held.stage === 'done') return;
-    this.#byStage[held.stage].delete(held);
-    held.stage = stage;
-    if (stage !== 'done') this.#byStage[stage].add(held);
-  }
-
-  /** The tasks whose leases are not lost. */
-  leased(): HeldTask[] {
-    return Object.values(this.#byStage).flatMap((tasks) => [...tasks].filter(({ isLost }) => !isLost));
-  }
-
-  /** Whether the worker holds no task. */
-  get isEmpty(): boolean {
-    return Object.values(this.#byStage).every(({ size }) => size === 0);
-  }
-}
+import { LeaseLostError, type LeaseLoss } from './errors.js';
+import type { WorkerEmitter } from './events.js';
+import type { HeldTask, HeldTasks } from './held-task.js';
+import type { WorkerSettings } from './options.js';
 
 /** When a call was sent and answered, by the worker's monotonic clock. */
 export interface CallTimes {
@@ -198,15 +80,13 @@ export class Leases {
     this.#expiryTimer = setTimeout(() => this.#expire(), delayMs);
   }
 
-  /** Marks a lease as lost: its run is cancelled and does not count. */
+  /**
+   * The one path of every lost lease, also during a stop (`shutdown.ts`). The run is cancelled and does not count, and
+   * nothing more is sent for the task.
+   */
   lose(held: HeldTask, loss: LeaseLoss): void {
     if (held.isLost || held.stage === 'done') return;
-    held.isLost = true;
-    held.reservation?.close();
-    this.events.emit('leaseLost', { task: held.task, loss });
-    held.cancel(new LeaseLostError(loss));
-    // A run keeps its slot until it returns.
-    if (held.stage !== 'running') this.held.move(held, 'done');
+    held.lose(new LeaseLostError(loss), () => this.events.emit('leaseLost', { task: held.task, loss }));
     this.onLost();
   }
 
@@ -234,10 +114,8 @@ export class Leases {
     for (const held of this.held.leased()) {
       // The response decides about a settlement that is being sent.
       if (held.stage === 'sending') continue;
-      // A run must end when its lease may have, but a settlement is worth sending while its lease may last.
-      const endsAtMs = Math.max(held.leaseEndsAtMs, held.settlement === null ? 0 : held.mayLastUntilMs);
-      if (endsAtMs <= nowMs) this.lose(held, 'lapsed');
-      else this.watchUntil(endsAtMs);
+      if (held.lapsesAtMs <= nowMs) this.lose(held, 'lapsed');
+      else this.watchUntil(held.lapsesAtMs);
     }
   }
 
@@ -315,31 +193,29 @@ export class Leases {
       const { results } = await this.settings.client.tasks.keepaliveBatch(items, options);
       let refused = 0;
       for (const [index, held] of batch.entries()) {
-        if (withProgress && held.progress === sent[index]) held.progress = null;
-        // Counted from the request, the lease never ends later than by Spool's clock.
-        if (!this.#apply(held, results[index], sentAtMs + held.timeoutMs)) refused += 1;
+        if (withProgress) held.confirmProgress(sent[index]);
+        if (!this.#apply(held, results[index], sentAtMs)) refused += 1;
       }
       const durationMs = performance.now() - sentAtMs;
       this.events.measure({ name: 'keepalive', leases: batch.length, refused, durationMs });
       return true;
     } catch (error) {
-      if (!hadNoEffect(error))
-        for (const held of batch) held.mayLastUntilMs = performance.now() + held.timeoutMs;
+      if (!hadNoEffect(error)) for (const held of batch) held.noteUnconfirmedExtension(performance.now());
       if (!this.#ending.signal.aborted) this.events.reportError(error, 'keeping alive');
       return false;
     }
   }
 
   /** Returns false for a refused keepalive. */
-  #apply(held: HeldTask, result: KeepaliveResult | ItemRefusal | undefined, endsAtMs: number): boolean {
+  #apply(held: HeldTask, result: KeepaliveResult | ItemRefusal | undefined, sentAtMs: number): boolean {
     if (result?.status === 'ok') {
-      held.leaseEndsAtMs = endsAtMs;
+      held.extendLease(sentAtMs);
       return true;
     }
     // Its reservation has begun in the meantime, and the lease may be with a later member.
     if (held.reservation !== null) return false;
     // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.
-    if (held.stage !== 'sending' && (held.stage !== 'settled' || result?.outcome === undefined))
+    if (held.stage !== 'sending' && (held.stage !== 'unsent' || result?.outcome === undefined))
       this.lose(held, 'refused');
     return false;
   }

@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '../spool-client.js';
-import { WorkerEmitter, workerSettingsOf, type Handlers, type WorkerBehaviour } from './options.js';
+import { workerSettingsOf, type Handlers, type WorkerBehaviour } from './options.js';
 
 const client = new SpoolClient({ url: 'http://spool.example' });
 const mail = () => 'mail';
@@ -97,42 +97,5 @@ describe('The types that a worker asks for', () => {
     expect(() => typesOf({})).toThrow('"handlers" has at least one handler.');
     expect(() => typesOf({ '': mail })).toThrow('No task has the type ""');
     expect(() => typesOf({ ['x'.repeat(101)]: mail })).toThrow(/"type" has at most 100 characters/);
-  });
-});
-
-describe('The events of a worker', () => {
-  afterEach(() => void jest.restoreAllMocks());
-
-  const emitter = () => new WorkerEmitter(null, (work) => work());
-
-  it('reach every listener until it is removed', () => {
-    const events = emitter();
-    const received: string[] = [];
-    const remove = events.on('idle', ({ queue }) => received.push(`first ${queue}`));
-    events.on('idle', ({ queue }) => received.push(`second ${queue}`));
-    events.emit('idle', { queue: 'a' });
-    remove();
-    events.emit('idle', { queue: 'b' });
-    expect(received).toEqual(['first a', 'second a', 'second b']);
-  });
-
-  it('become a process warning for an error without a listener', () => {
-    const warn = jest.spyOn(process, 'emitWarning').mockReturnValue();
-    emitter().reportError(new RangeError('Too far.'), 'taking');
-    const options = expect.objectContaining({ type: 'SpoolWorker' });
-    expect(warn.mock.calls).toEqual([['RangeError while taking: Too far.', options]]);
-  });
-
-  it('reach the other listeners when one throws, and its error becomes a process warning', () => {
-    const warn = jest.spyOn(process, 'emitWarning').mockReturnValue();
-    const events = emitter();
-    const received: unknown[] = [];
-    events.on('error', () => {
-      throw new Error('Broken.');
-    });
-    events.on('error', ({ during }) => received.push(during));
-    events.reportError(new Error('No answer.'), 'settling');
-    expect(received).toEqual(['settling']);
-    expect(warn.mock.calls).toEqual([['Error while listening: Broken.', expect.anything()]]);
   });
 });

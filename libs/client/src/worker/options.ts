@@ -1,10 +1,9 @@
-import { type LeasedTask, limits, type LogLevel, type SettledOutcome, taskType } from '@spool/contracts';
-import type { InContext } from '../async-context.js';
+import { type LeasedTask, limits, type LogLevel, taskType } from '@spool/contracts';
 import { positiveDuration, shown } from '../durations.js';
-import { childLogger, type Logger } from '../logger.js';
+import type { Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
 import type { SpoolClientOptions } from '../transport.js';
-import { errorOf, failureOf, type LeaseLoss } from './errors.js';
+import type { WorkerMetric } from './events.js';
 
 /** A task as its handler sees it. */
 export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reservation'> {
@@ -102,143 +101,6 @@ export interface WorkerBehaviour {
 
 /** The options of a worker. */
 export type WorkerOptions = WorkerConnection & WorkerBehaviour;
-
-/** The activity of a worker during which an error happened. */
-export type WorkerActivity =
-  | 'reading the queue'
-  | 'taking'
-  | 'settling'
-  | 'keeping alive'
-  | 'logging'
-  | 'listening';
-
-/** The events of a worker by name. */
-export interface WorkerEvents {
-  /** Tasks were dequeued. A reserved member is taken when it starts. */
-  readonly taken: { readonly tasks: readonly LeasedTask[] };
-  /** A handler returned; its result is sent next. */
-  readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
-  /** A result cannot be stored, so its task completes without it. Without a listener it becomes a process warning. */
-  readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
-  /** A handler threw, timed out or did not exist; the failure is sent next. */
-  readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
-  /** Spool has the task's outcome. */
-  readonly settled: { readonly task: LeasedTask; readonly outcome: SettledOutcome | 'released' };
-  /** The worker has lost the task; this run does not count. */
-  readonly leaseLost: { readonly task: LeasedTask; readonly loss: LeaseLoss };
-  /**
-   * A handler has not returned half a second after its signal fired. It keeps its slot until it returns, and this process
-   * starts no other task of its thread. Without a listener it becomes a process warning.
-   */
-  readonly overdue: { readonly task: LeasedTask };
-  /** An overdue handler has returned; its slot is free. */
-  readonly returnedLate: { readonly task: LeasedTask; readonly lateMs: number };
-  /** An error after which the worker continues with a delay. Without a listener it becomes a process warning. */
-  readonly error: { readonly error: Error; readonly during: WorkerActivity };
-  /** The worker holds no task, and the last dequeue returned none. */
-  readonly idle: { readonly queue: string };
-}
-
-/** A measurement of a worker. */
-export type WorkerMetric = { readonly durationMs: number } & (
-  | { readonly name: 'run'; readonly type: string | null; readonly ending: RunEndingName }
-  | { readonly name: 'exchange'; readonly settled: number; readonly asked: number; readonly taken: number }
-  | { readonly name: 'poll'; readonly asked: number; readonly taken: number }
-  | { readonly name: 'keepalive'; readonly leases: number; readonly refused: number }
-);
-type RunEndingName = 'completed' | 'failed' | 'released' | 'lost';
-
-/** A listener of an event. The worker does not wait for its promise, and reports a rejection. */
-export type Listener<Event> = (event: Event) => unknown;
-
-type Listeners<Names extends keyof WorkerEvents> = { [Name in Names]?: Set<Listener<WorkerEvents[Name]>> };
-
-/** Emits the events and measurements of a worker. An exception of a listener is reported and stops nothing. */
-export class WorkerEmitter {
-  readonly #listeners: Listeners<keyof WorkerEvents> = {};
-
-  constructor(
-    private readonly onMetric: ((metric: WorkerMetric) => void) | null,
-    private readonly inContext: InContext,
-  ) {}
-
-  /** Adds a listener; returns a function that removes it. */
-  on<Name extends keyof WorkerEvents>(name: Name, listener: Listener<WorkerEvents[Name]>): () => void {
-    const byName: Listeners<Name> = this.#listeners;
-    const listeners = (byName[name] ??= new Set());
-    listeners.add(listener);
-    return () => void listeners.delete(listener);
-  }
-
-  /** Calls every listener; returns false if there is none. */
-  emit<Name extends keyof WorkerEvents>(name: Name, event: WorkerEvents[Name]): boolean {
-    const byName: Listeners<Name> = this.#listeners;
-    const listeners = byName[name];
-    if (listeners === undefined || listeners.size === 0) return false;
-    for (const listener of listeners) {
-      try {
-        const returned = this.inContext(() => listener(event));
-        if (returned instanceof Promise) returned.catch((error) => this.reportError(error, 'listening'));
-      } catch (error) {
-        this.reportError(error, 'listening');
-      }
-    }
-    return true;
-  }
-
-  /** Emits an `error` event, or a process warning if it has no listener or comes from one. */
-  reportError(error: unknown, during: WorkerActivity): void {
-    if (during !== 'listening' && this.emit('error', { error: errorOf(error), during })) return;
-    const { type, message, stack } = failureOf(error).error;
-    const detail = stack === undefined ? {} : { detail: stack };
-    process.emitWarning(`${type} while ${during}: ${message}`, { type: 'SpoolWorker', ...detail });
-  }
-
-  /** Emits an `overdue` event, or a process warning if it has no listener. */
-  reportOverdue(task: LeasedTask): void {
-    if (this.emit('overdue', { task })) return;
-    const message = `The handler of task ${task.id} ignores its signal: it keeps its slot until it returns.`;
-    process.emitWarning(message, { type: 'SpoolWorker' });
-  }
-
-  /** Emits a `resultDropped` event, or a process warning if it has no listener. */
-  reportDroppedResult(task: LeasedTask, error: Error): void {
-    if (this.emit('resultDropped', { task, error })) return;
-    process.emitWarning(`Task ${task.id} completes without its result: ${error.message}`, {
-      type: 'SpoolWorker',
-    });
-  }
-
-  /** Passes a measurement on. */
-  measure(metric: WorkerMetric): void {
-    const { onMetric } = this;
-    if (onMetric === null) return;
-    try {
-      this.inContext(() => onMetric(metric));
-    } catch (error) {
-      this.reportError(error, 'listening');
-    }
-  }
-}
-
-/** A logger whose lines name a task. */
-export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt }: LeasedTask): Logger =>
-  childLogger(logger, { taskId: id, queue, type, threadId, attempt });
-
-/** Writes the events that need attention to a log. */
-export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
-  events.on('failed', ({ task, error }) =>
-    taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
-  );
-  events.on('resultDropped', ({ task, error }) =>
-    taskLogger(logger, task).warn({ err: error }, 'The task completes without its result.'),
-  );
-  events.on('leaseLost', ({ task, loss }) => taskLogger(logger, task).warn({ loss }, 'The lease is lost.'));
-  events.on('overdue', ({ task }) => taskLogger(logger, task).warn({}, 'The handler ignores its signal.'));
-  events.on('error', ({ error, during }) =>
-    logger.error({ err: error }, `The worker failed while ${during}.`),
-  );
-};
 
 /** Finds the handler of a task's type; null if there is none. */
 export type HandlerChoice = (type: string | null) => TimedHandler | null;

@@ -1,4 +1,4 @@
-import type { HeldTask } from './leases.js';
+import type { HeldTask } from './held-task.js';
 
 const maxPrefetchedWaitMs = 100;
 

@@ -9,14 +9,18 @@ class ObservedPromise extends Promise<void> {
     return Promise;
   }
 
-  isObserved = false;
+  #isObserved = false;
+
+  get isObserved(): boolean {
+    return this.#isObserved;
+  }
 
   // oxlint-disable-next-line unicorn/no-thenable -- It is a promise.
   override then<Fulfilled = void, Rejected = never>(
     onFulfilled?: ((value: void) => Fulfilled | PromiseLike<Fulfilled>) | null,
     onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
   ): Promise<Fulfilled | Rejected> {
-    this.isObserved = true;
+    this.#isObserved = true;
     return super.then(onFulfilled, onRejected);
   }
 }

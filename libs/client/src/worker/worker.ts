@@ -1,32 +1,19 @@
 import { captureContext, type InContext } from '../async-context.js';
-import { duration, startTimer } from '../durations.js';
+import { duration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
+import { Backoff } from './backoff.js';
 import { Cancels } from './cancels.js';
-import { WorkerStoppedError } from './errors.js';
-import {
-  Backoff,
-  Exchanges,
-  LimitedTypes,
-  maxSettling,
-  nextRequest,
-  resultsThatFit,
-  type PendingResult,
-  type ExchangeParts,
-} from './exchanges.js';
-import { HeldTasks, Leases, type HeldTask } from './leases.js';
-import { Lookahead } from './lookahead.js';
-import {
-  logEvents,
-  WorkerEmitter,
-  workerSettingsOf,
-  type Listener,
-  type WorkerEvents,
-  type WorkerOptions,
-  type WorkerSettings,
-} from './options.js';
-import { prefetchCount, WaitLimit } from './prefetch.js';
-import { Reservations, type Report } from './reservations.js';
-import { abortGraceMs, release, Runs } from './runs.js';
+import { Dispatcher } from './dispatcher.js';
+import { WorkerEmitter, type Listener, type WorkerEvents } from './events.js';
+import { HeldTasks, type HeldStage, type HeldTask } from './held-task.js';
+import { Leases } from './leases.js';
+import { logEvents } from './logging.js';
+import { DequeueSizer } from './lookahead/dequeue-sizer.js';
+import { Reservations } from './lookahead/reservations.js';
+import { workerSettingsOf, type WorkerOptions, type WorkerSettings } from './options.js';
+import { WaitLimit } from './prefetch.js';
+import { Runs } from './runs.js';
+import { Shutdown } from './shutdown.js';
 import { Startup } from './startup.js';
 
 /** How to stop a worker. */
@@ -46,17 +33,7 @@ export interface WorkerCounts {
 }
 
 const defaultGraceMs = 25_000;
-/** The time for the last settlements, after the grace period. */
-const lastSettlementsMs = 5_000;
-/** The time for the response of a poll whose cancel Spool has not confirmed. Aborting it may lose tasks. */
-const pollEndMs = 2_000;
 const defaultKeepaliveTimeoutMs = 30_000;
-
-const pendingOf = ({ bytes, isSentAlone, settled }: Report): PendingResult => ({
-  bytes,
-  isSentAlone,
-  members: settled.length,
-});
 
 /**
  * Dequeues tasks and runs handlers on them, until it is stopped. During an outage of Spool it keeps its results and
@@ -70,18 +47,16 @@ export class Worker {
   readonly #waitLimit = new WaitLimit(
     () => this.#runs.releasable,
     (late) => {
-      this.#release(late);
+      for (const held of late) held.release();
       this.#schedule();
     },
   );
-  readonly #reservations = new Reservations(() => this.#schedule());
-  readonly #lookahead: Lookahead;
+  readonly #sizer: DequeueSizer;
   readonly #leases: Leases;
-  readonly #cancels: Cancels;
-  readonly #exchanges: Exchanges;
-  readonly #limitedTypes: LimitedTypes;
   readonly #runs: Runs;
+  readonly #dispatcher: Dispatcher;
   readonly #startup: Startup;
+  readonly #shutdown: Shutdown;
   /** The context of {@link start}, in which handlers, listeners and the worker's own calls begin. */
   #inContext: InContext = (work) => work();
   /** Null until the queue's setting is known. */
@@ -91,7 +66,6 @@ export class Worker {
   #isIdle = false;
   #isStarted = false;
   #stopping: Promise<void> | null = null;
-  #onEmpty: (() => void) | null = null;
 
   /** Throws a RangeError for an option out of range. {@link start} starts it. */
   constructor(options: WorkerOptions) {
@@ -100,44 +74,34 @@ export class Worker {
     const events = new WorkerEmitter(settings.onMetric, inContext);
     if (settings.logger !== null) logEvents(events, settings.logger);
     const held = this.#held;
-    const reservations = this.#reservations;
+    const backoff = this.#backoff;
+    const waitLimit = this.#waitLimit;
     const schedule = (): void => this.#schedule();
     const leases = new Leases(settings, held, events, schedule);
+    const reservations = new Reservations(held, leases, schedule);
+    const cancels = new Cancels(settings);
+    const shared = { settings, events, held, leases, reservations, backoff, cancels, schedule };
     this.#settings = settings;
     this.#events = events;
     this.#leases = leases;
-    this.#lookahead = new Lookahead(settings.lookahead);
-    this.#cancels = new Cancels(settings);
+    this.#sizer = new DequeueSizer(settings.lookahead);
     this.#startup = new Startup(settings.waitForQueue, () => void this.stop());
-    const parts: ExchangeParts = {
-      settings,
-      held,
-      leases,
-      reservations,
-      lookahead: this.#lookahead,
-      averageRunMs: () => (this.#waitLimit.isStalled ? null : this.#runs.averageMs),
-      events,
-      backoff: this.#backoff,
-      cancels: this.#cancels,
+    this.#runs = new Runs({
+      ...shared,
+      inContext,
+      onProgress: () => void inContext(() => leases.sendProgress()),
+      onReturn: () => waitLimit.noteEndOfRun(),
+    });
+    this.#dispatcher = new Dispatcher({
+      ...shared,
+      runs: this.#runs,
+      sizer: this.#sizer,
       startup: this.#startup,
+      expectedRunMs: () => (waitLimit.isStalled ? null : this.#runs.averageMs),
       isStopping: () => this.#stopping !== null,
       onTaken: (taken) => this.#accept(taken),
-      onEnd: schedule,
-    };
-    this.#exchanges = new Exchanges(parts);
-    this.#limitedTypes = new LimitedTypes(parts);
-    const onProgress = (): void => void inContext(() => leases.sendProgress());
-    const onReturn = (): void => this.#waitLimit.noteEndOfRun();
-    this.#runs = new Runs({
-      settings,
-      held,
-      reservations,
-      events,
-      inContext,
-      onProgress,
-      onReturn,
-      onEnd: schedule,
     });
+    this.#shutdown = new Shutdown({ ...shared, waitLimit, dispatcher: this.#dispatcher });
   }
 
   /** Its name in Spool. */
@@ -147,9 +111,8 @@ export class Worker {
 
   /** The number of tasks that it holds now. */
   get counts(): WorkerCounts {
-    const size = (stage: 'waiting' | 'running' | 'settled' | 'finished' | 'sending') =>
-      this.#held.in(stage).size;
-    const unsettled = size('settled') + size('finished') + size('sending');
+    const size = (stage: HeldStage) => this.#held.in(stage).size;
+    const unsettled = size('unsent') + size('unreported') + size('sending');
     return { waiting: size('waiting'), running: size('running'), unsettled, overdue: this.#runs.overdue };
   }
 
@@ -181,65 +144,9 @@ export class Worker {
    * RangeError, and stops nothing, for a `graceMs` that is no duration.
    */
   async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
-    this.#stopping ??= this.#stop(duration('graceMs', graceMs));
-    await this.#stopping;
-  }
-
-  async #stop(graceMs: number): Promise<void> {
-    const empty = new Promise<void>((resolve) => (this.#onEmpty = resolve));
-    const stoppedAtMs = performance.now();
+    this.#stopping ??= this.#shutdown.run(duration('graceMs', graceMs));
     this.#startup.end();
-    this.#waitLimit.stop();
-    this.#reservations.close();
-    // The last settlements must not wait for the end of a long delay.
-    this.#backoff.stop();
-    this.#backoff.recordSuccess();
-    this.#release([...this.#held.in('waiting')]);
-    const timers = [
-      startTimer(pollEndMs, () => this.#abortPolls()),
-      startTimer(graceMs, () => this.#cancelRuns()),
-      startTimer(graceMs + abortGraceMs + lastSettlementsMs, () => this.#abandonAll()),
-    ];
-    this.#exchanges.cancelPoll();
-    this.#limitedTypes.cancelPolls();
-    this.#schedule();
-    await empty;
-    // Most cancels release nothing, so an outage does not keep an idle worker for its whole grace period.
-    const leftMs = Math.max(stoppedAtMs, this.#cancels.addedAtMs) + lastSettlementsMs - performance.now();
-    timers.push(startTimer(Math.max(0, leftMs), () => this.#cancels.end()));
-    await this.#cancels.sent();
-    for (const cancel of timers) cancel();
-    this.#exchanges.end();
-    this.#leases.stop();
-    this.#reservations.stop();
-    this.#backoff.stop();
-  }
-
-  get #isPolling(): boolean {
-    return this.#exchanges.isPolling || this.#limitedTypes.isPolling;
-  }
-
-  #abortPolls(): void {
-    this.#exchanges.abortPoll();
-    this.#limitedTypes.abortPolls();
-  }
-
-  #cancelRuns(): void {
-    for (const held of this.#held.in('running')) held.cancel(new WorkerStoppedError());
-  }
-
-  #abandonAll(): void {
-    this.#cancels.end();
-    this.#exchanges.end();
-    for (const held of this.#held.leased()) this.#leases.lose(held, 'stopped');
-    this.#onEmpty?.();
-  }
-
-  #release(tasks: readonly HeldTask[]): void {
-    for (const held of tasks) {
-      held.settlement = release;
-      this.#held.move(held, 'settled');
-    }
+    await this.#stopping;
   }
 
   #accept(taken: readonly HeldTask[]): void {
@@ -249,7 +156,7 @@ export class Worker {
       this.#leases.changeTimeout(timeoutMs);
     }
     if (this.#stopping === null) this.#runs.start();
-    else this.#release(taken);
+    else for (const held of taken) held.release();
   }
 
   #startLeases(keepaliveTimeoutMs: number): void {
@@ -267,7 +174,7 @@ export class Worker {
     this.#isReadingQueue = true;
     try {
       const read: { keepaliveTimeoutMs: number; lookahead?: number } = await client.queues.get(queue);
-      this.#lookahead.expect(read.lookahead ?? 0);
+      this.#sizer.expect(read.lookahead ?? 0);
       this.#startLeases(read.keepaliveTimeoutMs);
     } catch (error) {
       if (error instanceof SpoolProblem && error.code === 'forbidden') {
@@ -283,7 +190,7 @@ export class Worker {
 
   /** Schedules one turn of the loop, after everything that ends in this turn of the event loop. */
   #schedule(): void {
-    if (this.#isScheduled || !this.#isStarted) return this.#endIfEmpty();
+    if (this.#isScheduled || !this.#isStarted) return this.#shutdown.endIfDrained();
     this.#isScheduled = true;
     setImmediate(() => {
       this.#isScheduled = false;
@@ -291,87 +198,25 @@ export class Worker {
     });
   }
 
+  /** One turn of the loop: starts runs, then requests. */
   #advance(): void {
     if (this.#stopping === null) {
       this.#runs.start();
       this.#waitLimit.watch();
     }
     this.#reportIdle();
-    this.#endIfEmpty();
+    this.#shutdown.endIfDrained();
     const keepaliveTimeoutMs = this.#keepaliveTimeoutMs;
     if (keepaliveTimeoutMs === null) {
       if (this.#stopping === null) void this.#readKeepaliveTimeout();
       return;
     }
-    while (!this.#backoff.isActive && this.#sendNext(keepaliveTimeoutMs));
-    if (!this.#backoff.isActive && this.#stopping === null) this.#limitedTypes.poll(keepaliveTimeoutMs);
-  }
-
-  /** The number of tasks that may be running or waiting, beside those of limited types. */
-  get #capacity(): number {
-    const { concurrency, prefetch, types } = this.#settings;
-    const runMs = this.#waitLimit.isStalled ? null : this.#runs.averageMs;
-    const averageMs = runMs === null ? null : runMs * (1 + this.#lookahead.reservedPerTask);
-    return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, averageMs);
-  }
-
-  /** Sends the next request; returns false if there is none. */
-  #sendNext(keepaliveTimeoutMs: number): boolean {
-    const { requested, settling, reporting, isPolling } = this.#exchanges;
-    const reports = this.#reservations.due(this.#runs.averageMs ?? 0, (member) =>
-      this.#leases.lose(member, 'refused'),
-    );
-    const naming = reports.filter(({ running }) => running !== null);
-    if (naming.length > 0 && reporting < maxSettling) {
-      void this.#exchanges.report(naming.slice(0, resultsThatFit(naming.map(pendingOf))), keepaliveTimeoutMs);
-      return true;
-    }
-    const ending = reports.filter(({ running }) => running === null);
-    const settled = [...this.#held.in('settled')];
-    // Refused settlements keep their slots, so a worker whose results do not arrive runs no further tasks.
-    const refused = [...settled, ...this.#held.in('finished'), ...this.#held.in('sending')].filter(
-      ({ isSentAlone }) => isSentAlone,
-    ).length;
-    const busy = this.#held.in('running').size + this.#reservations.paused.length + this.#runs.overdue;
-    const next = nextRequest({
-      capacity: this.#capacity + this.#limitedTypes.held,
-      held: this.#held.in('waiting').size + busy + refused,
-      requested,
-      pending: [
-        ...settled.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
-        ...ending.map(pendingOf),
-      ],
-      settling,
-      isPolling: isPolling || (!this.#reservations.isEmpty && this.#lookahead.defersPoll(performance.now())),
-      isReserving: this.#lookahead.reservedPerTask > 0,
-      isStopping: this.#stopping !== null,
-    });
-    switch (next.kind) {
-      case 'none':
-        return false;
-      case 'poll':
-        void this.#exchanges.poll(next.max, keepaliveTimeoutMs);
-        return true;
-      case 'settle':
-        void this.#exchanges.settle(
-          settled.slice(0, next.count),
-          ending.slice(0, Math.max(0, next.count - settled.length)),
-          next.max,
-          keepaliveTimeoutMs,
-        );
-        return true;
-    }
+    this.#dispatcher.dispatch(keepaliveTimeoutMs);
   }
 
   #reportIdle(): void {
-    const isQueueEmpty = this.#exchanges.isQueueEmpty || this.#settings.types?.length === 0;
-    const isIdle = this.#held.isEmpty && isQueueEmpty && this.#limitedTypes.isQueueEmpty;
+    const isIdle = this.#held.isEmpty && this.#dispatcher.isQueueEmpty;
     if (isIdle && !this.#isIdle) this.#events.emit('idle', { queue: this.#settings.queue });
     this.#isIdle = isIdle;
-  }
-
-  #endIfEmpty(): void {
-    if (this.#onEmpty === null || !this.#held.isEmpty) return;
-    if (this.#exchanges.settling + this.#exchanges.reporting === 0 && !this.#isPolling) this.#onEmpty();
   }
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { nextRequest, type PendingResult, type WorkerState } from './exchanges.js';
-import { prefetchCount } from './prefetch.js';
+import { nextRequest, reportsToSend, type PendingResult, type WorkerState } from './planning.js';
 
 const results = (count: number, more: Partial<PendingResult> = {}): PendingResult[] =>
   Array.from({ length: count }, () => ({ bytes: 100, isSentAlone: false, ...more }));
@@ -76,22 +75,23 @@ describe('The next request of a worker', () => {
   });
 });
 
-describe('The prefetch count', () => {
-  it('is 0 while the duration of runs is unknown', () => {
-    expect(prefetchCount(10, 10, null)).toBe(0);
+describe('The next request of a worker with reservations', () => {
+  it('is none while one settling request is in flight', () => {
+    expect(nextRequest(state({ pending: results(1), settling: 1, isReserving: true }))).toEqual({
+      kind: 'none',
+    });
   });
 
-  it.each([
-    [0.01, 10],
-    [50, 10],
-    [200, 5],
-    [1_000, 1],
-    [1_001, 0],
-  ])('for runs of %p ms is %p: the tasks that begin within 100 ms', (averageRunMs, count) => {
-    expect(prefetchCount(10, 10, averageRunMs)).toBe(count);
+  it('does not dequeue while 500 members are left to settle', () => {
+    const next = (members: number) =>
+      nextRequest(state({ pending: [...results(1, { members: 900 }), ...results(1, { members })] }));
+    expect(next(499)).toEqual({ kind: 'settle', count: 1, max: 10 });
+    expect(next(500)).toEqual({ kind: 'settle', count: 1, max: 0 });
   });
 
-  it('is at most the configured prefetch', () => {
-    expect(prefetchCount(0, 10, 1)).toBe(0);
+  it('has the reports that fit, unless two requests with reports are in flight', () => {
+    const due = results(5, { members: 250 });
+    expect([0, 1, 2].map((inFlight) => reportsToSend(due, inFlight))).toEqual([4, 4, 0]);
+    expect(reportsToSend([], 0)).toBe(0);
   });
 });

@@ -1,9 +1,6 @@
-import { limits, type LeasedTask, type RunningResult } from '@spool/contracts';
-import { HeldTask, type SharedLease } from './leases.js';
-import { freshMs } from './lookahead.js';
-
-/** The max size of the settlements in one request. Their sizes count characters, which take up to three bytes. */
-export const maxRequestBytes = limits.requestBodyBytes / 4;
+import { freshMs, type LeasedTask, type RunningResult } from '@spool/contracts';
+import type { HeldTask, HeldTasks, SharedLease } from '../held-task.js';
+import { maxRequestBytes } from '../planning.js';
 
 /** The items of one call for one lease (A3). */
 export interface Report {
@@ -16,6 +13,12 @@ export interface Report {
   readonly isSentAlone: boolean;
 }
 
+/** The members behind a task, as its dequeue listed them. */
+export interface Reserved {
+  readonly members: readonly LeasedTask[];
+  readonly confirmedAtMs: number;
+}
+
 const maxLateResults = 2;
 
 const bytesOf = (members: readonly HeldTask[]): number =>
@@ -26,11 +29,10 @@ const bytesOf = (members: readonly HeldTask[]): number =>
  * Only a member that has begun is named as running: the name of another would start it whatever a command has said (A5).
  */
 export class Reservation implements SharedLease {
-  /** The member whose handler runs. */
-  current: HeldTask | null;
-  isReporting = false;
+  #current: HeldTask | null;
+  #isReporting = false;
   /** Whether each request carries one of its settlements, after one with more was refused. */
-  isSentAlone = false;
+  #isSentAlone = false;
   /** The members that have begun, and whose settlements Spool has not confirmed. */
   #begun: HeldTask[];
   #last: HeldTask;
@@ -43,14 +45,24 @@ export class Reservation implements SharedLease {
   /** The members that Spool has refused as running. They may still be settled. */
   readonly #refused = new Set<HeldTask>();
 
-  constructor(first: HeldTask, nowMs: number) {
-    this.current = first;
+  constructor(
+    first: HeldTask,
+    reserved: Reserved,
+    private readonly held: HeldTasks,
+    nowMs: number,
+  ) {
+    this.#current = first;
     this.#begun = [first];
     this.#last = first;
     this.#lastStartMs = nowMs;
-    this.#ahead = first.reserved.splice(0).reverse();
-    this.#confirmedAtMs = first.askedAtMs;
-    first.reservation = this;
+    this.#ahead = [...reserved.members].reverse();
+    this.#confirmedAtMs = reserved.confirmedAtMs;
+    first.joinReservation(this);
+  }
+
+  /** The member whose handler runs. */
+  get current(): HeldTask | null {
+    return this.#current;
   }
 
   /** The members that have begun, and are neither settled nor lost. */
@@ -66,12 +78,12 @@ export class Reservation implements SharedLease {
 
   /** Whether it keeps its slot between two members. */
   get isPaused(): boolean {
-    return this.current === null && this.#ahead.length > 0;
+    return this.#current === null && this.#ahead.length > 0;
   }
 
   /** Whether no member runs, and none will. */
   get hasEnded(): boolean {
-    return this.current === null && this.#ahead.length === 0;
+    return this.#current === null && this.#ahead.length === 0;
   }
 
   close(): void {
@@ -81,10 +93,13 @@ export class Reservation implements SharedLease {
   begin(nowMs: number): HeldTask | null {
     const task = nowMs - this.#confirmedAtMs < freshMs ? this.#ahead.pop() : undefined;
     if (task === undefined) return null;
-    const member = new HeldTask(task, this.#last.leaseEndsAtMs, this.#last.timeoutMs);
-    member.reservation = this;
+    const member = this.held.add(task, {
+      endsAtMs: this.#last.leaseEndsAtMs,
+      timeoutMs: this.#last.timeoutMs,
+    });
+    member.joinReservation(this);
     this.#begun.push(member);
-    this.current = member;
+    this.#current = member;
     this.#last = member;
     this.#lastStartMs = nowMs;
     return member;
@@ -92,12 +107,12 @@ export class Reservation implements SharedLease {
 
   finish(): void {
     if (this.#last.settlement?.kind !== 'complete' || this.#last.cancelReason !== null) this.close();
-    this.current = null;
+    this.#current = null;
   }
 
   /** When its next report is due. Members that will all start in time need none until their end. */
   dueAtMs(averageRunMs: number): number {
-    if (this.isReporting) return Number.POSITIVE_INFINITY;
+    if (this.#isReporting) return Number.POSITIVE_INFINITY;
     if (this.hasEnded) return Number.NEGATIVE_INFINITY;
     const staleAtMs = this.#confirmedAtMs + freshMs;
     const endsInTime = this.#lastStartMs + this.#ahead.length * averageRunMs < staleAtMs;
@@ -106,8 +121,8 @@ export class Reservation implements SharedLease {
 
   /** The report to send now; null if there is nothing to say. A member that has become slow closes the reservation. */
   report(nowMs: number): Report | null {
-    if (this.current !== null && nowMs - this.#lastStartMs >= freshMs) this.close();
-    const { members, isSentAlone } = this;
+    if (this.#current !== null && nowMs - this.#lastStartMs >= freshMs) this.close();
+    const { members } = this;
     const fitting = this.#fitting(members);
     const canBeNamed = (member: HeldTask): boolean => !this.#refused.has(member);
     // Between two members the lease stays with the one that has finished: its settlement waits for the next report.
@@ -120,17 +135,33 @@ export class Reservation implements SharedLease {
         : members.slice(0, members.indexOf(running));
     if (running === null && settled.length === 0) return null;
     const handBack = this.#ahead.length === 0 && running === members.at(-1);
-    return { reservation: this, settled, running, handBack, bytes: bytesOf(settled), isSentAlone };
+    return {
+      reservation: this,
+      settled,
+      running,
+      handBack,
+      bytes: bytesOf(settled),
+      isSentAlone: this.#isSentAlone,
+    };
+  }
+
+  /** No further report is due until {@link endReport}. */
+  beginReport(): void {
+    this.#isReporting = true;
+  }
+
+  endReport(): void {
+    this.#isReporting = false;
+  }
+
+  /** From now on each request carries one of its settlements. */
+  isolate(): void {
+    this.#isSentAlone = true;
   }
 
   /** Applies the result of the member that a report named. */
-  confirm(
-    { reservedIds, waitedMs = 0 }: RunningResult,
-    sentAtMs: number,
-    leaseEndsAtMs: number,
-    nowMs: number,
-  ): void {
-    for (const member of this.#begun) member.leaseEndsAtMs = leaseEndsAtMs;
+  confirm({ reservedIds, waitedMs = 0 }: RunningResult, sentAtMs: number, nowMs: number): void {
+    for (const member of this.#begun) member.extendLease(sentAtMs);
     const standing = new Set(reservedIds);
     this.#ahead.splice(0, this.#ahead.findLastIndex(({ id }) => !standing.has(id)) + 1);
     this.#confirmedAtMs = sentAtMs + waitedMs;
@@ -151,83 +182,8 @@ export class Reservation implements SharedLease {
     const end = members.findIndex(({ settlement }, place) => {
       if (settlement === null || settlement.kind === 'release') return true;
       bytes += settlement.bytes;
-      return place > 0 && (this.isSentAlone || bytes > maxRequestBytes);
+      return place > 0 && (this.#isSentAlone || bytes > maxRequestBytes);
     });
     return end === -1 ? members.length : end;
-  }
-}
-
-/** The reservations of a worker, until their last reports. */
-export class Reservations {
-  readonly #all = new Set<Reservation>();
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #timerAtMs = Number.POSITIVE_INFINITY;
-
-  /** `onDue` is called when a report becomes due. */
-  constructor(private readonly onDue: () => void) {}
-
-  get isEmpty(): boolean {
-    return this.#all.size === 0;
-  }
-
-  /** Those that keep their slots between two members. */
-  get paused(): Reservation[] {
-    return this.#all.size === 0 ? [] : [...this.#all].filter(({ isPaused }) => isPaused);
-  }
-
-  /** Takes a task that begins, and has members behind it. */
-  open(first: HeldTask): void {
-    this.#all.add(new Reservation(first, performance.now()));
-  }
-
-  /** Turns a member in progress with nothing before or behind it into a task as any other. */
-  dissolve(reservation: Reservation, member: HeldTask): void {
-    this.#all.delete(reservation);
-    member.reservation = null;
-  }
-
-  /** Starts no further member of any. */
-  close(): void {
-    for (const reservation of this.#all) reservation.close();
-  }
-
-  stop(): void {
-    clearTimeout(this.#timer);
-  }
-
-  /** The reports that are due. `onUnreported` gets the members that no report can carry. */
-  due(averageRunMs: number, onUnreported: (member: HeldTask) => void): Report[] {
-    if (this.#all.size === 0) return [];
-    const nowMs = performance.now();
-    const reports: Report[] = [];
-    let nextAtMs = Number.POSITIVE_INFINITY;
-    for (const reservation of this.#all) {
-      const dueAtMs = reservation.dueAtMs(averageRunMs);
-      if (dueAtMs > nowMs) {
-        nextAtMs = Math.min(nextAtMs, dueAtMs);
-        continue;
-      }
-      const report = reservation.report(nowMs);
-      if (report !== null) reports.push(report);
-      else if (reservation.hasEnded) {
-        for (const member of reservation.members) onUnreported(member);
-        this.#all.delete(reservation);
-      }
-    }
-    this.#wakeAt(nextAtMs, nowMs);
-    return reports;
-  }
-
-  #wakeAt(atMs: number, nowMs: number): void {
-    if (atMs >= this.#timerAtMs) return;
-    clearTimeout(this.#timer);
-    this.#timerAtMs = atMs;
-    this.#timer = setTimeout(
-      () => {
-        this.#timerAtMs = Number.POSITIVE_INFINITY;
-        this.onDue();
-      },
-      Math.ceil(atMs - nowMs),
-    );
   }
 }

@@ -1,8 +1,5 @@
-import { limits, type LeasedTask } from '@spool/contracts';
-import { SpoolProblem } from '../errors.js';
-
-/** A reserved member starts only this long after Spool has confirmed it (A4). */
-export const freshMs = 100;
+import { freshMs, limits, type ItemRefusal, type LeasedTask, type RunningResult } from '@spool/contracts';
+import { SpoolProblem } from '../../errors.js';
 
 /** Beside a longer run, a commit of its own costs little. */
 const slowRunMs = 50;
@@ -33,7 +30,7 @@ export interface DequeueSize {
 }
 
 /** Whether a service refused a request because it is older than lookahead. */
-export const refusesLookahead = (error: unknown): boolean =>
+const refusesLookahead = (error: unknown): boolean =>
   error instanceof SpoolProblem &&
   error.code === 'validation_failed' &&
   [error.detail, ...error.errors.flatMap(({ path, message }) => [path, message])].some((text) =>
@@ -44,9 +41,8 @@ export const refusesLookahead = (error: unknown): boolean =>
  * Sizes dequeues so that their reservations are long, and arrive while they are fresh. A response also waits for the
  * requests of other workers, so the budget follows its duration as the window of TCP follows losses.
  */
-export class Lookahead {
-  /** The average length of the reservations that the last dequeues got; 0 while they ask for none. */
-  reservedPerTask = 0;
+export class DequeueSizer {
+  #reservedPerTask = 0;
   #expectedPerTask = 0;
   #budget = firstBudget;
   #halvedAtMs = Number.NEGATIVE_INFINITY;
@@ -55,6 +51,11 @@ export class Lookahead {
   #pausedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly cap: number) {}
+
+  /** The average length of the reservations that the last dequeues got; 0 while they ask for none. */
+  get reservedPerTask(): number {
+    return this.#reservedPerTask;
+  }
 
   /** Expects reservations of the queue's `lookahead`, until a response shows their length. */
   expect(ofQueue: number): void {
@@ -72,24 +73,47 @@ export class Lookahead {
     };
   }
 
-  /** A poll has brought tasks. */
-  notePoll(nowMs: number): void {
-    this.#polledAtMs = nowMs;
+  /** Makes a call that dequeues, and repeats it without lookahead for a service that does not know the field. */
+  ask<Response>(size: DequeueSize, call: (size: DequeueSize) => Promise<Response>): Promise<Response> {
+    return call(size).catch((error: unknown) => {
+      if (size.lookahead === undefined || !refusesLookahead(error)) throw error;
+      // The service may be upgraded while the worker runs.
+      this.#pausedUntilMs = performance.now() + unknownFieldPauseMs;
+      return call({ max: size.max });
+    });
+  }
+
+  notePoll(size: DequeueSize, tasks: readonly LeasedTask[], nowMs: number): void {
+    this.#noteTasks(size, tasks);
+    if (tasks.length > 0) this.#polledAtMs = nowMs;
+  }
+
+  noteExchange(size: DequeueSize, tasks: readonly LeasedTask[], sentAtMs: number, nowMs: number): void {
+    this.#noteTasks(size, tasks);
+    const listing = tasks.find(({ reservation }) => reservation !== undefined);
+    if (listing !== undefined) this.noteDuration('dequeue', sentAtMs + (listing.waitedMs ?? 0), nowMs);
+  }
+
+  noteReport(results: readonly (RunningResult | ItemRefusal)[], sentAtMs: number, nowMs: number): void {
+    const listing = results
+      .filter((result) => result.status === 'ok')
+      .find(({ reservedIds }) => reservedIds.length > 0);
+    if (listing !== undefined) this.noteDuration('report', sentAtMs + (listing.waitedMs ?? 0), nowMs);
   }
 
   /** Whether a worker whose next report will dequeue leaves its free slots for now. Each further request delays all. */
   defersPoll(nowMs: number): boolean {
-    return this.reservedPerTask > 0 && nowMs - this.#polledAtMs < betweenPollsMs;
+    return this.#reservedPerTask > 0 && nowMs - this.#polledAtMs < betweenPollsMs;
   }
 
   /** Learns from the tasks that a dequeue got. */
-  noteTasks({ lookahead }: DequeueSize, tasks: readonly LeasedTask[]): void {
+  #noteTasks({ lookahead }: DequeueSize, tasks: readonly LeasedTask[]): void {
     if (tasks.length === 0) return;
     const reserved = tasks.reduce((sum, { reservation }) => sum + (reservation?.length ?? 0), 0);
-    this.reservedPerTask = reserved / tasks.length;
+    this.#reservedPerTask = reserved / tasks.length;
     // Fewer tasks would have got longer reservations.
     const wasShared = reserved + tasks.length > limits.reservedMembers;
-    if (lookahead !== undefined) this.#expectedPerTask = (wasShared ? 4 : 1) * this.reservedPerTask;
+    if (lookahead !== undefined) this.#expectedPerTask = (wasShared ? 4 : 1) * this.#reservedPerTask;
   }
 
   /**
@@ -112,10 +136,5 @@ export class Lookahead {
     if (this.#futileResponses < maxFutileResponses) return;
     this.#futileResponses = 0;
     this.#pausedUntilMs = nowMs + latePauseMs;
-  }
-
-  /** The service does not know the field. It may be upgraded while the worker runs. */
-  noteRefusal(nowMs: number): void {
-    this.#pausedUntilMs = nowMs + unknownFieldPauseMs;
   }
 }

@@ -8,7 +8,7 @@ import {
   RetryAfterError,
   WorkerStoppedError,
 } from './errors.js';
-import { settlementOf, type RunEnding } from './runs.js';
+import { settlementOf, type RunEnding } from './settlement.js';
 
 const returned = (value?: unknown): RunEnding => ({ kind: 'returned', value });
 const threw = (thrown: unknown): RunEnding => ({ kind: 'threw', thrown });

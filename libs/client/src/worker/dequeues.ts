@@ -1,0 +1,82 @@
+import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask } from '@spool/contracts';
+import type { WorkerEmitter } from './events.js';
+import type { HeldTask, HeldTasks } from './held-task.js';
+import { leaseEndAfterWaitMs, type CallTimes, type Leases } from './leases.js';
+import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
+import type { Reservations } from './lookahead/reservations.js';
+import type { WorkerSettings } from './options.js';
+
+export interface DequeueParts {
+  readonly settings: WorkerSettings;
+  readonly held: HeldTasks;
+  readonly leases: Leases;
+  readonly events: WorkerEmitter;
+  readonly sizer: DequeueSizer;
+  readonly reservations: Reservations;
+  /** The expected duration of a run; null while it is unknown. */
+  readonly expectedRunMs: () => number | null;
+  readonly isStopping: () => boolean;
+  readonly onTaken: (taken: readonly HeldTask[]) => void;
+}
+
+/** Asks for tasks of some types, and holds those that arrive. A dequeue travels as a poll, or beside settlements. */
+export class Dequeues {
+  #requested = 0;
+  #isQueueEmpty = false;
+  readonly #types: { readonly types?: string[] };
+
+  /** `types` is null for all types. */
+  constructor(
+    types: readonly string[] | null,
+    private readonly parts: DequeueParts,
+  ) {
+    this.#types = types === null ? {} : { types: [...types] };
+  }
+
+  /** The number of tasks asked for by requests in flight. */
+  get requested(): number {
+    return this.#requested;
+  }
+
+  /** Whether the last dequeue returned no task. */
+  get isQueueEmpty(): boolean {
+    return this.#isQueueEmpty;
+  }
+
+  /** Sizes a dequeue for so many free slots. Its tasks count as requested until {@link end}. */
+  begin(free: number): DequeueSize {
+    const size = this.parts.sizer.sizeOf(free, this.parts.expectedRunMs(), performance.now());
+    this.#requested += size.max;
+    return size;
+  }
+
+  end({ max }: DequeueSize): void {
+    this.#requested -= max;
+  }
+
+  bodyOf(size: DequeueSize, keepaliveTimeoutMs: number) {
+    return { ...size, workerId: this.parts.settings.workerId, keepaliveTimeoutMs, ...this.#types };
+  }
+
+  headersOf(dequeueId: string): Record<string, string> {
+    const headers = { [dequeueIdHeader]: dequeueId };
+    const hasOwnTimeout = this.parts.settings.keepaliveTimeoutMs !== null;
+    return hasOwnTimeout ? headers : { [keepaliveTimeoutHeader]: 'queue', ...headers };
+  }
+
+  /** Holds the tasks of a response. */
+  take(tasks: readonly LeasedTask[], times: CallTimes, sentTimeoutMs: number): void {
+    const { held, leases, reservations, events, isStopping, onTaken } = this.parts;
+    this.#isQueueEmpty = tasks.length === 0;
+    if (tasks.length === 0) return;
+    // A service that has used the queue's timeout names it. Any other has used the timeout that was sent.
+    const timeoutMs = tasks[0]?.keepaliveTimeoutMs ?? sentTimeoutMs;
+    const grant = { endsAtMs: leaseEndAfterWaitMs(times, timeoutMs), timeoutMs, isTakenAtStop: isStopping() };
+    const taken = tasks.map((task) =>
+      task.reservation === undefined ? held.add(task, grant) : reservations.hold(task, grant, times.sentAtMs),
+    );
+    leases.watchUntil(grant.endsAtMs);
+    events.emit('taken', { tasks: taken.map(({ task }) => task) });
+    onTaken(taken);
+  }
+}

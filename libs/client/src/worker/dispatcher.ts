@@ -1,0 +1,128 @@
+import { Dequeues, type DequeueParts } from './dequeues.js';
+import { LimitedTypes } from './limited-types.js';
+import { namesRunning, Reporter } from './lookahead/reporting.js';
+import type { Report } from './lookahead/reservation.js';
+import { nextRequest, reportsToSend, type PendingResult } from './planning.js';
+import { Poller, type PollerParts } from './polling.js';
+import { prefetchCount } from './prefetch.js';
+import type { Runs } from './runs.js';
+import { Settler } from './settling.js';
+
+export interface DispatcherParts extends DequeueParts, PollerParts {
+  readonly runs: Runs;
+}
+
+const pendingOf = ({ bytes, isSentAlone, settled }: Report): PendingResult => ({
+  bytes,
+  isSentAlone,
+  members: settled.length,
+});
+
+/** Shows the worker's state to `planning.ts`, and starts the polls, settlements and reports that it chooses. */
+export class Dispatcher {
+  readonly #ending = new AbortController();
+  readonly #dequeues: Dequeues;
+  readonly #poller: Poller;
+  readonly #settler: Settler;
+  readonly #reporter: Reporter;
+  readonly #limitedTypes: LimitedTypes;
+  /** The worker's own poller, and those of the limited types. */
+  readonly pollers: readonly Poller[];
+
+  constructor(private readonly parts: DispatcherParts) {
+    const settling = { ...parts, ended: this.#ending.signal };
+    this.#dequeues = new Dequeues(parts.settings.types, parts);
+    this.#poller = new Poller(this.#dequeues, parts);
+    this.#settler = new Settler(this.#dequeues, settling);
+    this.#reporter = new Reporter(settling);
+    this.#limitedTypes = new LimitedTypes(parts);
+    this.pollers = [this.#poller, ...this.#limitedTypes.pollers];
+  }
+
+  get hasRequestsInFlight(): boolean {
+    return (
+      this.#settler.inFlight + this.#reporter.inFlight > 0 || this.pollers.some(({ isPolling }) => isPolling)
+    );
+  }
+
+  /** Whether the last dequeue of every type returned no task. */
+  get isQueueEmpty(): boolean {
+    const hasOnlyLimitedTypes = this.parts.settings.types?.length === 0;
+    return (hasOnlyLimitedTypes || this.#dequeues.isQueueEmpty) && this.#limitedTypes.isQueueEmpty;
+  }
+
+  /** Starts every request that is due, unless requests are delayed. */
+  dispatch(keepaliveTimeoutMs: number): void {
+    const { backoff, isStopping } = this.parts;
+    while (!backoff.isActive && this.#sendNext(keepaliveTimeoutMs));
+    if (!backoff.isActive && !isStopping()) this.#limitedTypes.poll(keepaliveTimeoutMs);
+  }
+
+  /** Aborts the settlements and reports in flight. They are not sent again. */
+  end(): void {
+    this.#ending.abort(new Error('The worker has ended.'));
+  }
+
+  /** Returns false if there is no request to send. */
+  #sendNext(keepaliveTimeoutMs: number): boolean {
+    const reports = this.parts.reservations.due(this.parts.runs.averageMs ?? 0);
+    const naming = reports.filter(namesRunning);
+    const count = reportsToSend(naming.map(pendingOf), this.#reporter.inFlight);
+    if (count > 0) {
+      void this.#reporter.report(naming.slice(0, count), keepaliveTimeoutMs);
+      return true;
+    }
+    const lastReports = reports.filter((report) => !namesRunning(report));
+    return this.#settleOrPoll(lastReports, keepaliveTimeoutMs);
+  }
+
+  #settleOrPoll(lastReports: readonly Report[], keepaliveTimeoutMs: number): boolean {
+    const { held, reservations, sizer, isStopping } = this.parts;
+    const unsent = [...held.in('unsent')];
+    const next = nextRequest({
+      capacity: this.#capacity + this.#limitedTypes.held,
+      held: this.#occupied,
+      requested: this.#dequeues.requested,
+      pending: [
+        ...unsent.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
+        ...lastReports.map(pendingOf),
+      ],
+      settling: this.#settler.inFlight,
+      isPolling: this.#poller.isPolling || (!reservations.isEmpty && sizer.defersPoll(performance.now())),
+      isReserving: sizer.reservedPerTask > 0,
+      isStopping: isStopping(),
+    });
+    switch (next.kind) {
+      case 'none':
+        return false;
+      case 'poll':
+        void this.#poller.poll(next.max, keepaliveTimeoutMs);
+        return true;
+      case 'settle':
+        void this.#settler.settle(
+          unsent.slice(0, next.count),
+          lastReports.slice(0, Math.max(0, next.count - unsent.length)),
+          next.max,
+          keepaliveTimeoutMs,
+        );
+        return true;
+    }
+  }
+
+  /** The number of tasks that may be running or waiting, beside those of limited types. */
+  get #capacity(): number {
+    const { concurrency, prefetch, types } = this.parts.settings;
+    const runMs = this.parts.expectedRunMs();
+    const slotMs = runMs === null ? null : runMs * (1 + this.parts.sizer.reservedPerTask);
+    return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, slotMs);
+  }
+
+  /** Refused settlements count too, so a worker whose results do not arrive runs no further tasks. */
+  get #occupied(): number {
+    const { held, runs } = this.parts;
+    let refused = 0;
+    for (const stage of ['unsent', 'unreported', 'sending'] as const)
+      for (const { isSentAlone } of held.in(stage)) if (isSentAlone) refused += 1;
+    return held.in('waiting').size + runs.busySlots + refused;
+  }
+}

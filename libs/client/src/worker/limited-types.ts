@@ -1,0 +1,56 @@
+import { limits } from '@spool/contracts';
+import { Dequeues, type DequeueParts } from './dequeues.js';
+import { Poller, type PollerParts } from './polling.js';
+
+interface LimitedType {
+  readonly type: string;
+  readonly concurrency: number;
+  readonly dequeues: Dequeues;
+  readonly poller: Poller;
+}
+
+/**
+ * Dequeues the types that have a concurrency of their own. Each has its own poll for its free slots, so the worker holds
+ * no backlog of such a type in front of the others. A worker with `*` cannot leave a type out, and has no such polls.
+ */
+export class LimitedTypes {
+  readonly #types: readonly LimitedType[];
+
+  constructor(private readonly parts: DequeueParts & PollerParts) {
+    const { settings } = parts;
+    this.#types = (settings.types === null ? [] : [...settings.concurrencyByType]).map(([type, ofType]) => {
+      const dequeues = new Dequeues([type], parts);
+      const concurrency = Math.min(ofType, settings.concurrency);
+      return { type, concurrency, dequeues, poller: new Poller(dequeues, parts) };
+    });
+  }
+
+  get pollers(): Poller[] {
+    return this.#types.map(({ poller }) => poller);
+  }
+
+  /** The number of tasks of these types that run or wait. */
+  get held(): number {
+    return this.#types.reduce((sum, { type }) => sum + this.#heldOf(type), 0);
+  }
+
+  /** Whether the last dequeue of each type returned no task. */
+  get isQueueEmpty(): boolean {
+    return this.#types.every(({ dequeues }) => dequeues.isQueueEmpty);
+  }
+
+  /** Starts a poll for each type that has free slots and no poll. */
+  poll(keepaliveTimeoutMs: number): void {
+    for (const { type, concurrency, poller } of this.#types) {
+      const free = poller.isPolling ? 0 : concurrency - this.#heldOf(type);
+      if (free > 0) void poller.poll(Math.min(free, limits.dequeueTasks), keepaliveTimeoutMs);
+    }
+  }
+
+  #heldOf(type: string): number {
+    const { held, reservations } = this.parts;
+    const tasks = [...held.in('waiting'), ...held.in('running')].map(({ task }) => task);
+    return [...tasks, ...reservations.paused.map(({ next }) => next)].filter((task) => task?.type === type)
+      .length;
+  }
+}

@@ -1,0 +1,83 @@
+import type { ItemRefusal, RunningResult } from '@spool/contracts';
+import type { HeldTask } from '../held-task.js';
+import type { WorkerSettings } from '../options.js';
+import { SettlementBatch, settlingOptions, type BatchParts } from '../settlement-batch.js';
+import type { DequeueSizer } from './dequeue-sizer.js';
+import type { Report } from './reservation.js';
+import type { Reservations } from './reservations.js';
+
+export interface ReporterParts extends BatchParts {
+  readonly settings: WorkerSettings;
+  readonly sizer: DequeueSizer;
+  readonly reservations: Reservations;
+  /** Asks for a turn of the worker's loop. */
+  readonly schedule: () => void;
+}
+
+/** A report that names a running member, and so keeps its lease. */
+export type RunningReport = Report & { readonly running: HeldTask };
+
+export const namesRunning = (report: Report): report is RunningReport => report.running !== null;
+
+/** Sends the reports that keep their leases. A dequeue beside them would use up the time that their results give (A4). */
+export class Reporter {
+  #inFlight = 0;
+
+  constructor(private readonly parts: ReporterParts) {}
+
+  get inFlight(): number {
+    return this.#inFlight;
+  }
+
+  async report(reports: readonly RunningReport[], keepaliveTimeoutMs: number): Promise<void> {
+    const { settings, events, sizer, reservations, ended, schedule } = this.parts;
+    const batch = new SettlementBatch(reservations.beginReports(reports), this.parts);
+    const running = reports.map(({ running: { task }, handBack }) => ({
+      id: task.id,
+      leaseToken: task.leaseToken,
+      handBack,
+    }));
+    const options = settlingOptions(ended, keepaliveTimeoutMs);
+    const sentAtMs = performance.now();
+    this.#inFlight += 1;
+    try {
+      const body = { ...batch.items, running };
+      const response = await settings.client.tasks.exchange(settings.queue, body, options);
+      // A report whose running member is gone has changed nothing (A3).
+      batch.applyExchange(response, { keepsConflicts: true });
+      const results = response.running ?? [];
+      const nowMs = performance.now();
+      for (const [index, report] of reports.entries()) this.#apply(report, results[index], sentAtMs, nowMs);
+      sizer.noteReport(results, sentAtMs, performance.now());
+      const counts = { settled: batch.itemCount, asked: 0, taken: 0 };
+      events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
+    } catch (error) {
+      reservations.failReports(reports, error);
+      batch.retryExchange(error);
+    } finally {
+      reservations.endReports(reports);
+      this.#inFlight -= 1;
+      schedule();
+    }
+  }
+
+  #apply(
+    { reservation, running, handBack }: RunningReport,
+    result: RunningResult | ItemRefusal | undefined,
+    sentAtMs: number,
+    nowMs: number,
+  ): void {
+    const { leases, reservations } = this.parts;
+    if (result?.status !== 'ok' || result.id !== running.task.id) {
+      reservation.refuse(running);
+      // The result of its settlement decides about a member that has finished.
+      if (running.stage === 'running') leases.lose(running, 'refused');
+      return;
+    }
+    reservation.confirm(result, sentAtMs, nowMs);
+    if (!handBack || (reservation.current ?? running) !== running) return;
+    const hasFinished = running.stage === 'unreported';
+    reservations.dissolve(reservation, running);
+    if (!hasFinished && running.progress !== null) void leases.sendProgress();
+  }
+}

@@ -1,0 +1,121 @@
+import type { LeasedTask } from '@spool/contracts';
+import { hadNoEffect } from '../../retry.js';
+import type { Grant, HeldTask, HeldTasks } from '../held-task.js';
+import type { Leases } from '../leases.js';
+import { isInvalidRequest, isRefusedForContent } from '../settlement-batch.js';
+import { Reservation, type Report, type Reserved } from './reservation.js';
+
+/** The reservations of a worker, until their last reports. */
+export class Reservations {
+  readonly #all = new Set<Reservation>();
+  readonly #unopened = new WeakMap<HeldTask, Reserved>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timerAtMs = Number.POSITIVE_INFINITY;
+
+  /** `onDue` is called when a report becomes due. */
+  constructor(
+    private readonly held: HeldTasks,
+    private readonly leases: Leases,
+    private readonly onDue: () => void,
+  ) {}
+
+  get isEmpty(): boolean {
+    return this.#all.size === 0;
+  }
+
+  /** Those that keep their slots between two members. */
+  get paused(): Reservation[] {
+    return this.#all.size === 0 ? [] : [...this.#all].filter(({ isPaused }) => isPaused);
+  }
+
+  /** Holds a task that has members behind it. Its reservation opens when it starts. */
+  hold(leased: LeasedTask, grant: Grant, sentAtMs: number): HeldTask {
+    const { reservation: members = [], waitedMs = 0, ...task } = leased;
+    const first = this.held.add(task, grant);
+    if (members.length > 0) this.#unopened.set(first, { members, confirmedAtMs: sentAtMs + waitedMs });
+    return first;
+  }
+
+  /** Opens the reservation of a task that starts, if it has one. */
+  open(first: HeldTask): void {
+    const reserved = this.#unopened.get(first);
+    if (reserved === undefined) return;
+    this.#unopened.delete(first);
+    this.#all.add(new Reservation(first, reserved, this.held, performance.now()));
+  }
+
+  /** Turns a member in progress with nothing before or behind it into a task as any other. */
+  dissolve(reservation: Reservation, member: HeldTask): void {
+    this.#all.delete(reservation);
+    member.leaveReservation();
+  }
+
+  /** Starts no further member of any. */
+  close(): void {
+    for (const reservation of this.#all) reservation.close();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  /** The reports that are due. Members that no report can carry are lost. */
+  due(averageRunMs: number): Report[] {
+    if (this.#all.size === 0) return [];
+    const nowMs = performance.now();
+    const reports: Report[] = [];
+    let nextAtMs = Number.POSITIVE_INFINITY;
+    for (const reservation of this.#all) {
+      const dueAtMs = reservation.dueAtMs(averageRunMs);
+      if (dueAtMs > nowMs) {
+        nextAtMs = Math.min(nextAtMs, dueAtMs);
+        continue;
+      }
+      const report = reservation.report(nowMs);
+      if (report !== null) reports.push(report);
+      else if (reservation.hasEnded) {
+        for (const member of reservation.members) this.leases.lose(member, 'refused');
+        this.#all.delete(reservation);
+      }
+    }
+    this.#wakeAt(nextAtMs, nowMs);
+    return reports;
+  }
+
+  /** A request carries these reports. Returns the members that they settle. */
+  beginReports(reports: readonly Report[]): HeldTask[] {
+    for (const { reservation } of reports) reservation.beginReport();
+    return reports.flatMap(({ settled }) => settled);
+  }
+
+  /** Closes the reservations of a failed request. Their reports are repeated, with the members that finish until then. */
+  failReports(reports: readonly Report[], error: unknown): void {
+    for (const { reservation, running, isSentAlone } of reports) {
+      reservation.close();
+      if (isRefusedForContent(error)) reservation.isolate();
+      for (const member of reservation.members) {
+        // No member can be settled without those before it.
+        if (isSentAlone && isInvalidRequest(error)) this.leases.lose(member, 'refused');
+        else if (running !== null && !hadNoEffect(error)) member.noteUnconfirmedExtension(performance.now());
+      }
+    }
+  }
+
+  /** Their request has ended, whatever its result. */
+  endReports(reports: readonly Report[]): void {
+    for (const { reservation } of reports) reservation.endReport();
+  }
+
+  #wakeAt(atMs: number, nowMs: number): void {
+    if (atMs >= this.#timerAtMs) return;
+    clearTimeout(this.#timer);
+    this.#timerAtMs = atMs;
+    this.#timer = setTimeout(
+      () => {
+        this.#timerAtMs = Number.POSITIVE_INFINITY;
+        this.onDue();
+      },
+      Math.ceil(atMs - nowMs),
+    );
+  }
+}

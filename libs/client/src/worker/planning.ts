@@ -1,0 +1,79 @@
+/** Which request a worker sends next. These functions have no clock and no state. */
+import { limits } from '@spool/contracts';
+
+/** A settlement that has not been sent: its approximate size, and whether it needs a request of its own. */
+export interface PendingResult {
+  readonly bytes: number;
+  readonly isSentAlone: boolean;
+  /** The number of members, if it is the report of a reservation. */
+  readonly members?: number;
+}
+
+/** The state that decides the next request of a worker. */
+export interface WorkerState {
+  /** The number of tasks that may be running or waiting. */
+  readonly capacity: number;
+  /** The number of tasks that are running or waiting. */
+  readonly held: number;
+  /** The number of tasks asked for by requests in flight. */
+  readonly requested: number;
+  readonly pending: readonly PendingResult[];
+  /** The number of settling requests in flight. */
+  readonly settling: number;
+  readonly isPolling: boolean;
+  readonly isStopping: boolean;
+  /** Whether dequeues get reservations. A second request would then use up the time of the first (A4). */
+  readonly isReserving?: boolean;
+}
+
+/**
+ * The next request: `settle` sends the first `count` results and dequeues up to `max` tasks in the same round trip,
+ * `poll` waits for tasks, `none` waits for the requests in flight.
+ */
+type NextRequest =
+  | { readonly kind: 'settle'; readonly count: number; readonly max: number }
+  | { readonly kind: 'poll'; readonly max: number }
+  | { readonly kind: 'none' };
+
+/** The worker prepares one request while the service processes another. */
+const maxSettling = 2;
+const maxResults = 500;
+/** The max size of the settlements in one request. Their sizes count characters, which take up to three bytes. */
+export const maxRequestBytes = limits.requestBodyBytes / 4;
+
+/** How many of the first results fit into one request. */
+const resultsThatFit = (pending: readonly PendingResult[]): number => {
+  let bytes = 0;
+  let items = 0;
+  let count = 0;
+  for (const result of pending) {
+    bytes += result.bytes;
+    items += result.members ?? 1;
+    const fits =
+      count < maxResults && items <= limits.batchItems && bytes <= maxRequestBytes && !result.isSentAlone;
+    if (count > 0 && !fits) break;
+    count += 1;
+    if (result.isSentAlone) break;
+  }
+  return count;
+};
+
+/** How many of the reports that keep their leases go into the next request. They precede every other request. */
+export const reportsToSend = (due: readonly PendingResult[], inFlight: number): number =>
+  inFlight < maxSettling ? resultsThatFit(due) : 0;
+
+/** Decides the next request of a worker. It never waits for more results: those go with the request after it. */
+export const nextRequest = (state: WorkerState): NextRequest => {
+  const { capacity, held, requested, pending, settling, isPolling, isStopping } = state;
+  const free = Math.max(0, capacity - held - requested);
+  const max = isStopping ? 0 : Math.min(free, limits.dequeueTasks);
+  if (pending.length > 0) {
+    if (settling >= (state.isReserving === true ? 1 : maxSettling)) return { kind: 'none' };
+    const count = resultsThatFit(pending);
+    // A response can bring more members than a request settles, and their reports must not pile up.
+    const isBehind = pending.slice(count).reduce((sum, { members = 0 }) => sum + members, 0) >= maxResults;
+    // A request that was refused may be refused again, and must not keep the worker from dequeueing.
+    return { kind: 'settle', count, max: pending[0]?.isSentAlone === true || isBehind ? 0 : max };
+  }
+  return max > 0 && !isPolling ? { kind: 'poll', max } : { kind: 'none' };
+};

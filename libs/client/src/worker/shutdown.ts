@@ -1,0 +1,115 @@
+import { startTimer } from '../durations.js';
+import type { Backoff } from './backoff.js';
+import type { Cancels } from './cancels.js';
+import type { Dispatcher } from './dispatcher.js';
+import { WorkerStoppedError } from './errors.js';
+import type { HeldTasks } from './held-task.js';
+import type { Leases } from './leases.js';
+import type { Reservations } from './lookahead/reservations.js';
+import type { WaitLimit } from './prefetch.js';
+import { abortGraceMs } from './runs.js';
+
+/** The time for the last settlements, after the grace period. */
+const lastSettlementsMs = 5_000;
+/** The time for the response of a poll whose cancel Spool has not confirmed. Aborting it may lose tasks. */
+const pollEndMs = 2_000;
+
+export interface ShutdownParts {
+  readonly held: HeldTasks;
+  readonly leases: Leases;
+  readonly dispatcher: Dispatcher;
+  readonly cancels: Cancels;
+  readonly backoff: Backoff;
+  readonly waitLimit: WaitLimit;
+  readonly reservations: Reservations;
+  /** Asks for a turn of the worker's loop. */
+  readonly schedule: () => void;
+}
+
+/**
+ * The stop of a worker. It lasts until every held task is `done` and no request is in flight:
+ *
+ * ```text
+ * at once          polls are cancelled, and waiting tasks are released
+ * after 2 s        polls that are still open are aborted
+ * after graceMs    running handlers get a WorkerStoppedError; the tasks of those that give up are released
+ * 5.5 s later      every task that is still held is lost as `stopped`, and the stop ends
+ * ```
+ *
+ * Keepalives and settlements go on until the end, so a lease can be lost during a stop as at any other time. Every loss
+ * goes through `Leases.lose`, and the stop has no rule of its own for it:
+ *
+ * - The worker emits `leaseLost`, and sends nothing more for the task, not even a release.
+ * - A task that does not run is `done` at once.
+ * - A running handler gets a LeaseLostError, unless its signal has fired already. Its task is `done` when the handler
+ *   returns, or half a second after the signal. The result is dropped.
+ * - The stop goes on for the other tasks. If this task was the last, the stop ends before its grace period does.
+ */
+export class Shutdown {
+  /** Null until the stop begins. */
+  #onDrained: (() => void) | null = null;
+
+  constructor(private readonly parts: ShutdownParts) {}
+
+  async run(graceMs: number): Promise<void> {
+    const { cancels, schedule } = this.parts;
+    const drained = new Promise<void>((resolve) => (this.#onDrained = resolve));
+    const stoppedAtMs = performance.now();
+    const timers = [
+      startTimer(pollEndMs, () => this.#abortPolls()),
+      startTimer(graceMs, () => this.#cancelRuns()),
+      startTimer(graceMs + abortGraceMs + lastSettlementsMs, () => this.#giveUp()),
+    ];
+    this.#stopTaking();
+    schedule();
+    await drained;
+    // Most cancels release nothing, so an outage does not keep an idle worker for its whole grace period.
+    const leftMs = Math.max(stoppedAtMs, cancels.addedAtMs) + lastSettlementsMs - performance.now();
+    timers.push(startTimer(Math.max(0, leftMs), () => cancels.end()));
+    await cancels.sent();
+    for (const cancel of timers) cancel();
+    this.#end();
+  }
+
+  /** Called in each turn of the worker's loop. Every lost lease, ended run and response causes a turn. */
+  endIfDrained(): void {
+    const { held, dispatcher } = this.parts;
+    if (this.#onDrained !== null && held.isEmpty && !dispatcher.hasRequestsInFlight) this.#onDrained();
+  }
+
+  #stopTaking(): void {
+    const { held, dispatcher, backoff, waitLimit, reservations } = this.parts;
+    waitLimit.stop();
+    reservations.close();
+    // The last settlements must not wait for the end of a long delay.
+    backoff.stop();
+    backoff.recordSuccess();
+    for (const waiting of held.in('waiting')) waiting.release();
+    for (const poller of dispatcher.pollers) poller.cancel();
+  }
+
+  #abortPolls(): void {
+    for (const poller of this.parts.dispatcher.pollers) poller.abort();
+  }
+
+  #cancelRuns(): void {
+    for (const running of this.parts.held.in('running')) running.cancel(new WorkerStoppedError());
+  }
+
+  /** Spool offers these tasks again when their leases have lapsed. */
+  #giveUp(): void {
+    const { held, leases, dispatcher, cancels } = this.parts;
+    cancels.end();
+    dispatcher.end();
+    for (const task of held.leased()) leases.lose(task, 'stopped');
+    this.#onDrained?.();
+  }
+
+  #end(): void {
+    const { leases, dispatcher, backoff, reservations } = this.parts;
+    dispatcher.end();
+    leases.stop();
+    reservations.stop();
+    backoff.stop();
+  }
+}

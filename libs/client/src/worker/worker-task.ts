@@ -1,0 +1,42 @@
+import { silentLogger, type Logger } from '../logger.js';
+import type { HeldTask } from './held-task.js';
+import { taskLogger } from './logging.js';
+import type { WorkerTask } from './options.js';
+import type { RunLog } from './run-log.js';
+import { storedProgressOf } from './stored-values.js';
+
+/** Has `signal` as an own property, so that copies of a task keep it. All tasks share one getter, which keeps them cheap. */
+class LazySignal {
+  static readonly #property = {
+    enumerable: true,
+    get(this: LazySignal): AbortSignal {
+      return this.#held.signal;
+    },
+  };
+
+  declare readonly signal: AbortSignal;
+  readonly #held: HeldTask;
+
+  constructor(held: HeldTask) {
+    this.#held = held;
+    Object.defineProperty(this, 'signal', LazySignal.#property);
+  }
+}
+
+/** The task that a handler gets. */
+export const workerTaskOf = (
+  held: HeldTask,
+  onProgress: () => void,
+  logger: Logger | null,
+  log: RunLog,
+): WorkerTask => {
+  const reporting: Pick<WorkerTask, 'logger' | 'log' | 'progress'> = {
+    logger: logger === null ? silentLogger : taskLogger(logger, held.task),
+    log: (message, level) => log.add(message, level),
+    progress: (value) => {
+      held.setProgress(storedProgressOf(value));
+      onProgress();
+    },
+  };
+  return Object.assign(new LazySignal(held), held.task, reporting);
+};
