@@ -3,7 +3,7 @@ import { limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import type { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
-import type { AuditContext } from '../shared/caller.js';
+import type { Caller } from '../shared/caller.js';
 import { readSessionToken } from '../shared/credentials.js';
 import { decrypt, encrypt } from '../shared/encryption.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
@@ -15,27 +15,32 @@ export const idempotencyKeyForm = new RegExp(`^[ -~]{1,${limits.idempotencyKeyCh
 const digestBytes = 16;
 const scope = 'idempotency';
 
-/** Adds the `Idempotency-Key` of a request with a validated body to its context. Throws `validation_failed`. */
-export const withIdempotency = (
-  audit: AuditContext,
+/** The identity of a request that may be repeated. */
+export interface Idempotency {
+  /** A digest of the caller and its key. */
+  readonly digest: Buffer;
+  /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
+  readonly secret: Buffer;
+}
+
+/** Reads the `Idempotency-Key` of a request with a validated body; null without one. Throws `validation_failed`. */
+export const readIdempotency = (
+  caller: Caller,
   { headers, url }: FastifyRequest,
   body: unknown,
-): AuditContext => {
+): Idempotency | null => {
   const key = headers['idempotency-key'];
-  if (key === undefined) return audit;
+  if (key === undefined) return null;
   if (typeof key !== 'string' || !idempotencyKeyForm.test(key)) {
     const message = `An Idempotency-Key has 1 to ${limits.idempotencyKeyCharacters} characters of printable ASCII, such as a UUID.`;
     throw validationFailed([{ path: '/headers/idempotency-key', message }]);
   }
   const credentials = headers.authorization ?? readSessionToken(headers.cookie) ?? '';
-  const digest = createHash('sha256')
-    .update(`${audit.caller.name}\n${key}`)
-    .digest()
-    .subarray(0, digestBytes);
+  const digest = createHash('sha256').update(`${caller.name}\n${key}`).digest().subarray(0, digestBytes);
   const secret = createHmac('sha256', credentials)
     .update(JSON.stringify([key, url, body]))
     .digest();
-  return { ...audit, idempotency: { digest, secret } };
+  return { digest, secret };
 };
 
 /**
@@ -45,10 +50,10 @@ export const withIdempotency = (
  */
 export const runOnce = async <Result extends object>(
   sql: Sql,
-  { idempotency }: AuditContext,
+  idempotency: Idempotency | null,
   work: () => Promise<Result>,
 ): Promise<Result> => {
-  if (idempotency === undefined) return await work();
+  if (idempotency === null) return await work();
   const { digest, secret } = idempotency;
   const stored = await lockIdempotencyKey(sql, digest);
   if (stored === null) {
@@ -67,6 +72,6 @@ export const runOnce = async <Result extends object>(
 /** Runs a transaction as {@link runOnce} does. */
 export const writeOnce = <Result extends object>(
   database: Database,
-  audit: AuditContext,
+  idempotency: Idempotency | null,
   work: (sql: Sql) => Promise<Result>,
-): Promise<Result> => database.write((sql) => runOnce(sql, audit, () => work(sql)));
+): Promise<Result> => database.write((sql) => runOnce(sql, idempotency, () => work(sql)));

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { type AuditContext, auditContextOf, type Caller } from '../shared/caller.js';
 import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../shared/spool-error.js';
 import { openResponseOf } from './admission.js';
-import { withIdempotency } from './idempotency.js';
+import { type Idempotency, readIdempotency } from './idempotency.js';
 
 const mostIssues = 100;
 
@@ -93,6 +93,8 @@ export interface Call<Called extends Route> {
   readonly caller: Caller;
   /** The audit context of a call that changes something. Throws `unauthenticated` in a public route. */
   readonly audit: Called extends ChangingRoute ? AuditContext : never;
+  /** Null without an `Idempotency-Key`, and in a route that takes none. Throws `validation_failed`. */
+  readonly idempotency: Idempotency | null;
   /** Fires when the client disconnects, or closes its sending side, before the response is written. */
   readonly disconnected: AbortSignal;
   readonly headers: IncomingHttpHeaders;
@@ -140,8 +142,12 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
   get audit(): AuditContext {
     const { route, request } = this;
     if (!changesSomething(route)) throw new Error(`${route.path} changes nothing.`);
-    const audit = auditContextOf(route, this.caller, request);
-    return route.takesIdempotencyKey === true ? withIdempotency(audit, request, this.body) : audit;
+    return auditContextOf(route, this.caller, request);
+  }
+
+  get idempotency(): Idempotency | null {
+    if (this.route.takesIdempotencyKey !== true) return null;
+    return readIdempotency(this.caller, this.request, this.body);
   }
 
   get disconnected(): AbortSignal {

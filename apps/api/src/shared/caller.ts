@@ -57,16 +57,6 @@ export interface AuditContext {
   readonly address: string | null;
   /** Whether the audit log records it. The daily calls of producers and workers are not recorded. */
   readonly isAudited: boolean;
-  /** Set where the request has an `Idempotency-Key`. */
-  readonly idempotency?: Idempotency;
-}
-
-/** The identity of a request that may be repeated. */
-export interface Idempotency {
-  /** A digest of the caller and its key. */
-  readonly digest: Buffer;
-  /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
-  readonly secret: Buffer;
 }
 
 /** The audit log records every change by an operator, and every call that needs `operate` or `admin`. */

@@ -158,7 +158,7 @@ describe('A replica whose connections are all in use', () => {
   const beginSlowBatch = async (queue: string): Promise<() => Promise<unknown>> => {
     const transactions = new FrozenTransactions(small);
     const batch = [1, 2].map((payload) => newTask.parse({ payload }));
-    const enqueued = new EnqueueService(transactions).enqueue(queue, batch, testAuditContext());
+    const enqueued = new EnqueueService(transactions).enqueue(queue, batch, testAuditContext(), null);
     await transactions.freeze.received;
     return () => {
       transactions.thaw.send();

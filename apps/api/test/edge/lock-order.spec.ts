@@ -266,7 +266,7 @@ beforeEach(async () => {
 
 const enqueue = async (tasks: readonly Partial<NewTaskInput>[], queue = 'orders'): Promise<string[]> => {
   const given = tasks.map((task) => newTask.parse({ payload: null, ...task }));
-  return (await service.enqueues.enqueue(queue, given, audit)).map(({ id }) => id);
+  return (await service.enqueues.enqueue(queue, given, audit, null)).map(({ id }) => id);
 };
 
 const dequeue = (max: number, queue = 'orders') =>
@@ -290,7 +290,7 @@ const dieInThread = async (count: number): Promise<string[]> => {
 };
 
 const beginOperation = (action: 'restart' | 'delete', ids: readonly string[]) =>
-  service.operations.create(operationRequest.parse({ action, filter: { ids: [...ids] } }), audit);
+  service.operations.create(operationRequest.parse({ action, filter: { ids: [...ids] } }), audit, null);
 
 const step = (operationId: string) =>
   service.transactions.run({ kind: 'operation' }, (transaction) =>
@@ -298,7 +298,7 @@ const step = (operationId: string) =>
   );
 
 const doAndUndo = async (request: object): Promise<void> => {
-  const { id, total } = await service.operations.create(operationRequest.parse(request), audit);
+  const { id, total } = await service.operations.create(operationRequest.parse(request), audit, null);
   expect(await step(id)).toEqual({ done: total, failed: 0 });
   await service.operations.command(id, 'undo', audit);
   expect(await step(id)).toEqual({ undone: total });
@@ -525,7 +525,8 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       await failForGood(1, 'stopping');
       for (const action of ['retry', 'skip']) await doAndUndo({ action, filter: { queue: 'stopping' } });
       await step(
-        (await service.operations.create(operationRequest.parse({ action: 'drop', filter: {} }), audit)).id,
+        (await service.operations.create(operationRequest.parse({ action: 'drop', filter: {} }), audit, null))
+          .id,
       );
     },
     'operations',
@@ -548,7 +549,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         const specs = [{ everyMs: 1_000 }];
         const configuration = scheduleConfiguration.parse({ queue: 'orders', task, specs, overlap });
         await service.schedules.put(name, configuration, precondition, audit);
-        await service.scheduleRuns.trigger(name, audit);
+        await service.scheduleRuns.trigger(name, audit, null);
       }
       await until('the times of schedules', async () => (await service.runSchedules.run()) > 1);
       await service.schedules.delete('a', audit);

@@ -88,7 +88,7 @@ describe('A transaction that stalls', () => {
 
     const frozen = new FrozenTransactions(spool);
     const earlierTask = newTask.parse({ threadId, scheduledAt: '2001-01-01T00:00:00Z', payload: null });
-    const enqueuing = new EnqueueService(frozen).enqueue(queue, [earlierTask], testAuditContext());
+    const enqueuing = new EnqueueService(frozen).enqueue(queue, [earlierTask], testAuditContext(), null);
     await frozen.freeze.received;
     const witness = await holdOpen(spool, 'SELECT 1', []);
     const completing = here.complete([held]);

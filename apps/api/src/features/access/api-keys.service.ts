@@ -3,7 +3,7 @@ import type { ApiKey, CreatedApiKey, NewApiKey, Page } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { ApiKeyAccess } from '../../http/access-control.js';
-import { writeOnce } from '../../http/idempotency.js';
+import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { generateApiKey, hashSecret, writeApiKey } from '../../shared/credentials.js';
 import { Cursors, textValue, timeValue } from '../../shared/cursor.js';
@@ -41,10 +41,14 @@ export class ApiKeysService {
   }
 
   /** Creates a key. Only this response contains its secret. */
-  async create(request: NewApiKey, audit: AuditContext): Promise<CreatedApiKey> {
+  async create(
+    request: NewApiKey,
+    audit: AuditContext,
+    idempotency: Idempotency | null,
+  ): Promise<CreatedApiKey> {
     requireEveryQueue(audit.caller);
     const { id, secret } = generateApiKey();
-    return await writeOnce(this.database, audit, async (sql) => {
+    return await writeOnce(this.database, idempotency, async (sql) => {
       await insertApiKey(sql, {
         id,
         name: request.name,
@@ -64,10 +68,15 @@ export class ApiKeysService {
    * Gives a key a new secret; the previous one works for `overlapMs` more. Throws `not_found`, or `conflict` while the key
    * has two secrets, unless `overlapMs` is 0.
    */
-  async rotate(id: string, overlapMs: number, audit: AuditContext): Promise<CreatedApiKey> {
+  async rotate(
+    id: string,
+    overlapMs: number,
+    audit: AuditContext,
+    idempotency: Idempotency | null,
+  ): Promise<CreatedApiKey> {
     requireEveryQueue(audit.caller);
     const { secret } = generateApiKey();
-    const response = await writeOnce(this.database, audit, async (sql) => {
+    const response = await writeOnce(this.database, idempotency, async (sql) => {
       const { previousEndsAtMs } = await lockKey(sql, id);
       if (previousEndsAtMs !== null && overlapMs !== 0)
         throw new SpoolError(

@@ -14,8 +14,8 @@ export class OperatorsController {
   }
 
   @Serves(routes.createOperator)
-  create({ body, audit }: Call<typeof routes.createOperator>) {
-    return this.operators.create(body, audit);
+  create({ body, audit, idempotency }: Call<typeof routes.createOperator>) {
+    return this.operators.create(body, audit, idempotency);
   }
 
   @Serves(routes.getOperator)

@@ -3,7 +3,7 @@ import type { CreatedOperator, NewOperator, Operator, OperatorPatch, Page, Role 
 import { errorKindOf } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { writeOnce } from '../../http/idempotency.js';
+import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { generatePassword, hashPassword, weaknessOf } from '../../shared/credentials.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
@@ -51,13 +51,17 @@ export class OperatorsService {
   }
 
   /** Creates an operator. Only this response contains a generated password. Throws `conflict`, or `validation_failed` for a weak password. */
-  async create(request: NewOperator, audit: AuditContext): Promise<CreatedOperator> {
+  async create(
+    request: NewOperator,
+    audit: AuditContext,
+    idempotency: Idempotency | null,
+  ): Promise<CreatedOperator> {
     requireEveryQueue(audit.caller);
     if (request.password !== undefined) await requireStrong(request.password, request.username);
     const password = request.password ?? generatePassword();
     const passwordHash = await hashPassword(password);
     const { username, role, queues: queuePatterns } = request;
-    return await writeOnce(this.database, audit, async (sql) => {
+    return await writeOnce(this.database, idempotency, async (sql) => {
       const id = await insertUnique(sql, { username, role, queuePatterns, passwordHash });
       const created = await findById(sql, id);
       recordAudit(sql, audit, { target: { type: 'operator', id }, after: toAuditState(created) });

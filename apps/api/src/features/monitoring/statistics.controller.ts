@@ -14,8 +14,8 @@ export class StatisticsController {
   }
 
   @Serves(routes.createDeploy)
-  noteDeploy({ body, audit }: Call<typeof routes.createDeploy>) {
-    return this.statistics.noteDeploy(body, audit);
+  noteDeploy({ body, audit, idempotency }: Call<typeof routes.createDeploy>) {
+    return this.statistics.noteDeploy(body, audit, idempotency);
   }
 
   @Serves(routes.listQueueActivity)

@@ -13,7 +13,7 @@ import {
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { writeOnce } from '../../http/idempotency.js';
+import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
@@ -63,10 +63,14 @@ export class StatisticsService {
   }
 
   /** Notes a deploy now. Throws `queue_not_found`, and `forbidden` without a queue unless the caller covers all. */
-  async noteDeploy({ note, queue }: NewDeploy, audit: AuditContext): Promise<Deploy> {
+  async noteDeploy(
+    { note, queue }: NewDeploy,
+    audit: AuditContext,
+    idempotency: Idempotency | null,
+  ): Promise<Deploy> {
     if (queue === undefined && !coversEveryQueue(audit.caller))
       throw new SpoolError('forbidden', 'You do not cover every queue: send the "queue" of the deploy.');
-    return await writeOnce(this.database, audit, async (sql) => {
+    return await writeOnce(this.database, idempotency, async (sql) => {
       const queueId = (await visibleQueueIds(sql, audit.caller, queue))?.[0] ?? null;
       const atMs = await readClock(sql);
       const id = await insertDeploy(sql, { atMs, queueId, note });

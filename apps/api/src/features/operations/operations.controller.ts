@@ -14,16 +14,20 @@ export class OperationsController {
 
   @Serves(routes.createOperation)
   async create(call: Call<typeof routes.createOperation>) {
-    const { body, query, caller, audit } = call;
+    const { body, query, caller, audit, idempotency } = call;
     if (body.dryRun) return this.previews.preview(body, query, caller);
-    const operation = await this.operations.create(body, audit);
+    const operation = await this.operations.create(body, audit, idempotency);
     call.setStatus(202);
     return operation;
   }
 
   @Serves(routes.purgeQueue)
-  purge({ params, body, audit }: Call<typeof routes.purgeQueue>) {
-    return this.operations.create({ action: 'purge', filter: params, dryRun: false, ...body }, audit);
+  purge({ params, body, audit, idempotency }: Call<typeof routes.purgeQueue>) {
+    return this.operations.create(
+      { action: 'purge', filter: params, dryRun: false, ...body },
+      audit,
+      idempotency,
+    );
   }
 
   @Serves(routes.listOperations)

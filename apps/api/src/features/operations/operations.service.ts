@@ -18,7 +18,7 @@ import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@s
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { writeOnce } from '../../http/idempotency.js';
+import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
@@ -77,8 +77,12 @@ export class OperationsService {
    * Creates an operation over what the filter selects now. That set is final when this returns (R25). Throws as
    * {@link selectionOf} does.
    */
-  async create(request: OperationRequest, audit: AuditContext): Promise<Operation> {
-    const operation = await writeOnce(this.database, audit, (sql) => createIn(sql, request, audit));
+  async create(
+    request: OperationRequest,
+    audit: AuditContext,
+    idempotency: Idempotency | null,
+  ): Promise<Operation> {
+    const operation = await writeOnce(this.database, idempotency, (sql) => createIn(sql, request, audit));
     this.notifier.notifyOperation();
     return operation;
   }

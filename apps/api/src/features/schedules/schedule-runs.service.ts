@@ -3,7 +3,7 @@ import { type BackfillRequest, limits, type Page, type ScheduleRun, type TaskSta
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { runOnce } from '../../http/idempotency.js';
+import { type Idempotency, runOnce } from '../../http/idempotency.js';
 import type { AuditContext, Caller } from '../../shared/caller.js';
 import { Cursors, timeValue } from '../../shared/cursor.js';
 import { queueNotFound, validationFailed } from '../../shared/spool-error.js';
@@ -54,9 +54,9 @@ export class ScheduleRunsService {
   }
 
   /** Enqueues a schedule's task now, whatever else is live. Throws `schedule_not_found`. */
-  trigger(name: string, audit: AuditContext): Promise<ScheduleRun> {
+  trigger(name: string, audit: AuditContext, idempotency: Idempotency | null): Promise<ScheduleRun> {
     return this.transactions.run(purpose, (transaction) =>
-      runOnce(transaction.sql, audit, () => triggerIn(transaction, name, audit)),
+      runOnce(transaction.sql, idempotency, () => triggerIn(transaction, name, audit)),
     );
   }
 

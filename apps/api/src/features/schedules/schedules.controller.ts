@@ -62,8 +62,8 @@ export class SchedulesController {
   }
 
   @Serves(routes.triggerSchedule)
-  trigger({ params, audit }: Call<typeof routes.triggerSchedule>) {
-    return this.runs.trigger(params.name, audit);
+  trigger({ params, audit, idempotency }: Call<typeof routes.triggerSchedule>) {
+    return this.runs.trigger(params.name, audit, idempotency);
   }
 
   @Serves(routes.backfillSchedule)

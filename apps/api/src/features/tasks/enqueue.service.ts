@@ -12,7 +12,7 @@ import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transac
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { runOnce } from '../../http/idempotency.js';
+import { type Idempotency, runOnce } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';
 import { toAttributesResponse, toTaskResponse } from '../../http/task-presenter.js';
 import { type AuditContext, requireSharedThreads } from '../../shared/caller.js';
@@ -39,11 +39,12 @@ import {
 interface EnqueueCall {
   readonly tasks: readonly NewTask[];
   readonly audit: AuditContext;
+  readonly idempotency: Idempotency | null;
 }
 
 /** Whether a call needs a transaction of its own: it commits with its key, or its effect depends on the call before it. */
-const runsAlone = ({ tasks, audit }: EnqueueCall): boolean =>
-  audit.idempotency !== undefined || tasks.some(isReplacing);
+const runsAlone = ({ tasks, idempotency }: EnqueueCall): boolean =>
+  idempotency !== null || tasks.some(isReplacing);
 
 /** Enqueues tasks, all of a request or none. Concurrent requests for one queue share a transaction. */
 @Injectable()
@@ -55,7 +56,7 @@ export class EnqueueService {
       async (queueName, calls) => {
         const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true } as const;
         const [first] = calls;
-        if (first?.audit.idempotency !== undefined)
+        if (first !== undefined && first.idempotency !== null)
           return [
             await transactions.run(purpose, (transaction) => enqueueOnce(transaction, queueName, first)),
           ];
@@ -75,8 +76,13 @@ export class EnqueueService {
    * Enqueues tasks in order (R4). A task whose `dedupKey` was used within the queue's window is not enqueued: its result
    * is the first task of that key. Throws `queue_not_found`, or `dedup_conflict` for a key of another task.
    */
-  enqueue(queueName: string, tasks: readonly NewTask[], audit: AuditContext): Promise<EnqueuedTask[]> {
-    return this.batchers.submit(queueName, { tasks, audit });
+  enqueue(
+    queueName: string,
+    tasks: readonly NewTask[],
+    audit: AuditContext,
+    idempotency: Idempotency | null,
+  ): Promise<EnqueuedTask[]> {
+    return this.batchers.submit(queueName, { tasks, audit, idempotency });
   }
 }
 
@@ -91,10 +97,8 @@ interface Enqueued extends Deduplicated {
 }
 
 /** Whether rows besides those of the tasks name their ids. */
-const needsIds = ({ tasks, audit }: EnqueueCall): boolean =>
-  audit.isAudited ||
-  audit.idempotency !== undefined ||
-  tasks.some((task) => hasDedupKey(task) || task.awaited === true);
+const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
+  audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
  * A plain enqueue takes two packets: one locks, one writes and commits. Its tasks are placed for the queue as it was
@@ -178,7 +182,7 @@ const enqueueOnce = async (
   queueName: string,
   call: EnqueueCall,
 ): Promise<EnqueuedTask[]> => {
-  const stored = await runOnce(transaction.sql, call.audit, async () => {
+  const stored = await runOnce(transaction.sql, call.idempotency, async () => {
     const responses = await responsesOf(await enqueueIn(transaction, queueName, [call]));
     return responses.map(withoutTexts);
   });

@@ -19,16 +19,28 @@ export class TasksController {
 
   @Serves(routes.enqueueTask)
   async enqueue(call: Call<typeof routes.enqueueTask>) {
-    const { params, body, headers, audit } = call;
-    const [task] = await this.enqueues.enqueue(params.queue, withTraceparent(headers, [body]), audit);
+    const { params, body, headers, audit, idempotency } = call;
+    const [task] = await this.enqueues.enqueue(
+      params.queue,
+      withTraceparent(headers, [body]),
+      audit,
+      idempotency,
+    );
     if (task === undefined) throw new Error('An enqueue of one task has one result.');
     call.setStatus(task.deduplicated === true ? 200 : 201);
     return task;
   }
 
   @Serves(routes.enqueueBatch)
-  async enqueueBatch({ params, body, headers, audit }: Call<typeof routes.enqueueBatch>) {
-    return { tasks: await this.enqueues.enqueue(params.queue, withTraceparent(headers, body.tasks), audit) };
+  async enqueueBatch({ params, body, headers, audit, idempotency }: Call<typeof routes.enqueueBatch>) {
+    return {
+      tasks: await this.enqueues.enqueue(
+        params.queue,
+        withTraceparent(headers, body.tasks),
+        audit,
+        idempotency,
+      ),
+    };
   }
 
   @Serves(routes.listTasks)
