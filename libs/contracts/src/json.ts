@@ -31,6 +31,32 @@ export const findNumberIssue = (value: number): string | null => {
   return Object.is(value, -0) ? '-0 would lose its sign: send 0, or a string.' : null;
 };
 
+/** The max length of a number in the text of a request. */
+export const maxNumberCharacters = 1_000;
+/** A double is identified by 17 digits. */
+const maxDigits = 17;
+
+const digitsOf = (number: string): string => number.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '');
+
+/** Why a number that is written so would not come out of the API with all its digits; null when it would. */
+export const findNumberTextIssue = (text: string): string | null => {
+  if (text.length > maxNumberCharacters)
+    return `A number has at most ${maxNumberCharacters} characters: send a string.`;
+  const value = Number(text);
+  if (String(value) === text && value !== 0) return findNumberIssue(value);
+  const digits = digitsOf(text);
+  if (value === 0 && digits !== '')
+    return 'This number is too close to 0 for JSON consumers: send it as a string.';
+  const issue = findNumberIssue(value);
+  if (issue !== null || digits === '') return issue;
+  // Consumers with long integers read a whole number digit by digit, so it must come out with the same digits.
+  const kept = /[.e]/i.test(text)
+    ? value.toExponential(Math.min(digits.length, maxDigits) - 1)
+    : String(value);
+  const isKept = digits === digitsOf(kept);
+  return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
+};
+
 /** The path is in reverse. Recursion is safe, because it ends at the limit of levels. */
 const issueWithin = (value: unknown, level: number): JsonIssue | null => {
   if (typeof value === 'number') {

@@ -1,4 +1,4 @@
-import { findNumberIssue, limits } from '@spool/contracts';
+import { findNumberTextIssue, limits, maxNumberCharacters } from '@spool/contracts';
 import { payloadTooLarge, validationFailed } from '../shared/spool-error.js';
 
 const quote = 0x22;
@@ -18,36 +18,14 @@ const firstLetters: ReadonlySet<number> = new Set([0x74, 0x66, 0x6e]);
 /** The bytes of a number besides its digits and its point. */
 const otherNumberBytes: ReadonlySet<number> = new Set([minus, 0x2b, 0x45, 0x65]);
 
-/** A double keeps any 15 decimal digits, and is identified by 17. */
+/** A double keeps any 15 decimal digits. */
 const exactCharacters = 15;
-const mostDigits = 17;
-const longestNumber = 1_000;
-const numberForm = /^-?(0|[1-9][0-9]*)(?:\.([0-9]+))?(?:[eE][+-]?[0-9]+)?$/;
+const numberForm = /^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?$/;
 
-/** The digits of a number without zeros at the start and the end; null for a text that is no number in JSON. */
-const digitsOf = (text: string): string | null => {
-  const [, whole, fraction = ''] = numberForm.exec(text) ?? [];
-  return whole === undefined ? null : `${whole}${fraction}`.replace(/^0+/, '').replace(/0+$/, '');
-};
-
-/** Why a number would not come out of the API with all its digits; null when it would. */
+/** The issue of a number. A short text that is no number in JSON has none here, because the parser rejects it. */
 const findLoss = (text: string): string | null => {
-  const value = Number(text);
-  if (String(value) === text && value !== 0) return findNumberIssue(value);
-  if (text.length > longestNumber) return `A number has at most ${longestNumber} characters: send a string.`;
-  const digits = digitsOf(text);
-  // The parser rejects it.
-  if (digits === null) return null;
-  if (value === 0 && digits !== '')
-    return 'This number is too close to 0 for JSON consumers: send it as a string.';
-  const issue = findNumberIssue(value);
-  if (issue !== null || digits === '') return issue;
-  // Consumers with long integers read a whole number digit by digit, so it must come out with the same digits.
-  const kept = /[.eE]/.test(text)
-    ? value.toExponential(Math.min(digits.length, mostDigits) - 1)
-    : String(value);
-  const isKept = digits === digitsOf(kept);
-  return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
+  const issue = findNumberTextIssue(text);
+  return issue !== null && (text.length > maxNumberCharacters || numberForm.test(text)) ? issue : null;
 };
 
 /** An item of a batch in the bytes of a body. */
@@ -199,8 +177,8 @@ export class JsonScan {
     }
     if (at < chunk.length && isPlain && at - from <= exactCharacters) return at;
     // Keeps slightly more than the longest valid number, so that a longer one is detected.
-    const text = this.number + chunk.toString('latin1', from, Math.min(at, from + longestNumber + 1));
-    if (at === chunk.length) this.number = text.slice(0, longestNumber + 1);
+    const text = this.number + chunk.toString('latin1', from, Math.min(at, from + maxNumberCharacters + 1));
+    if (at === chunk.length) this.number = text.slice(0, maxNumberCharacters + 1);
     else {
       this.checkNumber(text);
       this.number = '';

@@ -1,32 +1,9 @@
-import { findNumberIssue } from '@spool/contracts';
+import { findNumberTextIssue } from '@spool/contracts';
 import { messageOf } from '../errors.js';
 import { fileError, lineAt, readTextFile, type ParsedFile } from './text.js';
 
 /** A value, or the issue of its text with the line in that text. */
 export type ParsedJson = { readonly value: unknown } | { readonly issue: string; readonly line: number };
-
-const longestNumber = 1_000;
-/** A double is identified by 17 digits. */
-const mostDigits = 17;
-
-const digitsOf = (number: string): string => number.replace(/e.*|[-.]/gi, '').replace(/^0+|0+$/g, '');
-
-/** Why the service refuses a number of JSON that is written so; null if it keeps the number. */
-export const findNumberTextIssue = (text: string): string | null => {
-  if (text.length > longestNumber) return `A number has at most ${longestNumber} characters: send a string.`;
-  const value = Number(text);
-  const digits = digitsOf(text);
-  if (value === 0 && digits !== '')
-    return 'This number is too close to 0 for JSON consumers: send it as a string.';
-  const issue = findNumberIssue(value);
-  if (issue !== null || digits === '') return issue;
-  // Consumers with long integers read a whole number digit by digit.
-  const kept = /[.e]/i.test(text)
-    ? value.toExponential(Math.min(digits.length, mostDigits) - 1)
-    : String(value);
-  const isKept = digits === digitsOf(kept);
-  return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
-};
 
 /** The strings, keys, numbers and braces of a valid text. */
 const tokens = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)|[{}]/g;

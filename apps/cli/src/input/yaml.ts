@@ -1,3 +1,4 @@
+import { findNumberTextIssue } from '@spool/contracts';
 import {
   isAlias,
   isMap,
@@ -11,7 +12,7 @@ import {
   type YAMLError,
 } from 'yaml';
 import { messageOf, usageError } from '../errors.js';
-import { findJsonComment, findNumberTextIssue } from './json.js';
+import { findJsonComment } from './json.js';
 import { fileError, lineAt, type ParsedFile } from './text.js';
 
 /** Room for a file in which every schedule uses the same anchors, and none for aliases that multiply each other. */
