@@ -38,6 +38,24 @@ export const markAsText = (text: string): string => {
   return needsMark(marked) ? `'${marked}` : marked;
 };
 
+const formulaStart = /^[=+\-@\t\r]/;
+
+/** A text for a cell that people read and Spool never reads back. Only its formulas get an apostrophe. */
+export const markFormulas = (text: string): string => {
+  const marked = markInnerFormulas(text);
+  return formulaStart.test(marked) ? `'${marked}` : marked;
+};
+
+const needsQuotes = /[",;\t\r\n]/;
+
+/** A line of CSV (RFC 4180). Mark its cells first, with {@link markAsText} or {@link markFormulas}. */
+export const csvLine = (cells: readonly string[], quoting: 'always' | 'as-needed'): string => {
+  const quoted = cells.map((cell) =>
+    quoting === 'always' || needsQuotes.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell,
+  );
+  return `${quoted.join(',')}\r\n`;
+};
+
 /** The inverse of {@link markAsText}. */
 export const unmarkText = (cell: string): string =>
   (cell.startsWith("'") && needsMark(cell) ? cell.slice(1) : cell).replace(markedInnerFormula, '$1');

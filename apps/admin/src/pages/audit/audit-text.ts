@@ -1,7 +1,8 @@
 import {
+  csvLine,
   escapeFormulasInJson,
   limits,
-  markInnerFormulas,
+  markFormulas,
   type AuditEntry,
   type Page,
 } from '@spool/contracts';
@@ -99,17 +100,11 @@ const cells: Readonly<Record<string, (entry: AuditEntry) => string | null>> = {
   address: ({ address }) => address,
 };
 
-/** Spreadsheets run a cell that begins so as a formula; an apostrophe before it makes it a text. */
-const formulaStart = /^[=+\-@\t\r]/;
-const needsQuotes = /[",;\t\r\n]/;
-
-const cellText = (text: string | null): string => {
-  const marked = markInnerFormulas(text ?? '');
-  const safe = formulaStart.test(marked) ? `'${marked}` : marked;
-  return needsQuotes.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-};
-
-const lineOf = (texts: readonly (string | null)[]): string => `${texts.map(cellText).join(',')}\r\n`;
+const lineOf = (texts: readonly (string | null)[]): string =>
+  csvLine(
+    texts.map((text) => markFormulas(text ?? '')),
+    'as-needed',
+  );
 
 /** Formats entries as CSV (RFC 4180). No cell is a formula for a spreadsheet. */
 export const formatCsv = (entries: readonly AuditEntry[]): string =>

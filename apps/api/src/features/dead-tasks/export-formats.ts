@@ -1,4 +1,5 @@
 import {
+  csvLine,
   escapeFormulasInJson,
   type ExportColumn,
   exportColumns,
@@ -46,7 +47,10 @@ const cellsOf = (task: Exported): Record<ExportColumn, string | number | null | 
 });
 
 const csvLineOf = (cells: readonly (string | number | null | undefined)[]): string =>
-  `${cells.map((cell) => `"${markAsText(String(cell ?? '')).replaceAll('"', '""')}"`).join(',')}\r\n`;
+  csvLine(
+    cells.map((cell) => markAsText(String(cell ?? ''))),
+    'always',
+  );
 
 /** The text of an export: its beginning, then a line for each task. */
 export interface ExportWriter {
