@@ -26,10 +26,9 @@ import {
   type SentTask,
   type ServiceResult,
 } from './history.js';
+import { dayMs, hourMs } from './time.js';
 
 const secondMs = 1_000;
-const hourMs = 3_600_000;
-const dayMs = 24 * hourMs;
 
 /** Queues with different policies. Their names are made unique for each history. */
 const policies: readonly QueueSettings[] = [

@@ -6,6 +6,7 @@ import { type ClaimedTask, type Finding, nowMs } from './history.js';
 import type { Installation } from './installation.js';
 import type { Random } from './random.js';
 import { type Interference, ReservingWorker, type WorkerRecords } from './reserving-worker.js';
+import { hourMs } from './time.js';
 
 /** Retries block and nothing dies, so that each thread has one right order. */
 const common = {
@@ -26,7 +27,6 @@ type Thread = (typeof threads)[number];
 const workersPerQueue = 3;
 const batchSize = 15;
 const stopMs = 50;
-const hourMs = 3_600_000;
 const maxCommandTries = 50;
 
 /** Workers that reserve the members of a few threads, and an operator whose commands aim at the reservations. */

@@ -18,6 +18,7 @@ import { randomCommands, steppedClockStage } from './random-histories.js';
 import { writeDocument } from './report.js';
 import { run, type StageRun } from './run.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
+import { minuteMs } from './time.js';
 import { steadyTraffic } from './traffic.js';
 
 /** Every stage, in the order of a run. */
@@ -49,7 +50,6 @@ interface Options {
   readonly path: string | null;
 }
 
-const minuteMs = 60_000;
 const defaultMinutes = 10;
 const largestSeed = 2_147_483_647;
 

@@ -11,6 +11,7 @@ import {
   type Item,
   type SentTask,
 } from './history.js';
+import { dayMs, hourMs, minuteMs } from './time.js';
 
 /** The dead tasks that an operation covers. */
 export interface OperationFilter {
@@ -36,9 +37,6 @@ export interface RandomCommand {
   readonly toAction: (world: ModelWorld) => Action;
 }
 
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
 const call = (request: Partial<CallRequest>): Action => ({
   kind: 'call',
   request: { ...emptyRequest, ...request },

@@ -25,6 +25,7 @@ import type { Installation } from './installation.js';
 import { Random } from './random.js';
 import { checkSchedules, prepareSchedules } from './scheduled-traffic.js';
 import { goesOn, type Stage, type StageResult } from './stage.js';
+import { hourMs, minuteMs } from './time.js';
 
 /** The queues of the traffic, for service and model. A thread has members in all but `own`, which has its own threads. */
 export const trafficQueues: readonly QueueSettings[] = [
@@ -148,7 +149,6 @@ class TrafficState {
   }
 }
 
-const hourMs = 3_600_000;
 const maxRepeats = 2;
 const backoffs: readonly Backoff[] = [
   { type: 'fixed', initialMs: 35, factor: 1, maxMs: 35 },
@@ -399,8 +399,6 @@ class Worker {
     }
   }
 }
-
-const minuteMs = 60_000;
 
 const pausedDequeues = 2;
 const operationCommands = ['undo', 'undo', 'pause', 'resume', 'cancel'] as const;

@@ -18,6 +18,9 @@ export const hourMs = 60 * minuteMs;
 /** A day in milliseconds. */
 export const dayMs = 24 * hourMs;
 
+/** A time as the API writes it: ISO 8601 in UTC with milliseconds. */
+export const isoTime = (atMs: number): string => new Date(atMs).toISOString();
+
 const andRest = (count: number, unit: string): string => (count === 0 ? '' : ` ${count} ${unit}`);
 
 /** Formats a duration in its two largest units, such as `3 min 20 s`. A second one of 0 is left out. */
@@ -106,7 +109,7 @@ export type TimeZone = 'utc' | 'local';
 export const toDateField = (at: string, zone: TimeZone): string => {
   const time = new Date(at);
   const offsetMs = zone === 'utc' ? 0 : time.getTimezoneOffset() * minuteMs;
-  return new Date(time.getTime() - offsetMs).toISOString().slice(0, 19);
+  return isoTime(time.getTime() - offsetMs).slice(0, 19);
 };
 
 /** Parses the value of a `datetime-local` field in the given zone. */

@@ -1,6 +1,7 @@
 import { readDatabaseConfig } from './config/config.js';
 import { backUp } from './database/backup/back-up.js';
 import { databaseServerOf } from './database/data-source.js';
+import { messageOf } from './shared/error-message.js';
 
 /** `node dist/backup.js <file>`: writes the database of DATABASE_URL to a new file. The exit code is 0, or 2 on failure. */
 const failed = 2;
@@ -15,7 +16,7 @@ try {
   await backUp(databaseServerOf(readDatabaseConfig(process.env)), file, interruption.signal);
   process.stdout.write(`The backup is in ${file}.\n`);
 } catch (error) {
-  process.stderr.write(`No backup was made. ${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`No backup was made. ${messageOf(error)}\n`);
   // A connection that was left within a result would keep the process.
   process.exit(failed);
 }

@@ -3,6 +3,7 @@ import { databaseServerOf } from './database/data-source.js';
 import { type Database, withDatabase } from './database/database.js';
 import { readSchema } from './database/server/schema.js';
 import { describeSurvey, type SecretSurvey, surveySecrets } from './features/encryption/secret-survey.js';
+import { messageOf } from './shared/error-message.js';
 import { Keyring } from './shared/keyring.js';
 import { checkConsistency } from './store/consistency-check.js';
 
@@ -64,7 +65,7 @@ try {
   const isSound = findings.contradictions.length + (findings.secrets?.unreadable.length ?? 0) === 0;
   process.exitCode = isSound ? exitCodes.consistent : exitCodes.inconsistent;
 } catch (error) {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = messageOf(error);
   process.stderr.write(`The database cannot be checked. ${reason}\n`);
   process.exitCode = exitCodes.failed;
 }

@@ -33,6 +33,7 @@ import {
   useSecurityHeaders,
 } from './http/server.js';
 import { UnknownRoutes } from './http/unknown-routes.js';
+import { messageOf } from './shared/error-message.js';
 import { createLogger, NestLogger } from './telemetry/logger.js';
 import { Metrics } from './telemetry/metrics.js';
 import { startTracing } from './telemetry/start-tracing.js';
@@ -103,7 +104,7 @@ const listenAt = async (app: NestFastifyApplication, { host, port }: Config): Pr
     await app.listen({ port, host, backlog });
   } catch (error) {
     throw new ConfigError(
-      `It cannot listen: ${error instanceof Error ? error.message : String(error)}. Set HOST and PORT to a free address of this machine.`,
+      `It cannot listen: ${messageOf(error)}. Set HOST and PORT to a free address of this machine.`,
       { cause: error },
     );
   }

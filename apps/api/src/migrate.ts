@@ -6,6 +6,7 @@ import type { Sql } from './database/pipelined-session.js';
 import { migrateDown, migrateUp, underMigrationLock } from './database/prepare-database.js';
 import { namingUnfitServer } from './database/server/probes.js';
 import { readSchema, type Schema } from './database/server/schema.js';
+import { messageOf } from './shared/error-message.js';
 
 /**
  * `node dist/migrate.js status | up | down [--dry-run]`: lists the migrations of the database of DATABASE_URL, runs those
@@ -97,6 +98,6 @@ const run = async ([command, ...options]: readonly string[]): Promise<number> =>
 try {
   process.exitCode = await run(process.argv.slice(2));
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${messageOf(error)}\n`);
   process.exitCode = exitCodes.failed;
 }

@@ -2,6 +2,7 @@ import { readDatabaseConfig } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import { withDatabase } from './database/database.js';
 import { resetAdmin } from './features/access/first-credentials.js';
+import { messageOf } from './shared/error-message.js';
 
 /**
  * `node dist/reset-admin.js [username]`: makes an operator, by default `admin`, an administrator with a new password in the
@@ -19,6 +20,6 @@ try {
     : 'Its sessions have ended.';
   process.stdout.write(`Sign in as "${username}" with the password ${password}\n${effect}\n`);
 } catch (error) {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`${messageOf(error)}\n`);
   process.exitCode = 2;
 }

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { isoTime } from '../format.js';
 import { isUnreachable, pollIntervalMs } from '../live/live-updates.js';
 import { client } from './client.js';
 
@@ -9,8 +10,8 @@ export type StatisticsSpan =
 
 const queryOf = (span: StatisticsSpan) =>
   span.kind === 'fixed'
-    ? { from: new Date(span.fromMs).toISOString(), to: new Date(span.toMs).toISOString() }
-    : { from: new Date(Date.now() - span.spanMs).toISOString(), step: `${span.stepMs / 1_000}s` };
+    ? { from: isoTime(span.fromMs), to: isoTime(span.toMs) }
+    : { from: isoTime(Date.now() - span.spanMs), step: `${span.stepMs / 1_000}s` };
 
 /** Time passes without an event, and other replicas write their counts up to five seconds late. */
 const pollsPerStep = 6;

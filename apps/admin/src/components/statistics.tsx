@@ -4,7 +4,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Link, type LinkProps } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
 import { useStatistics, type StatisticsSpan } from '../api/statistics.js';
-import { formatCount, formatDuration, hourMs, minuteMs } from '../format.js';
+import { formatCount, formatDuration, hourMs, isoTime, minuteMs } from '../format.js';
 import { Section } from './page.js';
 import { PartResult } from './query-result.js';
 import { meaningOf, StatusIcon, statusLabel, type TaskStatus } from './task-status.js';
@@ -357,8 +357,8 @@ export const QueueStatistics = ({ queue, isPaused, shown, onChange }: QueueStati
         onZoom={({ fromMs, toMs }) =>
           onChange({
             range: shown.range,
-            from: new Date(fromMs).toISOString(),
-            to: new Date(toMs).toISOString(),
+            from: isoTime(fromMs),
+            to: isoTime(toMs),
           })
         }
       />

@@ -1,5 +1,13 @@
 /** Ticks, spans and labels of charts over time. */
-import { dayMs, formatExactDuration, formatTime, formatTimeOfDay, hourMs, minuteMs } from '../format.js';
+import {
+  dayMs,
+  formatExactDuration,
+  formatTime,
+  formatTimeOfDay,
+  hourMs,
+  isoTime,
+  minuteMs,
+} from '../format.js';
 
 /** The kind of values of an axis: numbers, or durations in milliseconds. */
 export type ValueKind = 'count' | 'duration';
@@ -84,11 +92,11 @@ const hourAndMinute = 5;
 
 /** A tick of a time axis: the time of day, or the day at midnight. */
 export const formatTimeTick = (atMs: number, zone: string): string => {
-  const at = new Date(atMs).toISOString();
+  const at = isoTime(atMs);
   const text = formatTimeOfDay(at, zone).slice(0, hourAndMinute);
   return text === '00:00' ? formatTime(at, zone).slice(5, 10) : text;
 };
 
 /** A time in a tooltip: date and time of day, to the minute. */
 export const formatMinute = (atMs: number, zone: string): string =>
-  formatTime(new Date(atMs).toISOString(), zone).slice(5, 16);
+  formatTime(isoTime(atMs), zone).slice(5, 16);

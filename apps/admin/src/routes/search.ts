@@ -146,7 +146,7 @@ export type AuditSearch = z.output<typeof auditSearch>;
 
 const trimmed = (value: string | undefined): string | undefined => value?.trim() || undefined;
 
-const isoTime = (value: string | undefined): string | undefined =>
+const timeParameter = (value: string | undefined): string | undefined =>
   value !== undefined && !Number.isNaN(Date.parse(value)) ? new Date(value).toISOString() : undefined;
 
 const taskIdPattern = /^[0-9]{1,19}$/;
@@ -158,8 +158,8 @@ export const auditFilterOf = ({ actor, action, target, from, to }: AuditSearch):
     actor: trimmed(actor),
     action: auditAction.safeParse(action).data,
     target: targetText !== undefined && taskIdPattern.test(targetText) ? `task:${targetText}` : targetText,
-    from: isoTime(from),
-    to: isoTime(to),
+    from: timeParameter(from),
+    to: timeParameter(to),
   };
 };
 

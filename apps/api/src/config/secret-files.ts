@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { messageOf } from '../shared/error-message.js';
 
 /** The settings that may be given as `NAME_FILE`, as Docker and Kubernetes mount secrets. */
 export const secretNames = [
@@ -34,7 +35,7 @@ export const readSecretFiles = (
       secrets[name] = readSecret(file);
       if (secrets[name] === '') issues.push(`${name}_FILE names the empty file ${file}`);
     } catch (error) {
-      issues.push(`${name}_FILE cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+      issues.push(`${name}_FILE cannot be read: ${messageOf(error)}`);
     }
   }
   return { secrets, issues };

@@ -4,6 +4,7 @@ import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { listedMessage } from '../shared/attempt-summary.js';
 import { groupBy } from '../shared/collections.js';
+import { hourMs } from '../shared/time.js';
 import { markChanged } from '../store/changes.js';
 import {
   addedDeadOf,
@@ -25,9 +26,6 @@ import {
   writeGroupThreads,
 } from '../store/error-groups.js';
 import { readLatestErrors } from '../store/failed-attempts.js';
-
-/** Deaths are counted by whole hours of UTC. */
-export const hourMs = 3_600_000;
 
 interface KnownChange extends GroupChange {
   readonly group: string;

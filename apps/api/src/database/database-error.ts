@@ -115,14 +115,14 @@ export const errorNumberOf = (error: unknown): number | null => {
   return typeof number === 'number' && number > 0 ? number : null;
 };
 
-const messageOf = (error: unknown): string => {
+const driverMessageOf = (error: unknown): string => {
   const driverError = driverErrorOf(error);
   return driverError instanceof Error ? driverError.message : '';
 };
 
 /** 1290: an option of the server prevents the statement; only that of a read-only server may change by itself. */
 const isOtherOption = (error: unknown): boolean =>
-  errorNumberOf(error) === 1290 && !/read-only/i.test(messageOf(error));
+  errorNumberOf(error) === 1290 && !/read-only/i.test(driverMessageOf(error));
 
 /** Classifies an error of TypeORM or mysql2. */
 export const errorKindOf = (error: unknown): DatabaseErrorKind => {
@@ -133,7 +133,7 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
     kindByNumber.get(driverPropertyOf(error, 'errno')) ?? kindByCode.get(driverPropertyOf(error, 'code'));
   if (kind !== undefined) return kind;
   if (errorNumberOf(error) !== null) return 'refused';
-  return lostConnectionText.test(messageOf(error)) ? 'connection-lost' : 'other';
+  return lostConnectionText.test(driverMessageOf(error)) ? 'connection-lost' : 'other';
 };
 
 /** Statements fail with these. A COMMIT ends with one of them, if at all, after it has rolled everything back. */

@@ -1,6 +1,7 @@
 import { type ClientRequest, request, type RequestOptions } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { unescape } from 'node:querystring';
+import { messageOf } from '../shared/error-message.js';
 import { type AddressGuard, hostOf, portOf } from './address-guard.js';
 import { answerTo, type PostResult } from './answer.js';
 import { type ConnectOptions, Connections, type Lent } from './connections.js';
@@ -80,7 +81,7 @@ export class Endpoint {
         this.connections.stopReusing();
       return result;
     } catch (error) {
-      return { kind: 'unreachable', message: error instanceof Error ? error.message : String(error) };
+      return { kind: 'unreachable', message: messageOf(error) };
     } finally {
       lent.release();
     }

@@ -3,6 +3,7 @@ import { request } from 'node:http';
 import { isIP, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect } from 'node:tls';
+import { messageOf } from '../shared/error-message.js';
 import { type AddressGuard, hostOf, portOf } from './address-guard.js';
 import { dial } from './dial.js';
 
@@ -29,7 +30,7 @@ export const connectToProxy = async (
     signal.removeEventListener('abort', giveUp);
     return secured;
   } catch (error) {
-    const cause = error instanceof Error ? error.message : String(error);
+    const cause = messageOf(error);
     throw new Error(`The proxy of SPOOL_PUSH_PROXY cannot be reached: ${cause}`, { cause: error });
   }
 };

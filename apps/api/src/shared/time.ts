@@ -1,3 +1,8 @@
+export const secondMs = 1_000;
+export const minuteMs = 60 * secondMs;
+export const hourMs = 60 * minuteMs;
+export const dayMs = 24 * hourMs;
+
 const mostTexts = 256;
 
 /** Writing a time costs more than a microsecond, and the tasks of a batch share most of theirs. */

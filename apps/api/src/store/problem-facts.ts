@@ -1,6 +1,7 @@
 import type { QueuePush } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../shared/attempt-summary.js';
+import { dayMs, hourMs } from '../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from './alert-channels.js';
 import { type BlockingRetry, readBlockingRetries } from './blocking-retries.js';
 import { readSketches, type Sketches } from './duration-sketches.js';
@@ -92,8 +93,7 @@ export interface ProblemFacts {
 /** The most rows that are read: active error groups, late schedules. */
 const most = { groupHours: 2_000, lateSchedules: 1_000 } as const;
 const flowMs = 600_000;
-const runsMs = 86_400_000;
-const hourMs = 3_600_000;
+const runsMs = dayMs;
 const fewestRuns = 20;
 const sparkHours = 24;
 

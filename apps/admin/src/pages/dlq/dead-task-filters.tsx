@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useDeathHistogram } from '../../api/dead-tasks.js';
 import { QueueFilter, TextFilter, TimeFilter, type Span } from '../../components/filters.js';
 import { PartUnknown } from '../../components/query-result.js';
-import { dayMs, formatCounted, hourMs, minuteMs } from '../../format.js';
+import { dayMs, formatCounted, hourMs, isoTime, minuteMs } from '../../format.js';
 import { deadTaskFilterOf, deadTaskQueryOf, timeIssuesOf, type DlqSearch } from '../../routes/search.js';
 import { DeathHistogram } from './death-histogram.js';
 
@@ -29,8 +29,6 @@ const presets = [
   ['24 hours', dayMs],
   ['7 days', 7 * dayMs],
 ] as const;
-
-const isoTime = (atMs: number): string => new Date(atMs).toISOString();
 
 /** In whole seconds, as the field shows it. */
 const spanOfLast = (durationMs: number): Span => ({

@@ -1,7 +1,7 @@
 import type { DeadTaskHistogram } from '@spool/contracts';
 import { useId, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { useZone, zoneName } from '../../components/time.js';
-import { formatCount, formatCounted, formatTime, minuteMs } from '../../format.js';
+import { formatCount, formatCounted, formatTime, isoTime, minuteMs } from '../../format.js';
 
 /** The bars between the one at which a choice began and the one at which it is now, by their times. */
 interface Choice {
@@ -81,7 +81,7 @@ export const DeathHistogram = (props: DeathHistogramProps) => {
   const hintId = useId();
   const { span, cursor, handlers } = useChoice(props);
   const timeOf = (atMs: number): string =>
-    formatTime(new Date(atMs).toISOString(), zone).slice(5, stepMs < minuteMs ? 19 : 16);
+    formatTime(isoTime(atMs), zone).slice(5, stepMs < minuteMs ? 19 : 16);
   const isChosen = (at: string): boolean =>
     span !== null && Date.parse(at) >= span.fromMs && Date.parse(at) < span.toMs;
   const chosenCount = buckets.reduce((sum, { at, count }) => sum + (isChosen(at) ? count : 0), 0);

@@ -4,6 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
 import { PlanRetryAction } from '../../components/retry-now.js';
+import { isoTime } from '../../format.js';
 import type { BulkActionSearch } from '../../routes/search.js';
 import { actionTitle } from './operation-text.js';
 
@@ -44,7 +45,7 @@ export const BulkMenu = ({ actions, filter, disabledReason = null }: BulkMenuPro
 };
 
 const agoOf = (ageMs: number | undefined): string | undefined =>
-  ageMs === undefined ? undefined : new Date(Date.now() - ageMs).toISOString();
+  ageMs === undefined ? undefined : isoTime(Date.now() - ageMs);
 
 /** An operation must not select more than the list shows, so a filter that it does not have disables the menu. */
 const bulkDisabledReason = ({ values, texts, issues }: ReturnType<typeof compileFilter>): string | null => {

@@ -2,7 +2,7 @@ import { defaultPriority, scheduleConfiguration, scheduleName, type Schedule } f
 import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../components/task-actions.js';
-import { formatExactDuration, fromDateField, toDateField, type TimeZone } from '../../format.js';
+import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../format.js';
 import { duration, number } from '../queues/queue-form-values.js';
 
 const orNone = z.string().transform((text) => (text === '' ? undefined : text));
@@ -40,7 +40,7 @@ export const newSpec = (): SpecValues => ({
   cron: '',
   timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
   everyMs: '1 h',
-  anchor: new Date(0).toISOString(),
+  anchor: isoTime(0),
 });
 
 /** A field has no milliseconds, and shows a repeated hour once. So a time that was not touched is sent as it was. */

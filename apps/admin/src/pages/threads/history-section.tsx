@@ -18,7 +18,7 @@ import { ErrorNotice } from '../../components/query-result.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../components/time.js';
-import { dayMs, formatCount, formatTime, minuteMs } from '../../format.js';
+import { dayMs, formatCount, formatTime, isoTime, minuteMs } from '../../format.js';
 import {
   buildBars,
   moveSpan,
@@ -229,7 +229,7 @@ const tickSpacing = 110;
 const labelMargin = 36;
 
 const formatTick = (atMs: number, stepMs: number, zone: string): string => {
-  const time = formatTime(new Date(atMs).toISOString(), zone);
+  const time = formatTime(isoTime(atMs), zone);
   if (stepMs >= dayMs) return time.slice(0, 10);
   if (stepMs >= minuteMs) return time.slice(11, 16);
   return time.slice(11, stepMs >= 1_000 ? 19 : 23);

@@ -12,6 +12,7 @@ import {
   formatRelativeTime,
   formatTime,
   formatTimeOfDay,
+  isoTime,
   minuteMs,
 } from '../../format.js';
 import { describeLimit } from '../tasks/explanation.js';
@@ -29,7 +30,7 @@ const formatBriefTime = (at: string, { nowMs, zone }: TimeContext): string => {
   const isClose = Math.abs(Date.parse(at) - nowMs) < minuteMs;
   const time = formatTimeOfDay(at, zone).slice(0, isClose ? 8 : 5);
   const date = dateOf(at, zone);
-  return date === dateOf(new Date(nowMs).toISOString(), zone) ? time : `${date} ${time}`;
+  return date === dateOf(isoTime(nowMs), zone) ? time : `${date} ${time}`;
 };
 
 interface Comparison {

@@ -2,6 +2,7 @@
 import type { DeadLetterRecord } from '@spool/contracts';
 import { decideForward, rankOf } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
 import { type AwaitedOutcome, insertAwaitedOutcomes } from '../../store/awaited-outcomes.js';
 import { insertDead } from '../../store/dead-tasks.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../../store/failed-attempts.js';
@@ -92,7 +93,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
     queue: queue.name,
     threadId: task.threadId,
     attempt: task.attempt,
-    diedAt: new Date(nowMs).toISOString(),
+    diedAt: isoTime(nowMs),
     error: { type: failure.type, message: failure.message },
   };
   return {

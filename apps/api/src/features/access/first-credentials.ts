@@ -17,6 +17,7 @@ import {
   secretMatches,
   writeApiKey,
 } from '../../shared/credentials.js';
+import { messageOf } from '../../shared/error-message.js';
 import { findApiKey, insertApiKey } from '../../store/api-keys.js';
 import { recordAudit } from '../../store/audit-log.js';
 import {
@@ -63,7 +64,7 @@ const writeFirst = async (directory: string, credentials: FirstCredentials): Pro
   try {
     await writeFileOf(directory, credentials);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new ConfigError(
       `The first credentials cannot be stored (${reason}). Let this user write to ${directory}, or name another folder in SPOOL_DATA_DIR.`,
     );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { type HealthProblem, limits } from '@spool/contracts';
-import { messageOf, oneLine } from './message.js';
+import { alertMessageOf, oneLine } from './message.js';
 import type { NewsItem } from './news.js';
 import { withoutAddress } from './sender.js';
 import { slackBodyOf } from './slack.js';
@@ -30,11 +30,11 @@ describe('A message', () => {
     [[one, one], [one], 'Critical: A thread is blocked in orders (1 more began, 1 other ended)'],
     [[], [one, one, one], 'Over: A thread is blocked in orders (2 more ended)'],
   ])('sums up its alerts (%#)', (began, ended, summary) => {
-    expect(messageOf({ began, ended }, envelope).data.summary).toBe(summary);
+    expect(alertMessageOf({ began, ended }, envelope).data.summary).toBe(summary);
   });
 
   it('links to the page of a problem, and counts those that it leaves out', () => {
-    expect(messageOf({ began: [itemWith('a&b #c', 5)], ended: [] }, envelope).data.began).toMatchObject([
+    expect(alertMessageOf({ began: [itemWith('a&b #c', 5)], ended: [] }, envelope).data.began).toMatchObject([
       { url: 'https://spool.example/threads/line?threadId=a%26b+%23c', moreProblems: 2 },
     ]);
   });
@@ -48,7 +48,7 @@ describe('A message', () => {
 describe('A message for Slack', () => {
   it('has mentions and links from outside only as escaped plain text', () => {
     const text = '<!channel> @here <https://evil.example|*Fix*> &';
-    const { blocks, ...rest } = slackBodyOf(messageOf({ began: [itemWith(text)], ended: [] }, envelope));
+    const { blocks, ...rest } = slackBodyOf(alertMessageOf({ began: [itemWith(text)], ended: [] }, envelope));
     expect(rest.text).toBe('Spool: Critical: A thread is blocked in orders');
     expect(blocks).toMatchObject([
       {
@@ -65,7 +65,7 @@ describe('A message for Slack', () => {
 
   it.each(['&', '🧵', 'a<'])('stays within 50 blocks of 3,000 characters with many of %s', (part) => {
     const began = Array.from({ length: limits.alertsPerMessage }, () => itemWith(part.repeat(600), 9));
-    const { blocks } = slackBodyOf(messageOf({ began, ended: [] }, envelope));
+    const { blocks } = slackBodyOf(alertMessageOf({ began, ended: [] }, envelope));
     expect(blocks.length).toBeLessThanOrEqual(50);
     const texts = blocks.map((block) => ('text' in block ? block.text.text : block.elements[0].text));
     expect(texts.filter((text) => text.length > 3_000 || !text.isWellFormed() || /&\w*…/.test(text))).toEqual(

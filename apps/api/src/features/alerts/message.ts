@@ -130,7 +130,7 @@ export const paragraphsOf = ({
   ...ended.map((item) => paragraphOf('Over', item)),
 ];
 
-export const messageOf = (news: News, { channel, origin, nowMs }: Envelope): AlertMessage => {
+export const alertMessageOf = (news: News, { channel, origin, nowMs }: Envelope): AlertMessage => {
   const began = news.began.map((item) => itemOf(item, origin));
   const ended = news.ended.map((item) => itemOf(item, origin));
   const [first, ...others] = paragraphsOf({ began, ended });

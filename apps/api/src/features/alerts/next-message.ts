@@ -1,5 +1,5 @@
 import { limits } from '@spool/contracts';
-import { type Envelope, messageOf } from './message.js';
+import { type Envelope, alertMessageOf } from './message.js';
 import { newsFor, type Situation, type Told } from './news.js';
 
 /**
@@ -14,7 +14,7 @@ export const nextMessage = (
 ): { readonly told: Told; readonly message: string | null } => {
   const { told, news } = newsFor(before, situation, maxAlerts);
   if (news === null) return { told, message: null };
-  const message = JSON.stringify(messageOf(news, envelope));
+  const message = JSON.stringify(alertMessageOf(news, envelope));
   const fitting = limits.alertMessageBytes / Buffer.byteLength(message);
   const count = news.began.length + news.ended.length;
   return fitting >= 1 || count === 1

@@ -2,13 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { type DeadTaskFilter, type DeadTaskHistogram, limits } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Caller } from '../../shared/caller.js';
-import { isoTime } from '../../shared/time.js';
+import { dayMs, isoTime, secondMs } from '../../shared/time.js';
 import { deadSelectionOf } from '../../store/dead-task-search.js';
 import { readDeathWindow } from '../../store/death-counts.js';
 import { readClock } from '../../store/sql.js';
 
-const secondMs = 1_000;
-const dayMs = 86_400_000;
 const roundStepsMs = [
   1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200,
 ].map((seconds) => seconds * secondMs);

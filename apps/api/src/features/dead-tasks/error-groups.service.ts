@@ -8,13 +8,13 @@ import {
   limits,
   type Page,
 } from '@spool/contracts';
-import { ErrorGroupFolding, hourMs } from '../../core/error-groups.js';
+import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { hourMs, isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
 import { markChanged } from '../../store/changes.js';
 import {

@@ -1,8 +1,7 @@
 /** What the checks of several kinds share. */
 import type { HealthProblem } from '@spool/contracts';
-import { isoTime } from '../../shared/time.js';
+import { hourMs, isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
-import { hourMs } from './problem-words.js';
 
 /** A long wait is critical after this time. */
 export const criticalWaitMs = hourMs;

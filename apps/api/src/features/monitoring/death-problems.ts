@@ -1,10 +1,10 @@
 /** The problems of tasks that have died. */
 import type { HealthProblem } from '@spool/contracts';
 import { dyingMs } from '../../shared/attempt-summary.js';
-import { isoTime } from '../../shared/time.js';
+import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
 import type { ErrorFacts } from '../../store/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
-import { counted, errorText, hourMs, inWords, lastErrorText, minuteMs } from './problem-words.js';
+import { counted, errorText, inWords, lastErrorText } from './problem-words.js';
 
 /** An error that has not occurred for this long has stopped. */
 const stoppedErrorMs = 10 * minuteMs;

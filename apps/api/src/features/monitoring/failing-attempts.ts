@@ -1,11 +1,11 @@
 /** The problem of a queue whose attempts fail, long before its tasks die. */
 import type { HealthProblem } from '@spool/contracts';
 import { type Streak, streakOf } from '../../shared/attempt-summary.js';
-import { isoTime } from '../../shared/time.js';
+import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { FailingTask, FailingWork } from '../../store/failing-tasks.js';
 import type { QueueFacts } from '../../store/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
-import { counted, formatCount, inWords, lastErrorText, minuteMs, secondMs } from './problem-words.js';
+import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
 const leastFailures = 5;
 /** Retries get over a shorter outage by themselves. */

@@ -2,11 +2,11 @@
 import { type HealthProblem, type QueuePush } from '@spool/contracts';
 import { leaseMsOf } from '../../outbound/push-lease.js';
 import { groupBy } from '../../shared/collections.js';
-import { isoTime } from '../../shared/time.js';
+import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { LeaseBounds, LeaseFacts } from '../../store/long-leases.js';
 import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
-import { counted, inWords, minuteMs, secondMs } from './problem-words.js';
+import { counted, inWords } from './problem-words.js';
 
 /** A lease is long after this many times the 95th percentile of its queue's runs, at least a minute. */
 const longLeaseFactor = 3;

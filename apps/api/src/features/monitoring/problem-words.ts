@@ -1,9 +1,5 @@
 import { listedMessage, type ListedError } from '../../shared/attempt-summary.js';
-
-export const secondMs = 1_000;
-export const minuteMs = 60 * secondMs;
-export const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
+import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 
 export const formatCount = (count: number): string => count.toLocaleString('en');
 

@@ -1,11 +1,11 @@
 /** The problems of queues whose ready tasks do not start, or start late. */
 import type { HealthProblemSeverity } from '@spool/contracts';
-import { isoTime } from '../../shared/time.js';
+import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/problem-facts.js';
 import { lowerBoundOf } from '../../store/queue-stats.js';
 import { longWaitMs } from '../../store/stalled-threads.js';
 import { type Check, criticalWaitMs, isFlowing, longPauseMs, ofQueue, sinceOf } from './check-parts.js';
-import { counted, formatCount, inWords, lastErrorText, minuteMs, secondMs } from './problem-words.js';
+import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
 /** Workers may take this long to start. */
 const noWorkersAfterMs = 30 * secondMs;

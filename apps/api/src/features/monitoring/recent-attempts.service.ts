@@ -4,12 +4,12 @@ import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { isoTime } from '../../shared/time.js';
+import { dayMs, isoTime } from '../../shared/time.js';
 import { findQueue, listQueues } from '../../store/queues.js';
 import { readRecentAttempts } from '../../store/recent-attempts.js';
 import { readClock } from '../../store/sql.js';
 
-const recentMs = 86_400_000;
+const recentMs = dayMs;
 
 /** Shows how the latest attempts of queues ended. */
 @Injectable()

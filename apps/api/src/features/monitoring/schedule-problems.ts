@@ -1,7 +1,7 @@
 import type { HealthProblem } from '@spool/contracts';
-import { isoTime } from '../../shared/time.js';
+import { isoTime, minuteMs } from '../../shared/time.js';
 import type { Check } from './check-parts.js';
-import { inWords, minuteMs } from './problem-words.js';
+import { inWords } from './problem-words.js';
 
 /** A schedule that is this late does not catch up by itself. */
 const criticalLatenessMs = 5 * minuteMs;

@@ -12,6 +12,7 @@ import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues.js';
 import {
   deleteRunsAt,
@@ -188,7 +189,7 @@ const arrivalOfRun = ({ schedule, run, queue, payload }: RunTask) => {
   const { task } = schedule.configuration;
   const threadId = scheduledThreadId(recurrenceOf(schedule), task.threadId);
   const arrival = arrivalOf(queue, { ...task, threadId, payload });
-  const origin = JSON.stringify({ name: schedule.name, dueAt: new Date(run.dueAtMs).toISOString() });
+  const origin = JSON.stringify({ name: schedule.name, dueAt: isoTime(run.dueAtMs) });
   return { ...arrival, attributes: { ...arrival.attributes, schedule: origin } };
 };
 

@@ -1,4 +1,5 @@
 /** Finds cron expressions that mean something else than their author is likely to expect. */
+import { messageOf } from '../error-message.js';
 import { isSingleDate, parseExpression } from './cron.js';
 
 const form =
@@ -35,7 +36,7 @@ const findSyntaxIssue = (text: string): string | null => {
     if (parseExpression(text).firstFrom(0) === null)
       return 'This time never comes: no such day is in the calendar.';
   } catch (error) {
-    const reason = (error instanceof Error ? error.message : String(error)).replace(/^\w+: /, '');
+    const reason = messageOf(error).replace(/^\w+: /, '');
     // The library's own count of fields allows a year.
     const isOfCount = /space separated parts|requires exactly/.test(reason);
     const what = isOfCount ? '' : `: ${reason.replace(/\.$/, '')}`;

@@ -5,7 +5,8 @@
 import type { CronSpec } from '@spool/contracts';
 import type { NextTime } from '@spool/thread-engine';
 import { Cron, CronPattern } from 'croner';
-import { clockOf, dayMs, findClockChange, type ZoneClock } from './zone-clock.js';
+import { dayMs } from '../time.js';
+import { clockOf, findClockChange, type ZoneClock } from './zone-clock.js';
 
 /** An expression without a zone. A local time is the reading of a clock, written as if it were UTC. */
 export interface Expression {

@@ -1,8 +1,6 @@
 /** How far the clock of a time zone is ahead of UTC at a time, in milliseconds. */
 export type ZoneClock = (timeMs: number) => number;
 
-export const dayMs = 86_400_000;
-
 const offsetForm = /GMT([+\-−])(\d\d):(\d\d)(?::(\d\d))?$/;
 
 const parseOffset = (text: string): number => {
