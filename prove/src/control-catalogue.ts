@@ -62,8 +62,8 @@ const threadLock: Layer = {
   edits: [
     api(
       'store/threads.js',
-      'export const lockThreadsByKey = `SELECT ${columns} ${byKeys} FOR UPDATE`;',
-      'export const lockThreadsByKey = `SELECT ${columns} ${byKeys}`;',
+      'export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;',
+      'export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;',
     ),
     api('core/transaction/locked-tasks.js', 'if (locations.length === 1 && typeof', 'if (false && typeof'),
   ],

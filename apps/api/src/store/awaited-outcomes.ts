@@ -6,10 +6,10 @@ import { deferRows, deletionById, idValues, rowTable } from './sql.js';
 import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.js';
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
-const markById = 'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.awaited = 1 WHERE t.id IN (?)';
+const markById = 'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.awaited = 1 WHERE t.id IN (?)';
 const copyLiveToOutcomes = `
   INSERT INTO awaited_endings (id, expires_at, record, payload, result)
-  SELECT t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record, t.payload, j.result
+  SELECT /* any order */ t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record, t.payload, j.result
   FROM ${rowTable({ id: 'BIGINT', record: json, result: json })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';

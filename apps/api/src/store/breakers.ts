@@ -4,7 +4,8 @@ import type { QueueRecord } from './queues.js';
 import { idValues, readClock } from './sql.js';
 
 const lockByQueue = 'INSERT INTO breakers (queue_id) VALUES (?) ON DUPLICATE KEY UPDATE turns = turns + 1';
-const selectByQueues = 'SELECT queue_id, state FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
+const selectByQueues =
+  'SELECT /* any order */ queue_id, state FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
 const updateByQueue = 'UPDATE breakers SET state = ? WHERE queue_id = ?';
 const deleteByQueue = 'DELETE FROM breakers WHERE queue_id = ?';
 const refundById = `

@@ -8,7 +8,7 @@ const lockKeys = (count: number): string => `
   VALUES ${Array.from({ length: count }, () => `(?, ?, ${noTask}, NOW(3))`).join(', ')}
   ON DUPLICATE KEY UPDATE task_id = task_id`;
 const selectKeys = `
-  SELECT dedup_key, task_id, digest, expires_at > NOW(3) AS is_open FROM dedup_keys FORCE INDEX (PRIMARY)
+  SELECT /* any order */ dedup_key, task_id, digest, expires_at > NOW(3) AS is_open FROM dedup_keys FORCE INDEX (PRIMARY)
   WHERE queue_id = ? AND dedup_key IN (?)`;
 const storeKeys =
   'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest) VALUES ? ' +

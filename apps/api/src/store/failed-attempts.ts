@@ -49,7 +49,7 @@ const selectLatestByTask = `
   SELECT a.task_id, a.error_type, a.error_message FROM ${joinByTask}
   WHERE a.attempt = (SELECT MAX(b.attempt) FROM failed_attempts b WHERE b.task_id = j.id)`;
 const deleteAttemptsByTask = `
-  DELETE a, g FROM ${idTable} j
+  DELETE /* any order */ a, g FROM ${idTable} j
   LEFT JOIN task_logs g FORCE INDEX (PRIMARY) ON g.task_id = j.id
   LEFT JOIN failed_attempts a FORCE INDEX (PRIMARY) ON a.task_id = j.id`;
 

@@ -54,13 +54,13 @@ const carriedWithAttempt = carriedColumns
   .join(', ');
 const copyLiveToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns})
-  SELECT t.id, ${carriedWithAttempt}, j.state, j.ended, j.result, j.worker, j.started, j.token, j.successor,
+  SELECT /* any order */ t.id, ${carriedWithAttempt}, j.state, j.ended, j.result, j.worker, j.started, j.token, j.successor,
     j.error_type, j.error_message
   FROM ${rowTable(finishedColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 /** A task that completed without a result: its lease has all that is kept. */
 const copyCompletedToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, worker_id, started_at, settled_token)
-  SELECT t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, l.worker_id,
+  SELECT /* any order */ t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, l.worker_id,
     IF(l.task_id = t.id, l.started_at, ?), l.token
   FROM tasks t FORCE INDEX (PRIMARY) STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY)
     ON l.slot = ${leaseKeyOfTask('t')}

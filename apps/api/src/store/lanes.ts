@@ -49,10 +49,10 @@ const selectFirstParked = `
 const selectKeyed = `
   SELECT r.id FROM (SELECT id, limit_key ${fromReadyAfter} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
 const lockForParking = `
-  SELECT id, limit_key FROM tasks FORCE INDEX (PRIMARY)
+  SELECT /* any order */ id, limit_key FROM tasks FORCE INDEX (PRIMARY)
   WHERE id IN (?) AND queue_id = ? AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 const parkById =
-  'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
+  'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
 const insertLanes = `INSERT INTO lanes (queue_id, lane, ${positionColumns}) VALUES ? ON DUPLICATE KEY UPDATE`;
 const lockLanes = `${insertLanes} id = id`;
 const storeLanes = `${insertLanes} ready_priority = VALUES(ready_priority), ready_at = VALUES(ready_at), id = VALUES(id)`;

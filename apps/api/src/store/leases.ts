@@ -79,15 +79,15 @@ export interface LeaseRow {
 
 const columns =
   'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at, l.timeout_ms, l.reserved_ids, l.reserved_at';
-const selectByKey = `SELECT ${columns} FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot IN (?)`;
+const selectByKey = `SELECT /* any order */ ${columns} FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot IN (?)`;
 const lockByKey = `${selectByKey} FOR UPDATE`;
 const deleteByKey = deletionByKey('leases', 'slot');
 const extendByKey = `
-  UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', expires: 'DATETIME(3)', progress: 'TEXT CHARACTER SET utf8mb4' })} j
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', expires: 'DATETIME(3)', progress: 'TEXT CHARACTER SET utf8mb4' })} j
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
   SET l.expires_at = j.expires, l.heard_at = NOW(3), l.progress = COALESCE(j.progress, l.progress)`;
 const passByKey = `
-  UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', task: 'BIGINT', started: 'DATETIME(3)', expires: 'DATETIME(3)', reserved: 'TEXT CHARACTER SET ascii', keeps: 'INT' })} j
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', task: 'BIGINT', started: 'DATETIME(3)', expires: 'DATETIME(3)', reserved: 'TEXT CHARACTER SET ascii', keeps: 'INT' })} j
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
   SET l.task_id = j.task, l.started_at = j.started, l.expires_at = j.expires, l.heard_at = NOW(3),
     l.reserved_ids = j.reserved, l.progress = IF(j.keeps, l.progress, NULL)`;

@@ -10,7 +10,7 @@ const lockQueueBucket = `
   INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at) VALUES (?, '', 0, NOW(3))
   ON DUPLICATE KEY UPDATE claims = claims + 1`;
 const selectBuckets = `
-  SELECT limit_key, missing_tokens, counted_at FROM rate_buckets FORCE INDEX (PRIMARY)
+  SELECT /* any order */ limit_key, missing_tokens, counted_at FROM rate_buckets FORCE INDEX (PRIMARY)
   WHERE queue_id = ? AND limit_key IN (?)`;
 const upsertBuckets = `
   INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at, expires_at) VALUES ?

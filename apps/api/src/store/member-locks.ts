@@ -21,7 +21,7 @@ type MemberRow = ThreadRow &
 
 /** Outer joins are read from left to right, which is the order of the locks. */
 const lockMemberRows = `
-  SELECT h.thread_id AS own_thread_id, h.front_task_id, h.size, h.last_arrival_at, h.scope_queue_id, h.pinned, o.held_at,
+  SELECT /* any order */ h.thread_id AS own_thread_id, h.front_task_id, h.size, h.last_arrival_at, h.scope_queue_id, h.pinned, o.held_at,
     o.dead_task_id, ${liveColumns}, l.token, l.task_id, l.queue_id AS lease_queue_id, l.worker_id, l.started_at,
     l.expires_at, l.timeout_ms, l.reserved_ids, l.reserved_at
   FROM threads h FORCE INDEX (PRIMARY)

@@ -60,7 +60,7 @@ const lockByNameShared = `${selectByName} LOCK IN SHARE MODE`;
 const selectByIds = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.id IN (?)`;
 const selectByIdsWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.id IN (?)`;
 const lockByIdsShared = `
-  SELECT ${queueRows.select('q')} FROM queues q FORCE INDEX (PRIMARY) WHERE q.id IN (?) LOCK IN SHARE MODE`;
+  SELECT /* any order */ ${queueRows.select('q')} FROM queues q FORCE INDEX (PRIMARY) WHERE q.id IN (?) LOCK IN SHARE MODE`;
 const selectAnyLiveTask = 'SELECT 1 FROM tasks WHERE queue_id = ? LIMIT 1';
 const selectAnyDeadTask = 'SELECT 1 FROM dead_tasks WHERE queue_id = ? LIMIT 1';
 

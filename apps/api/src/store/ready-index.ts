@@ -94,7 +94,7 @@ const selectReadyTypes = `
     FROM (${stepEntries}) r GROUP BY r.type, r.ready_priority)
   UNION ALL ${stepEnd('NULL, ready_priority, ready_at, ready_at, id')}`;
 const lockReadyById = `
-  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  SELECT /* any order */ ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 /** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
 const lockEntries = (selectEntries: string, id: string): string => `
@@ -106,7 +106,7 @@ const withTotals = (selectEntries: string): string => `
   SELECT e.*, SUM(e.payload_bytes + ${envelopeBytes}) OVER (ORDER BY ${positionColumns} ROWS UNBOUNDED PRECEDING) AS total
   FROM (${selectEntries}) e`;
 const markClaimedById = `
-  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
+  UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
 const selectWait = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at ${fromMainLane} AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND

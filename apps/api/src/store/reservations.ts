@@ -77,7 +77,7 @@ export interface ReservedMember extends LiveTask {
 }
 
 const lockById = `
-  SELECT ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  SELECT /* any order */ ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) FOR UPDATE SKIP LOCKED`;
 
 /** Locks those of these members that no other transaction is changing, and reads them whole. */

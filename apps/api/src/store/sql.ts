@@ -185,7 +185,7 @@ export const pruningByExpiry = (
 /** Deletes rows of a table by their ids. */
 export const deletionById = (table: string): ((ids: readonly string[]) => Prepared) => {
   const one = `DELETE FROM ${table} WHERE id = ?`;
-  const many = `DELETE t FROM ${idTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+  const many = `DELETE /* any order */ t FROM ${idTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = j.id`;
   return (ids) => (ids.length === 1 ? [one, idValues(ids)] : [many, [idList(ids)]]);
 };
 
@@ -193,7 +193,7 @@ export const deletionById = (table: string): ((ids: readonly string[]) => Prepar
 export const deletionByKey = (table: string, column: string): ((keys: readonly string[]) => Prepared) => {
   const one = `DELETE FROM ${table} WHERE ${column} = ?`;
   const many = `
-    DELETE t FROM ${keyTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.${column} = UNHEX(j.hex)`;
+    DELETE /* any order */ t FROM ${keyTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.${column} = UNHEX(j.hex)`;
   return (keys) => (keys.length === 1 ? [one, keyValues(keys)] : [many, [keyList(keys)]]);
 };
 

@@ -19,7 +19,7 @@ export const parseTags = (stored: string | null): string[] | null =>
 const entryTable = rowTable({ hex: 'VARCHAR(200) CHARACTER SET ascii', id: 'BIGINT' });
 const insertEntries = `INSERT INTO task_tags (tag, task_id) SELECT UNHEX(j.hex), j.id FROM ${entryTable} j`;
 const deleteEntries = `
-  DELETE g FROM ${entryTable} j
+  DELETE /* any order */ g FROM ${entryTable} j
   STRAIGHT_JOIN task_tags g FORCE INDEX (PRIMARY) ON g.tag = UNHEX(j.hex) AND g.task_id = j.id`;
 
 const deferForEntries = (sql: Sql, statement: string, tasks: readonly TaggedTask[]): void => {

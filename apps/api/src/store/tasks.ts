@@ -95,10 +95,10 @@ export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
   `t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
-const selectLocations = `SELECT t.id, t.queue_id, t.thread_key ${byId}`;
-const lockTasksById = `SELECT ${liveColumns} ${byId} FOR UPDATE`;
+const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
+const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
 const updateTasksById = `
-  UPDATE ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)' })} j
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready, t.ready_priority = t.priority,
     t.lane = ''`;
@@ -199,7 +199,7 @@ export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | nu
 };
 
 const selectPayloads = `
-  SELECT t.id, t.payload FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+  SELECT /* any order */ t.id, t.payload FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 
 /** Payloads of live tasks, as JSON texts by id. */
 export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {

@@ -76,12 +76,12 @@ const columns =
 const fromThreads = `
   FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = t.thread_key`;
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
-export const lockThreadsByKey = `SELECT ${columns} ${byKeys} FOR UPDATE`;
+export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
-  SELECT ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority
+  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority
   ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
-const selectThreadsByKey = `SELECT ${columns} ${byKeys}`;
+const selectThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;
 const upsertThreads = (count: number): string => `
   INSERT INTO threads (thread_key, thread_id, scope_queue_id, front_task_id, size, created_at)
   VALUES ${Array<string>(count).fill('(?, ?, ?, 0, 0, NOW(3))').join(', ')}
@@ -91,10 +91,11 @@ const upsertThreads = (count: number): string => `
  * decision is therefore counted: two nodes that decide about one thread at once cannot both commit (ADR 34).
  */
 const updateThreadsByKey = `
-  UPDATE ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)' })} j
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)' })} j
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
   SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1`;
-const pinThreadsByKey = 'UPDATE threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
+const pinThreadsByKey =
+  'UPDATE /* any order */ threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
 const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
 
 const noTask = '0';
@@ -222,7 +223,7 @@ interface MemberRow {
 }
 
 const memberColumns = 't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.thread_key';
-const selectMembers = `SELECT ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
+const selectMembers = `SELECT /* any order */ ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 /**
  * The order names the key as well: without it MySQL reads and sorts the whole thread. The outer LIMIT keeps the
  * servers from merging the derived table, which would run the inner read three times a thread. An inner read that
@@ -368,11 +369,11 @@ export interface MemberPromotion {
 }
 
 const promoteOne = `
-  UPDATE tasks t FORCE INDEX (PRIMARY)
+  UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
   SET t.ready_at = ?, t.attempt = t.attempt + ?, h.front_task_id = t.id, h.size = ? WHERE t.id IN (?)`;
 const promoteMany = `
-  UPDATE ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT' })} j
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
   SET t.ready_at = j.ready, t.attempt = t.attempt + (j.ready IS NULL), h.front_task_id = t.id, h.size = j.size`;

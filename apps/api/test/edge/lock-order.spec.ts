@@ -118,7 +118,7 @@ const tablesLockedBy = ({ text }: RecordedStatement): string[] => {
     (!tablesOfNewRows.includes(insertedInto) || text.includes('ON DUPLICATE KEY UPDATE'));
   const read =
     /^(UPDATE|DELETE)/.test(text) || lockingRead.test(text)
-      ? [...text.matchAll(/(?:FROM|JOIN|^UPDATE) ([a-z_]+)/g)].map(([, table = '']) => table)
+      ? [...text.matchAll(/(?:FROM|JOIN|^UPDATE(?: \/\*.*?\*\/)?) ([a-z_]+)/g)].map(([, table = '']) => table)
       : [];
   return [...(locksInserted ? [insertedInto] : []), ...read];
 };

@@ -58,7 +58,7 @@ describe('Sweeps on several replicas', () => {
       // A sweep that waits for a lock is slower than its interval, and every replica begins another.
       const session = await holdOpen(spool, 'SELECT id FROM tasks WHERE id = ? FOR UPDATE', [ids[100] ?? '']);
       await lapseAtOnce(spool, ids);
-      await session.untilBlocked('SELECT t.id, t.queue_id, t.thread_key, t.thread_id');
+      await session.untilBlocked('SELECT %t.id, t.queue_id, t.thread_key, t.thread_id');
       await session.end();
       await until('200 lapses', async () => countLapses() - before >= 200);
 

@@ -3,16 +3,20 @@ import { toOceanBase } from './oceanbase-dialect.js';
 
 it.each([
   [
-    'SELECT id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) FOR UPDATE',
-    'SELECT /*+ USE_DAS(tasks) */ id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) FOR UPDATE',
+    'SELECT /* any order */ id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) FOR UPDATE',
+    'SELECT /*+ USE_DAS(tasks) */ /* any order */ id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) FOR UPDATE',
   ],
   [
-    '\n  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.attempt = 1',
-    '\n  UPDATE /*+ USE_DAS(t) */ tasks t FORCE INDEX (PRIMARY) SET t.attempt = 1',
+    '\n  UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.attempt = 1',
+    '\n  UPDATE /*+ USE_DAS(t) */ /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.attempt = 1',
   ],
   [
-    'DELETE t FROM (SELECT * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
-    'DELETE /*+ USE_DAS(t) USE_NL(t) */ t FROM (SELECT /*+ USE_DAS(t) USE_NL(t) */ * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
+    'DELETE /* any order */ t FROM (SELECT * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
+    'DELETE /*+ USE_DAS(t) USE_NL(t) */ /* any order */ t FROM (SELECT /*+ USE_DAS(t) USE_NL(t) */ * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
+  ],
+  [
+    'SELECT t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
+    'SELECT /*+ USE_NL(t) */ t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
   ],
   ['SELECT NOW(3) + INTERVAL ? MICROSECOND', 'SELECT NOW(3) + INTERVAL ? / 1000000 SECOND'],
   ['a TEXT CHARACTER SET ascii COLLATE ascii_bin', 'a TEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin'],
@@ -22,6 +26,7 @@ it.each([
 
 it.each([
   'INSERT INTO counters (live) VALUES ? ON DUPLICATE KEY UPDATE live = live + 1',
+  'SELECT id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?)',
   'SELECT id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) ORDER BY id',
   'SELECT 1 FROM tasks t FORCE INDEX (PRIMARY) JOIN dead_tasks d ON d.id = t.id',
   'SELECT 1 FROM tasks t FORCE INDEX (PRIMARY) WHERE NOT EXISTS (SELECT 1 FROM dead_tasks d WHERE d.id = t.id)',

@@ -1,9 +1,13 @@
-const forcedTables = /\b(FROM|JOIN|STRAIGHT_JOIN|UPDATE)\s+([a-z_]+)(?:\s+([a-z]\w*))?\s+FORCE INDEX/g;
+const forcedTables =
+  /\b(FROM|JOIN|STRAIGHT_JOIN|UPDATE(?: \/\*[^*]*\*\/)?)\s+([a-z_]+)(?:\s+([a-z]\w*))?\s+FORCE INDEX/g;
 const blockStarts = /\bSELECT\b|^\s*(?:UPDATE|DELETE)\b/g;
 
-/** Where a plan may rely on the order in which rows arrive. Any join may, unless it is a forced one. */
-const usesOrder =
-  /ORDER BY|GROUP BY|DISTINCT|EXISTS|\(\s*SELECT(?! \* FROM JSON_TABLE)|\b(?:MIN|MAX)\(|JOIN\s+(?![a-z_]+ \w+ FORCE INDEX)/;
+/**
+ * By this comment a statement asks for `USE_DAS`. It promises that neither its plan nor its caller relies on the order
+ * in which rows arrive: it has no ORDER BY, GROUP BY, DISTINCT, MIN, MAX or subquery, and every join is a forced one.
+ * A statement that does not ask is only slower.
+ */
+const anyOrder = '/* any order */';
 
 /**
  * OceanBase may join by hashing a whole table, and keep that plan while the table grows: `USE_NL` looks each row up.
@@ -11,7 +15,7 @@ const usesOrder =
  * But it reuses such a plan of one partition for several, whose rows then arrive out of order.
  */
 const withHints = (statement: string): string => {
-  const isOrderless = !usesOrder.test(statement);
+  const isOrderless = statement.includes(anyOrder);
   const hints = [...statement.matchAll(forcedTables)].flatMap(([, keyword = '', table, alias = table]) => [
     ...(isOrderless ? [`USE_DAS(${alias})`] : []),
     ...(keyword.endsWith('JOIN') ? [`USE_NL(${alias})`] : []),
