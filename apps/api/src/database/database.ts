@@ -64,7 +64,7 @@ export class RetryPolicy {
   }
 }
 
-/** The connection was lost at the COMMIT and the database has not been back since: the transaction may have taken effect. */
+/** The COMMIT failed, and the database cannot say whether the transaction took effect. */
 class UnknownOutcome extends SpoolError {
   override readonly name = 'UnknownOutcome';
 
@@ -223,7 +223,8 @@ export class Database {
         this.isWriteRefused = false;
         return attempt.result;
       } catch (error) {
-        this.isWriteRefused ||= keepsWritesFromWorking(errorKindOf(error));
+        const cause = error instanceof UnknownOutcome ? error.cause : error;
+        this.isWriteRefused ||= keepsWritesFromWorking(errorKindOf(cause));
         await this.waitOrGiveUp(policy, error);
       }
     }

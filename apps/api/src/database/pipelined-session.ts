@@ -142,6 +142,12 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     return isStructured ? response.then(structured) : response;
   }
 
+  /** The first failure ends the queue, so a rollback to a savepoint could never be sent. */
+  override startTransaction(...options: Parameters<MysqlQueryRunner['startTransaction']>): Promise<void> {
+    if (this.isTransactionActive) return Promise.reject(new Error('Transactions cannot be nested.'));
+    return super.startTransaction(...options);
+  }
+
   /** START TRANSACTION travels with the first statements. */
   private async begin(): Promise<void> {
     if (this.options.begin === undefined) this.defer('START TRANSACTION');
@@ -165,7 +171,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   /**
-   * ROLLBACK passes the queue, which sends nothing after a failure. TypeORM ignores an error here, so the connection
+   * ROLLBACK bypasses the queue, which sends nothing after a failure. TypeORM ignores an error here, so the connection
    * ends instead: otherwise its next transaction would commit half of this one.
    */
   private async rollBack(): Promise<void> {

@@ -43,6 +43,7 @@ export class StatementQueue {
   private queue: QueuedStatement[] = [];
   private isSendScheduled = false;
   private isSending = false;
+  private sent = Promise.resolve();
   private failure: { readonly error: unknown } | null = null;
 
   constructor(private readonly connection: PacketSender) {}
@@ -64,11 +65,13 @@ export class StatementQueue {
 
   /** Sends the statements that are still queued. */
   async flush(): Promise<void> {
+    // A statement that nobody awaits can still fail, and then no COMMIT may follow.
+    if (this.isSending) await this.sent;
     while (this.queue.length > 0 && this.failure === null) await this.sendPacket(this.nextPacket());
     if (this.failure !== null) throw this.failure.error;
   }
 
-  /** Rejects every statement from now on. */
+  /** Nothing is sent from now on. A statement that is awaited later gets this error. */
   abort(error: unknown): void {
     this.failure ??= { error };
   }
@@ -80,7 +83,7 @@ export class StatementQueue {
       this.isSendScheduled = true;
       queueMicrotask(() => {
         this.isSendScheduled = false;
-        void this.sendQueue();
+        this.sent = this.sendQueue();
       });
     }
     return response;

@@ -102,3 +102,42 @@ describe('The writes of a repository and of a store in one transaction', () => {
     expect(await counts()).toEqual(before);
   });
 });
+
+describe('A transaction with a failed statement', () => {
+  const duplicate = 'INSERT INTO schema_floor (id, floor) VALUES (1, 0)';
+
+  it('commits nothing when its work nests another transaction', async () => {
+    const before = await counts();
+    const nesting = single().write(async (sql) => {
+      await writeBoth(sql);
+      await sql.manager.transaction(() => sql.change(duplicate));
+    });
+    await expect(nesting).rejects.toThrow('cannot be nested');
+    await single().write(() => Promise.resolve());
+    expect(await counts()).toEqual(before);
+  });
+
+  it('commits nothing when its work ends while that statement is under way', async () => {
+    const before = await counts();
+    const hasty = single().write(async (sql) => {
+      await writeBoth(sql);
+      sql.change(duplicate).catch(() => undefined);
+    });
+    await expect(hasty).rejects.toThrow('Duplicate entry');
+    expect(await counts()).toEqual(before);
+  });
+
+  it('makes the check of health fail when a full disk refuses the packet of its COMMIT', async () => {
+    const { dataSource } = single();
+    await dataSource.query(`
+      CREATE TRIGGER full_disk BEFORE INSERT ON transaction_marks FOR EACH ROW
+      SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1021, MESSAGE_TEXT = 'Disk full'`);
+    try {
+      await expect(single().write(writeBoth)).rejects.toThrow('may have taken effect');
+      await expect(single().requireWrites()).rejects.toMatchObject({ code: 'unavailable' });
+    } finally {
+      await dataSource.query('DROP TRIGGER full_disk');
+    }
+    await single().requireWrites();
+  });
+});

@@ -58,7 +58,7 @@ interface RunParts {
   readonly schedule: () => void;
 }
 
-/** A thread, or a task without one: two of its runs may not overlap. */
+/** A thread, or a task without one. No run starts beside an abandoned run with the same key. */
 const exclusionKeyOf = ({ id, threadId }: LeasedTask): string =>
   threadId === null ? `task ${id}` : `thread ${threadId}`;
 

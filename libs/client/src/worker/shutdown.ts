@@ -32,18 +32,21 @@ export interface ShutdownParts {
  * ```text
  * at once          polls are cancelled, and waiting tasks are released
  * after 2 s        polls that are still open are aborted
- * after graceMs    running handlers get a WorkerStoppedError; the tasks of those that give up are released
+ * after graceMs    running handlers get a WorkerStoppedError; a task is released unless its handler returns a result
  * 5.5 s later      every task that is still held is lost as `stopped`, and the stop ends
  * ```
  *
  * Keepalives and settlements go on until the end, so a lease can be lost during a stop as at any other time. Every loss
- * goes through `Leases.lose`, and the stop has no rule of its own for it:
+ * goes through `Leases.lose`:
  *
  * - The worker emits `leaseLost`, and sends nothing more for the task, not even a release.
  * - A task that does not run is `done` at once.
  * - A running handler gets a LeaseLostError, unless its signal has fired already. Its task is `done` when the handler
- *   returns, or half a second after the signal. The result is dropped.
+ *   returns, or half a second after the signal, and its log has no call in flight. The result is dropped.
  * - The stop goes on for the other tasks. If this task was the last, the stop ends before its grace period does.
+ *
+ * A task that arrives during the stop is released twice: by the cancel of its poll, and by the worker. The refusal of
+ * the second release is no loss.
  */
 export class Shutdown {
   /** Null until the stop begins. */

@@ -244,6 +244,18 @@ describe('A waiting caller', () => {
     expect(caller.response).toEqual(['1']);
   });
 
+  it('is in no further claim when it disconnects during one that serves only another caller', async () => {
+    const { claims, claimAt, add } = setUp();
+    const connection = new AbortController();
+    add('first');
+    add('second');
+    const caller = add('caller', { ...patient, disconnected: connection.signal });
+    await claimAt(0).give(['1']);
+    connection.abort();
+    await claimAt(1).give(['2'], []);
+    expect([caller.response, claims.length]).toEqual([[], 2]);
+  });
+
   it('gets nothing when it disconnected before its turn', async () => {
     const { queue, claims, claimAt, add } = setUp();
     const connection = new AbortController();

@@ -178,6 +178,7 @@ export class LongPollQueue {
         this.mustPoll = true;
       }
       this.batch = new Set();
+      for (const waiter of batch) if (waiter.hasLeft) this.respondWithNothing(waiter);
       this.restAfter(startedAtMs);
     }
     this.isServing = false;
