@@ -34,9 +34,14 @@ describe('Dialling', () => {
   it('ends a slow handshake although the next address is unusable', async () => {
     const { port, accept, close } = await startCrowded();
     setTimeout(accept, 600);
-    const socket = await dial(addresses('127.0.0.1', '127.0.0.2'), port, never).finally(close);
-    expect(socket.remotePort).toBe(port);
-    socket.destroy();
+    try {
+      // Closing the server resets the socket, which then has no peer.
+      const socket = await dial(addresses('127.0.0.1', '127.0.0.2'), port, never);
+      expect(socket.remotePort).toBe(port);
+      socket.destroy();
+    } finally {
+      await close();
+    }
   });
 
   it('takes the next address while the first does not respond', async () => {

@@ -2,6 +2,7 @@ import type { HealthProblemKind } from '@spool/contracts';
 import { Column, Entity, PrimaryGeneratedColumn, Raw } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
 import { TimeColumn } from './columns.js';
+import { insertEntity } from './insert-entity.js';
 
 @Entity('alert_silences')
 export class SilenceRecord {
@@ -23,13 +24,9 @@ export const listSilences = ({ manager }: Sql): Promise<SilenceRecord[]> =>
   manager.find(SilenceRecord, { where: { untilMs: ending('>') }, order: { untilMs: 'ASC', id: 'ASC' } });
 
 /** Stores a silence and returns its id. Those that have ended go with it, so the table needs no job. */
-export const insertSilence = async (
-  { manager }: Sql,
-  silence: Omit<SilenceRecord, 'id'>,
-): Promise<string> => {
-  await manager.delete(SilenceRecord, { untilMs: ending('<=') });
-  const { identifiers } = await manager.insert(SilenceRecord, { ...silence });
-  return String(identifiers[0]?.['id']);
+export const insertSilence = async (sql: Sql, silence: Omit<SilenceRecord, 'id'>): Promise<string> => {
+  await sql.manager.delete(SilenceRecord, { untilMs: ending('<=') });
+  return await insertEntity(sql, SilenceRecord, silence);
 };
 
 export const deleteSilence = async ({ manager }: Sql, id: string): Promise<void> => {

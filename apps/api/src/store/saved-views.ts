@@ -2,6 +2,7 @@ import { limits, type NewView } from '@spool/contracts';
 import { Column, Entity, PrimaryGeneratedColumn, VirtualColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
 import { BytesTextColumn, digits, FlagColumn, utf8 } from './columns.js';
+import { insertEntity } from './insert-entity.js';
 
 const ownerOf = (alias: string): string =>
   `SELECT o.username FROM operators o WHERE o.id = ${alias}.operator_id`;
@@ -26,14 +27,11 @@ export const readSharedViews = ({ manager }: Sql): Promise<ViewRecord[]> =>
   manager.find(ViewRecord, { where: { shared: true }, take: limits.sharedViews });
 
 /** Stores a new view; returns its id. */
-export const insertView = async (
-  { manager }: Sql,
+export const insertView = (
+  sql: Sql,
   operatorId: string,
   { name, filter, shared }: NewView,
-): Promise<string> => {
-  const { identifiers } = await manager.insert(ViewRecord, { operatorId, name, filter, shared });
-  return String(identifiers[0]?.['id']);
-};
+): Promise<string> => insertEntity(sql, ViewRecord, { operatorId, name, filter, shared });
 
 /** Replaces the filter and the sharing of a view. */
 export const updateView = async (

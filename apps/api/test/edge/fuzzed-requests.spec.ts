@@ -4,6 +4,7 @@ import { bodyBytesOf, type Route } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
 import { Cursors } from '../../src/shared/cursor.js';
+import { Keyring } from '../../src/shared/keyring.js';
 import { storeChannel } from '../../src/store/alert-channels.js';
 import { makeOperator, signInAdmin } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
@@ -60,7 +61,7 @@ beforeAll(async () => {
     to: [],
   } as const;
   const channel = { name: 'on-call', settings, url: (await startReceiver()).url, secret: 'whsec_' };
-  await spool.database.write(async (sql) => storeChannel(sql, channel));
+  await spool.database.write(async (sql) => storeChannel(sql, new Keyring([]), channel));
   await signInAdmin(spool);
   callSignedIn = (await signInAdmin(spool)).call;
   for (const entry of withPages) cursors.set(entry.name, await secondPageOf(entry));
