@@ -35,7 +35,7 @@ export default {
   reporters: ['clear-text', 'json'],
   jsonReporter: { fileName: '.data/mutations.json' },
   clearTextReporter: { allowColor: false, logTests: false, reportTests: false },
-  // The mutants without an effect are 8 of 500.
+  // The margin is for mutants without an effect.
   thresholds: { high: 98, low: 98, break: 98 },
   allowEmpty: false,
 };
