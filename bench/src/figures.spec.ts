@@ -28,7 +28,12 @@ describe('figuresOf', () => {
     side: RunResult['side'],
     value: number,
     workload: RunResult['workload'] = 'W1',
-  ): RunResult => ({ workload, side, readings: [{ metric: 'drained', unit: 'tasks/s', value }], errors: [] });
+  ): RunResult => ({
+    workload,
+    side,
+    readings: [{ metric: 'drained', unit: 'tasks/s', value, size: '9 tasks' }],
+    errors: [],
+  });
 
   it('summarises the rounds of each side', () => {
     const results = [
@@ -43,8 +48,8 @@ describe('figuresOf', () => {
         metric: 'drained',
         unit: 'tasks/s',
         sides: [
-          { side: 'groupmq', median: 20, lowest: 10, highest: 30 },
-          { side: 'pg-boss', median: 1, lowest: 1, highest: 1 },
+          { side: 'groupmq', size: '9 tasks', median: 20, lowest: 10, highest: 30 },
+          { side: 'pg-boss', size: '9 tasks', median: 1, lowest: 1, highest: 1 },
         ],
       },
     ]);

@@ -97,11 +97,7 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
     reason === null ? [] : [`${sides[side].title} was not measured: ${reason}.`],
   );
   const { summary, details } = reportResults(
-    plan.map(({ workload, size }) => ({
-      workload,
-      ...workloads[workload],
-      size: size[options.form] * options.size,
-    })),
+    plan.map(({ workload }) => ({ workload, ...workloads[workload] })),
     results,
     {
       date: new Date().toISOString().slice(0, 10),

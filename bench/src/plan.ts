@@ -30,9 +30,22 @@ const floor: readonly SideName[] = ['plain-sql-mariadb', 'plain-sql-mysql'];
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
   {
+    workload: 'W14',
+    sides: [...spool, 'groupmq-fsync'],
+    rounds: { short: 2, full: 5 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W15',
+    sides: [...spool, 'bullmq-fsync'],
+    rounds: { short: 2, full: 5 },
+    size: { short: 0.2, full: 1 },
+  },
+  { workload: 'W16', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.2, full: 1 } },
+  {
     workload: 'W1',
-    sides: [...spool, ...lookahead, 'groupmq-fsync'],
-    moreSides: [...floor, 'spool-oceanbase', 'groupmq', 'pg-boss', 'graphile-worker'],
+    sides: [...spool, 'groupmq-fsync'],
+    moreSides: [...lookahead, ...floor, 'spool-oceanbase', 'groupmq', 'pg-boss', 'graphile-worker'],
     rounds: { short: 2, full: 5 },
     size: { short: 0.4, full: 1 },
   },
@@ -51,7 +64,10 @@ export const plan: readonly PlannedWorkload[] = [
     rounds: { short: 2, full: 5 },
     size: { short: 0.1, full: 1 },
   },
-  { workload: 'W4', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.25, full: 1 } },
+  { workload: 'W17', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
+  { workload: 'W18', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
+  { workload: 'W19', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
+  { workload: 'W4', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.2, full: 1 } },
   { workload: 'W4-idle', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.3, full: 1 } },
   { workload: 'W4-hour', sides: spool, rounds: { short: 0, full: 1 }, size: { short: 0.01, full: 1 } },
   { workload: 'W5', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
@@ -67,9 +83,9 @@ export const plan: readonly PlannedWorkload[] = [
   },
   { workload: 'W9', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
   { workload: 'W10', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
-  { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 1, full: 1 } },
+  { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.5, full: 1 } },
   { workload: 'W12', sides: lookahead, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
-  { workload: 'W13', sides: spool, rounds: { short: 2, full: 5 }, size: { short: 0.4, full: 1 } },
+  { workload: 'W13', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.4, full: 1 } },
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */
@@ -132,9 +148,10 @@ const measureRun = async (
 };
 
 const resultText = ({ workload, side, readings, errors }: RunResult): string => {
-  const figures = readings.map(({ metric, unit, value }) => `${metric} ${value.toPrecision(4)} ${unit}`);
-  const lines = [`${workload} ${side}: ${figures.join(', ')}`];
-  return [...lines, ...errors.map((error) => `  WRONG: ${error}`)].join('\n');
+  const figures = readings.map(
+    ({ metric, unit, value, size }) => `  ${metric}: ${Number(value.toPrecision(4))} ${unit} (${size})`,
+  );
+  return [`${workload} ${side}`, ...figures, ...errors.map((error) => `  WRONG: ${error}`)].join('\n');
 };
 
 /** Measures the runs one after the other, each in a fresh process and on an empty server; the signal ends early. */

@@ -1,5 +1,5 @@
 /** The unit of a figure. */
-export type Unit = 'tasks/s' | 'ms' | 'MB' | 'µs/task' | 'per task';
+export type Unit = 'tasks/s' | 'ms' | 'MB' | 'µs/task' | 'per task' | 'ratio';
 
 /** One measured value of one run. */
 export interface Reading {
@@ -7,6 +7,22 @@ export interface Reading {
   readonly unit: Unit;
   readonly value: number;
 }
+
+/** A reading with the amount of work that really ran for it, such as "20,000 tasks". */
+export interface SizedReading extends Reading {
+  readonly size: string;
+}
+
+export const sized = (size: string, readings: readonly Reading[]): SizedReading[] =>
+  readings.map((reading) => ({ ...reading, size }));
+
+export const tasksText = (count: number): string => `${count.toLocaleString('en')} tasks`;
+
+export const ratioReading = (metric: string, dividend: Reading, divisor: Reading): Reading => ({
+  metric,
+  unit: 'ratio',
+  value: dividend.value / divisor.value,
+});
 
 /** The value below which a share (0 to 1) of the values lies, by nearest rank. Throws for no values. */
 export const quantile = (values: readonly number[], share: number): number => {

@@ -1,11 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { RunResult } from './figures.js';
-import type { Reading } from './readings.js';
+import type { SizedReading } from './readings.js';
 import { placeResults, reportResults } from './report.js';
 
 const workloads = [
-  { workload: 'W1', title: 'W1: threads', purpose: 'Keyed work.', size: 0.4 },
-  { workload: 'W2', title: 'W2: free', purpose: 'Free work.', size: 1 },
+  { workload: 'W1', title: 'W1: threads', purpose: 'Keyed work.', section: 'Batches and a single thread' },
+  { workload: 'W2', title: 'W2: free', purpose: 'Free work.', section: 'Batches and a single thread' },
+  { workload: 'W14', title: 'Calls', purpose: 'Single calls.', section: 'Ordinary calls' },
 ] as const;
 const header = {
   date: '2031-02-03',
@@ -15,10 +16,15 @@ const header = {
   absent: ['pg-boss was not measured: its server is not on this machine.'],
 };
 
-const rate = (value: number): Reading => ({ metric: 'drained', unit: 'tasks/s', value });
-const delay = (value: number): Reading => ({ metric: 'p50', unit: 'ms', value });
+const rate = (value: number, size = '500 tasks'): SizedReading => ({
+  metric: 'drained',
+  unit: 'tasks/s',
+  value,
+  size,
+});
+const delay = (value: number): SizedReading => ({ metric: 'p50', unit: 'ms', value, size: '6 s' });
 const run = (
-  readings: readonly Reading[],
+  readings: readonly SizedReading[],
   side: RunResult['side'] = 'spool-mariadb',
   errors: readonly string[] = [],
 ): RunResult => ({ workload: 'W1', side, readings, errors });
@@ -27,7 +33,7 @@ const report = (...results: RunResult[]) => reportResults(workloads, results, he
 describe('reportResults', () => {
   it('has the measured workloads only', () => {
     for (const text of Object.values(report(run([rate(9_000)])))) {
-      expect(text).toContain('| W1: threads | drained, tasks/s | 9,000 |');
+      expect(text).toContain('| W1: threads | drained, tasks/s | 500 tasks | 9,000 |');
       expect(text).not.toContain('W2');
       expect(text).toContain('Every round was correct.');
     }
@@ -40,10 +46,18 @@ describe('reportResults', () => {
       expect(ending).toContain(part);
   });
 
-  it('names the workloads that did not run at their full size', () => {
-    const full: RunResult = { ...run([rate(1)]), workload: 'W2' };
-    expect(report(run([rate(1)]), full).summary).toContain('full size: W1 at 40%.');
-    expect(report(full).summary).not.toContain('full size');
+  it('states the size of a side that ran another size than its row', () => {
+    const { summary } = report(run([rate(100)]), run([rate(400, '5,000 tasks')], 'groupmq'));
+    expect(summary).toContain('| 500 tasks | 100 | 400 with 5,000 tasks | 0.25 |');
+  });
+
+  it('puts ordinary calls first, and leaves out a section without figures', () => {
+    const { summary } = report(run([rate(1)]), { ...run([rate(2)]), workload: 'W14' });
+    expect(summary.match(/^## .*/gm)).toEqual([
+      '## Ordinary calls',
+      '## Batches and a single thread',
+      '## The run',
+    ]);
   });
 
   it('lists the errors of a run that was not correct', () => {
@@ -53,18 +67,18 @@ describe('reportResults', () => {
     }
   });
 
-  it('has a column for each side, with medians and extremes', () => {
+  it('has a column for each side, with medians, extremes and the ratio to each peer', () => {
     const rounds = [
       run([rate(11_000), delay(12.3)]),
       run([rate(12_345), delay(1.234)]),
       run([rate(13_000), delay(1)]),
     ];
-    expect(report(...rounds, run([rate(7)], 'groupmq')).summary).toContain(
+    expect(report(...rounds, run([rate(24_000)], 'groupmq')).summary).toContain(
       [
-        '| workload | figure | Spool on MariaDB | groupmq as shipped (not durable) |',
-        '| --- | --- | --: | --: |',
-        '| W1: threads | drained, tasks/s | 12,300 (11,000–13,000) | 7 |',
-        '|  | p50, ms | 1.23 (1.00–12) |  |',
+        '| workload | figure | size | Spool on MariaDB | groupmq as shipped (not durable) | Spool on MariaDB ÷ groupmq as shipped |',
+        '| --- | --- | --- | --: | --: | --: |',
+        '| W1: threads | drained, tasks/s | 500 tasks | 12,300 (11,000–13,000) | 24,000 | 0.51 |',
+        '|  | p50, ms | 6 s | 1.23 (1.00–12) |  |  |',
       ].join('\n'),
     );
   });
@@ -73,17 +87,17 @@ describe('reportResults', () => {
     const { summary } = report(run([rate(7)], 'groupmq'), { ...run([rate(5)]), workload: 'W2' });
     expect(summary).toContain(
       [
-        '| workload | figure | Spool on MariaDB |',
-        '| --- | --- | --: |',
-        '| W2: free | drained, tasks/s | 5 |',
+        '| workload | figure | size | Spool on MariaDB |',
+        '| --- | --- | --- | --: |',
+        '| W2: free | drained, tasks/s | 500 tasks | 5 |',
       ].join('\n'),
     );
   });
 
   it('has the costs per task and the purposes in the details only', () => {
-    const cost: Reading = { metric: 'CPU of the service', unit: 'µs/task', value: 233 };
+    const cost: SizedReading = { metric: 'CPU of the service', unit: 'µs/task', value: 233, size: '9 tasks' };
     const { summary, details } = report(run([rate(1), cost]));
-    for (const part of ['CPU of the service, µs/task | 233', 'Keyed work.']) {
+    for (const part of ['CPU of the service, µs/task | 9 tasks | 233', 'Keyed work.']) {
       expect(details).toContain(part);
       expect(summary).not.toContain(part);
     }

@@ -2,9 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem, type } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { type Figure, figuresOf, formatValue, type RunResult, type Spread } from './figures.js';
+import { figuresOf, type RunResult } from './figures.js';
 import type { Unit } from './readings.js';
+import { type Section, sections } from './sections.js';
 import { type ServerName, type SideName, sides } from './sides/catalogue.js';
+import { tablesOf } from './tables.js';
 import type { WorkloadName } from './workloads/catalogue.js';
 import type { Workload } from './workloads/workload.js';
 
@@ -20,11 +22,8 @@ export interface ReportHeader {
 
 interface Reported extends Pick<Workload, 'title' | 'purpose'> {
   readonly workload: WorkloadName;
-  /** The factor on the numbers of tasks and on durations. */
-  readonly size: number;
+  readonly section: Section;
 }
-
-type Measured = Reported & { readonly figures: readonly Figure[] };
 
 const resultsStart = '<!-- results: written by npm run bench -->';
 const resultsEnd = '<!-- end of results -->';
@@ -40,11 +39,22 @@ export const reportResults = (
   const measured = reported
     .filter((one) => results.some(({ workload }) => workload === one.workload))
     .map((one) => ({ ...one, figures: figuresOf(one.workload, results) }));
-  const ending = [correctnessText(results), runText(header, measured)];
-  const sections = measured.flatMap((one) => [`## ${one.workload}`, one.purpose, table([one])]);
+  const ending = [correctnessText(results), runText(header)];
+  const summarised = Object.entries(sections).flatMap(([heading, text]) => {
+    const tables = tablesOf(
+      measured
+        .filter(({ section }) => section === heading)
+        .map(({ title, figures }) => ({
+          title,
+          figures: figures.filter(({ unit }) => !costUnits.has(unit)),
+        })),
+    );
+    return tables.length === 0 ? [] : [`## ${heading}`, text, ...tables];
+  });
+  const detailed = measured.flatMap((one) => [`## ${one.workload}`, one.purpose, ...tablesOf([one])]);
   return {
-    summary: [resultsStart, ...summaryTables(measured), ...ending, resultsEnd].join('\n\n'),
-    details: `${['# Performance', ...sections, ...ending].join('\n\n')}\n`,
+    summary: [resultsStart, ...summarised, '## The run', ...ending, resultsEnd].join('\n\n'),
+    details: `${['# Performance', ...detailed, ...ending].join('\n\n')}\n`,
   };
 };
 
@@ -55,24 +65,6 @@ export const placeResults = (document: string, text: string): string => {
   return `${document.slice(0, start)}${text}${document.slice(end + resultsEnd.length)}`;
 };
 
-const sideNames = (measured: readonly Measured[]): SideName[] => [
-  ...new Set(
-    measured.flatMap(({ figures }) => figures.flatMap((figure) => figure.sides.map(({ side }) => side))),
-  ),
-];
-
-/** Workloads without peers have their own table, which would otherwise be mostly empty cells. */
-const summaryTables = (measured: readonly Measured[]): string[] => {
-  const shown = measured.map((one) => ({
-    ...one,
-    figures: one.figures.filter(({ unit }) => !costUnits.has(unit)),
-  }));
-  const hasPeers = (one: Measured): boolean => sideNames([one]).some((name) => !name.startsWith('spool'));
-  return [shown.filter(hasPeers), shown.filter((one) => !hasPeers(one))]
-    .filter((group) => sideNames(group).length > 0)
-    .map(table);
-};
-
 const correctnessText = (results: readonly RunResult[]): string => {
   const errors = results.flatMap((one) =>
     one.errors.map((text) => `- ${one.workload}, ${one.side}: ${text}`),
@@ -80,50 +72,8 @@ const correctnessText = (results: readonly RunResult[]): string => {
   return errors.length === 0 ? 'Every round was correct.' : ['**Not correct:**', '', ...errors].join('\n');
 };
 
-const runText = (
-  { date, command, machine, versions, absent }: ReportHeader,
-  measured: readonly Measured[],
-): string => {
-  const sizes = measured
-    .filter(({ size }) => size !== 1)
-    .map(({ workload, size }) => `${workload} at ${Number((size * 100).toPrecision(3))}%`);
-  return [
-    `Measured with \`${command}\` on ${date}: ${machine}. ${versions}.`,
-    ...(sizes.length === 0
-      ? []
-      : [`These workloads ran at a share of their full size: ${sizes.join(', ')}.`]),
-    ...absent,
-  ].join('\n\n');
-};
-
-const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-
-const cell = ({ sides: measured, unit }: Figure, name: SideName): string => {
-  const spread = measured.find(({ side }) => side === name);
-  return spread === undefined ? '' : spreadText(spread, unit);
-};
-
-const spreadText = ({ median, lowest, highest }: Spread, unit: Unit): string => {
-  const range = lowest === highest ? '' : ` (${formatValue(lowest, unit)}–${formatValue(highest, unit)})`;
-  return `${formatValue(median, unit)}${range}`;
-};
-
-const sideTitle = (name: SideName): string =>
-  sides[name].isDurable ? sides[name].title : `${sides[name].title} (not durable)`;
-
-/** A row for each figure, a column for each side. */
-const table = (measured: readonly Measured[]): string => {
-  const names = sideNames(measured);
-  const rows = measured.flatMap(({ title, figures }) =>
-    figures.map((figure, index) => [
-      index === 0 ? title : '',
-      `${figure.metric}, ${figure.unit}`,
-      ...names.map((name) => cell(figure, name)),
-    ]),
-  );
-  const head = ['workload', 'figure', ...names.map(sideTitle)];
-  return [head, ['---', '---', ...names.map(() => '--:')], ...rows].map(row).join('\n');
-};
+const runText = ({ date, command, machine, versions, absent }: ReportHeader): string =>
+  [`Measured with \`${command}\` on ${date}: ${machine}. ${versions}.`, ...absent].join('\n\n');
 
 const repository = new URL('../../', import.meta.url);
 const serverTitles: Readonly<Record<ServerName, string>> = {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Endpoint, Side } from './side.js';
+import type { Endpoint, OrdinarySide, Side } from './side.js';
 import type { SpoolSide } from './spool-side.js';
 
 /** A server that a side runs on. */
@@ -81,7 +81,7 @@ export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side
       return (await import('./plain-sql-side.js')).PlainSqlSide.open(endpoint.url);
     case 'groupmq':
     case 'groupmq-fsync':
-      return new (await import('./peers/groupmq-side.js')).GroupmqSide(endpoint.url);
+      return new (await import('./peers/groupmq-side.js')).GroupmqSide(endpoint.url, { isBatching: true });
     case 'bullmq':
     case 'bullmq-fsync':
       return new (await import('./peers/bullmq-side.js')).BullmqSide(endpoint.url);
@@ -90,6 +90,16 @@ export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side
     case 'graphile-worker':
       return (await import('./peers/graphile-worker-side.js')).GraphileWorkerSide.open(endpoint.url);
   }
+};
+
+/** Opens a side with its default settings, for one task per call. */
+export const openOrdinarySide = async (name: SideName, endpoint: Endpoint): Promise<OrdinarySide> => {
+  const { packageName } = sides[name];
+  if (packageName === 'groupmq')
+    return new (await import('./peers/groupmq-side.js')).GroupmqSide(endpoint.url, { isBatching: false });
+  if (packageName === 'bullmq') return new (await import('./peers/bullmq-side.js')).BullmqSide(endpoint.url);
+  if (name.startsWith('spool')) return openSpool(name, endpoint);
+  throw new Error(`The side ${name} has no ordinary calls.`);
 };
 
 const readManifest = (packageName: string): unknown => {

@@ -1,6 +1,8 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
+import { Ledger } from '../ledger.js';
 import { TaskGenerator } from '../task.js';
-import { splitBySender } from './side.js';
+import { callOneByOne, splitBySender } from './side.js';
 
 describe('splitBySender', () => {
   it('keeps the members of a thread with one sender and in order', () => {
@@ -22,5 +24,22 @@ describe('splitBySender', () => {
       [20, 20, 10],
       [20, 20, 10],
     ]);
+  });
+});
+
+describe('callOneByOne', () => {
+  it.each([0, 37])('keeps all callers busy, and each of %d threads in single file', async (threads) => {
+    const ledger = new Ledger({ isOrdered: true });
+    const calls = { open: 0, most: 0 };
+    await callOneByOne(new TaskGenerator().spread(200, threads), 8, async (task) => {
+      ledger.begin(task);
+      calls.open += 1;
+      calls.most = Math.max(calls.most, calls.open);
+      await nextTurn();
+      calls.open -= 1;
+      ledger.end(task, 'completed');
+    });
+    expect(ledger.violations(200)).toEqual([]);
+    expect(calls.most).toBe(8);
   });
 });

@@ -32,6 +32,13 @@ export interface Side {
   close(): Promise<void>;
 }
 
+/** A side that can also be called as its README shows it, with one task per call. */
+export interface OrdinarySide extends Side {
+  add(task: BenchTask): Promise<void>;
+  /** Enqueues in the way that lets a caller repeat the call without a second task. */
+  addRepeatably(task: BenchTask): Promise<void>;
+}
+
 /** Libraries that claim one job at a time gain nothing from more concurrent jobs. */
 const maxConcurrency = 64;
 
@@ -83,6 +90,27 @@ export const sendBatches = async (
   await Promise.all(
     splitBySender(tasks, load).map(async (batches) => {
       for (const batch of batches) await send(batch);
+    }),
+  );
+};
+
+/** Makes one call per task. Callers get even shares, and each thread has one caller, which keeps its order. */
+export const callOneByOne = async (
+  tasks: readonly BenchTask[],
+  callers: number,
+  call: (task: BenchTask) => Promise<void>,
+): Promise<void> => {
+  const shares: BenchTask[][] = Array.from({ length: callers }, () => []);
+  const callerOf = new Map<string | number, number>();
+  for (const task of tasks) {
+    const key = task.threadId ?? task.number;
+    const caller = callerOf.get(key) ?? callerOf.size % callers;
+    callerOf.set(key, caller);
+    shares[caller]?.push(task);
+  }
+  await Promise.all(
+    shares.map(async (share) => {
+      for (const task of share) await call(task);
     }),
   );
 };

@@ -6,7 +6,14 @@ import { fileURLToPath } from 'node:url';
 import { NonRetryableError, SpoolClient, Worker, type WorkerTask } from '@spool/client';
 import { findFreePort } from '../servers/server-process.js';
 import { type BenchTask, type Outcome, readTask } from '../task.js';
-import { type Consumer, type Endpoint, type Load, sendBatches, type Side, untilAborted } from './side.js';
+import {
+  type Consumer,
+  type Endpoint,
+  type Load,
+  type OrdinarySide,
+  sendBatches,
+  untilAborted,
+} from './side.js';
 import path from 'node:path';
 
 /** The queue of every workload. */
@@ -16,11 +23,12 @@ const deadPageSize = 200;
 const pollWaitMs = 20_000;
 
 /** Spool as its users run it: a process of its own over HTTP, through the client and its worker. */
-export class SpoolSide implements Side {
+export class SpoolSide implements OrdinarySide {
   readonly keepsOrder = true;
   private readonly replicas: ApiProcess[];
   /** The clients that producers and workers take in turn. */
   private readonly balanced: SpoolClient[];
+  private readonly repeating: SpoolClient;
   private turn = 0;
 
   private constructor(
@@ -30,6 +38,7 @@ export class SpoolSide implements Side {
   ) {
     this.replicas = [api];
     this.balanced = [client];
+    this.repeating = new SpoolClient({ url: api.url, apiKey: api.apiKey, retry: { idempotencyKeys: true } });
   }
 
   /** Starts the API on an empty database and creates the queue with the default configuration, but for `lookahead`. */
@@ -63,6 +72,14 @@ export class SpoolSide implements Side {
         await this.nextClient().tasks.enqueue(queue, taskInput(only));
       else await this.nextClient().tasks.enqueueBatch(queue, batch.map(taskInput));
     });
+  }
+
+  async add(task: BenchTask): Promise<void> {
+    await this.client.tasks.enqueue(queue, taskInput(task));
+  }
+
+  async addRepeatably(task: BenchTask): Promise<void> {
+    await this.repeating.tasks.enqueue(queue, taskInput(task));
   }
 
   /**
@@ -112,7 +129,8 @@ export class SpoolSide implements Side {
   }
 }
 
-const taskInput = (task: BenchTask) => ({
+/** The body of an enqueue. */
+export const taskInput = (task: BenchTask) => ({
   payload: task,
   limitKey: task.limitKey,
   ...(task.threadId === null ? {} : { threadId: task.threadId }),

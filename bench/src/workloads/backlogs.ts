@@ -1,5 +1,5 @@
 import { Ledger } from '../ledger.js';
-import type { Reading } from '../readings.js';
+import { sized, type SizedReading, tasksText } from '../readings.js';
 import type { Side } from '../sides/side.js';
 import { TaskGenerator } from '../task.js';
 import { Drain, type Loads, rateOf, scaled, warmUp, type Workload } from './workload.js';
@@ -18,12 +18,12 @@ const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: num
   await warmUp(side, generator, backlogLoads);
   const ledger = new Ledger({ isOrdered: side.keepsOrder });
   const count = scaled(measuredTasks, Math.min(1, size * 5));
-  const readings: Reading[] = [];
+  const readings: SizedReading[] = [];
   let filled = 0;
   for (const backlogSize of backlogSizes) {
     if (filled > 0 && backlogSize > 1_000_000 * size) break;
-    const label = backlogSize.toLocaleString('en');
     const wanted = size < 0.1 ? scaled(backlogSize, size) : backlogSize;
+    const label = wanted.toLocaleString('en');
     await side.enqueue(generator.spread(wanted - filled, threadsFor(wanted - filled), label), fillLoad);
     filled = wanted;
     const tasks = generator.spread(count, threadsFor(count), `${label}-measured`);
@@ -33,8 +33,10 @@ const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: num
     const drain = new Drain({ side, ledger, load: backlogLoads.dequeue, target: count });
     const { ended, elapsedMs } = await drain.run();
     readings.push(
-      { metric: `drained at ${label}`, unit: 'tasks/s', value: rateOf(ended, elapsedMs) },
-      { metric: `enqueued at ${label}`, unit: 'tasks/s', value: rateOf(count, enqueuedMs) },
+      ...sized(tasksText(count), [
+        { metric: `drained at a backlog of ${label}`, unit: 'tasks/s', value: rateOf(ended, elapsedMs) },
+        { metric: `enqueued at a backlog of ${label}`, unit: 'tasks/s', value: rateOf(count, enqueuedMs) },
+      ]),
     );
   }
   // The rest of the backlog stays in the queue.
@@ -43,14 +45,14 @@ const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: num
 
 /** W5. */
 export const backlog: Workload = {
-  title: 'W5: a backlog in 1,000 threads',
+  title: 'A backlog in 1,000 threads',
   purpose: 'Whether speed depends on the number of waiting tasks: it must not.',
   run: (side, size) => measureBacklogs(side, size, () => 1_000),
 };
 
 /** W5-threads. */
 export const backlogOfThreads: Workload = {
-  title: 'W5, threads: a backlog with a thread for each task',
+  title: 'A backlog with a thread for each task',
   purpose: 'Whether speed depends on the number of threads: it must not.',
   run: (side, size) => measureBacklogs(side, size, (tasks) => tasks),
 };
@@ -87,19 +89,29 @@ const measureBesideThread = async (side: Side, generator: TaskGenerator, members
 
 /** W6. */
 export const longThread: Workload = {
-  title: 'W6: one thread of 100,000 members beside 1,000 free tasks',
+  title: 'A long thread beside tasks without a thread',
   purpose: 'Whether the size of a thread delays other tasks or its own members: it must not.',
   async run(side, size) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, longThreadLoads);
-    const readings: Reading[] = [];
+    const readings: SizedReading[] = [];
     const violations: string[] = [];
     for (const members of [fewMembers, scaled(manyMembers, size, 1_000)]) {
       const measured = await measureBesideThread(side, generator, members);
-      const label = members === fewMembers ? 'few' : 'many';
+      const label = `${members.toLocaleString('en')} members`;
       readings.push(
-        { metric: `free tasks, ${label} members`, unit: 'tasks/s', value: measured.freePerSecond },
-        { metric: `steps, ${label} members`, unit: 'tasks/s', value: measured.stepsPerSecond },
+        {
+          metric: `other tasks beside ${label}`,
+          unit: 'tasks/s',
+          value: measured.freePerSecond,
+          size: tasksText(freeTaskCount),
+        },
+        {
+          metric: `the thread of ${label}`,
+          unit: 'tasks/s',
+          value: measured.stepsPerSecond,
+          size: tasksText(stepCount),
+        },
       );
       violations.push(...measured.violations);
     }

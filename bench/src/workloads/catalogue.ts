@@ -1,9 +1,12 @@
-import { openSide, openSpool, type SideName } from '../sides/catalogue.js';
+import type { Section } from '../sections.js';
+import { openOrdinarySide, openSide, openSpool, type SideName } from '../sides/catalogue.js';
 import type { Endpoint, Side } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { hour, idle, mixed } from './latency.js';
 import { threadMemory } from './memory.js';
+import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
+import { snapshotInOneThread, snapshotInThreads, snapshotWithoutThreads } from './snapshot.js';
 import {
   failures,
   freeTasks,
@@ -21,7 +24,9 @@ import type { Workload, WorkloadRun } from './workload.js';
 const runnable = <Needed extends Side>(
   workload: Workload<Needed>,
   open: (name: SideName, endpoint: Endpoint) => Promise<Needed>,
+  section: Section = 'Latency, backlogs, failures and push',
 ) => ({
+  section,
   title: workload.title,
   purpose: workload.purpose,
   async run(name: SideName, endpoint: Endpoint, size: number): Promise<WorkloadRun> {
@@ -34,14 +39,14 @@ const runnable = <Needed extends Side>(
   },
 });
 
-const onAnySide = (workload: Workload) => runnable(workload, openSide);
-const onSpool = (workload: Workload<SpoolSide>) => runnable(workload, openSpool);
+const onAnySide = (workload: Workload, section?: Section) => runnable(workload, openSide, section);
+const onSpool = (workload: Workload<SpoolSide>, section?: Section) => runnable(workload, openSpool, section);
 
-/** Every workload, in the order of the report. */
+/** Every workload by its id. */
 export const workloads = {
-  W1: onAnySide(threads),
-  W2: onAnySide(freeTasks),
-  W3: onAnySide(hotThread),
+  W1: onAnySide(threads, 'Batches and a single thread'),
+  W2: onAnySide(freeTasks, 'Batches and a single thread'),
+  W3: onAnySide(hotThread, 'Batches and a single thread'),
   W4: onSpool(mixed),
   'W4-idle': onSpool(idle),
   'W4-hour': onSpool(hour),
@@ -55,6 +60,12 @@ export const workloads = {
   W11: onSpool(lapses),
   W12: onSpool(threadMemory),
   W13: onSpool(pushed),
+  W14: runnable(callsInThreads, openOrdinarySide, 'Ordinary calls'),
+  W15: runnable(callsWithoutThreads, openOrdinarySide, 'Ordinary calls'),
+  W16: onSpool(restCalls, 'Ordinary calls'),
+  W17: onSpool(snapshotInThreads, 'Under an open snapshot'),
+  W18: onSpool(snapshotWithoutThreads, 'Under an open snapshot'),
+  W19: onSpool(snapshotInOneThread, 'Under an open snapshot'),
 };
 
 /** The name of a workload. */

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { SpoolClient } from '@spool/client';
 import { createConnection } from 'mysql2/promise';
 import { Ledger } from '../ledger.js';
-import { median, quantile, type Reading } from '../readings.js';
+import { median, quantile, type Reading, sized, tasksText } from '../readings.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { startProcessorTime } from '../task-costs.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
@@ -126,12 +126,15 @@ const startCommitProbe = async (databaseUrl: string) => {
   };
 };
 
-const memoryReading = (metric: string, megabytes: number | null): Reading[] =>
+/** No reading where the system does not tell the memory. */
+export const memoryReading = (metric: string, megabytes: number | null): Reading[] =>
   megabytes === null ? [] : [{ metric, unit: 'MB', value: megabytes }];
+
+const secondsText = (seconds: number): string => `${Number(seconds.toPrecision(3))} s`;
 
 /** W4. */
 export const mixed: Workload<SpoolSide> = {
-  title: 'W4: enqueue and drain at once, 30 % threaded',
+  title: 'Enqueue and drain at once, 30 % in threads',
   purpose:
     'The peak rate; then, at half of it, the time from the response to the enqueue to the arrival at a worker.',
   async run(side, size) {
@@ -144,14 +147,14 @@ export const mixed: Workload<SpoolSide> = {
     const delays = await measureDelays({ generator, side, seconds }, peak.perSecond / 2);
     const commitsMs = await probe.stop();
     return {
-      readings: [
+      readings: sized(secondsText(seconds), [
         { metric: 'peak', unit: 'tasks/s', value: peak.perSecond },
         { metric: 'to the worker, p50', unit: 'ms', value: quantile(delays.delaysMs, 0.5) },
         { metric: 'to the worker, p99', unit: 'ms', value: quantile(delays.delaysMs, 0.99) },
         { metric: 'one commit meanwhile, p50', unit: 'ms', value: quantile(commitsMs, 0.5) },
         ...memoryReading('API memory before', memoryBefore),
         ...memoryReading('API memory after', side.api.memoryMb()),
-      ],
+      ]),
       violations: [...peak.violations, ...delays.violations],
     };
   },
@@ -162,7 +165,7 @@ const hourTasksPerSecond = 100;
 
 /** W4-hour. */
 export const hour: Workload<SpoolSide> = {
-  title: `W4, an hour at ${hourTasksPerSecond} tasks a second`,
+  title: `A steady ${hourTasksPerSecond} tasks per second`,
   purpose: 'Whether the cost of a task or the memory grows with time: neither must.',
   async run(side, size, endpoint) {
     const phase = { generator: new TaskGenerator(), side, seconds: (3_600 * size) / hourParts };
@@ -174,7 +177,7 @@ export const hour: Workload<SpoolSide> = {
         ...processorTime(delaysMs.length),
         ...memoryReading('API memory', side.api.memoryMb()),
       ];
-      parts[`part ${part}`] = { readings, violations };
+      parts[`part ${part}`] = { readings: sized(secondsText(phase.seconds), readings), violations };
     }
     return sideBySide(parts);
   },
@@ -203,19 +206,19 @@ const measureWakeups = async (side: SpoolSide, client: SpoolClient, count: numbe
 
 /** W4-idle. */
 export const idle: Workload<SpoolSide> = {
-  title: 'W4, idle: a worker that waits',
+  title: 'The wake-up of an idle worker',
   purpose: 'How soon a long poll wakes after an enqueue, on the same replica and on another.',
   async run(side, size) {
     const count = scaled(wakeupCount, size, leastWakeups);
     const same = await measureWakeups(side, side.client, count);
     const other = await measureWakeups(side, await side.openReplica(), count);
     return {
-      readings: [
+      readings: sized(tasksText(count), [
         { metric: 'same replica, median', unit: 'ms', value: median(same) },
         { metric: 'same replica, p99', unit: 'ms', value: quantile(same, 0.99) },
         { metric: 'other replica, median', unit: 'ms', value: median(other) },
         { metric: 'other replica, p99', unit: 'ms', value: quantile(other, 0.99) },
-      ],
+      ]),
       violations: [],
     };
   },

@@ -1,4 +1,4 @@
-import type { Reading } from '../readings.js';
+import { type Reading, sized, tasksText } from '../readings.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { TaskGenerator } from '../task.js';
 import { rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from './workload.js';
@@ -50,19 +50,19 @@ const drainThread = async (side: SpoolSide, members: number): Promise<WorkloadRu
     ...(count.wrong > 0 ? [`${count.wrong} tasks began out of order, or beside another`] : []),
     ...(count.ended < members ? [`${members - count.ended} tasks never completed`] : []),
   ];
-  return { readings, violations };
+  return { readings: sized(tasksText(members), readings), violations };
 };
 
 /** W12. */
 export const threadMemory: Workload<SpoolSide> = {
-  title: 'W12: one thread of 10,000 members, and one of 1,000,000',
+  title: 'Memory while a thread drains',
   purpose: 'Whether the resident memory of service and worker depends on the size of a thread: it must not.',
   async run(side, size) {
     // The heaps grow to their working size first.
     const warm = await drainThread(side, scaled(100_000, size, 50));
     const few = await drainThread(side, scaled(10_000, size));
     const many = await drainThread(side, scaled(1_000_000, size, 200));
-    const { readings, violations } = sideBySide({ few, many });
+    const { readings, violations } = sideBySide({ 'short thread': few, 'long thread': many });
     return { readings, violations: [...warm.violations, ...violations] };
   },
 };

@@ -1,15 +1,17 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Ledger } from '../ledger.js';
-import type { Reading } from '../readings.js';
+import { type Reading, sized, tasksText } from '../readings.js';
 import { PushSide } from '../sides/push-side.js';
 import type { Endpoint, Side } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
 import { type BenchTask, type Outcome, TaskGenerator } from '../task.js';
 import {
+  batches,
   Drain,
   fillAndDrain,
   type Loads,
+  oneByOne,
   rateOf,
   scaled,
   sideBySide,
@@ -18,11 +20,6 @@ import {
 } from './workload.js';
 
 const threadCount = 1_000;
-/** 1,000 concurrent tasks in total: with 1,000 threads no more can run. */
-const batches: Loads = {
-  enqueue: { batchSize: 500, inFlight: 4 },
-  dequeue: { batchSize: 250, inFlight: 4 },
-};
 
 /** Tasks that are enqueued and drained, and what is measured while they are. */
 interface Run {
@@ -39,10 +36,8 @@ const measure = async ({ side, tasks, loads, endpoint }: Run) => {
   const { drainedPerSecond, enqueuedPerSecond, violations } = await fillAndDrain(side, tasks, loads);
   const drained: Reading = { metric: 'drained', unit: 'tasks/s', value: drainedPerSecond };
   const enqueued: Reading = { metric: 'enqueued', unit: 'tasks/s', value: enqueuedPerSecond };
-  return {
-    readings: [drained, enqueued, ...processorTime(tasks.length), ...(await traffic(tasks.length))],
-    violations,
-  };
+  const costs = [...processorTime(tasks.length), ...(await traffic(tasks.length))];
+  return { readings: sized(tasksText(tasks.length), [drained, enqueued, ...costs]), violations };
 };
 
 /** W1 and W2 differ in their threads only. */
@@ -59,14 +54,14 @@ const bulkWorkload = (title: string, purpose: string, threads: number): Workload
 
 /** W1. */
 export const threads = bulkWorkload(
-  'W1: 50,000 tasks in 1,000 threads',
+  'Batches in 1,000 threads',
   'Keyed work, enqueued and then drained by handlers that do nothing.',
   threadCount,
 );
 
 /** W2. */
 export const freeTasks = bulkWorkload(
-  'W2: 50,000 tasks without threads',
+  'Batches without threads',
   'The same without keys, so that queues without groups can be compared.',
   0,
 );
@@ -75,7 +70,7 @@ const pushConcurrency = 500;
 
 /** W13. */
 export const pushed: Workload<SpoolSide> = {
-  title: `W13: the tasks of W1 pushed, concurrency ${pushConcurrency}`,
+  title: `Push in 1,000 threads at concurrency ${pushConcurrency}`,
   purpose: 'Push delivery: one signed request per task, to a receiver that responds at once.',
   async run(spool, size, endpoint) {
     const side = await PushSide.open(spool, pushConcurrency);
@@ -88,15 +83,9 @@ export const pushed: Workload<SpoolSide> = {
   },
 };
 
-/** Only one task of a thread can be claimed at a time. */
-const oneByOne: Loads = {
-  enqueue: { batchSize: 500, inFlight: 1 },
-  dequeue: { batchSize: 1, inFlight: 1 },
-};
-
 /** W3. */
 export const hotThread: Workload = {
-  title: 'W3: one hot thread of 5,000 tasks',
+  title: 'A single thread',
   purpose: 'The speed of single file: no task runs beside another.',
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
@@ -129,7 +118,7 @@ class FailureSchedule {
 
 /** W7. */
 export const failures: Workload<SpoolSide> = {
-  title: 'W7: 10 % of the attempts fail, 1 % die',
+  title: '10 % of the attempts fail, 1 % die',
   purpose: 'The cost of failures, and the rate at which dead tasks are restarted in bulk and run again.',
   async run(side, size) {
     const generator = new TaskGenerator();
@@ -150,8 +139,18 @@ export const failures: Workload<SpoolSide> = {
       restarted === schedule.deadCount ? [] : [`${schedule.deadCount} died, ${restarted} restarted`];
     return {
       readings: [
-        { metric: 'drained', unit: 'tasks/s', value: rateOf(drained.ended, drained.elapsedMs) },
-        { metric: 'restarted', unit: 'tasks/s', value: rateOf(restarted, restartMs) },
+        {
+          metric: 'drained',
+          unit: 'tasks/s',
+          value: rateOf(drained.ended, drained.elapsedMs),
+          size: tasksText(tasks.length),
+        },
+        {
+          metric: 'restarted',
+          unit: 'tasks/s',
+          value: rateOf(restarted, restartMs),
+          size: tasksText(restarted),
+        },
       ],
       violations: [...ledger.violations(tasks.length), ...lost],
     };
@@ -165,7 +164,7 @@ const singleTasks: Loads = {
 
 /** W8. */
 export const singles: Workload = {
-  title: 'W8: one task a request, 64 requests in flight',
+  title: '64 callers, then 64 workers at concurrency 1',
   purpose: 'The effect of merging requests: plain SQL has one transaction for each task, on ten connections.',
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
@@ -175,13 +174,13 @@ export const singles: Workload = {
     const threaded = await measure({ side, tasks, loads: singleTasks, endpoint });
     const withoutThreads = generator.spread(count, 0);
     const free = await measure({ side, tasks: withoutThreads, loads: singleTasks, endpoint });
-    return sideBySide({ threads: threaded, free });
+    return sideBySide({ '1,000 threads': threaded, 'no threads': free });
   },
 };
 
 /** W9. */
 export const saturatedKey: Workload<SpoolSide> = {
-  title: 'W9: 1,000 limited keys behind 100,000 tasks of a saturated one',
+  title: '1,000 limited keys beside a saturated key',
   purpose: 'Whether a saturated key delays the others: it must not.',
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
@@ -197,18 +196,19 @@ export const saturatedKey: Workload<SpoolSide> = {
     await side.client.queues.patch(queue, { limits: { perKey: { maxInProgress: 1 } } });
     await measureOthers();
     const alone = await measureOthers();
+    const saturated = scaled(100_000, size);
     await side.enqueue(
-      keyed(scaled(100_000, size), () => 'saturated'),
+      keyed(saturated, () => 'saturated'),
       batches.enqueue,
     );
     await side.client.tasks.dequeue(queue, { workerId: 'holder', keepaliveTimeoutMs: 3_600_000 });
-    return sideBySide({ alone, behind: await measureOthers() });
+    return sideBySide({ alone, [`behind ${tasksText(saturated)}`]: await measureOthers() });
   },
 };
 
 /** W10. */
 export const replicas: Workload<SpoolSide> = {
-  title: 'W10: the tasks of W1 on one replica and on three',
+  title: 'Batches in 1,000 threads on several replicas',
   purpose: 'The gain and the cost of further replicas on one database.',
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
@@ -224,13 +224,13 @@ export const replicas: Workload<SpoolSide> = {
     const one = await measureOnce();
     await side.scaleOut();
     await side.scaleOut();
-    return sideBySide({ one, three: await measureOnce() });
+    return sideBySide({ 'one replica': one, 'three replicas': await measureOnce() });
   },
 };
 
 /** W11. */
 export const lapses: Workload<SpoolSide> = {
-  title: 'W11: 10,000 leases that lapse at one instant',
+  title: 'Leases that lapse at one instant',
   purpose: 'How soon the threads of a fleet that has died move on.',
   async run(side, size) {
     const { tasks, queues } = side.client;
@@ -244,7 +244,14 @@ export const lapses: Workload<SpoolSide> = {
     await pause(lapsesAtMs - Date.now());
     while ((await queues.get(queue)).counts.inProgress > 0) await pause(50);
     return {
-      readings: [{ metric: 'until the last is swept', unit: 'ms', value: Date.now() - lapsesAtMs }],
+      readings: [
+        {
+          metric: 'until the last is swept',
+          unit: 'ms',
+          value: Date.now() - lapsesAtMs,
+          size: tasksText(count),
+        },
+      ],
       violations: [],
     };
   },

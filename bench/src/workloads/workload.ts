@@ -1,11 +1,11 @@
 import { Ledger } from '../ledger.js';
-import type { Reading } from '../readings.js';
+import type { SizedReading } from '../readings.js';
 import type { Consumer, Endpoint, Load, Side } from '../sides/side.js';
 import type { BenchTask, Outcome, TaskGenerator } from '../task.js';
 
 /** The result of one run of a workload on one side. */
 export interface WorkloadRun {
-  readonly readings: readonly Reading[];
+  readonly readings: readonly SizedReading[];
   /** The violations that the ledger counted, as texts; the readings of a run that has any do not count. */
   readonly violations: readonly string[];
 }
@@ -15,6 +15,7 @@ export interface WorkloadRun {
  * side's database.
  */
 export interface Workload<Needed extends Side = Side> {
+  /** In words and without a size, which each reading states. */
   readonly title: string;
   /** The meaning of the figures, in a sentence. */
   readonly purpose: string;
@@ -34,6 +35,18 @@ export interface Loads {
   readonly enqueue: Load;
   readonly dequeue: Load;
 }
+
+/** 1,000 concurrent tasks in total: with 1,000 threads no more can run. */
+export const batches: Loads = {
+  enqueue: { batchSize: 500, inFlight: 4 },
+  dequeue: { batchSize: 250, inFlight: 4 },
+};
+
+/** Only one task of a thread can be claimed at a time. */
+export const oneByOne: Loads = {
+  enqueue: { batchSize: 500, inFlight: 1 },
+  dequeue: { batchSize: 1, inFlight: 1 },
+};
 
 /** A scaled number of tasks, at least `least` or the whole count. */
 export const scaled = (count: number, size: number, least = 100): number =>

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { Queue, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import type { BenchTask } from '../../task.js';
@@ -8,13 +9,13 @@ import {
   untilAborted,
   type Consumer,
   type Load,
-  type Side,
+  type OrdinarySide,
 } from '../side.js';
 
 const queueName = 'bench';
 
 /** BullMQ on Redis: jobs without groups, added in bulk, run by its own worker. */
-export class BullmqSide implements Side {
+export class BullmqSide implements OrdinarySide {
   readonly keepsOrder = false;
   private readonly connection: Redis;
   private readonly queue: Queue;
@@ -28,6 +29,14 @@ export class BullmqSide implements Side {
     await sendBatches(tasks, load, async (batch) => {
       await this.queue.addBulk(batch.map((task) => ({ name: 'task', data: task })));
     });
+  }
+
+  async add(task: BenchTask): Promise<void> {
+    await this.queue.add('task', task);
+  }
+
+  async addRepeatably(task: BenchTask): Promise<void> {
+    await this.queue.add('task', task, { jobId: randomUUID() });
   }
 
   async drain(consumer: Consumer): Promise<void> {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { Queue, Worker } from 'groupmq';
 import { Redis } from 'ioredis';
 import type { BenchTask } from '../../task.js';
@@ -8,18 +9,21 @@ import {
   untilAborted,
   type Consumer,
   type Load,
-  type Side,
+  type OrdinarySide,
 } from '../side.js';
 
-/** groupmq on Redis: a group for each thread, added through its own batching, run by its own worker. */
-export class GroupmqSide implements Side {
+const groupOf = ({ threadId, number }: BenchTask): string => threadId ?? `free-${number}`;
+
+/** groupmq on Redis: a group for each thread, run by its own worker. */
+export class GroupmqSide implements OrdinarySide {
   readonly keepsOrder = true;
   private readonly redis: Redis;
   private readonly queue: Queue<BenchTask>;
 
-  constructor(redisUrl: string) {
+  /** `isBatching` turns on groupmq's own batching, which is off by default and makes a lone call wait. */
+  constructor(redisUrl: string, { isBatching }: { readonly isBatching: boolean }) {
     this.redis = new Redis(redisUrl, { maxRetriesPerRequest: null });
-    const batching = { size: 100, maxWaitMs: 2 };
+    const batching = isBatching && { size: 100, maxWaitMs: 2 };
     this.queue = new Queue({ redis: this.redis, namespace: 'bench', autoBatch: batching });
   }
 
@@ -28,13 +32,21 @@ export class GroupmqSide implements Side {
       await Promise.all(
         batch.map((task) =>
           this.queue.add({
-            groupId: task.threadId ?? `free-${task.number}`,
+            groupId: groupOf(task),
             data: task,
             orderMs: task.number,
           }),
         ),
       );
     });
+  }
+
+  async add(task: BenchTask): Promise<void> {
+    await this.queue.add({ groupId: groupOf(task), data: task });
+  }
+
+  async addRepeatably(task: BenchTask): Promise<void> {
+    await this.queue.add({ groupId: groupOf(task), data: task, jobId: randomUUID() });
   }
 
   async drain(consumer: Consumer): Promise<void> {
