@@ -1,4 +1,4 @@
-import { createHash, createHmac } from 'node:crypto';
+import { createHmac, hash } from 'node:crypto';
 import { limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import type { Database } from '../database/database.js';
@@ -7,18 +7,18 @@ import type { Caller } from '../shared/caller.js';
 import { readSessionToken } from '../shared/credentials.js';
 import { decrypt, encrypt } from '../shared/encryption.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
-import { lockIdempotencyKey, storeIdempotentResult } from '../store/idempotency-keys.js';
+import { lockIdempotencyKeys, storeIdempotentResults } from '../store/idempotency-keys.js';
 
 /** The form of an `Idempotency-Key`. */
 export const idempotencyKeyForm = new RegExp(`^[ -~]{1,${limits.idempotencyKeyCharacters}}$`);
 
-const digestBytes = 16;
+const digestDigits = 32;
 const scope = 'idempotency';
 
 /** The identity of a request that may be repeated. */
 export interface Idempotency {
-  /** A digest of the caller and its key. */
-  readonly digest: Buffer;
+  /** A digest of the caller and its key, in hexadecimal. */
+  readonly digest: string;
   /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
   readonly secret: Buffer;
 }
@@ -36,17 +36,69 @@ export const readIdempotency = (
     throw validationFailed([{ path: '/headers/idempotency-key', message }]);
   }
   const credentials = headers.authorization ?? readSessionToken(headers.cookie) ?? '';
-  const digest = createHash('sha256').update(`${caller.name}\n${key}`).digest().subarray(0, digestBytes);
+  const digest = hash('sha256', `${caller.name}\n${key}`, 'hex').slice(0, digestDigits);
   const secret = createHmac('sha256', credentials)
     .update(JSON.stringify([key, url, body]))
     .digest();
   return { digest, secret };
 };
 
+/** The refusal of a request whose key belongs to another request. */
+export const keyReused = (): SpoolError =>
+  new SpoolError(
+    'idempotency_key_reused',
+    'A request with this Idempotency-Key took effect, with another address, body or secret: send a new key for a new request.',
+  );
+
+/**
+ * The keys of the requests that share a transaction. Keys and effects are committed together, and a repetition in another
+ * transaction waits for the lock of its key.
+ */
+export class LockedKeys {
+  private constructor(
+    private readonly sql: Sql,
+    private readonly results: Map<string, Buffer>,
+  ) {}
+
+  /** Must come before every other lock of the transaction. */
+  static async lock(sql: Sql, keys: readonly Idempotency[]): Promise<LockedKeys> {
+    const digests = keys.map(({ digest }) => digest);
+    return new LockedKeys(sql, await lockIdempotencyKeys(sql, digests));
+  }
+
+  /** The requests that take effect: those without a key, and the first one of each new key. */
+  firstOf<Request extends { readonly idempotency: Idempotency | null }>(
+    requests: readonly Request[],
+  ): Request[] {
+    const used = new Set(this.results.keys());
+    return requests.filter(({ idempotency }) => {
+      if (idempotency === null) return true;
+      const isFirst = !used.has(idempotency.digest);
+      used.add(idempotency.digest);
+      return isFirst;
+    });
+  }
+
+  /** Stores the results of first requests, which must be plain JSON. */
+  store(results: readonly (readonly [Idempotency, object])[]): void {
+    const encrypted = new Map(
+      results.map(([{ digest, secret }, result]) => [digest, encrypt(secret, scope, JSON.stringify(result))]),
+    );
+    storeIdempotentResults(this.sql, encrypted);
+    for (const [digest, bytes] of encrypted) this.results.set(digest, bytes);
+  }
+
+  /** The result for a repetition, as JSON text; null if the key belongs to another request. */
+  resultOf({ digest, secret }: Idempotency): string | null {
+    const stored = this.results.get(digest);
+    if (stored === undefined) throw new Error('The first request of this key has stored no result.');
+    return decrypt(secret, scope, stored);
+  }
+}
+
 /**
  * Runs the work of a transaction, unless a request with the same `Idempotency-Key` has: then returns that result, which
- * must be plain JSON. Key and effect are committed together, and a concurrent repetition waits for the lock of the key.
- * Throws `idempotency_key_reused`.
+ * must be plain JSON. Throws `idempotency_key_reused`.
  */
 export const runOnce = async <Result extends object>(
   sql: Sql,
@@ -54,19 +106,15 @@ export const runOnce = async <Result extends object>(
   work: () => Promise<Result>,
 ): Promise<Result> => {
   if (idempotency === null) return await work();
-  const { digest, secret } = idempotency;
-  const stored = await lockIdempotencyKey(sql, digest);
-  if (stored === null) {
+  const keys = await LockedKeys.lock(sql, [idempotency]);
+  if (keys.firstOf([{ idempotency }]).length > 0) {
     const result = await work();
-    storeIdempotentResult(sql, digest, encrypt(secret, scope, JSON.stringify(result)));
+    keys.store([[idempotency, result]]);
     return result;
   }
-  const text = decrypt(secret, scope, stored);
-  if (text !== null) return JSON.parse(text) as Result;
-  throw new SpoolError(
-    'idempotency_key_reused',
-    'A request with this Idempotency-Key took effect, with another address, body or secret: send a new key for a new request.',
-  );
+  const text = keys.resultOf(idempotency);
+  if (text === null) throw keyReused();
+  return JSON.parse(text) as Result;
 };
 
 /** Runs a transaction as {@link runOnce} does. */

@@ -1,27 +1,47 @@
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { deletionByKey } from './sql.js';
+import { HexBytes } from '../database/statement-text.js';
+import { deletionByKey, keyValues } from './sql.js';
 
-const lockKey = `
-  INSERT INTO idempotency_keys (digest, expires_at) VALUES (?, NOW(3) + INTERVAL ${limits.idempotencyKeyMs / 1_000} SECOND)
+const expiry = `NOW(3) + INTERVAL ${limits.idempotencyKeyMs / 1_000} SECOND`;
+const lockKeys = (count: number): string => `
+  INSERT INTO idempotency_keys (digest, expires_at) VALUES ${Array.from({ length: count }, () => `(?, ${expiry})`).join(', ')}
   ON DUPLICATE KEY UPDATE digest = digest`;
-const selectResult = 'SELECT result FROM idempotency_keys WHERE digest = ?';
-const updateResult = 'UPDATE idempotency_keys SET result = ? WHERE digest = ?';
+const selectResults = `
+  SELECT /* any order */ digest, result FROM idempotency_keys FORCE INDEX (PRIMARY)
+  WHERE digest IN (?) AND result IS NOT NULL`;
+/** Every row exists, so its expiry stays. */
+const storeResults = (count: number): string => `
+  INSERT INTO idempotency_keys (digest, expires_at, result) VALUES ${Array.from({ length: count }, () => '(?, NOW(3), ?)').join(', ')}
+  ON DUPLICATE KEY UPDATE result = VALUES(result)`;
 const selectExpired = `
   SELECT digest FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
 const deleteKeys = deletionByKey('idempotency_keys', 'digest');
 
-/** Locks a key, or creates it. Returns the result of its first request; null for a new key. */
-export const lockIdempotencyKey = async (sql: Sql, digest: Buffer): Promise<Buffer | null> => {
-  sql.defer(lockKey, [digest]);
-  const [row] = await sql.rows<{ result: Buffer | null }>(selectResult, [digest]);
-  return row?.result ?? null;
+/**
+ * Locks keys in order, or creates them. Returns the results of the first requests by digest; a new key has none. A
+ * digest is 32 hexadecimal digits.
+ */
+export const lockIdempotencyKeys = async (
+  sql: Sql,
+  digests: readonly string[],
+): Promise<Map<string, Buffer>> => {
+  const keys = keyValues(digests);
+  if (keys.length === 0) return new Map();
+  sql.defer(lockKeys(keys.length), keys);
+  const rows = await sql.rows<{ digest: Buffer; result: Buffer }>(selectResults, [keys]);
+  return new Map(rows.map(({ digest, result }) => [digest.toString('hex'), result]));
 };
 
-/** Stores the result of a key that this transaction has created. */
-export const storeIdempotentResult = (sql: Sql, digest: Buffer, result: Buffer): void =>
-  sql.defer(updateResult, [result, digest]);
+/** Stores the results of keys that this transaction has created, by digest. */
+export const storeIdempotentResults = (sql: Sql, results: ReadonlyMap<string, Buffer>): void => {
+  if (results.size === 0) return;
+  sql.defer(
+    storeResults(results.size),
+    [...results].flatMap(([digest, result]) => [new HexBytes(digest), result]),
+  );
+};
 
 /** Deletes up to `limit` expired keys; returns how many. */
 export const pruneIdempotencyKeys = async (sql: Sql, limit: number): Promise<number> => {

@@ -314,7 +314,17 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       await enqueue([{ threadId: 'a', dedupKey: 'once' }, { threadId: 'a' }, {}]);
       await enqueue([{ threadId: 'a', scheduledAt: '2001-01-01T00:00:00Z' }]);
       await enqueue([{ threadId: 'b', limitKey: 'a' }], 'limited');
+      const tasks = [newTask.parse({ payload: null, threadId: 'a' })];
+      await Promise.all(
+        ['d', 'c', 'b', 'a', 'b'].map((digit) =>
+          service.enqueues.enqueue('orders', tasks, audit, {
+            digest: digit.repeat(32),
+            secret: Buffer.alloc(32),
+          }),
+        ),
+      );
     },
+    'idempotency_keys',
     'queues',
     'dedup_keys',
     'threads',

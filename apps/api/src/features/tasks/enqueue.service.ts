@@ -1,65 +1,27 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
-import { phaseOf } from '@spool/thread-engine';
-import {
-  type Arrival,
-  arrivalOf,
-  insertPlaced,
-  type PlacedTask,
-  placeTasks,
-} from '../../core/change/insert.js';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transaction/call-batcher.js';
-import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { TransactionConflict } from '../../database/database-error.js';
-import type { Sql } from '../../database/pipelined-session.js';
-import { type Idempotency, runOnce } from '../../http/idempotency.js';
-import { RawJson } from '../../http/json.js';
-import { toAttributesResponse, toTaskResponse } from '../../http/task-presenter.js';
-import { type AuditContext, requireSharedThreads } from '../../shared/caller.js';
-import { idsOf } from '../../shared/collections.js';
-import { queueNotFound } from '../../shared/spool-error.js';
-import { isoTime } from '../../shared/time.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { markAwaited, mayLoseOutcomes } from '../../store/awaited-outcomes.js';
-import { markChanged } from '../../store/changes.js';
-import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
-import type { InsertedIds } from '../../store/task-inserts.js';
-import { readWholeTask } from '../../store/task-views.js';
-import {
-  type AcceptedTask,
-  allNew,
-  applyDedupKeys,
-  type Deduplicated,
-  hasDedupKey,
-  isReplacing,
-  openWindows,
-  withLastReplacements,
-} from './deduplication.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { type Idempotency, keyReused } from '../../http/idempotency.js';
+import type { AuditContext } from '../../shared/caller.js';
+import { isReplacing } from './deduplication.js';
+import { enqueueOnce, type EnqueueOutcome } from './enqueue-once.js';
+import { type EnqueueCall, enqueueIn, responsesOf } from './enqueue.js';
 
-interface EnqueueCall {
-  readonly tasks: readonly NewTask[];
-  readonly audit: AuditContext;
-  readonly idempotency: Idempotency | null;
-}
-
-/** Whether a call needs a transaction of its own: it commits with its key, or its effect depends on the call before it. */
-const runsAlone = ({ tasks, idempotency }: EnqueueCall): boolean =>
-  idempotency !== null || tasks.some(isReplacing);
+/** Whether a call needs a transaction of its own: its effect depends on the call before it. */
+const runsAlone = ({ tasks }: EnqueueCall): boolean => tasks.some(isReplacing);
 
 /** Enqueues tasks, all of a request or none. Concurrent requests for one queue share a transaction. */
 @Injectable()
 export class EnqueueService {
-  private readonly batchers: KeyedCallBatchers<EnqueueCall, EnqueuedTask[]>;
+  private readonly batchers: KeyedCallBatchers<EnqueueCall, EnqueueOutcome>;
 
   constructor(transactions: TaskTransactions) {
     this.batchers = new KeyedCallBatchers(
       async (queueName, calls) => {
         const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true } as const;
-        const [first] = calls;
-        if (first !== undefined && first.idempotency !== null)
-          return [
-            await transactions.run(purpose, (transaction) => enqueueOnce(transaction, queueName, first)),
-          ];
+        if (calls.some(({ idempotency }) => idempotency !== null))
+          return await transactions.run(purpose, (transaction) => enqueueOnce(transaction, queueName, calls));
         const enqueued = await transactions.run(purpose, (transaction) =>
           enqueueIn(transaction, queueName, calls),
         );
@@ -74,203 +36,17 @@ export class EnqueueService {
 
   /**
    * Enqueues tasks in order (R4). A task whose `dedupKey` was used within the queue's window is not enqueued: its result
-   * is the first task of that key. Throws `queue_not_found`, or `dedup_conflict` for a key of another task.
+   * is the first task of that key. Throws `queue_not_found`, `idempotency_key_reused`, or `dedup_conflict` for a key
+   * of another task.
    */
-  enqueue(
+  async enqueue(
     queueName: string,
     tasks: readonly NewTask[],
     audit: AuditContext,
     idempotency: Idempotency | null,
   ): Promise<EnqueuedTask[]> {
-    return this.batchers.submit(queueName, { tasks, audit, idempotency });
+    const outcome = await this.batchers.submit(queueName, { tasks, audit, idempotency });
+    if (outcome === 'key-reused') throw keyReused();
+    return outcome;
   }
 }
-
-/** The tasks of an enqueue after their insert. */
-interface Enqueued extends Deduplicated {
-  readonly queue: QueueRecord;
-  /** The fresh tasks, by position. */
-  readonly placed: readonly PlacedTask<Arrival>[];
-  readonly ids: InsertedIds;
-  /** The first tasks of repeated keys, by id. */
-  readonly repeated: ReadonlyMap<string, EnqueuedTask>;
-}
-
-/** Whether rows besides those of the tasks name their ids. */
-const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
-  audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
-
-/**
- * A plain enqueue takes two packets: one locks, one writes and commits. Its tasks are placed for the queue as it was
- * seen last, and the transaction starts over when the lock shows that the queue has changed.
- */
-const enqueueIn = async (
-  transaction: TaskTransaction,
-  queueName: string,
-  calls: readonly EnqueueCall[],
-): Promise<Enqueued> => {
-  const tasks = calls.flatMap((call) => call.tasks);
-  const isPlain = !calls.some(needsIds);
-  const locking = lockQueue(transaction, queueName, calls);
-  const seen = (isPlain ? transaction.cache.queueNamed(queueName) : undefined) ?? (await locking);
-  const deduplicated = isPlain ? allNew(tasks) : await applyDedupKeys(transaction, seen, tasks);
-  const arrivals = deduplicated.fresh.map((task) => arrivalOf(seen, task));
-  const [queue, placement] = await Promise.all([locking, placeTasks(transaction, arrivals)]);
-  if (queue.id !== seen.id || queue.version !== seen.version)
-    throw new TransactionConflict(`Queue ${queueName} has changed.`);
-  const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain });
-  const inserted = { queue, placed: placement.tasks, ids, ...deduplicated };
-  return { repeated: isPlain ? new Map() : await recordIds(transaction.sql, calls, inserted), ...inserted };
-};
-
-const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
-  source.kind === 'known' ? source.taskId : at(ids, source.index);
-
-/** Writes the rows that name the ids: dedup windows, awaited marks, audit entries. Returns the repeated tasks. */
-const recordIds = async (
-  sql: Sql,
-  calls: readonly EnqueueCall[],
-  { queue, sources, fresh, replaced, placed, ids: inserted }: Omit<Enqueued, 'repeated'>,
-): Promise<Enqueued['repeated']> => {
-  const ids = await inserted.all();
-  const stored = [
-    ...replaced,
-    ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placed, index).row })),
-  ];
-  openWindows(sql, queue, stored);
-  if (mayLoseOutcomes(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
-  if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
-  const repeatedIds = sources.filter(({ kind }) => kind !== 'new').map((source) => idOf(source, ids));
-  const repeated = await readRepeated(sql, queue.name, repeatedIds);
-  const sourcesOfCalls = divideByCall(
-    calls.map(({ tasks }) => tasks),
-    sources,
-  );
-  for (const [number, { tasks, audit }] of calls.entries()) {
-    if (!audit.isAudited) continue;
-    const changed = at(sourcesOfCalls, number).filter(
-      ({ kind }, index) => kind === 'new' || isReplacing(at(tasks, index)),
-    );
-    recordAuditOfTasks(sql, audit, {
-      ids: [...new Set(changed.map((source) => idOf(source, ids)))],
-      queues: [queue.name],
-    });
-  }
-  return repeated;
-};
-
-/** The ids of a plain enqueue come with its commit, so this must not be awaited within its transaction. */
-const responsesOf = async ({
-  queue,
-  sources,
-  fresh,
-  placed,
-  ids,
-  repeated,
-}: Enqueued): Promise<EnqueuedTask[]> => {
-  const all = await ids.all();
-  return sources.map((source) => {
-    const id = idOf(source, all);
-    if (source.kind !== 'new') return repeated.get(id) ?? { id, deduplicated: true };
-    return toEnqueuedResponse(id, at(fresh, source.index).payload, at(placed, source.index).row, queue);
-  });
-};
-
-/** Enqueues a call with an `Idempotency-Key`. Payloads are not stored with the key: a repetition has the same ones. */
-const enqueueOnce = async (
-  transaction: TaskTransaction,
-  queueName: string,
-  call: EnqueueCall,
-): Promise<EnqueuedTask[]> => {
-  const stored = await runOnce(transaction.sql, call.idempotency, async () => {
-    const responses = await responsesOf(await enqueueIn(transaction, queueName, [call]));
-    return responses.map(withoutTexts);
-  });
-  const repeated = await readRepeated(
-    transaction.sql,
-    queueName,
-    idsOf(stored.filter((task) => task.deduplicated === true)),
-  );
-  const tasks = withLastReplacements(call.tasks);
-  return stored.map((task, index) =>
-    task.deduplicated === true
-      ? (repeated.get(task.id) ?? task)
-      : { ...task, payload: new RawJson(at(tasks, index).payload) },
-  );
-};
-
-const withoutTexts = (task: EnqueuedTask): EnqueuedTask =>
-  task.deduplicated === true ? { id: task.id, deduplicated: true } : { ...task, payload: null };
-
-/** Locks a queue against deletion, and checks that callers may use its threads. Throws `queue_not_found`, `forbidden`. */
-const lockQueue = async (
-  { sql, cache }: TaskTransaction,
-  queueName: string,
-  calls: readonly EnqueueCall[],
-): Promise<QueueRecord> => {
-  const queue = await lockQueueShared(sql, queueName);
-  if (queue === null) {
-    cache.forgetQueue(queueName);
-    throw queueNotFound(queueName);
-  }
-  cache.noteQueue(queue);
-  for (const call of calls) requireThreads(call, queue);
-  return queue;
-};
-
-/** Checks that the caller may use the threads of its tasks. Throws `forbidden`. */
-const requireThreads = ({ tasks, audit }: EnqueueCall, queue: QueueRecord): void => {
-  if (threadScopeOf(queue) !== 0) return;
-  if (tasks.some(({ threadId }) => (threadId ?? null) !== null)) requireSharedThreads(audit.caller);
-};
-
-/** An item of a list that has one for every task. */
-const at = <Item>(items: readonly Item[], index: number): Item => {
-  const item = items[index];
-  if (item === undefined) throw new Error(`Item ${index} of a batch is missing.`);
-  return item;
-};
-
-/** A new task from the inserted values, without a read. */
-const toEnqueuedResponse = (
-  id: string,
-  payload: string,
-  {
-    threadId,
-    type,
-    maxAttempts,
-    scheduledAtMs,
-    eligibleAtMs,
-    enqueuedAtMs,
-    attributes,
-  }: PlacedTask<Arrival>['row'],
-  queue: QueueRecord,
-): EnqueuedTask => ({
-  id,
-  queue: queue.name,
-  threadId,
-  type,
-  state: 'ENQUEUED',
-  phase: phaseOf({ isQueuePaused: queue.isPaused, eligibleAtMs, attempt: 0, nowMs: enqueuedAtMs }),
-  attempt: 0,
-  maxAttempts,
-  scheduledAt: isoTime(scheduledAtMs),
-  enqueuedAt: isoTime(enqueuedAtMs),
-  payload: new RawJson(payload),
-  ...toAttributesResponse(attributes),
-});
-
-/** The first tasks of repeated keys in their present state; those that were deleted or moved away are missing. */
-const readRepeated = async (
-  sql: Sql,
-  queueName: string,
-  ids: readonly string[],
-): Promise<Map<string, EnqueuedTask>> => {
-  const responses = new Map<string, EnqueuedTask>();
-  for (const id of new Set(ids)) {
-    const whole = await readWholeTask(sql, id);
-    if (whole?.task.queue !== queueName) continue;
-    responses.set(id, { ...toTaskResponse(whole.task, whole.texts), deduplicated: true });
-  }
-  return responses;
-};
