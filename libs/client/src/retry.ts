@@ -13,7 +13,7 @@ export interface RetryOptions {
   readonly maxDelayMs?: number;
   /**
    * Whether a call that creates something gets a random `Idempotency-Key`, where a retry would not be safe otherwise; default
-   * false. Such an enqueue has a transaction of its own.
+   * false.
    */
   readonly idempotencyKeys?: boolean;
 }
@@ -21,7 +21,8 @@ export interface RetryOptions {
 /** A call that has been sent. */
 export interface SentCall {
   readonly route: Route;
-  readonly body: unknown;
+  /** Whether it enqueues only tasks whose dedup keys make a repetition safe. */
+  readonly hasDedupKeys: boolean;
   readonly headers: Readonly<Record<string, string>>;
 }
 
@@ -85,7 +86,7 @@ const idempotentRoutes = new Set<Route>([
 ]);
 
 /** A repeated `replace` or `debounce` enqueues a second task once the first has started. */
-const hasDedupKey = (task: unknown): boolean =>
+export const hasDedupKey = (task: unknown): boolean =>
   isRecord(task) &&
   typeof task['dedupKey'] === 'string' &&
   (task['dedupMode'] ?? 'keep') === 'keep' &&
@@ -94,15 +95,24 @@ const hasDedupKey = (task: unknown): boolean =>
 const enqueuedTasks = (body: unknown): unknown[] =>
   typeof body === 'object' && body !== null && 'tasks' in body && Array.isArray(body.tasks) ? body.tasks : [];
 
+/** Whether a body enqueues only tasks whose dedup keys make a repetition safe. */
+export const hasDedupKeys = (route: Route, body: unknown): boolean => {
+  if (route === routes.enqueueTask) return hasDedupKey(body);
+  const tasks = route === routes.enqueueBatch ? enqueuedTasks(body) : [];
+  return tasks.length > 0 && tasks.every(hasDedupKey);
+};
+
+export const hasIdempotencyKey = (headers: SentCall['headers']): boolean =>
+  Object.keys(headers).some((name) => name.toLowerCase() === 'idempotency-key');
+
 const takesIdempotencyKey = (route: Route): boolean => 'takesIdempotencyKey' in route;
 
 /** Whether a call may be sent again when its effect is unknown. A call that dequeues never may. */
-const isIdempotent = ({ route, body, headers }: SentCall): boolean => {
-  if (route.method === 'GET' || idempotentRoutes.has(route)) return true;
-  if (takesIdempotencyKey(route) && new Headers(headers).has('idempotency-key')) return true;
-  if (route === routes.enqueueTask) return hasDedupKey(body);
-  return route === routes.enqueueBatch && enqueuedTasks(body).every(hasDedupKey);
-};
+const isIdempotent = (call: SentCall): boolean =>
+  call.route.method === 'GET' ||
+  idempotentRoutes.has(call.route) ||
+  call.hasDedupKeys ||
+  (takesIdempotencyKey(call.route) && hasIdempotencyKey(call.headers));
 
 /** Adds a random `Idempotency-Key` to a call that becomes idempotent by it. */
 export const withIdempotencyKey = (call: SentCall): SentCall =>

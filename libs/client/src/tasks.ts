@@ -1,9 +1,10 @@
 import { isLive, limits, routes } from '@spool/contracts';
 import { duration, fromDigits } from './durations.js';
+import { EnqueueMerger } from './enqueue/merger.js';
 import { SpoolTimeoutError } from './errors.js';
-import type { Serializable } from './json.js';
+import { isRecord, type Serializable } from './json.js';
 import { wait } from './retry.js';
-import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
+import { JsonBody, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
 
 /** A replica that drains responds to a waiting read at once. */
 const betweenWaitsMs = 100;
@@ -29,15 +30,27 @@ type NewTasks<Payloads extends readonly unknown[]> = {
   readonly [Index in keyof Payloads]: NewTask<Payloads[Index]>;
 };
 
+/** Whether the members of a task are what is sent. */
+const isPlainTask = (task: unknown): task is Readonly<Record<string, unknown>> =>
+  isRecord(task) && !(task instanceof JsonBody) && !('toJSON' in task);
+
 /**
  * The tasks' calls for producers, operators and workers. A `…Batch` call takes up to 1,000 items and returns one result
  * per item, in request order. The single form rejects where the batch returns a refused item.
  */
 export class Tasks {
-  constructor(private readonly transport: Transport) {}
+  readonly #merger: EnqueueMerger;
 
-  /** Enqueues a task; `deduplicated` marks the first task of a repeated `dedupKey`. The key of a `JsonBody` allows no retry. */
+  constructor(private readonly transport: Transport) {
+    this.#merger = new EnqueueMerger(transport);
+  }
+
+  /**
+   * Enqueues a task; `deduplicated` marks the first task of a repeated `dedupKey`. Concurrent calls may share a request
+   * (`mergeEnqueues`). The key of a `JsonBody` allows no retry.
+   */
   enqueue<Payload>(queue: string, task: NewTask<Payload> | JsonBody, options?: CallOptions) {
+    if (this.transport.mergesEnqueues && isPlainTask(task)) return this.#merger.enqueue(queue, task, options);
     return this.transport.call(routes.enqueueTask, { params: { queue }, body: task }, options);
   }
 

@@ -1,15 +1,24 @@
-import { bodyBytesOf, utf8Bytes, type HttpMethod, type Page, type Route } from '@spool/contracts';
+import {
+  bodyBytesOf,
+  utf8Bytes,
+  type HttpMethod,
+  type Page,
+  type Route,
+  type routes,
+} from '@spool/contracts';
 import type { z } from 'zod';
 import { localProblem, problemFrom, SpoolConnectionError, unexpectedAnswer } from './errors.js';
 import { Deadline } from './deadline.js';
 import { fromDigits, positiveDuration } from './durations.js';
-import { isNodeFetch } from './http/dispatcher.js';
+import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
 import { sendOnNode } from './http/node.js';
 import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
 import { assertSerializableBody, type Input } from './json.js';
 import { silentLogger, type Logger } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
 import {
+  hasDedupKeys,
+  hasIdempotencyKey,
   isEnqueue,
   retryPolicyOf,
   type RetryOptions,
@@ -89,6 +98,11 @@ export interface SpoolClientOptions {
   readonly headers?: Readonly<Record<string, string>>;
   /** Wraps every call except the stream of events and exports. The first is the outermost. */
   readonly middleware?: readonly CallMiddleware[];
+  /**
+   * Whether concurrent calls of `tasks.enqueue` for one queue share requests. By default they do on Node, unless
+   * middleware, another `fetch` or tracing sees each request.
+   */
+  readonly mergeEnqueues?: boolean | undefined;
   /** Receives a warning for each retry. */
   readonly logger?: Logger;
 }
@@ -101,6 +115,26 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** Further request headers. */
   readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** The body of an enqueue that was serialised earlier. */
+interface EnqueueBody {
+  readonly text: string;
+  readonly count: number;
+  readonly hasDedupKeys: boolean;
+}
+
+/** What ends the retries of a request. */
+interface RetryBounds {
+  readonly deadline: Deadline;
+  /** Is asked before each retry that the policy allows. */
+  readonly mayRetry?: (error: unknown, delayMs: number) => boolean;
+}
+
+/** A body as it is sent, with what its response and its retries depend on. */
+interface SentBody extends Pick<SentCall, 'hasDedupKeys'> {
+  readonly text: string | null;
+  readonly asked: Asked;
 }
 
 type PathParameters = Readonly<Record<string, string>>;
@@ -133,11 +167,18 @@ const queryString = (query: QueryParameters): string => {
   return text === '' ? '' : `?${text}`;
 };
 
-const bodyTextOf = (route: Route, body: unknown): string | null => {
+/** Throws for a body of which JSON loses a part. */
+export const bodyTextOf = (route: Route, body: unknown): string | null => {
   if (body instanceof JsonBody) return body.text;
   assertSerializableBody(body, isEnqueue(route));
   return body === undefined ? null : JSON.stringify(body);
 };
+
+const sentBodyOf = (route: Route, id: Asked['id'], body: unknown): SentBody => ({
+  text: bodyTextOf(route, body),
+  asked: { route, id, body: body instanceof JsonBody ? undefined : identitiesIn(body) },
+  hasDedupKeys: hasDedupKeys(route, body),
+});
 
 /** Spool closes the connection of a body that is too large, often before the sender has read the refusal. */
 const assertWithinLimit = (route: Route, body: string): void => {
@@ -183,20 +224,34 @@ export class Transport {
   readonly #headers: SpoolClientOptions['headers'];
   readonly #middleware: readonly CallMiddleware[];
   readonly #logger: Logger;
+  readonly #merging: boolean | 'unless-watched';
 
   constructor(options: SpoolClientOptions) {
     this.#url = options.url.replace(/\/+$/, '');
     this.#apiKey = options.apiKey;
     this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
     const viaFetch = sendWithFetch(this.#fetch);
-    this.#sendRequest =
-      options.fetch === undefined && isNodeFetch(globalThis.fetch) ? sendOnNode(viaFetch) : viaFetch;
+    const usesNodeFetch = options.fetch === undefined && isNodeFetch(globalThis.fetch);
+    this.#sendRequest = usesNodeFetch ? sendOnNode(viaFetch) : viaFetch;
     this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
     this.#logger = options.logger ?? silentLogger;
+    this.#merging =
+      options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
+  }
+
+  /** Whether enqueues may share a request now. A key among the client's headers stands for one call. */
+  get mergesEnqueues(): boolean {
+    if (this.#merging === false || hasIdempotencyKey(this.#headers ?? {})) return false;
+    return this.#merging !== 'unless-watched' || !areRequestsWatched();
+  }
+
+  /** Starts the time of a call. Throws a RangeError for a timeout that is no duration. */
+  deadlineOf({ timeoutMs, signal }: CallOptions): Deadline {
+    return new Deadline(positiveDuration('timeoutMs', timeoutMs ?? this.#timeoutMs), signal);
   }
 
   /** The timeout of a call that may wait on the service for `waitMs`. */
@@ -220,33 +275,67 @@ export class Transport {
     return Object.assign(result, { [Symbol.asyncIterator]: () => itemsOf(result, pageAt) });
   }
 
-  async #withMiddleware(route: Route, request: UntypedRequest, options: CallOptions): Promise<unknown> {
+  /** Makes an enqueue whose time has begun already; otherwise as {@link call}. */
+  enqueue<Called extends typeof routes.enqueueTask | typeof routes.enqueueBatch>(
+    route: Called,
+    queue: string,
+    body: EnqueueBody,
+    options: RetryBounds & { readonly headers?: CallOptions['headers'] },
+  ): Promise<AnswerOf<Called>>;
+  enqueue(
+    route: Route,
+    queue: string,
+    { text, count, ...rights }: EnqueueBody,
+    options: RetryBounds & { readonly headers?: CallOptions['headers'] },
+  ): Promise<unknown> {
+    const body: unknown = this.#middleware.length === 0 ? undefined : JSON.parse(text);
+    const call = this.#callOf(route, { params: { queue }, body }, options.headers);
+    const asked = { route, id: undefined, body: { tasks: Array.from({ length: count }) } };
+    return this.#throughMiddleware(call, () =>
+      this.#sendCall(
+        call,
+        call.body === undefined ? { text, asked, ...rights } : sentBodyOf(route, undefined, call.body),
+        options,
+      ),
+    );
+  }
+
+  #callOf(route: Route, request: UntypedRequest, ownHeaders: CallOptions['headers']): Call {
     const url = `${this.#url}${fillPath(route.path, request.params ?? {})}${queryString(request.query ?? {})}`;
-    const headers = { ...this.#headers, ...options.headers };
-    const call: Call = { method: route.method, route: route.path, url, body: request.body, headers };
-    const id = request.params?.['id']?.toString();
+    const headers = { ...this.#headers, ...ownHeaders };
+    return { method: route.method, route: route.path, url, body: request.body, headers };
+  }
+
+  #throughMiddleware(call: Call, send: () => Promise<unknown>): Promise<unknown> {
     const from = (index: number): Promise<unknown> =>
-      this.#middleware[index]?.(call, () => from(index + 1)) ?? this.#withDeadline(route, id, call, options);
+      this.#middleware[index]?.(call, () => from(index + 1)) ?? send();
     return from(0);
   }
 
+  async #withMiddleware(route: Route, request: UntypedRequest, options: CallOptions): Promise<unknown> {
+    const call = this.#callOf(route, request, options.headers);
+    const id = request.params?.['id']?.toString();
+    return this.#throughMiddleware(call, () => this.#withDeadline(route, id, call, options));
+  }
+
   async #withDeadline(route: Route, id: Asked['id'], call: Call, options: CallOptions): Promise<unknown> {
-    const body = bodyTextOf(route, call.body);
-    if (body !== null) assertWithinLimit(route, body);
-    const asked = { route, id, body: call.body instanceof JsonBody ? undefined : identitiesIn(call.body) };
-    const given = { route, body: call.body, headers: call.headers };
-    const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
-    const deadline = new Deadline(
-      positiveDuration('timeoutMs', options.timeoutMs ?? this.#timeoutMs),
-      options.signal,
-    );
-    const headers = this.#withDefaults(sent.headers, body !== null);
-    const request = { method: route.method, url: call.url, headers, body };
+    const body = sentBodyOf(route, id, call.body);
+    const deadline = this.deadlineOf(options);
     try {
-      return await this.#withRetries(() => this.#send(asked, request, deadline), sent, deadline);
+      return await this.#sendCall(call, body, { deadline });
     } finally {
       deadline.clear();
     }
+  }
+
+  async #sendCall(call: Call, { text, asked, ...rights }: SentBody, bounds: RetryBounds): Promise<unknown> {
+    const { route } = asked;
+    if (text !== null) assertWithinLimit(route, text);
+    const given = { route, headers: call.headers, ...rights };
+    const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
+    const headers = this.#withDefaults(sent.headers, text !== null);
+    const request = { method: route.method, url: call.url, headers, body: text };
+    return await this.#withRetries(() => this.#send(asked, request, bounds.deadline), sent, bounds);
   }
 
   /** Makes a call with a streamed response and yields its text; rejects as {@link call} does. */
@@ -296,14 +385,19 @@ export class Transport {
     };
   }
 
-  async #withRetries(send: () => Promise<unknown>, call: SentCall, deadline: Deadline): Promise<unknown> {
+  async #withRetries(
+    send: () => Promise<unknown>,
+    call: SentCall,
+    { deadline, mayRetry }: RetryBounds,
+  ): Promise<unknown> {
     for (let failures = 1; ; failures += 1) {
       try {
         return await send();
       } catch (error) {
         if (deadline.aborted) throw error;
         const delayMs = this.#retry(call, failures, error);
-        if (delayMs === null || !deadline.hasTimeFor(delayMs)) throw error;
+        if (delayMs === null || !deadline.hasTimeFor(delayMs) || mayRetry?.(error, delayMs) === false)
+          throw error;
         this.#logger.warn({ err: error, route: call.route.path, failures, delayMs }, 'The call is retried.');
         await wait(delayMs, deadline.signal);
         deadline.signal.throwIfAborted();

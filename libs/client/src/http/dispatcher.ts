@@ -60,6 +60,11 @@ export const defaultDispatcher = (): Dispatcher | undefined => {
   return checked.isDefault ? dispatcher : undefined;
 };
 
+/** Whether something sees each request of Node's `fetch`: another dispatcher, or tracing, which adds its headers here. */
+export const areRequestsWatched = (): boolean =>
+  defaultDispatcher() === undefined ||
+  process.getBuiltinModule('node:diagnostics_channel').hasSubscribers('undici:request:create');
+
 /** The errors of `fetch` before and after the head of a response. Programs read their causes. */
 export const fetchFailed = (cause: unknown): TypeError => new TypeError('fetch failed', { cause });
 export const terminated = (cause: unknown): TypeError => new TypeError('terminated', { cause });

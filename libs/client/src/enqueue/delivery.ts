@@ -1,0 +1,93 @@
+import { routes } from '@spool/contracts';
+import { SpoolConnectionError, SpoolProblem } from '../errors.js';
+import { hadNoEffect, wait } from '../retry.js';
+import type { Transport } from '../transport.js';
+import type { PendingCall } from './pending-call.js';
+
+/** After these a batch has stored nothing, and one call may be the cause. */
+const refusalStatuses: ReadonlySet<number> = new Set([400, 403, 404, 409, 413]);
+
+/** Callers add to their errors, so no two share one. */
+const copyOf = (error: unknown): unknown => {
+  if (error instanceof SpoolProblem) return new SpoolProblem(error);
+  if (error instanceof SpoolConnectionError)
+    return new SpoolConnectionError(error.message, { cause: error.cause });
+  return error;
+};
+
+const rejectAll = (calls: readonly PendingCall[], error: unknown): [] => {
+  for (const call of calls) call.reject(call.deadline.aborted ? call.deadline.reason : copyOf(error));
+  return [];
+};
+
+const isInvalid = ({ task }: PendingCall): boolean =>
+  !routes.enqueueTask.body.safeParse(JSON.parse(task.text)).success;
+
+/**
+ * Settles the calls of a refused batch, or returns them to be sent separately. `doubt` is the error of an earlier sending
+ * that may have had an effect.
+ */
+const afterRefusal = (
+  calls: readonly PendingCall[],
+  refusal: SpoolProblem,
+  doubt: unknown,
+): readonly PendingCall[] => {
+  // A dedup key makes any repetition safe, and no sending of a batch with an invalid task was stored.
+  const isSafe = doubt === null || calls.every(({ task }) => task.hasDedupKey) || calls.some(isInvalid);
+  if (!isSafe) {
+    const isAboutAll = refusal.code === 'forbidden' || refusal.code === 'queue_not_found';
+    return rejectAll(calls, isAboutAll ? refusal : doubt);
+  }
+  for (const call of calls) call.isSeparated = true;
+  return calls;
+};
+
+const deliverBatch = async (
+  transport: Transport,
+  queue: string,
+  calls: readonly PendingCall[],
+  { deadline, task: { hasDedupKey } }: PendingCall,
+): Promise<readonly PendingCall[]> => {
+  let doubt: unknown = null;
+  let pause: Promise<void> | undefined;
+  const mayRetry = (error: unknown, delayMs: number): boolean => {
+    if (!hadNoEffect(error)) doubt ??= error;
+    const late = calls.filter((call) => !call.deadline.hasTimeFor(delayMs));
+    rejectAll(late, error);
+    // A call that was told of no effect must not be stored later. After a doubt, the key needs the same body.
+    if (late.length === 0 || doubt !== null) return true;
+    pause = wait(delayMs, undefined);
+    return false;
+  };
+  const text = `{"tasks":[${calls.map(({ task }) => task.text).join(',')}]}`;
+  try {
+    const body = { text, count: calls.length, hasDedupKeys: hasDedupKey };
+    const { tasks } = await transport.enqueue(routes.enqueueBatch, queue, body, { deadline, mayRetry });
+    for (const [index, task] of tasks.entries()) calls[index]?.resolve(task);
+    return [];
+  } catch (error) {
+    if (pause !== undefined) return await pause.then(() => calls);
+    const isRefusal = error instanceof SpoolProblem && refusalStatuses.has(error.status);
+    return isRefusal ? afterRefusal(calls, error, doubt) : rejectAll(calls, error);
+  }
+};
+
+/** Sends calls as one request with its retries, and settles them. Returns those that must be sent again. Never rejects. */
+export const deliver = async (
+  transport: Transport,
+  queue: string,
+  calls: readonly PendingCall[],
+): Promise<readonly PendingCall[]> => {
+  // Merged calls have the same timeout, so the last one ends last.
+  const last = calls.at(-1);
+  if (last === undefined) return [];
+  if (calls.length > 1) return await deliverBatch(transport, queue, calls, last);
+  const { task, deadline, headers } = last;
+  const body = { text: task.text, count: 1, hasDedupKeys: task.hasDedupKey };
+  try {
+    last.resolve(await transport.enqueue(routes.enqueueTask, queue, body, { deadline, headers }));
+  } catch (error) {
+    last.reject(error);
+  }
+  return [];
+};

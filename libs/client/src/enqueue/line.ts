@@ -1,0 +1,148 @@
+import type { PendingCall } from './pending-call.js';
+
+/** With two, the client prepares one request while Spool works on the other. */
+const requestsAtOnce = 2;
+/** An older request no longer counts, so that a slow one holds back only the calls that must follow it. */
+const slowRequestMs = 50;
+/** A refused batch of one thread is sent again call by call, so its size bounds that delay. */
+const batchCalls = 100;
+/** Well below the 1 MB that gateways accept by default. */
+const batchBytes = 256 * 1024;
+
+/** Sends calls as one request, and settles them. Returns the calls that must be sent again. */
+export type Deliver = (calls: readonly PendingCall[]) => Promise<readonly PendingCall[]>;
+
+/** Keys with the number of calls that hold each. */
+class HeldKeys {
+  readonly #counts = new Map<string, number>();
+
+  hasAnyOf({ task }: PendingCall): boolean {
+    return task.orderKeys.some((key) => this.#counts.has(key));
+  }
+
+  add({ task }: PendingCall, change: 1 | -1 = 1): void {
+    for (const key of task.orderKeys) {
+      const count = (this.#counts.get(key) ?? 0) + change;
+      if (count === 0) this.#counts.delete(key);
+      else this.#counts.set(key, count);
+    }
+  }
+}
+
+/**
+ * The enqueues of one client for one queue. Calls wait while enough requests are in flight, and then share one. Two
+ * requests in flight have no thread and no dedup key in common, unless both are calls that are never merged (ADR 48).
+ */
+export class EnqueueLine {
+  #waiting = new Set<PendingCall>();
+  #requestCount = 0;
+  readonly #recentRequests = new Set<{ readonly startedAtMs: number }>();
+  readonly #keysOfMergeable = new HeldKeys();
+  readonly #keysOfUnmergeable = new HeldKeys();
+  #isScheduled = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly deliver: Deliver,
+    private readonly onIdle: () => void,
+  ) {}
+
+  add(call: PendingCall): void {
+    if (this.#requestCount === 0 && this.#waiting.size === 0) return void this.#send([call]);
+    this.#endAtDeadline(call);
+    this.#waiting.add(call);
+    this.#schedule();
+  }
+
+  #endAtDeadline(call: PendingCall): void {
+    const { deadline } = call;
+    if (deadline.aborted) call.reject(deadline.reason);
+    deadline.onAbort = (reason) => {
+      call.reject(reason);
+      if (this.#waiting.delete(call)) this.#schedule();
+    };
+  }
+
+  /** A microtask later, the calls of the same turn are there too. */
+  #schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    void Promise.resolve().then(() => this.#sendWaiting());
+  }
+
+  #sendWaiting(): void {
+    this.#isScheduled = false;
+    clearTimeout(this.#timer);
+    while (this.#waiting.size > 0) {
+      const { calls, isFull } = this.#nextRequest();
+      if (calls.length === 0) break;
+      const delayMs = isFull ? 0 : this.#msUntilRoom();
+      if (delayMs > 0) {
+        this.#timer = setTimeout(() => this.#sendWaiting(), delayMs);
+        break;
+      }
+      void this.#send(calls);
+    }
+    if (this.#requestCount === 0 && this.#waiting.size === 0) this.onIdle();
+  }
+
+  /** The first calls of one group that may be sent now. Waiting for more gains nothing once the request is full. */
+  #nextRequest(): { readonly calls: PendingCall[]; readonly isFull: boolean } {
+    const calls: PendingCall[] = [];
+    const passedOver = new HeldKeys();
+    let bytes = 0;
+    for (const call of this.#waiting) {
+      const { group, orderKeys } = call.task;
+      if (passedOver.hasAnyOf(call) || this.#followsRequest(call)) passedOver.add(call);
+      else if (group === null || call.isSeparated) {
+        const follows = calls.some(({ task }) => task.orderKeys.some((key) => orderKeys.includes(key)));
+        if (!follows) return { calls: [call], isFull: true };
+        // It should not wait for room, so neither do the calls before it.
+        return { calls, isFull: true };
+      } else if (group === (calls[0]?.task.group ?? group)) {
+        bytes += call.task.bytes;
+        if (calls.length > 0 && bytes > batchBytes) return { calls, isFull: true };
+        calls.push(call);
+        if (calls.length === batchCalls || bytes > batchBytes / 2) return { calls, isFull: true };
+      } else passedOver.add(call);
+    }
+    return { calls, isFull: false };
+  }
+
+  #followsRequest(call: PendingCall): boolean {
+    return (
+      this.#keysOfMergeable.hasAnyOf(call) ||
+      (call.task.group !== null && this.#keysOfUnmergeable.hasAnyOf(call))
+    );
+  }
+
+  #msUntilRoom(): number {
+    const nowMs = performance.now();
+    for (const request of this.#recentRequests) {
+      if (this.#recentRequests.size < requestsAtOnce) break;
+      const leftMs = request.startedAtMs + slowRequestMs - nowMs;
+      if (leftMs > 0) return leftMs;
+      this.#recentRequests.delete(request);
+    }
+    return 0;
+  }
+
+  async #send(calls: readonly PendingCall[]): Promise<void> {
+    const keys = calls[0]?.task.group === null ? this.#keysOfUnmergeable : this.#keysOfMergeable;
+    const request = { startedAtMs: performance.now() };
+    for (const call of calls) {
+      this.#waiting.delete(call);
+      keys.add(call);
+    }
+    this.#requestCount += 1;
+    this.#recentRequests.add(request);
+    const again = await this.deliver(calls);
+    this.#requestCount -= 1;
+    this.#recentRequests.delete(request);
+    for (const call of calls) keys.add(call, -1);
+    for (const call of again) this.#endAtDeadline(call);
+    if (again.length > 0)
+      this.#waiting = new Set([...again.filter(({ hasEnded }) => !hasEnded), ...this.#waiting]);
+    this.#schedule();
+  }
+}

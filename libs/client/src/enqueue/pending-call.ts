@@ -1,0 +1,67 @@
+import { routes, utf8Bytes, type EnqueuedTask } from '@spool/contracts';
+import type { Deadline } from '../deadline.js';
+import { hasDedupKey } from '../retry.js';
+import { bodyTextOf, type CallOptions } from '../transport.js';
+
+/** The task of a call, as it was when the call was made. */
+export interface TaskSnapshot {
+  readonly text: string;
+  readonly bytes: number;
+  readonly hasDedupKey: boolean;
+  /** Its thread and its dedup key. Calls that have one in common are stored in the order in which they were made. */
+  readonly orderKeys: readonly string[];
+  /**
+   * Only calls of one group share a request; null for a call that is never merged. A dedup key decides the right to a
+   * retry, and an API key may lack the right to use threads.
+   */
+  readonly group: string | null;
+}
+
+/** Throws for a task of which JSON loses a part. */
+export const snapshotOf = (task: Readonly<Record<string, unknown>>, options: CallOptions): TaskSnapshot => {
+  const { threadId, dedupKey, dedupMode } = task;
+  const text = bodyTextOf(routes.enqueueTask, task) ?? '';
+  const hasThread = typeof threadId === 'string';
+  const orderKeys = hasThread ? [`thread ${threadId}`] : [];
+  if (typeof dedupKey === 'string') orderKeys.push(`key ${dedupKey}`);
+  const hasOptions = (options.signal ?? options.timeoutMs ?? options.headers) !== undefined;
+  const isRepeatable = hasDedupKey(task);
+  const group = hasOptions || (dedupMode ?? 'keep') !== 'keep' ? null : `${isRepeatable} ${hasThread}`;
+  return { text, bytes: utf8Bytes(text), hasDedupKey: isRepeatable, orderKeys, group };
+};
+
+/** A call of `tasks.enqueue`. The first result or error ends it. */
+export class PendingCall {
+  readonly result: Promise<EnqueuedTask>;
+  hasEnded = false;
+  /** Whether it was part of a refused batch, and is now sent by itself. */
+  isSeparated = false;
+  #resolve: ((task: EnqueuedTask) => void) | undefined;
+  #reject: ((error: unknown) => void) | undefined;
+
+  constructor(
+    readonly task: TaskSnapshot,
+    readonly deadline: Deadline,
+    readonly headers: CallOptions['headers'],
+  ) {
+    this.result = new Promise((resolve, reject) => {
+      this.#resolve = resolve;
+      this.#reject = reject;
+    });
+  }
+
+  resolve(task: EnqueuedTask): void {
+    this.#end();
+    this.#resolve?.(task);
+  }
+
+  reject(error: unknown): void {
+    this.#end();
+    this.#reject?.(error);
+  }
+
+  #end(): void {
+    this.hasEnded = true;
+    this.deadline.clear();
+  }
+}
