@@ -35,7 +35,7 @@ import { runVisibly } from './processes.mjs';
 
 /** Much longer than a part takes; ends a part that hangs. */
 const partTimeoutMs = 4_500_000;
-const proverMinutes = 1.5;
+const proverMinutes = 1.25;
 /** Each file has its replicas, its database or its browser beside it. Three on two cores miss the deadlines that they test. */
 const workers = availableParallelism() > 2 ? 3 : 2;
 /** Jest's workers leak memory from file to file. */

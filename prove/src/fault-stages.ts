@@ -248,6 +248,8 @@ export const hotThreadsStage: Stage = {
     const installation = await context.open({ withProxies: true, replicas: 2 });
     const random = new Random(context.seed);
     const traffic = new HotTraffic(installation, random.fork());
+    context.keep('leases', traffic.records.leases);
+    context.keep('stops', traffic.stops);
     await traffic.prepare();
     const { entries } = installation.recorder;
     let isOver = false;
@@ -274,6 +276,7 @@ export const pushStage: Stage = {
     const installation = await context.open({ withProxies: true, environment: pushEnvironment });
     const random = new Random(context.seed);
     const traffic = new PushTraffic(installation, random.fork());
+    context.keep('deliveries', traffic.threads);
     await traffic.prepare();
     const faults = [killedReplica, stoppedReplica, cutEitherSide];
     let isOver = false;

@@ -34,8 +34,8 @@ export class HotTraffic {
   private readonly reader: ApiReader;
   private readonly client: RecordingClient;
   private readonly workers: readonly { readonly queue: string; readonly worker: ReservingWorker }[];
-  private readonly records: WorkerRecords = { leases: [], skips: [] };
-  private readonly stops: Stop[] = [];
+  readonly records: WorkerRecords = { leases: [], skips: [] };
+  readonly stops: Stop[] = [];
   private readonly removalsAtMs = new Map<number, number>();
   /** The ids of the last batch of each thread. */
   private readonly lastIds = new Map<string, number[]>();

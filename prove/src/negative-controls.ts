@@ -209,7 +209,7 @@ const commandOn = async (installation: Installation, seed: number): Promise<read
 const runModified = async (
   layers: readonly Layer[],
   { trouble, workload }: Pick<Control, 'trouble' | 'workload'>,
-  { openModified, seed }: Pick<StageContext, 'openModified' | 'seed'>,
+  { openModified, seed, keep }: Pick<StageContext, 'openModified' | 'seed' | 'keep'>,
 ): Promise<readonly Finding[]> => {
   const folder = await mkdtemp(path.join(tmpdir(), 'spool-control-'));
   try {
@@ -224,6 +224,7 @@ const runModified = async (
       withProxies,
       environment: pushEnvironment,
     });
+    keep('calls', installation.recorder.entries);
     try {
       if (workload === 'purges')
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
@@ -242,8 +243,6 @@ const runModified = async (
   }
 };
 
-/** All controls take minutes. A run with less time than this tries one. */
-const longMs = 100_000;
 /** A few seconds of traffic may miss a bug; on a busy machine two tries did. */
 const maxTries = 5;
 /** The number of controls that run at the same time, because each waits most of its time. */
@@ -261,7 +260,7 @@ const shorten = (text: string): string => {
 
 /** Describes the first finding without one layer. Without a finding, the other layers compensate for it. */
 const detectWithoutLayer = async (layer: Layer, control: Control, context: StageContext): Promise<string> => {
-  const findings = await runModified([layer], control, context);
+  const findings = await runModified([layer], control, { ...context, keep: () => {} });
   const first = findings.find(({ rule }) => rule === 'refused') ?? findings[0];
   return first === undefined
     ? `without ${layer.name} alone: no finding, the other layers compensated`
@@ -270,12 +269,16 @@ const detectWithoutLayer = async (layer: Layer, control: Control, context: Stage
 
 /** The finding that detects a control for its own reason; null if there is none. */
 const detect = async (control: Control, context: StageContext): Promise<Finding | null> => {
+  const lastTry = new Map<string, readonly unknown[]>();
+  const keep: StageContext['keep'] = (title, records) => void lastTry.set(title, records);
   for (let tries = 0; tries < maxTries; tries += 1) {
-    const attempt = { ...context, seed: context.seed + tries };
+    const attempt = { ...context, keep, seed: context.seed + tries };
     const findings = await runModified(control.layers, control, attempt);
     const finding = findings.find((one) => control.reason.test(format(one)));
     if (finding !== undefined) return finding;
+    keep('findings', findings);
   }
+  for (const [title, records] of lastTry) context.keep(`${title} of ${control.name}`, records);
   return null;
 };
 
@@ -334,12 +337,13 @@ const runControls = async (chosen: readonly Control[], context: StageContext): P
 export const negativeControls: Stage = {
   name: 'negative-controls',
   description: 'Deliberate bugs in copies of the product: each must be detected for its own reason.',
-  weight: 6,
+  // All controls take many minutes, which must not come out of the time for traffic.
+  weight: 0,
   // A bug that is not detected is a finding, however few calls were made.
   minOperations: 0,
   async run(context) {
     await requireMatches(controls.flatMap(({ layers }) => layers.flatMap(({ edits }) => edits)));
-    const isLong = context.deadlineMs - performance.now() > longMs;
+    const { isLong } = context;
     // A short run tries one control that shows quickly, selected by the seed.
     const quick = controls.filter(({ needsMinutes }) => needsMinutes !== true);
     const one = quick.slice(context.seed % quick.length).slice(0, 1);

@@ -41,7 +41,7 @@ interface PushedTask {
 export class PushTraffic {
   private readonly reader: ApiReader;
   private readonly receiver = createServer((request, response) => void this.receive(request, response));
-  private readonly threads = queues.flatMap((queue) =>
+  readonly threads = queues.flatMap((queue) =>
     Array.from({ length: threadsPerQueue }, (_, number) => ({
       ...queue,
       threadId: `${queue.queue}-${number}`,

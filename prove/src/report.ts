@@ -39,14 +39,6 @@ const addCounts = (sum: Counts, more: Partial<Counts>): Counts => ({
   undecided: sum.undecided + (more.undecided ?? 0),
 });
 
-/** A long run tries a bug several times. It counts once, and as detected only if it was detected each time. */
-const distinctControls = (controls: readonly ControlRun[]): ControlRun[] => {
-  const byName = new Map<string, ControlRun>();
-  for (const control of controls)
-    if (!byName.has(control.name) || !control.isDetected) byName.set(control.name, control);
-  return [...byName.values()];
-};
-
 /** Adds up the results of all stages. */
 const sumRuns = (runs: readonly StageRun[]): RunTotals => ({
   counts: runs.reduce((sum, { result }) => addCounts(sum, result.counts), noCounts),
@@ -54,7 +46,7 @@ const sumRuns = (runs: readonly StageRun[]): RunTotals => ({
   findings: runs.flatMap(({ result }) => result.findings),
   latenciesMs: runs.flatMap(({ result }) => result.latenciesMs ?? []).sort((left, right) => left - right),
   outages: runs.flatMap(({ result }) => result.outages ?? []),
-  controls: distinctControls(runs.flatMap(({ result }) => result.controls ?? [])),
+  controls: runs.flatMap(({ result }) => result.controls ?? []),
 });
 
 /** The percentile of sorted values; 0 without values. */

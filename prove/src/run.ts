@@ -1,4 +1,5 @@
 import { DatabaseServer, type ServerKind } from '@spool/test-bed/database-server.js';
+import { writeHistory } from './failed-histories.js';
 import type { Finding } from './history.js';
 import {
   checkRows,
@@ -8,7 +9,7 @@ import {
   type RecoveryCounts,
   sumRecoveryCounts,
 } from './installation.js';
-import type { Stage, StageContext, StageResult } from './stage.js';
+import { type Stage, type StageContext, type StageResult, verdictOf } from './stage.js';
 
 /** A completed run of a stage. */
 export interface StageRun {
@@ -34,6 +35,8 @@ interface RunOptions {
 const longestRoundMs = 600_000;
 /** A shorter run of a stage shows nothing. */
 const minStageMs = 8_000;
+/** The time from which a run of nothing but the deliberate bugs tries them all. */
+const longAloneMs = 100_000;
 
 /** Database servers by kind. Each is started at its first use and runs until the end. */
 class Servers {
@@ -90,9 +93,38 @@ const runStage = async (
       recoveries: sumRecoveryCounts(recoveries),
     };
   } finally {
+    for (const [index, installation] of opened.entries()) {
+      context.keep(`calls ${index + 1}`, installation.recorder.entries);
+      context.keep(`log ${index + 1}`, installation.logLines(/./));
+    }
     await Promise.all(opened.map((installation) => installation.close()));
     for (const close of closers) await close();
   }
+};
+
+/** Runs a stage. An error becomes a finding, and a stage that fails leaves its history. */
+const runAndRecord = async (
+  stage: Stage,
+  context: Omit<StageContext, 'open' | 'openModified' | 'onClose' | 'keep'>,
+  server: DatabaseServer,
+): Promise<StageRun> => {
+  const { log, seed } = context;
+  const startedAtMs = performance.now();
+  const title = `${stage.name} on ${server.name}, seed ${seed}`;
+  log(title);
+  const records = new Map<string, readonly unknown[]>();
+  const keep: StageContext['keep'] = (name, list) => void records.set(name, list);
+  const done = await runStage(stage, { ...context, keep }, server).catch((error: unknown) => {
+    const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    return { result: { counts: {}, findings: [{ rule: 'error', text }] }, recoveries: noRecoveries };
+  });
+  const seconds = (performance.now() - startedAtMs) / 1000;
+  for (const { rule, text } of done.result.findings) log(`  FINDING ${rule}: ${text}`);
+  if (['broken', 'undecided'].includes(verdictOf(stage, done.result))) {
+    keep('findings', done.result.findings);
+    log(`  Its history is in ${await writeHistory(`${new Date().toISOString()} ${title}`, records)}`);
+  }
+  return { stage, server: server.name, seed, seconds, ...done };
 };
 
 /** The first stage's share, by weight, of the time that is left for these stages. */
@@ -119,35 +151,33 @@ export const run = async ({
 }: RunOptions): Promise<StageRun[]> => {
   const servers = new Servers();
   const runs: StageRun[] = [];
-  const endMs = performance.now() + durationMs;
+  const timed = stages.filter(({ weight }) => weight > 0);
+  const isLong = durationMs >= (timed.length === 0 ? longAloneMs : longestRoundMs);
+  const runNext = async (stage: Stage, turn: number, round: number, timeMs: () => number): Promise<void> => {
+    const kind = kinds[turn % kinds.length];
+    if (kind === undefined) throw new Error('There is no database server on this machine.');
+    const server = await servers.get(kind);
+    const deadlineMs = performance.now() + timeMs();
+    const context = { seed: seed + round, deadlineMs, isLong, server: server.name, path, kind, log };
+    runs.push(await runAndRecord(stage, context, server));
+  };
   try {
+    for (const stage of stages.filter(({ weight }) => weight === 0))
+      await runNext(stage, 0, 0, () => (timed.length === 0 ? durationMs : 0));
+    if (timed.length === 0) return runs;
+    const turnsBefore = runs.length;
+    const endMs = performance.now() + durationMs;
     for (let round = 0; round === 0 || performance.now() < endMs; round += 1) {
       const roundEndMs = Math.min(endMs, performance.now() + longestRoundMs);
-      const chosen = withTimeFor(stages, roundEndMs - performance.now());
-      const skipped = stages.filter((stage) => !chosen.includes(stage)).map(({ name }) => name);
+      const chosen = withTimeFor(timed, roundEndMs - performance.now());
+      const skipped = timed.filter((stage) => !chosen.includes(stage)).map(({ name }) => name);
       if (skipped.length > 0) log(`no time for ${skipped.join(', ')}`);
-      for (const [index, stage] of chosen.entries()) {
-        const kind = kinds[(index + round) % kinds.length];
-        if (kind === undefined) throw new Error('There is no database server on this machine.');
-        const server = await servers.get(kind);
-        const startedAtMs = performance.now();
-        const context = {
-          seed: seed + round,
-          deadlineMs: startedAtMs + shareOf(chosen.slice(index), roundEndMs - startedAtMs),
-          server: server.name,
-          path,
-          kind,
-          log,
-        };
-        log(`${stage.name} on ${server.name}, seed ${context.seed}`);
-        const done = await runStage(stage, context, server).catch((error: unknown) => {
-          const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-          return { result: { counts: {}, findings: [{ rule: 'error', text }] }, recoveries: noRecoveries };
-        });
-        const seconds = (performance.now() - startedAtMs) / 1000;
-        runs.push({ stage, server: server.name, seed: context.seed, seconds, ...done });
-        for (const { rule, text } of done.result.findings) log(`  FINDING ${rule}: ${text}`);
-      }
+      for (const [index, stage] of chosen.entries())
+        await runNext(stage, turnsBefore + index + round, round, () =>
+          shareOf(chosen.slice(index), roundEndMs - performance.now()),
+        );
+      // Another round would only have less time.
+      if (chosen.length === 0) break;
     }
     return runs;
   } finally {

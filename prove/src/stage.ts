@@ -57,6 +57,10 @@ export interface StageContext {
   readonly openModified: (options: InstallationOptions) => Promise<Installation>;
   /** Registers a function that runs after the replicas have stopped, the last one first. */
   readonly onClose: (close: () => Promise<void> | void) => void;
+  /** Names records that are written beside the calls if the stage fails. The list may still grow. */
+  readonly keep: (title: string, records: readonly unknown[]) => void;
+  /** Whether there is time for every deliberate bug. */
+  readonly isLong: boolean;
   readonly log: (text: string) => void;
 }
 
@@ -66,7 +70,7 @@ export interface Stage {
   readonly name: string;
   /** A sentence for the report. */
   readonly description: string;
-  /** The share of a run's time, relative to the other stages. */
+  /** The share of a run's time, relative to the other stages. A stage of weight 0 runs once, before that time starts. */
   readonly weight: number;
   /** With less time than this the stage is skipped, unless it is the only one. */
   readonly minMs?: number;

@@ -82,20 +82,6 @@ describe('The report', () => {
     expect(text).toContain('| no key | R1: two \\| at once |  |');
     expect(text).toContain('| no lock | **not detected** | without the lock alone: nothing |');
   });
-
-  it.each([
-    ['1 of 1', [true, true]],
-    ['0 of 1', [true, false]],
-    ['0 of 1', [false, true]],
-  ])('counts a bug that was tried twice as %s when detected is %j', (count, detections) => {
-    const runs = detections.map((isDetected) =>
-      stageRun({ controls: [{ name: 'no key', isDetected, detectedBy: 'R1', layers: [] }] }),
-    );
-    const details = renderDetails(runs, environment);
-    expect(details.match(/no key/g)).toHaveLength(1);
-    for (const text of [details, renderSummary(runs, environment)])
-      expect(text).toContain(`${count} deliberate bugs were detected`);
-  });
 });
 
 describe('The summary', () => {
