@@ -542,6 +542,14 @@ CREATE TABLE sign_in_attempts (
   KEY sign_in_attempts_by_age (began_at)
 );
 
+CREATE TABLE slow_queues (
+  `queue_id` INT UNSIGNED NOT NULL,
+  `slow_since` DATETIME(3) NOT NULL,
+  `seen_at` DATETIME(3) NOT NULL,
+  `read_ms` DOUBLE NOT NULL,
+  PRIMARY KEY (queue_id)
+);
+
 CREATE TABLE statistics (
   `queue_id` INT UNSIGNED NOT NULL,
   `width_s` SMALLINT UNSIGNED NOT NULL,
@@ -661,6 +669,8 @@ CREATE TABLE threads (
   `created_at` DATETIME(3) NOT NULL,
   `decisions` BIGINT UNSIGNED NOT NULL DEFAULT 0,
   `pinned` TINYINT NOT NULL DEFAULT 0,
+  `line_start` DATETIME(3),
+  `line_decisions` BIGINT UNSIGNED,
   PRIMARY KEY (thread_key),
   KEY threads_by_age (created_at, thread_key),
   KEY threads_by_id (thread_id, scope_queue_id)

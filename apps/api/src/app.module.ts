@@ -53,9 +53,11 @@ import { EventsService } from './features/events/events.service.js';
 import { DequeueService } from './features/leases/dequeue.service.js';
 import { ExchangeService } from './features/leases/exchange.service.js';
 import { ExpireLeases } from './features/leases/expire-leases.job.js';
+import { FindSlowReads } from './features/leases/find-slow-reads.job.js';
 import { KeepaliveService } from './features/leases/keepalive.service.js';
 import { LeaseCheckService } from './features/leases/lease-check.service.js';
 import { ClaimController, LeasesController } from './features/leases/leases.controller.js';
+import { MoveBookmarks } from './features/leases/move-bookmarks.job.js';
 import { RecordWorkers } from './features/leases/record-workers.job.js';
 import { SettleService } from './features/leases/settle.service.js';
 import { TakeBackService } from './features/leases/take-back.service.js';
@@ -245,8 +247,10 @@ const jobs = [
   ConvertSecrets,
   ExpireHolds,
   ExpireLeases,
+  FindSlowReads,
   ForgetFirstPassword,
   GroupDeadTasks,
+  MoveBookmarks,
   PruneFinished,
   PruneHousekeeping,
   ReconcileThreads,

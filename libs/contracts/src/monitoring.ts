@@ -21,6 +21,7 @@ export const healthProblemKind = z.enum([
   'falling-behind',
   'long-wait',
   'long-lease',
+  'old-snapshot',
   'regressed-error',
   'dead-tasks',
   'paused-queue',

@@ -5,6 +5,7 @@ export * from './forecast.js';
 export * from './hold.js';
 export * from './lease.js';
 export * from './limit.js';
+export * from './line-start.js';
 export * from './lookahead.js';
 export * from './operation.js';
 export * from './ordering.js';

@@ -181,6 +181,14 @@ export class Database {
     });
   }
 
+  /** Runs reads that change rows only inside a savepoint, and undo that. The transaction commits nothing. */
+  readInTransaction<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
+    return this.retried((connection) => {
+      const session = new PipelinedSession(connection);
+      return session.manager.transaction(() => work(session));
+    });
+  }
+
   private async retried<Result>(work: (connection: BorrowedConnection) => Promise<Result>): Promise<Result> {
     const policy = new RetryPolicy();
     for (;;) {

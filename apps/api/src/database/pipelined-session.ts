@@ -24,6 +24,8 @@ interface IdMarker {
  */
 export interface Sql {
   readonly serverKind: ServerKind;
+  /** False on OceanBase and in a Galera cluster, where each statement travels alone. */
+  readonly isPipelined: boolean;
   /** Runs a statement that returns rows. */
   rows<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
   /** Runs a statement that changes rows. */
@@ -95,6 +97,10 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
 
   get serverKind(): ServerKind {
     return this.link.serverKind;
+  }
+
+  get isPipelined(): boolean {
+    return this.link.isPipelined;
   }
 
   get marker(): IdMarker | null {

@@ -215,6 +215,9 @@ const threadChecks: readonly string[] = [
   // R10
   `SELECT CONCAT('Without a member: ', ${thread('h.thread_key')}, '.') AS sentence FROM threads h
    WHERE ${withinPage('h.thread_key')} AND NOT EXISTS (SELECT 1 FROM tasks t WHERE t.thread_key = h.thread_key)`,
+  `SELECT CONCAT('A member is before the start of the line of ', ${thread('h.thread_key')}, '.') AS sentence FROM threads h
+   WHERE ${withinPage('h.thread_key')} AND h.line_decisions = h.decisions
+   AND EXISTS (SELECT 1 FROM tasks t WHERE t.thread_key = h.thread_key AND t.scheduled_at < h.line_start)`,
   // The key of a thread follows from its scope and id.
   `SELECT CONCAT('The key is not made from scope and id: ', ${thread('h.thread_key')}, '.') AS sentence FROM threads h
    WHERE ${withinPage('h.thread_key')}

@@ -3,7 +3,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { hasClockSteppedBack } from '../database/server/commit-markers.js';
 import { idsOf } from '../shared/collections.js';
 import {
-  fromReadyAfter,
+  fromStep,
   inMainLane,
   isAfterPosition,
   isDue,
@@ -12,6 +12,7 @@ import {
   type PositionRow,
   type ReadyEntry,
   type ReadyStep,
+  readStep,
   stepValues,
   typeCondition,
 } from './ready-index.js';
@@ -46,8 +47,8 @@ const selectParked = (isOfTypes: string): string => `
     ORDER BY ${positionColumns} LIMIT ?)`;
 const selectFirstParked = `
   (SELECT lane, ${positionColumns} ${fromLane} AND ready_at IS NOT NULL ORDER BY ${positionColumns} LIMIT 1)`;
-const selectKeyed = `
-  SELECT r.id FROM (SELECT id, limit_key ${fromReadyAfter} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
+const selectKeyed = (step: ReadyStep): string => `
+  SELECT r.id FROM (SELECT id, limit_key ${fromStep(step)} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
 const lockForParking = `
   SELECT /* any order */ id, limit_key FROM tasks FORCE INDEX (PRIMARY)
   WHERE id IN (?) AND queue_id = ? AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
@@ -96,7 +97,7 @@ export const findParked = async (
 
 /** The ids of the tasks with a limit key in a step of the main lane. */
 export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<string[]> =>
-  idsOf(await sql.rows<{ id: string }>(selectKeyed, stepValues(step)));
+  idsOf(await readStep<{ id: string }>(sql, step, selectKeyed(step), stepValues(step)));
 
 /** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys. */
 export const parkTasks = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<string[]> => {

@@ -234,13 +234,15 @@ export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteByKey(keys));
 };
 
-/** A lease that has lapsed, with its position in the order of expiry. */
-export type LapsedLease = Pick<Lease, 'key' | 'taskId' | 'expiresAtMs'>;
+/** A position in the order of expiry. */
+export type LeasePosition = Pick<Lease, 'key' | 'expiresAtMs'>;
 
-/** Leases that have lapsed by the database's clock, earliest expiry first, after one of them; null for the first. */
+export type LapsedLease = LeasePosition & Pick<Lease, 'taskId'>;
+
+/** Leases that have lapsed by the database's clock, earliest expiry first, after a position; null for the first. */
 export const findLapsed = async (
   sql: Sql,
-  after: LapsedLease | null,
+  after: LeasePosition | null,
   limit: number,
 ): Promise<LapsedLease[]> => {
   const from = new Date(after?.expiresAtMs ?? 0);

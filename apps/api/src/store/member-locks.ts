@@ -2,7 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { type Lease, leaseOf, type LeaseRow, lockLeases } from './leases.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow, lockTasks } from './tasks.js';
-import { type ThreadRecord, threadRecordOf, type ThreadRow } from './threads.js';
+import { lineColumns, type ThreadRecord, threadRecordOf, type ThreadRow } from './threads.js';
 
 /** Locked rows by their keys. */
 export interface MemberLocks {
@@ -22,7 +22,7 @@ type MemberRow = ThreadRow &
 /** Outer joins are read from left to right, which is the order of the locks. */
 const lockMemberRows = `
   SELECT /* any order */ h.thread_id AS own_thread_id, h.front_task_id, h.size, h.last_arrival_at, h.scope_queue_id, h.pinned, o.held_at,
-    o.dead_task_id, ${liveColumns}, l.token, l.task_id, l.queue_id AS lease_queue_id, l.worker_id, l.started_at,
+    o.dead_task_id, ${lineColumns('h')}, ${liveColumns}, l.token, l.task_id, l.queue_id AS lease_queue_id, l.worker_id, l.started_at,
     l.expires_at, l.timeout_ms, l.reserved_ids, l.reserved_at
   FROM threads h FORCE INDEX (PRIMARY)
   LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = h.thread_key

@@ -1,5 +1,6 @@
 import type { QueuePush } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import { findOldestTransaction, type OpenTransaction } from '../database/server/open-transactions.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../shared/attempt-summary.js';
 import { dayMs, hourMs } from '../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from './alert-channels.js';
@@ -22,6 +23,7 @@ import {
 import { listQueues, pausedSinceMs, type QueueRecord } from './queues.js';
 import { readRecentAttempts } from './recent-attempts.js';
 import { type LateSchedule, readLateSchedules } from './schedules.js';
+import { readSlowQueues, type SlowQueue } from './slow-queues.js';
 import { readClock } from './sql.js';
 import { readStalledThreads, type StalledThread } from './stalled-threads.js';
 
@@ -86,6 +88,9 @@ export interface ProblemFacts {
   readonly invalidSchedules: readonly InvalidSchedule[];
   readonly operations: readonly PausedOperation[];
   readonly channelFailures: readonly ChannelFailure[];
+  readonly slowQueues: readonly SlowQueue[];
+  /** It is looked for only while a queue is slow. */
+  readonly oldestTransaction: OpenTransaction | null;
   /** Whether the read covered every lease, late schedule and active error group. */
   readonly isComplete: boolean;
 }
@@ -326,6 +331,8 @@ export const readProblemFacts = async (
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const channelFailures = await readChannelFailures(sql);
   const operations = await readPausedOperations(sql);
+  const slowQueues = await readSlowQueues(sql);
+  const oldestTransaction = slowQueues.length === 0 ? null : await findOldestTransaction(sql, nowMs);
   const facts = {
     nowMs,
     queues,
@@ -337,6 +344,8 @@ export const readProblemFacts = async (
     lateSchedules,
     operations,
     channelFailures,
+    slowQueues,
+    oldestTransaction,
   };
   return { ...facts, isComplete: isWithinBounds(facts) };
 };

@@ -5,6 +5,7 @@ import { traitsOf } from '../database/server/kinds.js';
 import { groupBy, idsOf } from '../shared/collections.js';
 import { leaseKeyOfTask } from './leases.js';
 import { type Condition, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
+import { withReadyStoppers } from './stoppers.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /*
@@ -12,7 +13,7 @@ import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './task
  * empty, has all tasks except the parked ones: see `lanes.ts`.
  */
 
-const priorities = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => priority);
+export const priorities = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => priority);
 
 /** With this list a condition on `ready_at` is one range a priority: the servers skip what waits or is not due. */
 export const everyPriority = `ready_priority IN (${priorities.join(', ')})`;
@@ -20,6 +21,10 @@ export const everyPriority = `ready_priority IN (${priorities.join(', ')})`;
 export const inMainLane = `lane = '' AND ${everyPriority}`;
 /** The range of `ready_at` of ready tasks. Without its lower end it begins at the waiting tasks. */
 export const isDue = "ready_at >= '1000-01-01' AND ready_at <= NOW(3)";
+/** The same for the tasks that are due within a time; its parameter is that time in microseconds. */
+export const isDueSoon = "ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND";
+/** The condition for entries at or behind a {@link Bookmark}, whose times are its parameters. It leaves out stoppers. */
+export const isAtBookmark = `id > 0 AND (${priorities.map((one) => `ready_priority = ${one} AND ready_at >= ?`).join(' OR ')})`;
 /** The columns of a position, in the order of the index. */
 export const positionColumns = 'ready_priority, ready_at, id';
 /** The condition for entries after a position; its parameters are {@link positionValues}. */
@@ -31,6 +36,23 @@ export const fromMainLane = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id
 export const fromFirstReady = `${fromMainLane} AND ${isDue} ORDER BY ${positionColumns} LIMIT ?`;
 /** The ready tasks of the main lane after a position, in order; its parameters are the queue's id and the position. */
 export const fromReadyAfter = `${fromMainLane} AND ${isDue} AND ${isAfterPosition} ORDER BY ${positionColumns}`;
+
+const fromBookmarkAfter = `${fromMainLane} AND ${isDue} AND ${isAtBookmark} AND ${isAfterPosition} ORDER BY ${positionColumns}`;
+
+/** For each priority, the time at which a read of the main lane begins. */
+export type Bookmark = readonly number[];
+
+/** The bookmark that leaves out nothing. */
+export const indexStart: Bookmark = priorities.map(() => 0);
+
+const endsOfMainLane = priorities.map((priority) => ({ lane: '', priority }));
+
+/** Reads the main lane with a stopper behind the due tasks of each priority. */
+export const stoppedAtEnds = <Result>(
+  sql: Sql,
+  queueId: number,
+  read: () => Promise<Result>,
+): Promise<Result> => withReadyStoppers(sql, queueId, endsOfMainLane, read);
 
 /** The most that a task adds to a response beside its payload. */
 export const envelopeBytes = 3_200;
@@ -83,16 +105,18 @@ interface EntryRow extends PositionRow {
  * A step of a walk: so many entries of the ready index, whatever their types are. Only the condition outside reads the
  * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
  */
-const stepEntries = `SELECT ${positionColumns}, payload_bytes, type ${fromReadyAfter} LIMIT ?`;
-const stepEnd = (columns: string): string => `(SELECT ${columns} ${fromReadyAfter} LIMIT 1 OFFSET ?)`;
-const selectReadyOfTypes = (isOfTypes: string): string => `
-  (SELECT ${positionColumns}, payload_bytes FROM (${stepEntries}) r
+const stepEntries = (step: ReadyStep): string =>
+  `SELECT ${positionColumns}, payload_bytes, type ${fromStep(step)} LIMIT ?`;
+const stepEnd = (step: ReadyStep, columns: string): string =>
+  `(SELECT ${columns} ${fromStep(step)} LIMIT 1 OFFSET ?)`;
+const selectReadyOfTypes = (step: ReadyStep, isOfTypes: string): string => `
+  (SELECT ${positionColumns}, payload_bytes FROM (${stepEntries(step)}) r
     WHERE ${isOfTypes} ORDER BY ${positionColumns} LIMIT ?)
-  UNION ALL ${stepEnd(`${positionColumns}, NULL`)}`;
-const selectReadyTypes = `
+  UNION ALL ${stepEnd(step, `${positionColumns}, NULL`)}`;
+const selectReadyTypes = (step: ReadyStep): string => `
   (SELECT r.type, r.ready_priority, MIN(r.ready_at) AS first_at, MAX(r.ready_at) AS last_at, NULL AS end_id
-    FROM (${stepEntries}) r GROUP BY r.type, r.ready_priority)
-  UNION ALL ${stepEnd('NULL, ready_priority, ready_at, ready_at, id')}`;
+    FROM (${stepEntries(step)}) r GROUP BY r.type, r.ready_priority)
+  UNION ALL ${stepEnd(step, 'NULL, ready_priority, ready_at, ready_at, id')}`;
 const lockReadyById = `
   SELECT /* any order */ ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
@@ -109,7 +133,7 @@ const markClaimedById = `
   UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
 const selectWait = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
-    SELECT ready_at ${fromMainLane} AND ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND
+    SELECT ready_at ${fromMainLane} AND ${isDueSoon}
     ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits
   FROM queues q WHERE q.id = ? AND q.paused = 0`;
 const selectFirstFromPriority = `
@@ -130,23 +154,34 @@ export interface ReadyStep {
   readonly queueId: number;
   readonly after: ReadyPosition;
   readonly entries: number;
+  /** The step leaves out the tasks before it. Such a step needs a transaction. */
+  readonly bookmark?: Bookmark | undefined;
 }
 
-/** The parameters of {@link fromReadyAfter} and of the number that follows it. */
-export const stepValues = ({ queueId, after, entries }: ReadyStep, limitOrOffset = entries): unknown[] => [
-  queueId,
-  ...positionValues(after),
-  limitOrOffset,
-];
+/** The ready tasks of a step, in order; its parameters are {@link stepValues}. */
+export const fromStep = ({ bookmark }: ReadyStep): string =>
+  bookmark === undefined ? fromReadyAfter : fromBookmarkAfter;
+
+/** Runs a statement that reads a step without a lock. */
+export const readStep = <Row>(sql: Sql, step: ReadyStep, ...statement: Prepared): Promise<Row[]> =>
+  step.bookmark === undefined
+    ? sql.rows<Row>(...statement)
+    : stoppedAtEnds(sql, step.queueId, () => sql.rows<Row>(...statement));
+
+/** The parameters of {@link fromStep} and of the number that follows it. */
+export const stepValues = (
+  { queueId, after, entries, bookmark = [] }: ReadyStep,
+  limitOrOffset = entries,
+): unknown[] => [queueId, ...bookmark.map((atMs) => new Date(atMs)), ...positionValues(after), limitOrOffset];
 
 const entriesOf = (step: ReadyStep): Prepared =>
-  step.after === firstPosition
+  step.after === firstPosition && step.bookmark === undefined
     ? [`SELECT ${positionColumns}, payload_bytes ${fromFirstReady}`, [step.queueId, step.entries]]
-    : [`SELECT ${positionColumns}, payload_bytes ${fromReadyAfter} LIMIT ?`, stepValues(step)];
+    : [`SELECT ${positionColumns}, payload_bytes ${fromStep(step)} LIMIT ?`, stepValues(step)];
 
 /** The entries of a step, in order; without a lock. */
 export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]> =>
-  (await sql.rows<EntryRow>(...entriesOf(step))).map((row) => ({
+  (await readStep<EntryRow>(sql, step, ...entriesOf(step))).map((row) => ({
     rank: rankOf(row.ready_priority, row.ready_at.getTime()),
     id: row.id,
     payloadBytes: row.payload_bytes,
@@ -171,8 +206,10 @@ export const findReadyOfTypes = async (
 ): Promise<{ readonly found: ReadyEntry[]; readonly end: ReadyPosition | null }> => {
   const [isOfTypes, ...typeValues] = typeCondition(types);
   // On MariaDB the union of an unsigned number and NULL is a decimal, which arrives as text.
-  const rows = await sql.rows<PositionRow & { payload_bytes: number | string | null }>(
-    selectReadyOfTypes(isOfTypes),
+  const rows = await readStep<PositionRow & { payload_bytes: number | string | null }>(
+    sql,
+    step,
+    selectReadyOfTypes(step, isOfTypes),
     [...stepValues(step), ...typeValues, limit, ...stepValues(step, step.entries - 1)],
   );
   const found: ReadyEntry[] = [];
@@ -195,13 +232,13 @@ export interface SeenTypes {
 
 /** Reads the types in one step, without a lock. */
 export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTypes> => {
-  const rows = await sql.rows<{
+  const rows = await readStep<{
     type: Buffer | null;
     ready_priority: number;
     first_at: Date;
     last_at: Date;
     end_id: string | null;
-  }>(selectReadyTypes, [...stepValues(step), ...stepValues(step, step.entries - 1)]);
+  }>(sql, step, selectReadyTypes(step), [...stepValues(step), ...stepValues(step, step.entries - 1)]);
   const types = new Map<string | null, number>();
   let lastRank = 0;
   let end: ReadyPosition | null = null;
@@ -237,7 +274,8 @@ export const lockStep = async (
   step: ReadyStep,
   maxBytes: number,
 ): Promise<{ readonly entries: ReadyEntry[]; readonly tasks: ReadyTask[] }> => {
-  if (!traitsOf[sql.serverKind].skipsToNulls) return await readThenLock(sql, step, maxBytes);
+  if (step.bookmark !== undefined || !traitsOf[sql.serverKind].skipsToNulls)
+    return await readThenLock(sql, step, maxBytes);
   const [selectEntries, values] = entriesOf(step);
   const alwaysFits = step.entries * (limits.payloadBytes + envelopeBytes) <= maxBytes;
   const statement: Prepared = alwaysFits
@@ -275,23 +313,29 @@ export interface QueueWait {
   readonly hasHadLimits: boolean;
 }
 
+export interface WaitRow {
+  queue_id: number;
+  wait_ms: string | number | null;
+  had_limits: number;
+}
+
+export const waitOf = (row: WaitRow): QueueWait => ({
+  waitMs: Math.max(0, Number(row.wait_ms ?? Infinity)),
+  hasHadLimits: row.had_limits === 1,
+});
+
 /** Looks `aheadMs` into the main lanes of queues; without paused ones. */
 export const readWaits = async (
   sql: Sql,
   queueIds: readonly number[],
   aheadMs: number,
 ): Promise<Map<number, QueueWait>> => {
-  const rows = await selectEach<{ queue_id: number; wait_ms: string | number | null; had_limits: number }>(
+  const rows = await selectEach<WaitRow>(
     sql,
     selectWait,
     queueIds.map((id) => [id, aheadMs * 1_000, id]),
   );
-  return new Map(
-    rows.map((row) => [
-      row.queue_id,
-      { waitMs: Math.max(0, Number(row.wait_ms ?? Infinity)), hasHadLimits: row.had_limits === 1 },
-    ]),
-  );
+  return new Map(rows.map((row) => [row.queue_id, waitOf(row)]));
 };
 
 /** Since when the oldest ready task of each queue is ready. It reads the first task and lane of each priority in use. */
@@ -317,7 +361,8 @@ export const readOldestReady = async (
   return oldestMs;
 };
 
-const ofPriority = "WHERE t.queue_id = ? AND t.lane = '' AND t.ready_priority = ?";
+/** The main lane's tasks `t` of one priority; its parameters are the queue's id and the priority. */
+export const ofPriority = "WHERE t.queue_id = ? AND t.lane = '' AND t.ready_priority = ?";
 const selectNotDue = `
   (SELECT t.id FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority} AND t.ready_at > NOW(3)
     ORDER BY t.ready_at, t.id LIMIT ?)`;

@@ -8,7 +8,7 @@ import type { Lease } from './leases.js';
 import { readQueuesNow } from './queues.js';
 import { idValues, selectEach, textOrNull } from './sql.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
-import { readThreads } from './threads.js';
+import { readThreads, type ThreadRecord } from './threads.js';
 
 /** The first `limit` members of a thread besides the one in progress. */
 export interface OthersSearch {
@@ -70,6 +70,36 @@ export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): P
   return searches.map((_, place) => (byPlace.get(place) ?? []).map(otherOf).sort(compareMembers));
 };
 
+/**
+ * Narrows searches by the rows of their threads, so that they pass none of the deleted entries that an old snapshot
+ * keeps. A search begins at the start of the line, and ends at the last member.
+ */
+const withinLines = (
+  searches: readonly OthersSearch[],
+  threads: ReadonlyMap<string, ThreadRecord>,
+): OthersSearch[] =>
+  searches.map((search) => {
+    const { size = 1, lineStartMs = null } = threads.get(search.threadKey) ?? {};
+    const fromStartMs = lineStartMs === null || lineStartMs === Infinity ? null : lineStartMs - 1;
+    return {
+      ...search,
+      fromMs: search.fromMs ?? fromStartMs,
+      limit: Math.min(search.limit, Math.max(0, size - 1)),
+    };
+  });
+
+/** Finds the members of each search, and reads the threads. With `isPurgeBehind` it reads the threads first. */
+export const findOthersWithThreads = async (
+  sql: Sql,
+  searches: readonly OthersSearch[],
+  isPurgeBehind: boolean,
+): Promise<[OtherMember[][], Map<string, ThreadRecord>]> => {
+  const keys = searches.map(({ threadKey }) => threadKey);
+  if (!isPurgeBehind) return await Promise.all([findOthers(sql, searches), readThreads(sql, keys)]);
+  const threads = await readThreads(sql, keys);
+  return [await findOthers(sql, withinLines(searches, threads)), threads];
+};
+
 /** A member that a claim has locked in order to reserve it. */
 export interface ReservedMember extends LiveTask {
   readonly enqueuedAtMs: number;
@@ -106,7 +136,11 @@ export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
  * The members that each lease still reserves, by its key. No command writes to a lease: what a command leaves of a
  * reservation is found here, from the thread and its queue as they are (A5).
  */
-export const readStandingIds = async (sql: Sql, leases: readonly Lease[]): Promise<Map<string, string[]>> => {
+export const readStandingIds = async (
+  sql: Sql,
+  leases: readonly Lease[],
+  isPurgeBehind = false,
+): Promise<Map<string, string[]>> => {
   const reserving = leases.flatMap(({ reservation, ...lease }) =>
     reservation === null ? [] : [{ reservation, ...lease }],
   );
@@ -117,12 +151,8 @@ export const readStandingIds = async (sql: Sql, leases: readonly Lease[]): Promi
     fromMs: null,
     limit: reservation.ids.length,
   }));
-  const [others, threads, { queues, nowMs }] = await Promise.all([
-    findOthers(sql, searches),
-    readThreads(
-      sql,
-      reserving.map(({ key }) => key),
-    ),
+  const [[others, threads], { queues, nowMs }] = await Promise.all([
+    findOthersWithThreads(sql, searches, isPurgeBehind),
     readQueuesNow(
       sql,
       reserving.map(({ queueId }) => queueId),

@@ -4,7 +4,7 @@ import { searchBudgetMs } from './dead-task-search.js';
 import { type Condition, keyList, keyTable, valuesOf, whereOf } from './sql.js';
 import { selectLiveTasks, type TaskRecord } from './task-views.js';
 import { type HoldRecord, readHolds } from './thread-holds.js';
-import { readEarliestOthers } from './threads.js';
+import { readEarliestOthers } from './earliest-members.js';
 
 /** A thread with its current members. */
 export interface ThreadView {

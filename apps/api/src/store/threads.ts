@@ -11,11 +11,9 @@ import {
   insertedAt,
   keyValues,
   msOrNull,
-  type Prepared,
   rowTable,
   selectEach,
 } from './sql.js';
-import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
 /** The owner of a thread id: a queue whose thread ids are its own, or 0 for the whole installation. */
 export type ThreadScope = number;
@@ -40,7 +38,14 @@ export interface ThreadRecord extends ThreadIdentity {
   readonly isHeld: boolean;
   /** The task whose death holds the thread (R23). */
   readonly deadTaskId: string | null;
+  /** A time that no member is before: Infinity without members, null where it is not known. */
+  readonly lineStartMs: number | null;
+  /** The count of its decisions, in digits. */
+  readonly decisions: string;
 }
+
+/** The start of a line after a decision about a thread that had so many `decisions`. */
+export type LineStart = Pick<ThreadRecord, 'lineStartMs' | 'decisions'>;
 
 /** Names a thread, whether or not it has members. */
 export interface ThreadIdentity {
@@ -56,6 +61,8 @@ export interface ThreadUpdate {
   readonly current: { readonly id: string } | { readonly insertedAt: number };
   readonly size: number;
   readonly lastArrivalMs: number | null;
+  /** Without it, the start of the line is not known. */
+  readonly line?: LineStart | undefined;
 }
 
 export interface ThreadRow {
@@ -68,11 +75,17 @@ export interface ThreadRow {
   pinned: number;
   held_at: Date | null;
   dead_task_id: string | null;
+  line_start: Date | null;
+  decisions: string;
 }
+
+/** A start counts only for the decision that wrote it: a replica of an older release decides without writing one. */
+export const lineColumns = (alias: string): string =>
+  `IF(${alias}.line_decisions = ${alias}.decisions, ${alias}.line_start, NULL) AS line_start, ${alias}.decisions`;
 
 const columns =
   't.thread_key, t.thread_id, t.front_task_id, t.size, t.last_arrival_at, t.scope_queue_id, t.pinned, ' +
-  'o.held_at, o.dead_task_id';
+  `o.held_at, o.dead_task_id, ${lineColumns('t')}`;
 const fromThreads = `
   FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = t.thread_key`;
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
@@ -91,9 +104,10 @@ const upsertThreads = (count: number): string => `
  * decision is therefore counted: two nodes that decide about one thread at once cannot both commit (ADR 34).
  */
 const updateThreadsByKey = `
-  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)' })} j
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)', line: 'DATETIME(3)', seen: 'BIGINT' })} j
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
-  SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1`;
+  SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1,
+    t.line_start = j.line, t.line_decisions = j.seen + 1`;
 const pinThreadsByKey =
   'UPDATE /* any order */ threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
 const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
@@ -110,6 +124,8 @@ export const threadRecordOf = (row: ThreadRow): ThreadRecord => ({
   isPinned: row.pinned === 1,
   isHeld: row.held_at !== null,
   deadTaskId: row.dead_task_id,
+  lineStartMs: row.front_task_id === noTask ? Infinity : msOrNull(row.line_start),
+  decisions: row.decisions,
 });
 
 const findThreads = async (
@@ -170,12 +186,14 @@ export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void 
   if (updates.length === 0) return;
   const rows = updates
     .toSorted((left, right) => (left.key < right.key ? -1 : 1))
-    .map(({ key, current, size, lastArrivalMs }) => ({
+    .map(({ key, current, size, lastArrivalMs, line }) => ({
       hex: key,
       front: 'id' in current ? current.id : undefined,
       place: 'id' in current ? undefined : current.insertedAt,
       size,
       arrival: sqlTimeOrNull(lastArrivalMs),
+      line: sqlTimeOrNull(line?.lineStartMs ?? null),
+      seen: line?.decisions,
     }));
   sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
 };
@@ -198,12 +216,6 @@ export interface ThreadMember extends Member {
   readonly threadKey: string;
 }
 
-/** A thread, and the members that a search for its earliest member leaves out. */
-export interface MemberExclusion {
-  readonly threadKey: string;
-  readonly excludedIds: readonly string[];
-}
-
 interface CurrentMemberRow {
   member_id: string | null;
   scheduled_at: Date;
@@ -212,7 +224,7 @@ interface CurrentMemberRow {
   priority: number;
 }
 
-interface MemberRow {
+export interface MemberRow {
   id: string;
   scheduled_at: Date;
   queue_id: number;
@@ -222,27 +234,9 @@ interface MemberRow {
   thread_key: Buffer | null;
 }
 
-const memberColumns = 't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.thread_key';
+export const memberColumns = 't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.thread_key';
 const selectMembers = `SELECT /* any order */ ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
-/**
- * The order names the key as well: without it MySQL reads and sorts the whole thread. The outer LIMIT keeps the
- * servers from merging the derived table, which would run the inner read three times a thread. An inner read that
- * locks takes index entries as they are, and does not look up the old version of each entry just deleted.
- */
-const earliestOfMany = (selected: string, lock: string): string => `
-  SELECT ${selected} FROM (
-    SELECT (
-      SELECT m.id FROM tasks m FORCE INDEX (tasks_line)
-      WHERE m.thread_key = UNHEX(j.hex) AND NOT FIND_IN_SET(m.id, j.excluded)
-      ORDER BY m.thread_key, m.scheduled_at, m.id LIMIT 1 ${lock}) AS id
-    FROM ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', excluded: 'TEXT CHARACTER SET ascii' })} j LIMIT 1000000) e
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id`;
-/** One thread needs no temporary table. */
-const earliestOfOne = (selected: string, lock: string): string => `
-  SELECT ${selected} FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? AND NOT FIND_IN_SET(t.id, ?)
-  ORDER BY t.thread_key, t.scheduled_at, t.id LIMIT 1 ${lock}`;
-
-const memberOf = (row: MemberRow): ThreadMember => ({
+export const memberOf = (row: MemberRow): ThreadMember => ({
   id: row.id,
   scheduledAtMs: row.scheduled_at.getTime(),
   queueId: row.queue_id,
@@ -256,82 +250,6 @@ export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map
   if (ids.length === 0) return new Map();
   const rows = await sql.rows<MemberRow>(selectMembers, [idValues(ids)]);
   return indexBy(rows.map(memberOf), ({ id }) => id);
-};
-
-const findEarliest = async <Row>(
-  sql: Sql,
-  exclusions: readonly MemberExclusion[],
-  [selected, values]: Prepared,
-  lock: '' | 'FOR UPDATE',
-): Promise<Row[]> => {
-  const given = exclusions.map(({ threadKey, excludedIds }) => ({
-    hex: threadKey,
-    excluded: excludedIds.join(','),
-  }));
-  const [first] = given;
-  if (first === undefined) return [];
-  return given.length === 1
-    ? await sql.rows(earliestOfOne(selected, lock), [...values, new HexBytes(first.hex), first.excluded])
-    : await sql.rows(earliestOfMany(selected, lock), [...values, JSON.stringify(given)]);
-};
-
-const byThread = <Other extends ThreadMember>(
-  exclusions: readonly MemberExclusion[],
-  members: readonly Other[],
-): Map<string, Other | null> => {
-  const found: Map<string, Other | null> = indexBy(members, ({ threadKey }) => threadKey);
-  for (const { threadKey } of exclusions) if (!found.has(threadKey)) found.set(threadKey, null);
-  return found;
-};
-
-/** Finds the earliest member of each thread except the excluded ones, by thread key; null for none. */
-export type EarliestSearch<Other extends ThreadMember = ThreadMember> = (
-  sql: Sql,
-  exclusions: readonly MemberExclusion[],
-) => Promise<Map<string, Other | null>>;
-
-/** Reads them without a lock. */
-export const readEarliestOthers: EarliestSearch = async (sql, exclusions) => {
-  const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], '');
-  return byThread(exclusions, rows.map(memberOf));
-};
-
-/** Reads and locks them; the caller holds the threads' locks. */
-export const lockEarliestOthers: EarliestSearch = async (sql, exclusions) => {
-  const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], 'FOR UPDATE');
-  return byThread(exclusions, rows.map(memberOf));
-};
-
-/** The member behind a task in progress, with all that a claim needs. */
-export interface Successor extends LiveTask {
-  readonly threadKey: string;
-  readonly enqueuedAtMs: number;
-  /** Null where it was too large to be read ahead. */
-  readonly payload: string | null;
-}
-
-/** The most bytes of payloads that are read ahead for successors, which may not be claimed after all. */
-const readAheadBytes = 1024 * 1024;
-const successorColumns = `${liveColumns}, t.enqueued_at, IF(t.payload_bytes <= ?, t.payload, NULL) AS payload`;
-
-/** Locks the same members as {@link lockEarliestOthers}, and reads them whole. */
-export const lockSuccessors: EarliestSearch<Successor> = async (sql, exclusions) => {
-  const rows = await findEarliest<LiveTaskRow & { enqueued_at: Date; payload: string | null }>(
-    sql,
-    exclusions,
-    [successorColumns, [Math.floor(readAheadBytes / exclusions.length)]],
-    'FOR UPDATE',
-  );
-  const successors = rows.map((row): Successor => {
-    const task = liveTaskOf(row);
-    const { enqueued_at: enqueuedAt, payload } = row;
-    return Object.assign(task, {
-      threadKey: task.threadKey ?? '',
-      enqueuedAtMs: enqueuedAt.getTime(),
-      payload,
-    });
-  });
-  return byThread(exclusions, successors);
 };
 
 /** A head inherits from so many members, so that a decision costs little in a thread of any size (R21). */
@@ -366,17 +284,21 @@ export interface MemberPromotion {
   readonly eligibleAtMs: number | null;
   /** The thread's size. */
   readonly size: number;
+  readonly line?: LineStart | undefined;
 }
 
 const promoteOne = `
   UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = ?, t.attempt = t.attempt + ?, h.front_task_id = t.id, h.size = ? WHERE t.id IN (?)`;
+  SET t.ready_at = ?, t.attempt = t.attempt + ?, h.front_task_id = t.id, h.size = ?,
+    h.line_start = ?, h.line_decisions = ?
+  WHERE t.id IN (?)`;
 const promoteMany = `
-  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT' })} j
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT', line: 'DATETIME(3)', seen: 'BIGINT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = j.ready, t.attempt = t.attempt + (j.ready IS NULL), h.front_task_id = t.id, h.size = j.size`;
+  SET t.ready_at = j.ready, t.attempt = t.attempt + (j.ready IS NULL), h.front_task_id = t.id, h.size = j.size,
+    h.line_start = j.line, h.line_decisions = j.seen`;
 
 /** Writes promotions: each member becomes eligible or is claimed, and its thread's row names it and the new size. */
 export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[]): void => {
@@ -384,11 +306,18 @@ export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[])
   if (first === undefined) return;
   if (others.length === 0) {
     const ready = sqlTimeOrNull(first.eligibleAtMs);
-    sql.defer(promoteOne, [ready, ready === null ? 1 : 0, first.size, idValues([first.memberId])]);
+    const line = [sqlTimeOrNull(first.line?.lineStartMs ?? null), first.line?.decisions ?? null];
+    sql.defer(promoteOne, [ready, ready === null ? 1 : 0, first.size, ...line, idValues([first.memberId])]);
     return;
   }
   const rows = promotions
     .toSorted((left, right) => compareTaskIds(left.memberId, right.memberId))
-    .map(({ memberId, eligibleAtMs, size }) => ({ id: memberId, ready: sqlTimeOrNull(eligibleAtMs), size }));
+    .map(({ memberId, eligibleAtMs, size, line }) => ({
+      id: memberId,
+      ready: sqlTimeOrNull(eligibleAtMs),
+      size,
+      line: sqlTimeOrNull(line?.lineStartMs ?? null),
+      seen: line?.decisions,
+    }));
   sql.defer(promoteMany, [JSON.stringify(rows)]);
 };

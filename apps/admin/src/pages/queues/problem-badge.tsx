@@ -10,6 +10,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'refused-push': 'push refused',
   'open-breaker': null,
   'failing-attempts': 'attempts fail',
+  'old-snapshot': 'old snapshot',
   'silent-worker': 'silent worker',
   'blocked-thread': 'blocked',
   'held-threads': 'held threads',

@@ -51,9 +51,9 @@ export const changeTasks = async (
   storeHolds(transaction.sql, holds);
   const batches = batchesOf(locked, changes, holds);
   const threadPlans = await (advances === undefined
-    ? planThreads(transaction.sql, batches, locked)
+    ? planThreads(transaction, batches, locked)
     : planWithAdvances(transaction, locked, batches, advances));
-  const work: Work = { transaction, locked, changes, threadPlans, claimPromoted };
+  const work: Work = { transaction, locked, changes, batches, threadPlans, claimPromoted };
   countChanges(work);
   await insertDeaths(work);
   await insertCompletions(work);
@@ -76,13 +76,13 @@ export const changeTasks = async (
 
 /** A thread whose lease passes on holds no election (A3). */
 const planWithAdvances = async (
-  { sql }: TaskTransaction,
+  transaction: TaskTransaction,
   locked: LockedTasks,
   batches: readonly ThreadBatch[],
   advances: ReadonlyMap<string, LockedTask>,
 ): Promise<ThreadPlans> => {
   const electing = batches.filter(({ thread }) => !advances.has(thread.key));
-  const elected = await planThreads(sql, electing, locked);
+  const elected = await planThreads(transaction, electing, locked);
   const plans = new Map(elected.plans);
   for (const { thread, changes } of batches) {
     const running = advances.get(thread.key);
@@ -102,8 +102,8 @@ export const electHeads = async (
     changes: [],
     isHeld: heldKeys.has(key),
   }));
-  const threadPlans = await planThreads(transaction.sql, batches, locked);
-  await writeThreads({ transaction, locked, changes: [], threadPlans });
+  const threadPlans = await planThreads(transaction, batches, locked);
+  await writeThreads({ transaction, locked, changes: [], batches, threadPlans });
 };
 
 /** The member that the batch promoted in a task's thread, unless the caller may not read its queue. */

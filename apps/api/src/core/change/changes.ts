@@ -4,7 +4,7 @@ import type { QueueRecord } from '../../store/queues.js';
 import type { HoldRecord } from '../../store/thread-holds.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import type { PlannedMember, ThreadPlans } from '../transaction/thread-plans.js';
+import type { PlannedMember, ThreadBatch, ThreadPlans } from '../transaction/thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
 export type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord };
@@ -25,6 +25,7 @@ export interface Work extends Pick<ChangeOptions, 'claimPromoted'> {
   readonly transaction: TaskTransaction;
   readonly locked: LockedTasks;
   readonly changes: readonly Change[];
+  readonly batches: readonly ThreadBatch[];
   readonly threadPlans: ThreadPlans;
 }
 

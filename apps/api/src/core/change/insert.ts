@@ -37,6 +37,7 @@ import {
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import {
   demotedMembers,
+  lineAfter,
   planThreads,
   type ThreadBatch,
   type ThreadPlans,
@@ -97,16 +98,17 @@ export const arrivalOf = (
  * The caller holds the queues against deletion.
  */
 export const placeTasks = async <Given extends Arrival>(
-  { sql }: TaskTransaction,
+  transaction: TaskTransaction,
   arrivals: readonly Given[],
 ): Promise<Placement<Given>> => {
+  const { sql } = transaction;
   const [{ threads, currentMembers }, nowMs] = await Promise.all([
     lockThreadsOf(sql, arrivals),
     readClock(sql),
   ]);
   const schedule = scheduleAll(arrivals, threads, nowMs);
   const batches = batchesOf(arrivals, threads, schedule);
-  const threadPlans = await planThreads(sql, batches, { ...nothingLocked, currentMembers });
+  const threadPlans = await planThreads(transaction, batches, { ...nothingLocked, currentMembers });
   const tasks = arrivals.map((arrival, index) => ({
     arrival,
     row: rowOf(arrival, index, schedule, threadPlans),
@@ -135,7 +137,7 @@ export const joinThreads = async (
 ): Promise<void> => {
   const { sql } = transaction;
   countInserts(transaction, tasks);
-  writeThreads(transaction, threadPlans, schedule, ids);
+  writeThreads(transaction, { batches, threadPlans, schedule }, ids);
   writePins(sql, threadPlans, threads);
   deleteHolds(
     sql,
@@ -264,8 +266,7 @@ const rowOf = (
 
 const writeThreads = (
   { sql, counters }: TaskTransaction,
-  threadPlans: ThreadPlans,
-  schedule: Schedule,
+  { batches, threadPlans, schedule }: Pick<Placement<Arrival>, 'batches' | 'threadPlans' | 'schedule'>,
   ids: InsertedIds,
 ): void => {
   const demoted = demotedMembers(threadPlans);
@@ -274,10 +275,11 @@ const writeThreads = (
     sql,
     demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   );
+  const lines = new Map(batches.map((batch) => [batch.thread.key, lineAfter(batch)]));
   const updates = [...threadPlans.plans].map(([key, { current, size }]) => {
     if (current === null) throw new Error(`Thread ${key} has new members but no current one.`);
     const lastArrivalMs = schedule.lastArrivalMs.get(key) ?? null;
-    return { key, current: currentOf(current, ids), size, lastArrivalMs };
+    return { key, current: currentOf(current, ids), size, lastArrivalMs, line: lines.get(key) };
   });
   updateThreads(sql, updates);
 };

@@ -125,7 +125,7 @@ const advancesOf = ({ tasks }: LockedTasks, leases: readonly ReportedLease[]): M
 
 /** Writes the leases that go on, and tells their workers which members they may still start. */
 const confirmLeases = async (
-  { sql }: TaskTransaction,
+  { sql, cache }: TaskTransaction,
   locked: LockedTasks,
   leases: readonly ReportedLease[],
 ): Promise<Map<NamedMember, Confirmation>> => {
@@ -141,6 +141,7 @@ const confirmLeases = async (
   const standing = await readStandingIds(
     sql,
     lasting.map(({ after }) => after).filter(({ reservation }) => (reservation?.untilMs ?? 0) > locked.nowMs),
+    cache.bookmarks.isPurgeBehind,
   );
   return new Map(
     confirmed.flatMap(({ named, after: { key, taskId, expiresAtMs } }) =>

@@ -1,9 +1,15 @@
 import { decideEligibleAtMs, eligibleAtMsAfter, rankOf } from '@spool/thread-engine';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
 import { type TaskUpdate, updateTasks } from '../../store/tasks.js';
-import { deleteThreads, promoteMembers, type ThreadUpdate, updateThreads } from '../../store/threads.js';
+import {
+  deleteThreads,
+  type LineStart,
+  promoteMembers,
+  type ThreadUpdate,
+  updateThreads,
+} from '../../store/threads.js';
 import type { LockedTasks } from '../transaction/locked-tasks.js';
-import { demotedMembers, memberOf, writePins } from '../transaction/thread-plans.js';
+import { demotedMembers, lineAfter, memberOf, writePins } from '../transaction/thread-plans.js';
 import { type Promotion, type Promotions, staysLive, type Work } from './changes.js';
 import { inheritPriorities } from './priorities.js';
 
@@ -22,8 +28,9 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
     ...returned.values(),
     ...demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   ]);
-  writePromotions(work, promotions);
-  writeOtherThreads(work, promotions);
+  const lines = linesAfter(work, promotions);
+  writePromotions(work, promotions, lines);
+  writeOtherThreads(work, promotions, lines);
   writePins(transaction.sql, threadPlans, locked.threads);
   await inheritPriorities(transaction, [
     ...work.changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
@@ -78,26 +85,48 @@ const promotionsOf = (
   return promotions;
 };
 
-const writePromotions = ({ transaction, threadPlans, claimPromoted }: Work, promotions: Promotions): void => {
+type Lines = ReadonlyMap<string, LineStart>;
+
+/** A promoted member is the earliest of its thread, unless it is pinned. */
+const linesAfter = ({ batches, threadPlans }: Work, promotions: Promotions): Lines =>
+  new Map(
+    batches.map((batch) => {
+      const { key } = batch.thread;
+      const isPinned = threadPlans.plans.get(key)?.isPinned !== false;
+      return [key, lineAfter(batch, isPinned ? undefined : promotions.get(key)?.member)];
+    }),
+  );
+
+const writePromotions = (
+  { transaction, threadPlans, claimPromoted }: Work,
+  promotions: Promotions,
+  lines: Lines,
+): void => {
   const claimedIds = claimPromoted?.(promotions);
   const rows = [...promotions.values()].map(({ threadKey, member, eligibleAtMs }) => {
     const size = threadPlans.plans.get(threadKey)?.size ?? 0;
+    const line = lines.get(threadKey);
     transaction.counters.add(member.queueId, 'waiting', -1);
-    if (claimedIds?.has(member.id) === true) return { memberId: member.id, eligibleAtMs: null, size };
+    if (claimedIds?.has(member.id) === true) return { memberId: member.id, eligibleAtMs: null, size, line };
     transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
-    return { memberId: member.id, eligibleAtMs, size };
+    return { memberId: member.id, eligibleAtMs, size, line };
   });
   promoteMembers(transaction.sql, rows);
 };
 
 /** Updates the rows of threads without a promotion; threads whose last member has left are deleted (R10). */
-const writeOtherThreads = ({ transaction, locked, threadPlans }: Work, promotions: Promotions): void => {
+const writeOtherThreads = (
+  { transaction, locked, threadPlans }: Work,
+  promotions: Promotions,
+  lines: Lines,
+): void => {
   const ended: string[] = [];
   const updates: ThreadUpdate[] = [];
   for (const [key, { current, size }] of threadPlans.plans) {
     if (promotions.has(key)) continue;
     const lastArrivalMs = locked.threads.get(key)?.lastArrivalMs ?? null;
-    if (current?.kind === 'member') updates.push({ key, current: { id: current.id }, size, lastArrivalMs });
+    if (current?.kind === 'member')
+      updates.push({ key, current: { id: current.id }, size, lastArrivalMs, line: lines.get(key) });
     else ended.push(key);
   }
   deleteThreads(transaction.sql, ended);

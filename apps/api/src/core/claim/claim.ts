@@ -145,7 +145,7 @@ export const claimLocked = async (
     queueNow.queue.configuration.lookahead === 0
       ? noReservations
       : await reserveMembers(
-          transaction.sql,
+          transaction,
           queueNow,
           requests.map(({ lookahead, types }, index) => ({ tasks: shares[index] ?? [], lookahead, types })),
           allowances,

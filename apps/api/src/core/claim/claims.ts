@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { WorkersSeen } from '../../store/workers.js';
+import type { Bookmarks } from '../transaction/bookmarks.js';
 import { TaskTransactions } from '../transaction/task-transactions.js';
 import { type ClaimRequest, type ClaimResult, claimTasks, sharesOf } from './claim.js';
 import { RefusedLeases } from './refused-leases.js';
@@ -13,6 +14,10 @@ export class Claims {
     private readonly refusedLeases: RefusedLeases,
   ) {}
 
+  get bookmarks(): Bookmarks {
+    return this.transactions.bookmarks;
+  }
+
   async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
     try {
       return await this.claimOnce(queueName, requests);
@@ -24,11 +29,14 @@ export class Claims {
 
   private async claimOnce(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
     const purpose = { kind: 'dequeue', callers: requests.length } as const;
+    const startedAtMs = performance.now();
     const claim = await this.transactions.run(purpose, (transaction) =>
       claimTasks(transaction, queueName, requests),
     );
     const { queue, isUnfinished, retryInMs } = claim;
     if (queue !== null) this.workers.note(queue.id, requests);
+    if (queue !== null && claim.leased === null)
+      this.bookmarks.noteUse(queue.id, performance.now() - startedAtMs);
     return { queue, shares: await sharesOf(claim), isUnfinished, retryInMs };
   }
 }

@@ -1,9 +1,9 @@
 import { limits } from '@spool/contracts';
 import { comparePositions, rankOf } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
+import { lockSuccessors, type Successor } from '../../store/earliest-members.js';
 import type { QueueRecord } from '../../store/queues.js';
 import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../../store/ready-index.js';
-import { lockSuccessors, type Successor } from '../../store/threads.js';
 import type { Promotions } from '../change/changes.js';
 import {
   applyLockedReports,
@@ -71,7 +71,9 @@ const completeFree: Completion = async (transaction, located, reports, selection
 
 /** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
 const completeMembers: Completion = async (transaction, located, reports, selection) => {
-  const step = { queueId: selection.queue.id, after: firstPosition, entries: selection.wanted };
+  const queueId = selection.queue.id;
+  const bookmark = transaction.cache.bookmarks.of(queueId);
+  const step = { queueId, after: firstPosition, entries: selection.wanted, bookmark };
   const [locked, firstReady] = await Promise.all([
     lockLocated(transaction, located, lockSuccessors),
     findReady(transaction.sql, step),

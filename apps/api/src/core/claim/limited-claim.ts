@@ -126,9 +126,10 @@ class LaneMerge {
 
   /** Parks a task and those with keys behind it, so that no claim passes them again. */
   private async parkFrom(first: ReadyPosition): Promise<void> {
-    const { sql, lanes } = this.transaction;
+    const { sql, lanes, cache, ready } = this.transaction;
     const queueId = this.selection.queue.id;
-    const behind = await findKeyed(sql, { queueId, after: first, entries: parkedPerStep });
+    const bookmark = cache.bookmarks.of(queueId, ready);
+    const behind = await findKeyed(sql, { queueId, after: first, entries: parkedPerStep, bookmark });
     for (const limitKey of await parkTasks(sql, queueId, [first.id, ...behind])) {
       this.parkedKeys.add(limitKey);
       lanes.add(queueId, limitKey);

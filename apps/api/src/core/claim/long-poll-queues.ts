@@ -1,8 +1,16 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { readWaitsAtBookmarks } from '../../store/bookmarked-reads.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
-import { readReadyTypes, readWaits } from '../../store/ready-index.js';
+import {
+  type Bookmark,
+  type QueueWait,
+  readReadyTypes,
+  readWaits,
+  type ReadyStep,
+  type SeenTypes,
+} from '../../store/ready-index.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import { Notifier } from '../transaction/notifier.js';
 import { includesFor, type TypeFilter } from '../transaction/type-walks.js';
@@ -117,7 +125,8 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.isSearching = true;
     let nextMs = pollEveryMs;
     try {
-      const waits = await this.database.read((sql) => this.readWaitsWithinLimits(sql, waiting, queueIds));
+      const found = await this.readWaits(queueIds);
+      const waits = await this.withinLimits(waiting, found);
       for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
       const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
       for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
@@ -129,19 +138,33 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.searchIn(nextMs);
   }
 
-  /** The time until each main lane has a task that limits allow. Callers for whom a parked task may be are polled. */
-  private async readWaitsWithinLimits(
-    sql: Sql,
-    waiting: readonly LongPollQueue[],
-    queueIds: readonly number[],
-  ): Promise<Map<number, number>> {
-    const found = await readWaits(sql, queueIds, pollEveryMs);
-    const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
-    const limited = await readQueues(
-      sql,
-      queueIds.filter((id) => found.get(id)?.hasHadLimits),
+  private async readWaits(queueIds: readonly number[]): Promise<Map<number, QueueWait>> {
+    const { bookmarks } = this.claims;
+    const marked = new Map<number, Bookmark>();
+    for (const id of queueIds) {
+      const bookmark = bookmarks.of(id);
+      if (bookmark !== undefined) marked.set(id, bookmark);
+    }
+    const others = queueIds.filter((id) => !marked.has(id));
+    const startedAtMs = performance.now();
+    const waits = await this.database.read((sql) => readWaits(sql, others, pollEveryMs));
+    for (const id of others) bookmarks.noteUse(id, (performance.now() - startedAtMs) / others.length);
+    if (marked.size === 0) return waits;
+    const ofMarked = await this.database.readInTransaction((sql) =>
+      readWaitsAtBookmarks(sql, marked, pollEveryMs),
     );
-    const lookInto = async (queue: QueueRecord): Promise<void> => {
+    return new Map([...waits, ...ofMarked]);
+  }
+
+  /** The time until each main lane has a task that limits allow. Callers for whom a parked task may be are polled. */
+  private async withinLimits(
+    waiting: readonly LongPollQueue[],
+    found: ReadonlyMap<number, QueueWait>,
+  ): Promise<Map<number, number>> {
+    const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
+    const limitedIds = [...found].filter(([, { hasHadLimits }]) => hasHadLimits).map(([id]) => id);
+    if (limitedIds.length === 0) return waits;
+    const lookInto = async (sql: Sql, queue: QueueRecord): Promise<void> => {
       const callers = waiting.filter(({ queueId, isResting }) => queueId === queue.id && !isResting);
       const startedAtMs = performance.now();
       const opening = callers.length === 0 ? 'none' : await findOpening(sql, queue);
@@ -151,7 +174,10 @@ export class LongPollQueues implements OnApplicationShutdown {
         if (opening === 'parked' && !one.isEmpty) one.poll();
       }
     };
-    await Promise.all([...limited.values()].map(lookInto));
+    await this.database.read(async (sql) => {
+      const limited = await readQueues(sql, limitedIds);
+      await Promise.all([...limited.values()].map((queue) => lookInto(sql, queue)));
+    });
     return waits;
   }
 
@@ -164,11 +190,16 @@ export class LongPollQueues implements OnApplicationShutdown {
     for (let count = 0; count < queueIds.length && now() <= untilMs; count += 1) {
       this.typeSearches += 1;
       const queueId = queueIds[this.typeSearches % queueIds.length] ?? 0;
-      const ready = await this.database.read((sql) =>
-        this.typeSearch.step(queueId, (step) => readReadyTypes(sql, step), now),
-      );
+      const ready = await this.typeSearch.step(queueId, (step) => this.readTypes(step), now);
       this.notifier.notifyReady(queueId, ready);
     }
+  }
+
+  private readTypes(step: ReadyStep): Promise<SeenTypes> {
+    const bookmark = this.claims.bookmarks.of(step.queueId);
+    return bookmark === undefined
+      ? this.database.read((sql) => readReadyTypes(sql, step))
+      : this.database.readInTransaction((sql) => readReadyTypes(sql, { ...step, bookmark }));
   }
 }
 

@@ -4,6 +4,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { countWithin, idsOf } from '../../shared/collections.js';
 import { findQueueNow, type QueueNow, type QueueRecord } from '../../store/queues.js';
 import {
+  type Bookmark,
   envelopeBytes,
   findReadyOfTypes,
   firstPosition,
@@ -45,7 +46,8 @@ export const lockInMainLane = (
   transaction: TaskTransaction,
   selection: ReadySelection,
 ): Promise<LockedReady> => {
-  const locks = new ReadyLocks(transaction.sql, selection);
+  const { sql, cache, ready } = transaction;
+  const locks = new ReadyLocks(sql, selection, cache.bookmarks.of(selection.queue.id, ready));
   return selection.types === undefined
     ? lockByPages(locks)
     : lockReadyOfTypes(transaction, locks, selection.types);
@@ -68,6 +70,7 @@ class ReadyLocks {
   constructor(
     readonly sql: Sql,
     { queue, wanted, successors = [] }: ReadySelection,
+    readonly bookmark: Bookmark | undefined,
   ) {
     this.queue = queue;
     this.wanted = wanted;
@@ -104,9 +107,9 @@ class ReadyLocks {
    * the end of the index or of the response.
    */
   async lockAfter(after: ReadyPosition): Promise<ReadyEntry | null> {
-    const { sql, queue, missing, bytesLeft } = this;
+    const { sql, queue, missing, bytesLeft, bookmark } = this;
     const [{ entries, tasks }, now] = await Promise.all([
-      lockStep(sql, { queueId: queue.id, after, entries: missing }, bytesLeft),
+      lockStep(sql, { queueId: queue.id, after, entries: missing, bookmark }, bytesLeft),
       findQueueNow(sql, queue.name),
     ]);
     this.queueNow = now;
@@ -169,7 +172,7 @@ const walkReady = async (locks: ReadyLocks, walk: TypeWalk, firstStep: number): 
   let entries = firstStep;
   for (let seen = 0; seen < mostPassed; entries = Math.min(entries * stepGrowth, largestStep)) {
     const startedAtMs = performance.now();
-    const step = { queueId: walk.queueId, after, entries };
+    const step = { queueId: walk.queueId, after, entries, bookmark: locks.bookmark };
     const limit = locks.missing;
     const { found, end } = await findReadyOfTypes(locks.sql, step, walk.filter.list, limit);
     seen += entries;

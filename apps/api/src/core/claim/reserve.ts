@@ -6,13 +6,14 @@ import { type QueueNow, readQueues } from '../../store/queues.js';
 import { envelopeBytes, type ReadyTask } from '../../store/ready-index.js';
 import {
   findOthers,
+  findOthersWithThreads,
   lockToReserve,
   type OtherMember,
   type ReservedMember,
 } from '../../store/reservations.js';
 import { readClock } from '../../store/sql.js';
-import { readThreads } from '../../store/threads.js';
 import type { Allowances } from './allowances.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { TypeFilter } from '../transaction/type-walks.js';
 
 /** The tasks that one request gets, and what it asks for behind them. */
@@ -42,7 +43,7 @@ interface Wish {
  * members, so that a replacement of one sees the lease.
  */
 export const reserveMembers = async (
-  sql: Sql,
+  { sql, cache }: TaskTransaction,
   queueNow: QueueNow,
   shares: readonly ReservingShare[],
   allowances: Allowances | undefined,
@@ -53,7 +54,10 @@ export const reserveMembers = async (
   // The deferred writes of an exchange go first, so that their time does not age the reservations.
   if (wishes.length > 1) await readClock(sql);
   const confirmedAtMs = performance.now();
-  const [found, queues] = await Promise.all([findReservable(sql, wishes), readQueues(sql, [id])]);
+  const [found, queues] = await Promise.all([
+    findReservable(sql, wishes, cache.bookmarks.isPurgeBehind),
+    readQueues(sql, [id]),
+  ]);
   const queue = queues.get(id);
   if (queue?.isPaused !== false || queue.configuration.lookahead === 0) return noReservations;
   const claimed = shares.flatMap(({ tasks }) => tasks);
@@ -77,20 +81,18 @@ const wishesOf = ({ tasks, lookahead = 0, types }: ReservingShare, { queue, nowM
 };
 
 /** Only a pinned task has members with earlier times, so only its thread is read from the start. */
-const findReservable = async (sql: Sql, wishes: readonly Wish[]): Promise<OtherMember[][]> => {
+const findReservable = async (
+  sql: Sql,
+  wishes: readonly Wish[],
+  isPurgeBehind: boolean,
+): Promise<OtherMember[][]> => {
   const behind = wishes.map(({ task, threadKey, terms }) => ({
     threadKey,
     runningId: task.id,
     fromMs: task.scheduledAtMs,
     limit: terms.max,
   }));
-  const [others, threads] = await Promise.all([
-    findOthers(sql, behind),
-    readThreads(
-      sql,
-      wishes.map(({ threadKey }) => threadKey),
-    ),
-  ]);
+  const [others, threads] = await findOthersWithThreads(sql, behind, isPurgeBehind);
   const pinned = behind.filter(({ threadKey }) => threads.get(threadKey)?.isPinned === true);
   const ofPinned = await findOthers(
     sql,

@@ -1,18 +1,17 @@
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
+import {
+  type EarliestSearch,
+  lockEarliestOthers,
+  type MemberExclusion,
+  searchFromLineStarts,
+} from '../../store/earliest-members.js';
 import { type Lease, leaseKeyOf, lockLeases } from '../../store/leases.js';
 import { lockMember, type MemberLocks } from '../../store/member-locks.js';
 import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../../store/queues.js';
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks.js';
-import {
-  type EarliestSearch,
-  lockEarliestOthers,
-  lockThreads,
-  type MemberExclusion,
-  type ThreadMember,
-  type ThreadRecord,
-} from '../../store/threads.js';
+import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /**
@@ -53,6 +52,7 @@ export const lockOrder = [
   'counters',
   'operation_counts',
   'recent_attempts',
+  'slow_queues',
 ] as const;
 
 /** The error of a failed attempt, cleaned and truncated. */
@@ -157,7 +157,9 @@ export const lockLocated = async <Other extends ThreadMember>(
   const queueIds = locations.map(({ queueId }) => queueId);
   const exclusions = exclusionsOf(locations);
   const [{ threads, tasks, earliestOthers, leases }, { queues, nowMs }] = await Promise.all([
-    lockRows(sql, locations, exclusions, lockOthers),
+    cache.bookmarks.isPurgeBehind && lockOthers !== undefined
+      ? lockRowsThenOthers(sql, locations, exclusions, lockOthers)
+      : lockRows(sql, locations, exclusions, lockOthers),
     readQueuesNow(sql, queueIds),
   ]);
   cache.noteQueues(queues.values());
@@ -199,6 +201,22 @@ const lockRows = async <Other extends ThreadMember>(
     ),
   ]);
   return { threads, tasks, earliestOthers, leases };
+};
+
+/** The rows of the threads say where their lines start, so the members behind take a packet of their own. */
+const lockRowsThenOthers = async <Other extends ThreadMember>(
+  sql: Sql,
+  locations: readonly TaskLocation[],
+  exclusions: readonly MemberExclusion[],
+  lockOthers: EarliestSearch<Other>,
+): ReturnType<typeof lockRows<Other>> => {
+  const locks = await lockRows<Other>(sql, locations, exclusions, undefined);
+  const lines = exclusions.map(({ threadKey, excludedIds }) => ({
+    threadKey,
+    excludedIds: excludedIds.filter((id) => locks.tasks.get(id)?.threadKey === threadKey),
+    thread: locks.threads.get(threadKey),
+  }));
+  return { ...locks, earliestOthers: await searchFromLineStarts(sql, lines, lockOthers) };
 };
 
 const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => {

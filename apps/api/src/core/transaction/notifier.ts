@@ -1,4 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { splitRank } from '@spool/thread-engine';
+import { priorities } from '../../store/ready-index.js';
 
 /** Where tasks became eligible: the first rank of each type. `undefined` stands for tasks of an unknown type. */
 export type ReadyTypes = ReadonlyMap<string | null | undefined, number>;
@@ -9,6 +11,7 @@ export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
 /** The tasks that a transaction made eligible, now or at a later time, by queue and type. */
 export class ReadyNotices {
   private readonly byQueue = new Map<number, Map<string | null | undefined, number>>();
+  private readonly earliestMs = new Map<number, number[]>();
 
   /** Adds a task; `type` is undefined where the transaction has not read it. */
   add(queueId: number, type: string | null | undefined, rank: number): void {
@@ -19,6 +22,16 @@ export class ReadyNotices {
     }
     const firstRank = types.get(type);
     if (firstRank === undefined || rank < firstRank) types.set(type, rank);
+    if (rank === Infinity) return;
+    const { priority, eligibleAtMs } = splitRank(rank);
+    const earliestMs = this.earliestMs.get(queueId) ?? priorities.map(() => Infinity);
+    earliestMs[priority] = Math.min(eligibleAtMs, earliestMs[priority] ?? Infinity);
+    this.earliestMs.set(queueId, earliestMs);
+  }
+
+  /** For each priority, the earliest time of a task in a queue; Infinity for none. */
+  earliestIn(queueId: number): readonly number[] | undefined {
+    return this.earliestMs.get(queueId);
   }
 
   /** Adds a slot that a task has freed: a task of any type may have waited for it (L6). */

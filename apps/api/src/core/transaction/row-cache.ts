@@ -1,5 +1,6 @@
 import type { QueueRecord } from '../../store/queues.js';
 import type { TaskLocation } from '../../store/tasks.js';
+import { Bookmarks } from './bookmarks.js';
 import { TypeWalks } from './type-walks.js';
 
 const maxQueues = 10_000;
@@ -12,6 +13,7 @@ const maxLocations = 100_000;
  */
 export class RowCache {
   readonly typeWalks = new TypeWalks();
+  readonly bookmarks = new Bookmarks();
   private readonly queuesById = new Map<number, QueueRecord>();
   private readonly queuesByName = new Map<string, QueueRecord>();
   private readonly locations = new Map<string, TaskLocation>();

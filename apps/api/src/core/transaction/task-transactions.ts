@@ -37,6 +37,7 @@ export class TaskTransaction {
 /** Runs every transaction that changes tasks. */
 export class TaskTransactions {
   private readonly cache = new RowCache();
+  readonly bookmarks = this.cache.bookmarks;
 
   constructor(
     private readonly database: Database,
@@ -65,9 +66,16 @@ export class TaskTransactions {
         return { transaction: running, result: done };
       }, purpose),
     );
+    this.noteForBookmarks(transaction);
     for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
     this.recorder.record(transaction.stats, transaction.attempts);
     if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);
     return result;
+  }
+
+  private noteForBookmarks({ ready, counters, startedAtMs }: TaskTransaction): void {
+    this.bookmarks.notice(ready);
+    const spentMs = performance.now() - startedAtMs;
+    for (const [queueId] of counters.entries()) this.bookmarks.noteUse(queueId, spentMs);
   }
 }

@@ -1,4 +1,5 @@
 import {
+  decideLineStart,
   decideThread,
   type Member,
   needsEarliestOther,
@@ -8,16 +9,22 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import {
+  type LineSearch,
+  lockEarliestOthers,
+  type MemberExclusion,
+  searchFromLineStarts,
+} from '../../store/earliest-members.js';
 import { type Lease, lockLeases } from '../../store/leases.js';
 import { lockTasks } from '../../store/tasks.js';
 import {
-  lockEarliestOthers,
-  type MemberExclusion,
+  type LineStart,
   readMembers,
   storePinned,
   type ThreadMember,
   type ThreadRecord,
 } from '../../store/threads.js';
+import type { TaskTransaction } from './task-transactions.js';
 
 /** A locked thread and the changes to it. */
 export interface ThreadBatch {
@@ -52,14 +59,15 @@ export interface ThreadPlans {
  * after that, and the thread is decided again: a task that has just been dequeued is never displaced.
  */
 export const planThreads = async (
-  sql: Sql,
+  transaction: TaskTransaction,
   batches: readonly ThreadBatch[],
   locked: LockedMembers,
 ): Promise<ThreadPlans> => {
+  const { sql } = transaction;
   const unlockedIds = currentIdsOf(batches).filter((id) => !locked.tasks.has(id));
   const currentMembers = locked.currentMembers ?? (await readMembers(sql, unlockedIds));
   const members = indexBy([...currentMembers.values(), ...locked.tasks.values()], ({ id }) => id);
-  const others = await loadEarliestOthers(sql, exclusionsOf(batches, members, locked.leases), locked);
+  const others = await loadEarliestOthers(transaction, exclusionsOf(batches, members, locked.leases), locked);
   const plans = decideThreads(batches, members, others, locked.leases);
   const uncertain = batches.filter(({ thread: { key, currentId } }) => {
     const plan = plans.get(key);
@@ -114,6 +122,19 @@ export const demotedMembers = (threadPlans: ThreadPlans): PlannedMember[] =>
     .filter((id) => id !== null)
     .map((id) => memberOf(threadPlans, id));
 
+/** The start of a thread's line after its changes. `earliest` is its earliest member, where the decision has found that. */
+export const lineAfter = (
+  { thread, changes }: Pick<ThreadBatch, 'thread' | 'changes'>,
+  earliest?: Member,
+): LineStart => ({
+  lineStartMs: decideLineStart({
+    startMs: thread.lineStartMs,
+    enteredAtMs: changes.filter((change) => change.kind !== 'leaves').map((change) => change.scheduledAtMs),
+    earliestAtMs: earliest?.scheduledAtMs,
+  }),
+  decisions: thread.decisions,
+});
+
 /** Writes the pins that the plans change. Threads without a pinned member cost no statement. */
 export const writePins = (
   sql: Sql,
@@ -148,22 +169,26 @@ const exclusionsOf = (
   batches: readonly ThreadBatch[],
   members: ReadonlyMap<string, Member>,
   leases: ReadonlyMap<string, Lease>,
-): MemberExclusion[] =>
+): LineSearch[] =>
   batches
     .filter((batch) => needsEarliestOther(currentOf(batch, members, leases), batch.changes))
     .map(({ thread, changes }) => {
       const excludedIds = idsOf(changes.filter((change) => change.kind !== 'arrives'));
-      return { threadKey: thread.key, excludedIds };
+      return { threadKey: thread.key, excludedIds, thread };
     });
 
 const loadEarliestOthers = async (
-  sql: Sql,
-  needed: readonly MemberExclusion[],
+  { sql, cache }: TaskTransaction,
+  needed: readonly LineSearch[],
   locked: LockedMembers,
 ): Promise<EarliestOthers> => {
   const others = readAheadOf(needed, locked);
   const missing = needed.filter(({ threadKey }) => !others.has(threadKey));
-  return missing.length === 0 ? others : new Map([...others, ...(await lockEarliestOthers(sql, missing))]);
+  if (missing.length === 0) return others;
+  const found = await (cache.bookmarks.isPurgeBehind
+    ? searchFromLineStarts(sql, missing, lockEarliestOthers)
+    : lockEarliestOthers(sql, missing));
+  return new Map([...others, ...found]);
 };
 
 /** A member that was read ahead is the earliest besides all locked tasks. It is valid if exactly those are excluded. */

@@ -42,6 +42,7 @@ import { KeepFirstRuns1764779000000 } from './1764779000000-keep-first-runs.js';
 import { CreateRecentAttempts1764780000000 } from './1764780000000-create-recent-attempts.js';
 import { MarkOlderWebhookIds1764781000000 } from './1764781000000-mark-older-webhook-ids.js';
 import { WidenSecrets1764782000000 } from './1764782000000-widen-secrets.js';
+import { KeepStartsOfLines1764783000000 } from './1764783000000-keep-starts-of-lines.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -91,4 +92,5 @@ export const migrations: readonly Migration[] = [
   CreateRecentAttempts1764780000000,
   MarkOlderWebhookIds1764781000000,
   WidenSecrets1764782000000,
+  KeepStartsOfLines1764783000000,
 ];

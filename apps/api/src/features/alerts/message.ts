@@ -48,6 +48,7 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'refused-push': 'Pushes are refused',
   'open-breaker': 'The breaker is open',
   'failing-attempts': 'Attempts are failing',
+  'old-snapshot': 'The database keeps an old snapshot',
   'silent-worker': 'A worker is silent',
   'blocked-thread': 'A thread is blocked',
   'held-threads': 'Threads are held',

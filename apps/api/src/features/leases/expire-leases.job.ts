@@ -15,9 +15,9 @@ import {
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
-import { findLapsed, type LapsedLease } from '../../store/leases.js';
 import { markPossiblyRun } from '../../store/reservations.js';
 import { LOGGER } from '../../telemetry/logger.js';
+import { LapseSearch } from './lapse-search.js';
 
 const leasesPerTransaction = 500;
 /** The concurrent transactions after many lapses. Each lease has its own thread, so none waits for another. */
@@ -38,40 +38,30 @@ const suspectsOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, l
 export class ExpireLeases implements Job {
   readonly name = 'expire-leases';
   readonly intervalMs: number;
+  private readonly search: LapseSearch;
 
   constructor(
-    private readonly database: Database,
+    database: Database,
     private readonly transactions: TaskTransactions,
     @Inject(LOGGER) private readonly logger: Logger,
     @Inject(CONFIG) config: Config,
   ) {
     this.intervalMs = config.expireLeasesIntervalMs;
+    this.search = new LapseSearch(database, leasesPerTransaction);
   }
 
   /** Expires every lease that has lapsed; returns how many. */
   async run(): Promise<number> {
-    const batches = this.findBatches();
+    const pages = this.search.pages();
     let expired = 0;
     const sweep = async (): Promise<void> => {
-      for await (const taskIds of batches) {
-        const count = await this.expire(taskIds);
+      for await (const page of pages) {
+        const count = await this.expire(page.map(({ taskId }) => taskId));
         expired += count;
       }
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
     return expired;
-  }
-
-  /** The ids of the tasks whose leases have lapsed, as many at a time as one transaction takes. */
-  private async *findBatches(): AsyncGenerator<string[]> {
-    let after: LapsedLease | null = null;
-    do {
-      const page: LapsedLease[] = await this.database.read((sql) =>
-        findLapsed(sql, after, leasesPerTransaction),
-      );
-      if (page.length > 0) yield page.map(({ taskId }) => taskId);
-      after = page[leasesPerTransaction - 1] ?? null;
-    } while (after !== null);
   }
 
   /** Expires tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */

@@ -22,6 +22,7 @@ import {
   findUnhandledTypes,
 } from './queue-problems.js';
 import { findInvalidSchedules, findLateSchedules } from './schedule-problems.js';
+import { findOldSnapshots } from './snapshot-problems.js';
 import { findBlockingRetries, findHeldThreads, findStalledThreads } from './thread-problems.js';
 
 export const findFailingChannels = ({ channelFailures }: ProblemFacts): FailingChannel[] =>
@@ -51,6 +52,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'falling-behind': findFallingBehind,
   'long-wait': findLongWaits,
   'long-lease': findLongLeases,
+  'old-snapshot': findOldSnapshots,
   'regressed-error': findRegressedErrors,
   'dead-tasks': (facts) => [...findDeadTasks(facts), ...findUnkeptDeaths(facts)],
   'paused-queue': findPauses,

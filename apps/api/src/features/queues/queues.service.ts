@@ -57,6 +57,7 @@ import {
   checkThreadScope,
   targetOf,
 } from './queue-rules.js';
+import { removeSlowQueue } from '../../store/slow-queues.js';
 
 /** Configures, pauses, lists and deletes queues. */
 @Injectable()
@@ -199,6 +200,7 @@ export class QueuesService {
       await deleteHoldsOfScope(sql, current.id);
       await removeCounters(sql, current.id);
       removeRecentAttempts(sql, current.id);
+      removeSlowQueue(sql, current.id);
       recordConfiguration(sql, audit, name, { before: current.configuration, after: null });
     });
   }

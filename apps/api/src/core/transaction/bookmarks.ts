@@ -1,0 +1,88 @@
+/**
+ * While a transaction keeps an old snapshot, the database keeps the index entries of every task that has passed. A read
+ * from the start of a queue goes through them all. A bookmark lets the read begin behind them (R20, ADR 48).
+ */
+import { type Bookmark, indexStart } from '../../store/ready-index.js';
+import type { ReadyNotices } from './notifier.js';
+
+/** A task that another replica makes eligible before a bookmark is found within this time. */
+export const maxDelayMs = 5_000;
+/** A bookmark stays this far behind the clock, because a transaction reads the clock before it commits. */
+const openCommitMs = 250;
+
+const earlierOf = (left: Bookmark, right: Bookmark | undefined): Bookmark =>
+  right === undefined ? left : left.map((atMs, priority) => Math.min(atMs, right[priority] ?? Infinity));
+
+const nothing: Bookmark = indexStart.map(() => Infinity);
+
+/** The bookmark of one queue on this replica. Its times are the database's, and all others are `performance.now()`. */
+export class QueueBookmark {
+  private place = indexStart;
+  /** The earliest tasks that were noticed since the last look. A look that is under way may have missed them. */
+  private noticed = nothing;
+  private trustedUntilMs = 0;
+
+  /** Where reads begin. Without a recent sweep, a task before the bookmark could wait for too long. */
+  at(nowMs: number): Bookmark {
+    return nowMs < this.trustedUntilMs ? this.place : indexStart;
+  }
+
+  /** Goes back for tasks that are eligible from these times, by priority. */
+  notice(earliestMs: Bookmark): void {
+    this.place = earlierOf(this.place, earliestMs);
+    this.noticed = earlierOf(this.noticed, earliestMs);
+  }
+
+  /** Ends a sweep: a read from the start of the index, which found these first tasks. */
+  swept(firstMs: Bookmark, startedAtMs: number): void {
+    this.notice(firstMs);
+    this.trustedUntilMs = startedAtMs + maxDelayMs;
+  }
+
+  /** Ends a look from the bookmark, and moves up to the first tasks that it found. */
+  moveUp(firstMs: Bookmark, databaseNowMs: number): void {
+    this.place = earlierOf(firstMs, this.noticed).map((atMs) => Math.min(atMs, databaseNowMs - openCommitMs));
+    this.stay();
+  }
+
+  /** Ends a look that was quick. The further back a bookmark is, the fewer tasks have to wait for a sweep. */
+  stay(): void {
+    this.noticed = nothing;
+  }
+}
+
+const maxUsedQueues = 10_000;
+
+/** The bookmarks of this replica. Only queues whose reads from the start are slow have one. */
+export class Bookmarks {
+  readonly byQueue = new Map<number, QueueBookmark>();
+  /** The time that work on each queue has taken since its reads were last timed. */
+  readonly usedMs = new Map<number, number>();
+  /** How many reads have begun at a bookmark. */
+  reads = 0;
+
+  /** Whether the database keeps many deleted entries. That holds for all of its indexes at once. */
+  get isPurgeBehind(): boolean {
+    return this.byQueue.size > 0;
+  }
+
+  /** Where a read of a queue begins, if not at the start. A transaction gives the tasks that it has made eligible. */
+  of(queueId: number, uncommitted?: ReadyNotices): Bookmark | undefined {
+    const bookmark = this.byQueue.get(queueId);
+    if (bookmark === undefined) return undefined;
+    this.reads += 1;
+    return earlierOf(bookmark.at(performance.now()), uncommitted?.earliestIn(queueId));
+  }
+
+  /** Notes the tasks that a committed transaction has made eligible. */
+  notice(ready: ReadyNotices): void {
+    if (!this.isPurgeBehind) return;
+    for (const [queueId] of ready.entries())
+      this.byQueue.get(queueId)?.notice(ready.earliestIn(queueId) ?? nothing);
+  }
+
+  noteUse(queueId: number, spentMs: number): void {
+    if (this.usedMs.size >= maxUsedQueues) this.usedMs.clear();
+    this.usedMs.set(queueId, (this.usedMs.get(queueId) ?? 0) + spentMs);
+  }
+}

@@ -1,0 +1,63 @@
+import { maxDelayMs } from '../../core/transaction/bookmarks.js';
+import { pauseFactor } from '../../core/transaction/type-walks.js';
+import type { Database } from '../../database/database.js';
+import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases.js';
+import { withLapseStopper } from '../../store/stoppers.js';
+import { type Timed, timed } from '../../store/timed-reads.js';
+
+/** A busy server makes any one search slow, so it takes this many in a row. */
+const slow = { searches: 3, ms: 5 } as const;
+/** A lease may have lapsed by the time that its transaction commits. */
+const openCommitMs = 1_000;
+
+/**
+ * Finds lapsed leases. Under an old snapshot the index keeps an entry of every lease that has ended. Most searches then
+ * begin where the last one ended, and a search from the start follows within five seconds.
+ */
+export class LapseSearch {
+  private slowSearches = 0;
+  /** By `performance.now()`. */
+  private fromStartAtMs = 0;
+  /** By the database's clock. */
+  private searchedUntilMs = 0;
+
+  constructor(
+    private readonly database: Database,
+    private readonly pageSize: number,
+  ) {}
+
+  /** The leases that have lapsed, the longest lapsed first. */
+  async *pages(): AsyncGenerator<LapsedLease[]> {
+    const first = await this.firstPage();
+    let page = first.result;
+    while (page.length > 0) {
+      yield page;
+      const last = page[this.pageSize - 1];
+      page = last === undefined ? [] : (await this.read(last)).result;
+    }
+    this.searchedUntilMs = first.nowMs;
+  }
+
+  private get isSlow(): boolean {
+    return this.slowSearches >= slow.searches;
+  }
+
+  private async firstPage(): Promise<Timed<LapsedLease[]>> {
+    const startedAtMs = performance.now();
+    if (this.isSlow && startedAtMs < this.fromStartAtMs)
+      return await this.read({ expiresAtMs: Math.max(0, this.searchedUntilMs - openCommitMs), key: '' });
+    const page = await this.read(null);
+    this.slowSearches = page.tookMs >= slow.ms ? this.slowSearches + 1 : 0;
+    this.fromStartAtMs = startedAtMs + Math.min(maxDelayMs, pauseFactor * page.tookMs);
+    return page;
+  }
+
+  private read(after: LeasePosition | null): Promise<Timed<LapsedLease[]>> {
+    const { database, pageSize } = this;
+    if (this.isSlow && after !== null)
+      return database.readInTransaction((sql) =>
+        withLapseStopper(sql, () => timed(sql, () => findLapsed(sql, after, pageSize))),
+      );
+    return database.read((sql) => timed(sql, () => findLapsed(sql, after, pageSize)));
+  }
+}

@@ -1,0 +1,69 @@
+import { Injectable } from '@nestjs/common';
+import { maxDelayMs, type QueueBookmark } from '../../core/transaction/bookmarks.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { pauseFactor } from '../../core/transaction/type-walks.js';
+import { Database } from '../../database/database.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
+import { findFirstDue } from '../../store/bookmarked-reads.js';
+import { type Bookmark, indexStart } from '../../store/ready-index.js';
+
+const intervalMs = 100;
+/** A bookmark moves up when a read from there takes this long. */
+const slowLookMs = 0.7;
+const longestLookPauseMs = 1_600;
+const shortestSweepPauseMs = 1_000;
+/** The next sweep has to end before the last one is too old, also if it starts late. */
+const reserveMs = 1_000;
+
+/** When the next reads of a queue are due, by `performance.now()`. */
+interface Pace {
+  sweepAtMs: number;
+  lookAtMs: number;
+  lookPauseMs: number;
+}
+
+/**
+ * Keeps the bookmarks of this replica useful and safe. A look moves a bookmark up. A sweep reads from the start of the
+ * index, and moves the bookmark back for the tasks that other replicas have put before it.
+ */
+@Injectable()
+export class MoveBookmarks implements Job {
+  readonly name = 'move-bookmarks';
+  readonly intervalMs = intervalMs;
+  private readonly paces = new WeakMap<QueueBookmark, Pace>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+  ) {}
+
+  async run(): Promise<void> {
+    for (const [queueId, bookmark] of this.transactions.bookmarks.byQueue) {
+      const pace = this.paces.get(bookmark) ?? { sweepAtMs: 0, lookAtMs: 0, lookPauseMs: 0 };
+      this.paces.set(bookmark, pace);
+      if (performance.now() >= pace.sweepAtMs) await this.sweep(queueId, bookmark, pace);
+      if (performance.now() >= pace.lookAtMs) await this.look(queueId, bookmark, pace);
+    }
+  }
+
+  private async sweep(queueId: number, bookmark: QueueBookmark, pace: Pace): Promise<void> {
+    const startedAtMs = performance.now();
+    const { result, tookMs } = await this.read(queueId, indexStart);
+    bookmark.swept(result, startedAtMs);
+    const pauseMs = Math.min(pauseFactor * tookMs, maxDelayMs - reserveMs - 2 * tookMs);
+    pace.sweepAtMs = startedAtMs + Math.max(shortestSweepPauseMs, pauseMs);
+  }
+
+  private async look(queueId: number, bookmark: QueueBookmark, pace: Pace): Promise<void> {
+    const { result, tookMs, nowMs } = await this.read(queueId, bookmark.at(performance.now()));
+    const isSlow = tookMs >= slowLookMs;
+    if (isSlow) bookmark.moveUp(result, nowMs);
+    else bookmark.stay();
+    pace.lookPauseMs = isSlow ? 0 : Math.min(longestLookPauseMs, pace.lookPauseMs + intervalMs);
+    pace.lookAtMs = performance.now() + pace.lookPauseMs;
+  }
+
+  private read(queueId: number, from: Bookmark): ReturnType<typeof findFirstDue> {
+    return this.database.readInTransaction((sql) => findFirstDue(sql, queueId, from));
+  }
+}

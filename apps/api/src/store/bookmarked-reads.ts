@@ -1,0 +1,60 @@
+/** The reads that set and move the bookmark of a queue. Those with stoppers need a transaction. */
+import type { Sql } from '../database/pipelined-session.js';
+import {
+  type Bookmark,
+  fromFirstReady,
+  inMainLane,
+  isAtBookmark,
+  isDueSoon,
+  ofPriority,
+  positionColumns,
+  type PositionRow,
+  priorities,
+  type QueueWait,
+  stoppedAtEnds,
+  waitOf,
+  type WaitRow,
+} from './ready-index.js';
+import { selectEach } from './sql.js';
+import { type Timed, timed } from './timed-reads.js';
+
+const selectFirstDue = `
+  (SELECT ready_priority, ready_at FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority}
+    AND t.ready_at >= ? AND t.ready_at <= NOW(3) ORDER BY t.ready_at, t.id LIMIT 1)`;
+const selectFromStart = `SELECT id ${fromFirstReady}`;
+const probedEntries = 20;
+const selectWaitAtBookmark = `
+  SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
+    SELECT ready_at FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND ${inMainLane} AND ${isDueSoon} AND ${isAtBookmark}
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits
+  FROM queues q WHERE q.id = ? AND q.paused = 0`;
+
+/** How long the server takes for the read of a claim that has no bookmark. */
+export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<number> =>
+  (await timed(sql, () => sql.rows(selectFromStart, [queueId, probedEntries]))).tookMs;
+
+/** For each priority, the time of the first due task at or behind a bookmark; Infinity for none. */
+export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): Promise<Timed<number[]>> => {
+  const parameters = from.map((atMs, priority) => [queueId, priority, new Date(atMs)]);
+  const { result: rows, ...times } = await stoppedAtEnds(sql, queueId, () =>
+    timed(sql, () => selectEach<Omit<PositionRow, 'id'>>(sql, selectFirstDue, parameters)),
+  );
+  const firstMs = new Map(rows.map((row) => [row.ready_priority, row.ready_at.getTime()]));
+  return { result: priorities.map((priority) => firstMs.get(priority) ?? Infinity), ...times };
+};
+
+/** Like `readWaits`, for queues that have a bookmark. */
+export const readWaitsAtBookmarks = async (
+  sql: Sql,
+  bookmarks: ReadonlyMap<number, Bookmark>,
+  aheadMs: number,
+): Promise<Map<number, QueueWait>> => {
+  const rows = await Promise.all(
+    [...bookmarks].map(([id, bookmark]) => {
+      const values = [id, aheadMs * 1_000, ...bookmark.map((atMs) => new Date(atMs)), id];
+      return stoppedAtEnds(sql, id, () => sql.rows<WaitRow>(selectWaitAtBookmark, values));
+    }),
+  );
+  return new Map(rows.flat().map((row) => [row.queue_id, waitOf(row)]));
+};
