@@ -28,6 +28,7 @@ export class SpoolSide implements OrdinarySide {
   private readonly replicas: ApiProcess[];
   /** The clients that producers and workers take in turn. */
   private readonly balanced: SpoolClient[];
+  private readonly ordinary: SpoolClient;
   private readonly repeating: SpoolClient;
   private turn = 0;
 
@@ -38,13 +39,14 @@ export class SpoolSide implements OrdinarySide {
   ) {
     this.replicas = [api];
     this.balanced = [client];
+    this.ordinary = new SpoolClient({ url: api.url, apiKey: api.apiKey });
     this.repeating = new SpoolClient({ url: api.url, apiKey: api.apiKey, retry: { idempotencyKeys: true } });
   }
 
   /** Starts the API on an empty database and creates the queue with the default configuration, but for `lookahead`. */
   static async open(endpoint: Endpoint, lookahead: number): Promise<SpoolSide> {
     const api = await ApiProcess.start(endpoint);
-    const client = new SpoolClient({ url: api.url, apiKey: api.apiKey });
+    const client = unmergedClientOf(api);
     await client.queues.put(queue, { lookahead, backoff: { type: 'fixed', initialMs: retryAfterMs } });
     return new SpoolSide(endpoint, api, client);
   }
@@ -53,7 +55,7 @@ export class SpoolSide implements OrdinarySide {
   async openReplica(): Promise<SpoolClient> {
     const replica = await ApiProcess.start(this.endpoint);
     this.replicas.push(replica);
-    return new SpoolClient({ url: replica.url, apiKey: replica.apiKey });
+    return unmergedClientOf(replica);
   }
 
   /** Starts another replica, which shares the producers and workers from now on. */
@@ -75,7 +77,7 @@ export class SpoolSide implements OrdinarySide {
   }
 
   async add(task: BenchTask): Promise<void> {
-    await this.client.tasks.enqueue(queue, taskInput(task));
+    await this.ordinary.tasks.enqueue(queue, taskInput(task));
   }
 
   async addRepeatably(task: BenchTask): Promise<void> {
@@ -128,6 +130,10 @@ export class SpoolSide implements OrdinarySide {
     return this.balanced[this.turn % this.balanced.length] ?? this.client;
   }
 }
+
+/** A load says how many requests are in flight, so the client must not merge them. */
+const unmergedClientOf = ({ url, apiKey }: ApiProcess): SpoolClient =>
+  new SpoolClient({ url, apiKey, mergeEnqueues: false });
 
 /** The body of an enqueue. */
 export const taskInput = (task: BenchTask) => ({

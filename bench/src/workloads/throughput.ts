@@ -164,7 +164,7 @@ const singleTasks: Loads = {
 
 /** W8. */
 export const singles: Workload = {
-  title: '64 callers, then 64 workers at concurrency 1',
+  title: 'One task per request, 64 requests in flight',
   purpose: 'The effect of merging requests: plain SQL has one transaction for each task, on ten connections.',
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
