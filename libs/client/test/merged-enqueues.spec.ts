@@ -106,6 +106,18 @@ describe('Concurrent enqueues', () => {
     expect(sent().map(({ length }) => length)).toEqual([1, 1, 1, 2, 2]);
   });
 
+  it('divide themselves between two requests, unless they are of one thread', async () => {
+    await burst(clientWith(), 64);
+    expect(
+      sent()
+        .map(({ length }) => length)
+        .sort((left, right) => left - right),
+    ).toEqual([1, 31, 32]);
+    server.requests.length = 0;
+    await burst(clientWith(), 64, inThread);
+    expect(sent().map(({ length }) => length)).toEqual([1, 63]);
+  });
+
   it('keep the order of a thread across calls that are not merged, and across rights to a retry', async () => {
     const { tasks } = clientWith();
     const task = (payload: number, more = {}) => ({ payload, threadId: 't', ...more });
@@ -130,7 +142,6 @@ describe('Concurrent enqueues', () => {
     );
     for (const threadId of ['a', 'b'])
       void tasks.enqueue('orders', { payload: 'hangs', threadId }).catch(() => undefined);
-    await Promise.resolve();
     const controller = new AbortController();
     const behind = tasks.enqueue(
       'orders',

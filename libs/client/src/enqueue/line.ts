@@ -9,6 +9,15 @@ const batchCalls = 100;
 /** Well below the 1 MB that gateways accept by default. */
 const batchBytes = 256 * 1024;
 
+/** A smaller batch is not divided: a request costs more than the overlap gains. */
+const minShareCalls = 16;
+
+/** Node's own function, because a test may have replaced the global one. An import would keep the client out of browsers. */
+const afterThisTurn: (work: () => void) => unknown =
+  typeof process === 'object' && typeof process.getBuiltinModule === 'function'
+    ? process.getBuiltinModule('node:timers').setImmediate
+    : (work) => Promise.resolve().then(work);
+
 /** Sends calls as one request, and settles them. Returns the calls that must be sent again. */
 export type Deliver = (calls: readonly PendingCall[]) => Promise<readonly PendingCall[]>;
 
@@ -35,7 +44,7 @@ class HeldKeys {
  */
 export class EnqueueLine {
   #waiting = new Set<PendingCall>();
-  #requestCount = 0;
+  #callsInFlight = 0;
   readonly #recentRequests = new Set<{ readonly startedAtMs: number }>();
   readonly #keysOfMergeable = new HeldKeys();
   readonly #keysOfUnmergeable = new HeldKeys();
@@ -48,7 +57,7 @@ export class EnqueueLine {
   ) {}
 
   add(call: PendingCall): void {
-    if (this.#requestCount === 0 && this.#waiting.size === 0) return void this.#send([call]);
+    if (this.#callsInFlight === 0 && this.#waiting.size === 0) return void this.#send([call]);
     this.#endAtDeadline(call);
     this.#waiting.add(call);
     this.#schedule();
@@ -63,11 +72,11 @@ export class EnqueueLine {
     };
   }
 
-  /** A microtask later, the calls of the same turn are there too. */
+  /** By the end of the turn, the callers of a batch that has just ended have made their next calls. */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    void Promise.resolve().then(() => this.#sendWaiting());
+    afterThisTurn(() => this.#sendWaiting());
   }
 
   #sendWaiting(): void {
@@ -83,28 +92,34 @@ export class EnqueueLine {
       }
       void this.#send(calls);
     }
-    if (this.#requestCount === 0 && this.#waiting.size === 0) this.onIdle();
+    if (this.#callsInFlight === 0 && this.#waiting.size === 0) this.onIdle();
   }
 
-  /** The first calls of one group that may be sent now. Waiting for more gains nothing once the request is full. */
+  /**
+   * The first calls of one group that may be sent now. A request takes its share of all calls, so that the other has as
+   * much to do. Waiting for more gains nothing once the request is full.
+   */
   #nextRequest(): { readonly calls: PendingCall[]; readonly isFull: boolean } {
+    const share = Math.max(minShareCalls, (this.#callsInFlight + this.#waiting.size) / requestsAtOnce);
     const calls: PendingCall[] = [];
+    const taken = new HeldKeys();
     const passedOver = new HeldKeys();
     let bytes = 0;
     for (const call of this.#waiting) {
-      const { group, orderKeys } = call.task;
+      const { group } = call.task;
       if (passedOver.hasAnyOf(call) || this.#followsRequest(call)) passedOver.add(call);
-      else if (group === null || call.isSeparated) {
-        const follows = calls.some(({ task }) => task.orderKeys.some((key) => orderKeys.includes(key)));
-        if (!follows) return { calls: [call], isFull: true };
-        // It should not wait for room, so neither do the calls before it.
-        return { calls, isFull: true };
-      } else if (group === (calls[0]?.task.group ?? group)) {
+      // Such a call does not wait for room, so neither do the calls that it must follow.
+      else if (group === null || call.isSeparated)
+        return { calls: taken.hasAnyOf(call) ? calls : [call], isFull: true };
+      else if (group !== (calls[0]?.task.group ?? group) || (calls.length >= share && !taken.hasAnyOf(call)))
+        passedOver.add(call);
+      else {
         bytes += call.task.bytes;
         if (calls.length > 0 && bytes > batchBytes) return { calls, isFull: true };
         calls.push(call);
+        taken.add(call);
         if (calls.length === batchCalls || bytes > batchBytes / 2) return { calls, isFull: true };
-      } else passedOver.add(call);
+      }
     }
     return { calls, isFull: false };
   }
@@ -134,10 +149,10 @@ export class EnqueueLine {
       this.#waiting.delete(call);
       keys.add(call);
     }
-    this.#requestCount += 1;
+    this.#callsInFlight += calls.length;
     this.#recentRequests.add(request);
     const again = await this.deliver(calls);
-    this.#requestCount -= 1;
+    this.#callsInFlight -= calls.length;
     this.#recentRequests.delete(request);
     for (const call of calls) keys.add(call, -1);
     for (const call of again) this.#endAtDeadline(call);
