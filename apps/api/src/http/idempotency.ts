@@ -5,7 +5,7 @@ import type { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import type { Caller } from '../shared/caller.js';
 import { readSessionToken } from '../shared/credentials.js';
-import { decrypt, encrypt } from '../shared/encryption.js';
+import { decrypt, encryptRandomly } from '../shared/encryption.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
 import { lockIdempotencyKeys, storeIdempotentResults } from '../store/idempotency-keys.js';
 
@@ -82,7 +82,10 @@ export class LockedKeys {
   /** Stores the results of first requests, which must be plain JSON. */
   store(results: readonly (readonly [Idempotency, object])[]): void {
     const encrypted = new Map(
-      results.map(([{ digest, secret }, result]) => [digest, encrypt(secret, scope, JSON.stringify(result))]),
+      results.map(([{ digest, secret }, result]) => [
+        digest,
+        encryptRandomly(secret, scope, JSON.stringify(result)),
+      ]),
     );
     storeIdempotentResults(this.sql, encrypted);
     for (const [digest, bytes] of encrypted) this.results.set(digest, bytes);

@@ -1,7 +1,13 @@
-import { createCipheriv, createDecipheriv, createHmac } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 
 const nonceBytes = 12;
 const tagBytes = 16;
+
+const seal = (key: Buffer, scope: string, plain: string, nonce: Buffer): Buffer => {
+  const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(scope));
+  const sealed = Buffer.concat([cipher.update(plain, 'utf8'), cipher.final()]);
+  return Buffer.concat([nonce, sealed, cipher.getAuthTag()]);
+};
 
 /** Encrypts a text for a scope with a key of 32 bytes. Equal texts have equal bytes, as the nonce is made from the text. */
 export const encrypt = (key: Buffer, scope: string, plain: string): Buffer => {
@@ -9,10 +15,12 @@ export const encrypt = (key: Buffer, scope: string, plain: string): Buffer => {
     .update(JSON.stringify([scope, plain]))
     .digest()
     .subarray(0, nonceBytes);
-  const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(scope));
-  const sealed = Buffer.concat([cipher.update(plain, 'utf8'), cipher.final()]);
-  return Buffer.concat([nonce, sealed, cipher.getAuthTag()]);
+  return seal(key, scope, plain, nonce);
 };
+
+/** The same with a random nonce, which costs less. */
+export const encryptRandomly = (key: Buffer, scope: string, plain: string): Buffer =>
+  seal(key, scope, plain, randomBytes(nonceBytes));
 
 /** The text of encrypted bytes; null for another key, another scope, or changed bytes. */
 export const decrypt = (key: Buffer, scope: string, bytes: Buffer): string | null => {

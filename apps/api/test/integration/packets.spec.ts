@@ -43,4 +43,17 @@ describe('A call on a warm replica', () => {
     expect(idsOf(tasks)).toEqual(idsOf(enqueued.slice(0, -1)));
     expect([enqueue, dequeue, exchange, settling]).toEqual([2, 2, 2, 2]);
   });
+
+  it('takes four packets to enqueue with an Idempotency-Key', async () => {
+    const queue = await new TaskCalls(faulty().call).makeQueue();
+    const enqueue = (key: string) =>
+      faulty().call(
+        'POST',
+        `/v1/queues/${queue}/tasks`,
+        { payload: 1, threadId: queue },
+        { 'idempotency-key': key },
+      );
+    await enqueue('first');
+    expect(await packetsOf(() => enqueue('second'))).toMatchObject([4, { status: 201 }]);
+  });
 });

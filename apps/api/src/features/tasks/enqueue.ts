@@ -56,8 +56,8 @@ const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
   audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
- * A plain enqueue takes two packets: one locks, one writes and commits. Its tasks are placed for the queue as it was
- * seen last, and the transaction starts over when the lock shows that the queue has changed.
+ * A plain enqueue takes two packets: one locks, one writes and commits. Tasks without dedup keys are placed for the queue
+ * as it was seen last, and the transaction starts over when the lock shows that the queue has changed.
  */
 export const enqueueIn = async (
   transaction: TaskTransaction,
@@ -66,9 +66,10 @@ export const enqueueIn = async (
 ): Promise<Enqueued> => {
   const tasks = calls.flatMap((call) => call.tasks);
   const isPlain = !calls.some(needsIds);
+  const hasKeys = tasks.some(hasDedupKey);
   const locking = lockQueue(transaction, queueName, calls);
-  const seen = (isPlain ? transaction.cache.queueNamed(queueName) : undefined) ?? (await locking);
-  const deduplicated = isPlain ? allNew(tasks) : await applyDedupKeys(transaction, seen, tasks);
+  const seen = (hasKeys ? undefined : transaction.cache.queueNamed(queueName)) ?? (await locking);
+  const deduplicated = hasKeys ? await applyDedupKeys(transaction, seen, tasks) : allNew(tasks);
   const arrivals = deduplicated.fresh.map((task) => arrivalOf(seen, task));
   const [queue, placement] = await Promise.all([locking, placeTasks(transaction, arrivals)]);
   if (queue.id !== seen.id || queue.version !== seen.version)
