@@ -242,7 +242,10 @@ const isRefusedConnection = (error: unknown): boolean => {
 export class RecordingClient {
   constructor(
     readonly name: string,
-    private readonly installation: Installation,
+    private readonly installation: Pick<
+      Installation,
+      'recorder' | 'runningIndexes' | 'urlOf' | 'credentials'
+    >,
     private readonly random: Random,
     /** The time without a response after which it hangs up. */
     private readonly timeoutMs = defaultTimeoutMs,

@@ -30,7 +30,15 @@ export interface Control {
   readonly reason: RegExp;
   readonly trouble: Trouble;
   /** The workload that must detect it, unless the usual traffic does. */
-  readonly workload?: 'commands' | 'limits' | 'purges' | 'breaker' | 'hot-threads' | 'push';
+  readonly workload?:
+    | 'commands'
+    | 'limits'
+    | 'purges'
+    | 'breaker'
+    | 'hot-threads'
+    | 'push'
+    | 'early-tasks'
+    | 'snapshot';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
 }
@@ -601,6 +609,26 @@ export const controls: readonly Control[] = [
     reason: /^overlap: .* was pushed while a handler/,
     trouble: 'none',
     workload: 'push',
+    needsMinutes: true,
+  },
+  {
+    name: 'a bookmark never goes back for the tasks of other replicas',
+    layers: wrongApi('core/transaction/bookmarks.js', 'this.notice(firstMs);', ''),
+    reason: /^stuck: another replica overlooks task/,
+    trouble: 'none',
+    workload: 'early-tasks',
+    needsMinutes: true,
+  },
+  {
+    name: 'the start of a line ignores an earlier arrival',
+    layers: wrongEngine(
+      'line-start.js',
+      'Math.min(earliest, atMs)',
+      '(earliest === Infinity ? atMs : earliest)',
+    ),
+    reason: /^order: /,
+    trouble: 'none',
+    workload: 'snapshot',
     needsMinutes: true,
   },
   {

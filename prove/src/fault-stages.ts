@@ -62,7 +62,7 @@ export const outagesOf = (entries: readonly Entry[], faults: readonly FaultTimes
 };
 
 /** The result of a stage that cannot run on this machine. It is not a finding. */
-const skipped = (reason: unknown): StageResult => ({
+export const skipped = (reason: unknown): StageResult => ({
   counts: {},
   isSkipped: true,
   findings: [],
@@ -103,7 +103,7 @@ const untilReady = async (installation: Installation): Promise<void> => {
 };
 
 /** Injects one fault after another: each once, and again while there is time. */
-const injectAll = async <Of extends FaultTarget>(
+export const injectAll = async <Of extends FaultTarget>(
   faults: readonly Fault<Of>[],
   context: Of,
   deadlineMs: number,
@@ -164,7 +164,7 @@ const runWithFaults = async (
 };
 
 /** The service responds to database failures with 503, so a 500 is a bug of the service. */
-const internalErrors = ({ recorder }: Installation): Finding[] => {
+export const internalErrors = ({ recorder }: Installation): Finding[] => {
   const count = recorder.entries.filter(({ reason }) => reason?.startsWith('500') === true).length;
   return count === 0 ? [] : [{ rule: '500', text: `${count} calls were answered 500` }];
 };

@@ -39,6 +39,8 @@ export class HotTraffic {
   private readonly removalsAtMs = new Map<number, number>();
   /** The ids of the last batch of each thread. */
   private readonly lastIds = new Map<string, number[]>();
+  /** The calls before this one belong to other traffic. */
+  private readonly firstEntry: number;
   private enqueued = 0;
   /** One stop at a time, so that no other release ends it early. */
   private isStopping = false;
@@ -48,6 +50,7 @@ export class HotTraffic {
     private readonly random: Random,
   ) {
     const clientNamed = (name: string) => new RecordingClient(name, installation, random.fork());
+    this.firstEntry = installation.recorder.entries.length;
     this.reader = new ApiReader(installation);
     this.client = clientNamed('operator');
     const interfere: Interference = (task, meanwhile) => this.interfere(task, meanwhile);
@@ -100,7 +103,7 @@ export class HotTraffic {
     const attempts = new Map<number, TaskAttempt[]>();
     for (const { id } of tasks.filter(({ attempt, state }) => attempt > 1 && state === 'COMPLETED'))
       attempts.set(Number(id), (await this.reader.task(Number(id)))?.history ?? []);
-    const { entries } = this.installation.recorder;
+    const entries = this.installation.recorder.entries.slice(this.firstEntry);
     const finalStates = new Map(tasks.map((task) => [Number(task.id), task]));
     const history = {
       ...this.records,

@@ -193,6 +193,15 @@ export class Installation {
     return sumRecoveryCounts([...now, ...this.places.flatMap(({ counts }) => counts)]);
   }
 
+  /** The sum of a metric of a replica over its labels; null while the replica does not respond. */
+  async metricOf(index: number, name: string): Promise<number | null> {
+    const { replica } = this.placeAt(index);
+    const metrics = replica === null ? null : await this.readMetrics(replica).catch(() => null);
+    if (metrics === null) return null;
+    const samples = metrics.split('\n').map((text) => line.exec(text));
+    return samples.reduce((sum, sample) => sum + (sample?.[1] === name ? Number(sample[3]) : 0), 0);
+  }
+
   /** Runs the consistency check with the tasks that responses have named. Returns its findings. */
   async audit(): Promise<readonly string[]> {
     const deleted = this.recorder.deletedIds();
@@ -217,8 +226,12 @@ export class Installation {
   }
 
   private async readCounts(replica: Replica): Promise<RecoveryCounts> {
+    return readRecoveryCounts(await this.readMetrics(replica));
+  }
+
+  private async readMetrics(replica: Replica): Promise<string> {
     const response = await fetch(`${replica.url}/metrics`, { headers: this.credentials });
-    return readRecoveryCounts(await response.text());
+    return await response.text();
   }
 
   private placeAt(index: number): ReplicaPlace {

@@ -17,6 +17,7 @@ import { negativeControls } from './negative-controls.js';
 import { randomCommands, steppedClockStage } from './random-histories.js';
 import { writeDocument } from './report.js';
 import { run, type StageRun } from './run.js';
+import { snapshotStage } from './snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
 import { minuteMs } from './time.js';
 import { steadyTraffic } from './traffic.js';
@@ -30,6 +31,7 @@ const stages: readonly Stage[] = [
   shortFaultsStage,
   limitsStage,
   hotThreadsStage,
+  snapshotStage,
   pushStage,
   purgesStage,
   networkFaultsStage,

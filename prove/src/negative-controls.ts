@@ -5,11 +5,13 @@ import { fileURLToPath } from 'node:url';
 import { createConnection } from 'mysql2/promise';
 import { RecordingClient } from './clients.js';
 import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
+import { earlyQueue, EarlyTasks } from './early-tasks.js';
 import { dequeueAndHangUp } from './faults.js';
 import type { Finding } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
 import { checkRows, type Installation } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
+import { leaveDeadEntries, underSnapshot } from './open-snapshot.js';
 import { purgeWhile } from './purges.js';
 import { pushEnvironment, PushTraffic } from './push-traffic.js';
 import { compareWithOracle } from './random-histories.js';
@@ -178,6 +180,22 @@ const runOn = async (installation: Installation, trouble: Trouble, seed: number)
   return [...findings, ...rowFindings];
 };
 
+const runUnderSnapshot = (installation: Installation, seed: number): Promise<Finding[]> =>
+  underSnapshot(installation, async () => {
+    await leaveDeadEntries(installation, ['plain']);
+    return await runOn(installation, 'none', seed);
+  });
+
+const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Finding[]> =>
+  underSnapshot(installation, async () => {
+    await leaveDeadEntries(installation, [earlyQueue]);
+    const early = new EarlyTasks(installation, new Random(seed));
+    await early.prepare();
+    const untilMs = performance.now() + 2 * sliceMs;
+    await early.runWhile(() => performance.now() < untilMs);
+    return early.findings;
+  });
+
 const purgeCalls = 9;
 
 const press = async (
@@ -228,6 +246,8 @@ const runModified = async (
     try {
       if (workload === 'purges')
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
+      if (workload === 'snapshot') return await runUnderSnapshot(installation, seed);
+      if (workload === 'early-tasks') return await awaitEarlyTasks(installation, seed);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));
