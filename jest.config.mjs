@@ -37,9 +37,9 @@ const eachServer = found.length > 0 ? found : ['mariadb'];
 const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
 /**
  * These test what OceanBase does not have: the options of mysqld, the migrations before its baseline, packets of several
- * statements, and in seekdb a detector of deadlocks.
+ * statements, bookmarks, and in seekdb a detector of deadlocks.
  */
-const ofInnodb = ['server-settings', 'database-tls', 'migrations', 'packets', 'deadlocks'];
+const ofInnodb = ['server-settings', 'database-tls', 'migrations', 'packets', 'deadlocks', 'old-snapshot'];
 const oneServer = eachServer.slice(0, 1);
 
 /**

@@ -1,3 +1,4 @@
+import { describe, expect, it } from '@jest/globals';
 import { decideLineStart } from './line-start.js';
 
 describe('the start of a line', () => {

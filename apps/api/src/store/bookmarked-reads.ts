@@ -2,7 +2,8 @@
 import type { Sql } from '../database/pipelined-session.js';
 import {
   type Bookmark,
-  fromFirstReady,
+  findReady,
+  firstPosition,
   inMainLane,
   isAtBookmark,
   isDueSoon,
@@ -21,8 +22,7 @@ import { type Timed, timed } from './timed-reads.js';
 const selectFirstDue = `
   (SELECT ready_priority, ready_at FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority}
     AND t.ready_at >= ? AND t.ready_at <= NOW(3) ORDER BY t.ready_at, t.id LIMIT 1)`;
-const selectFromStart = `SELECT id ${fromFirstReady}`;
-const probedEntries = 20;
+const timedEntries = 10;
 const selectWaitAtBookmark = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at FROM tasks FORCE INDEX (tasks_ready)
@@ -32,7 +32,7 @@ const selectWaitAtBookmark = `
 
 /** How long the server takes for the read of a claim that has no bookmark. */
 export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<number> =>
-  (await timed(sql, () => sql.rows(selectFromStart, [queueId, probedEntries]))).tookMs;
+  (await timed(sql, () => findReady(sql, { queueId, after: firstPosition, entries: timedEntries }))).tookMs;
 
 /** For each priority, the time of the first due task at or behind a bookmark; Infinity for none. */
 export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): Promise<Timed<number[]>> => {

@@ -14,18 +14,22 @@ import { Metrics } from '../../telemetry/metrics.js';
 const slowReadMs = 2;
 /** A busy server makes any one read slow, so the quickest of these counts. */
 const trials = 3;
+/** A read may be quick by chance, as when it ends at a task that has just arrived. So a bookmark outlasts some. */
+const quickTimings = 3;
 /** A read this slow needs no second trial. */
 const certainMs = 200;
 /** The reads of a queue are timed once work on it has taken this long. */
 const usedForMs = 100;
 const queuesPerRun = 5;
-const shortestPauseMs = 5_000;
+const shortestPauseMs = 3_000;
 const reportEveryMs = 5_000;
 
-/** The last timing of a queue that has a bookmark. */
+/** The last slow timing of a queue that has a bookmark. */
 interface Timing {
   readonly readMs: number;
   readonly againAtMs: number;
+  /** How many timings have been quick since. */
+  readonly quickOnes: number;
 }
 
 /** Gives a bookmark to each queue whose reads from the start are slow, and reports those queues for `old-snapshot`. */
@@ -78,22 +82,24 @@ export class FindSlowReads implements Job {
   private async time(queueId: number): Promise<void> {
     const { byQueue, usedMs } = this.transactions.bookmarks;
     usedMs.delete(queueId);
-    const hasBookmark = byQueue.has(queueId);
-    const slowMs = hasBookmark ? slowReadMs / 2 : slowReadMs;
+    const last = this.timings.get(queueId);
+    const slowMs = last === undefined ? slowReadMs : slowReadMs / 2;
     const readMs = await this.quickestRead(queueId, slowMs);
-    if (readMs < slowMs) {
-      this.timings.delete(queueId);
-      if (byQueue.delete(queueId)) this.logger.info({ queueId }, 'reads of a queue are quick again');
-      return;
+    const againAtMs = performance.now() + Math.max(shortestPauseMs, pauseFactor * trials * readMs);
+    if (readMs >= slowMs) {
+      this.timings.set(queueId, { readMs, againAtMs, quickOnes: 0 });
+      if (last !== undefined) return;
+      byQueue.set(queueId, new QueueBookmark());
+      this.logger.info(
+        { queueId, readMs },
+        'reads of a queue pass many deleted rows, and now begin at a bookmark',
+      );
+    } else if (last !== undefined && last.quickOnes + 1 < quickTimings) {
+      this.timings.set(queueId, { ...last, againAtMs, quickOnes: last.quickOnes + 1 });
+    } else if (this.timings.delete(queueId)) {
+      byQueue.delete(queueId);
+      this.logger.info({ queueId }, 'reads of a queue are quick again');
     }
-    const pauseMs = Math.max(shortestPauseMs, pauseFactor * trials * readMs);
-    this.timings.set(queueId, { readMs, againAtMs: performance.now() + pauseMs });
-    if (hasBookmark) return;
-    byQueue.set(queueId, new QueueBookmark());
-    this.logger.info(
-      { queueId, readMs },
-      'reads of a queue pass many deleted rows, and now begin at a bookmark',
-    );
   }
 
   private quickestRead(queueId: number, slowMs: number): Promise<number> {
