@@ -80,6 +80,15 @@ groups:
           description: 'spool problems names the queue and the last error.'
           runbook: docs/running/runbooks.md#attempts-fail
 
+      - alert: SpoolOldSnapshot
+        expr: max(spool_problems{kind="old-snapshot", severity="warning"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The database keeps an old snapshot'
+          description: 'For 15 minutes it has not purged the rows of ended tasks. Find the transaction that is open.'
+          runbook: docs/running/runbooks.md#the-database-keeps-an-old-snapshot
+
       - alert: SpoolPushRefused
         expr: max(spool_problems{kind="refused-push"}) > 0
         for: 1m

@@ -1,6 +1,6 @@
 /**
  * While a transaction keeps an old snapshot, the database keeps the index entries of every task that has passed. A read
- * from the start of a queue goes through them all. A bookmark lets the read begin behind them (R20, ADR 48).
+ * from the start of a queue goes through them all. A bookmark lets the read begin behind them (ADR 49).
  */
 import { type Bookmark, indexStart } from '../../store/ready-index.js';
 import type { ReadyNotices } from './notifier.js';
