@@ -57,6 +57,22 @@ tests:
               description: spool problems names the queue and the last error.
               runbook: docs/running/runbooks.md#attempts-fail
 
+  - name: an old snapshot alerts, and a short backup does not
+    interval: 1m
+    input_series:
+      - { series: 'spool_problems{kind="old-snapshot", severity="info"}', values: '1x4 0x5' }
+      - { series: 'spool_problems{kind="old-snapshot", severity="warning"}', values: '0x4 1x5' }
+    alert_rule_test:
+      - { alertname: SpoolOldSnapshot, eval_time: 4m, exp_alerts: [] }
+      - alertname: SpoolOldSnapshot
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The database keeps an old snapshot
+              description: For 15 minutes it has not purged the rows of ended tasks. Find the transaction that is open.
+              runbook: docs/running/runbooks.md#the-database-keeps-an-old-snapshot
+
   - name: a refused push alerts, and other problems do not
     interval: 1m
     input_series:

@@ -56,6 +56,8 @@ const problemsOf = (facts: Partial<ProblemFacts>) =>
     leases: [],
     retries: [],
     stalls: [],
+    slowQueues: [],
+    oldestTransaction: null,
     failing: new Map(),
     errors: [],
     lateSchedules: [],
@@ -277,5 +279,26 @@ describe('A paused operation', () => {
     expect(problemsOf({ queues: [queueWith({})], operations })).toMatchObject([
       { kind: 'stopped-operation', queue: 'orders', severity, message },
     ]);
+  });
+});
+
+describe('An old snapshot', () => {
+  const slowFor = (ms: number, facts: Partial<ProblemFacts> = {}) =>
+    problemsOf({
+      queues: [queueWith({})],
+      slowQueues: [1, 2].map((queueId) => ({ queueId, sinceMs: nowMs - ms, readMs: 66.6 })),
+      ...facts,
+    });
+
+  it('is a problem of each visible queue after 15 seconds, and a warning after 15 minutes', () => {
+    expect(slowFor(14_999)).toEqual([]);
+    expect(slowFor(15_000)).toMatchObject([{ kind: 'old-snapshot', severity: 'info', queue: 'orders' }]);
+    expect(slowFor(15 * minuteMs)).toMatchObject([{ severity: 'warning', numbers: { readMs: 67 } }]);
+  });
+
+  it('names the connection where it is known', () => {
+    const oldestTransaction = { connectionId: 41, startedAtMs: nowMs - 20 * minuteMs };
+    expect(slowFor(minuteMs)[0]?.message).toMatch(/67 ms\. A backup or another long transaction/);
+    expect(slowFor(minuteMs, { oldestTransaction })[0]?.message).toMatch(/Connection 41 .* open for 20 min/);
   });
 });
