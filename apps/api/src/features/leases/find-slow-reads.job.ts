@@ -10,25 +10,26 @@ import { reportSlowQueues } from '../../store/slow-queues.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 
-/** A queue gets a bookmark when a read from its start takes this long, and loses it below the half. */
+/** A queue gets a bookmark when reads from its start take this long, and loses it below the half. */
 const slowReadMs = 2;
-/** A busy server makes any one read slow, so the quickest of these counts. */
-const trials = 3;
-/** A read may be quick by chance, as when it ends at a task that has just arrived. So a bookmark outlasts some. */
-const quickTimings = 3;
-/** A read this slow needs no second trial. */
-const certainMs = 200;
+/**
+ * So many timings in a row must agree. Without a snapshot the server purges about once a second, and a read just before
+ * that is slow too. With a snapshot a read may be quick by chance, when it ends at a task that has just arrived.
+ */
+const timingsInRow = { slow: 6, quick: 4 } as const;
+/** Of reads this slow, two are enough. */
+const certainMs = 100;
 /** The reads of a queue are timed once work on it has taken this long. */
 const usedForMs = 100;
-const queuesPerRun = 5;
-const shortestPauseMs = 3_000;
+const queuesPerRun = 2;
+/** No multiple of the server's pace of purges, so that the timings meet each part of it. */
+const shortestPauseMs = 2_200;
 const reportEveryMs = 5_000;
 
 /** The last slow timing of a queue that has a bookmark. */
 interface Timing {
   readonly readMs: number;
   readonly againAtMs: number;
-  /** How many timings have been quick since. */
   readonly quickOnes: number;
 }
 
@@ -36,8 +37,10 @@ interface Timing {
 @Injectable()
 export class FindSlowReads implements Job {
   readonly name = 'find-slow-reads';
-  readonly intervalMs = 1_000;
+  readonly intervalMs = 300;
   private readonly timings = new Map<number, Timing>();
+  /** The queues without a bookmark whose last timings were slow, with the number of those. */
+  private readonly suspects = new Map<number, number>();
   private reportAtMs = 0;
   private readonly reads;
 
@@ -62,53 +65,60 @@ export class FindSlowReads implements Job {
     const { bookmarks } = this.transactions;
     this.reads.inc(bookmarks.reads);
     bookmarks.reads = 0;
-    for (const queueId of this.dueQueues()) await this.time(queueId);
+    for (const queueId of [...this.suspects.keys(), ...this.busiestQueues()]) await this.timeSuspect(queueId);
+    for (const [queueId, last] of this.timings)
+      if (last.againAtMs <= performance.now()) await this.timeAgain(queueId, last);
     if (this.timings.size === 0 || performance.now() < this.reportAtMs) return;
     this.reportAtMs = performance.now() + reportEveryMs;
     await this.database.write((sql) => reportSlowQueues(sql, this.timings));
   }
 
-  /** The queues with a bookmark whose pause is over, and the busiest of the others. */
-  private dueQueues(): number[] {
-    const nowMs = performance.now();
-    const again = [...this.timings].filter(([, { againAtMs }]) => againAtMs <= nowMs);
-    const busiest = [...this.transactions.bookmarks.usedMs]
-      .filter(([id, spentMs]) => spentMs >= usedForMs && !this.timings.has(id))
+  private busiestQueues(): number[] {
+    return [...this.transactions.bookmarks.usedMs]
+      .filter(([id, spentMs]) => spentMs >= usedForMs && !this.timings.has(id) && !this.suspects.has(id))
       .sort(([, left], [, right]) => right - left)
-      .slice(0, queuesPerRun);
-    return [...busiest, ...again].map(([id]) => id);
+      .slice(0, queuesPerRun)
+      .map(([id]) => id);
   }
 
-  private async time(queueId: number): Promise<void> {
+  private async timeSuspect(queueId: number): Promise<void> {
     const { byQueue, usedMs } = this.transactions.bookmarks;
+    const slowOnes = (this.suspects.get(queueId) ?? 0) + 1;
     usedMs.delete(queueId);
-    const last = this.timings.get(queueId);
-    const slowMs = last === undefined ? slowReadMs : slowReadMs / 2;
-    const readMs = await this.quickestRead(queueId, slowMs);
-    const againAtMs = performance.now() + Math.max(shortestPauseMs, pauseFactor * trials * readMs);
-    if (readMs >= slowMs) {
-      this.timings.set(queueId, { readMs, againAtMs, quickOnes: 0 });
-      if (last !== undefined) return;
-      byQueue.set(queueId, new QueueBookmark());
-      this.logger.info(
-        { queueId, readMs },
-        'reads of a queue pass many deleted rows, and now begin at a bookmark',
-      );
-    } else if (last !== undefined && last.quickOnes + 1 < quickTimings) {
-      this.timings.set(queueId, { ...last, againAtMs, quickOnes: last.quickOnes + 1 });
-    } else if (this.timings.delete(queueId)) {
-      byQueue.delete(queueId);
+    this.suspects.delete(queueId);
+    const timing = await this.time(queueId);
+    const { readMs } = timing;
+    if (readMs < slowReadMs) return;
+    if (slowOnes < (readMs < certainMs ? timingsInRow.slow : 2)) {
+      this.suspects.set(queueId, slowOnes);
+      return;
+    }
+    this.timings.set(queueId, timing);
+    byQueue.set(queueId, new QueueBookmark());
+    this.logger.info(
+      { queueId, readMs },
+      'reads of a queue pass many deleted rows, and now begin at a bookmark',
+    );
+  }
+
+  private async timeAgain(queueId: number, last: Timing): Promise<void> {
+    const timing = await this.time(queueId);
+    const quickOnes = last.quickOnes + 1;
+    if (timing.readMs >= slowReadMs / 2) this.timings.set(queueId, timing);
+    else if (quickOnes < timingsInRow.quick)
+      this.timings.set(queueId, { ...timing, readMs: last.readMs, quickOnes });
+    else {
+      this.timings.delete(queueId);
+      this.transactions.bookmarks.byQueue.delete(queueId);
       this.logger.info({ queueId }, 'reads of a queue are quick again');
     }
   }
 
-  private quickestRead(queueId: number, slowMs: number): Promise<number> {
-    return this.database.read(async (sql) => {
-      if (!sql.isPipelined) return 0;
-      let readMs = await timeReadFromStart(sql, queueId);
-      for (let trial = 1; trial < trials && readMs >= slowMs && readMs < certainMs; trial += 1)
-        readMs = Math.min(readMs, await timeReadFromStart(sql, queueId));
-      return readMs;
-    });
+  private async time(queueId: number): Promise<Timing> {
+    const readMs = await this.database.read(async (sql) =>
+      sql.isPipelined ? await timeReadFromStart(sql, queueId) : 0,
+    );
+    const pauseMs = Math.max(shortestPauseMs, 2 * pauseFactor * readMs);
+    return { readMs, againAtMs: performance.now() + pauseMs, quickOnes: 0 };
   }
 }
