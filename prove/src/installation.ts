@@ -193,11 +193,11 @@ export class Installation {
     return sumRecoveryCounts([...now, ...this.places.flatMap(({ counts }) => counts)]);
   }
 
-  /** The sum of a metric of a replica over its labels; null while the replica does not respond. */
-  async metricOf(index: number, name: string): Promise<number | null> {
+  /** The sum of a metric of a running replica over its labels. */
+  async metricOf(index: number, name: string): Promise<number> {
     const { replica } = this.placeAt(index);
-    const metrics = replica === null ? null : await this.readMetrics(replica).catch(() => null);
-    if (metrics === null) return null;
+    if (replica === null) throw new Error(`Replica ${index + 1} is not running.`);
+    const metrics = await this.readMetrics(replica);
     const samples = metrics.split('\n').map((text) => line.exec(text));
     return samples.reduce((sum, sample) => sum + (sample?.[1] === name ? Number(sample[3]) : 0), 0);
   }

@@ -9,6 +9,7 @@ const batchSize = 500;
 /** Enough dead index entries to make a read from the start slow, with a margin for fast machines. */
 const passedPerQueue = 20_000;
 const sampleEveryMs = 250;
+const bookmarkTimeoutMs = 30_000;
 
 /** Keeps a snapshot open during the work, as a dump does. InnoDB purges no deleted index entry meanwhile. */
 export const underSnapshot = async <Result>(
@@ -63,36 +64,22 @@ export const leaveDeadEntries = async (
   );
 };
 
-/**
- * Runs traffic, and adds a finding for each replica that started no read at a bookmark meanwhile: such traffic shows
- * nothing about bookmarks. The counter is read again and again, because a killed replica starts it anew.
- */
-export const requireBookmarks = async (
-  installation: Installation,
-  name: string,
-  traffic: () => Promise<unknown>,
-): Promise<Finding[]> => {
-  const unseen = new Set(installation.indexes);
-  const last = new Map<number, number>();
-  const sample = async (): Promise<void> => {
-    for (const index of unseen) {
-      const count = await installation.metricOf(index, 'spool_bookmarked_reads_total');
-      if (count === null) continue;
-      if (count > (last.get(index) ?? Infinity)) unseen.delete(index);
-      last.set(index, count);
-    }
-  };
-  await sample();
-  const state = { isOver: false };
-  const sampleUntilOver = async (): Promise<void> => {
-    while (!state.isOver) {
-      await pause(sampleEveryMs);
-      await sample();
-    }
-  };
-  await Promise.all([traffic().finally(() => (state.isOver = true)), sampleUntilOver()]);
-  return [...unseen].map((index) => ({
-    rule: 'bookmarks',
-    text: `replica ${index + 1} started no read at a bookmark during ${name}`,
-  }));
+/** Waits while traffic runs until every replica starts reads at a bookmark. Returns a finding for each that does not. */
+export const awaitBookmarks = async (installation: Installation, part: string): Promise<Finding[]> => {
+  const read = () =>
+    Promise.all(
+      installation.indexes.map((index) => installation.metricOf(index, 'spool_bookmarked_reads_total')),
+    );
+  const deadlineMs = performance.now() + bookmarkTimeoutMs;
+  const before = await read();
+  for (;;) {
+    await pause(sampleEveryMs);
+    const now = await read();
+    const unused = installation.indexes.filter((index) => now[index] === before[index]);
+    if (unused.length === 0 || performance.now() > deadlineMs)
+      return unused.map((index) => ({
+        rule: 'bookmarks',
+        text: `replica ${index + 1} started no read at a bookmark during ${part}`,
+      }));
+  }
 };

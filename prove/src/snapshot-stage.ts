@@ -1,11 +1,12 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { earlyQueue, EarlyTasks } from './early-tasks.js';
 import { injectAll, internalErrors, skipped } from './fault-stages.js';
-import { killedReplica } from './faults.js';
+import { type Fault, type FaultTarget, killedReplica } from './faults.js';
 import { countEntries, type Finding } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
 import type { Installation } from './installation.js';
 import { LimitedTraffic } from './limited-traffic.js';
-import { leaveDeadEntries, requireBookmarks, underSnapshot } from './open-snapshot.js';
+import { awaitBookmarks, leaveDeadEntries, underSnapshot } from './open-snapshot.js';
 import { Random } from './random.js';
 import type { Stage, StageContext, StageResult } from './stage.js';
 import { checkTraffic, denseTraffic, Traffic } from './traffic.js';
@@ -27,9 +28,7 @@ class Parts {
     const { installation } = this;
     const traffic = new Traffic(installation, this.random.fork(), denseTraffic);
     await traffic.prepare();
-    const unused = await requireBookmarks(installation, 'the usual traffic', () =>
-      this.runWithKills(traffic),
-    );
+    const unused = await this.run('the usual traffic', [traffic], [killedReplica]);
     return await checkTraffic(installation, [...unused, ...(await traffic.drain())]);
   }
 
@@ -38,11 +37,7 @@ class Parts {
     const limited = new LimitedTraffic(installation, this.random.fork());
     const early = new EarlyTasks(installation, this.random.fork());
     await Promise.all([limited.prepare(), early.prepare()]);
-    const untilMs = performance.now() + this.partMs;
-    const hasTime = (): boolean => performance.now() < untilMs;
-    const unused = await requireBookmarks(installation, 'the limits and early tasks', () =>
-      Promise.all([limited.runWhile(hasTime), early.runWhile(hasTime)]),
-    );
+    const unused = await this.run('the limits and early tasks', [limited, early], []);
     const findings: Finding[] = [...unused, ...early.findings, ...(await limited.check(drainMs))];
     return { findings, notes: [early.summary, limited.summary] };
   }
@@ -52,20 +47,29 @@ class Parts {
     keep('leases', traffic.records.leases);
     keep('stops', traffic.stops);
     await traffic.prepare();
-    const unused = await requireBookmarks(this.installation, 'the hot threads', () =>
-      this.runWithKills(traffic),
-    );
+    const unused = await this.run('the hot threads', [traffic], [killedReplica]);
     return { findings: [...unused, ...(await traffic.check(drainMs))], notes: [traffic.summary] };
   }
 
-  private async runWithKills(traffic: Traffic | HotTraffic): Promise<void> {
+  /** The time and the faults of a part begin when every replica reads from bookmarks. */
+  private async run(
+    part: string,
+    workloads: readonly Pick<Traffic, 'runWhile'>[],
+    faults: readonly Fault<FaultTarget>[],
+  ): Promise<Finding[]> {
     const { installation, random } = this;
-    const untilMs = performance.now() + this.partMs;
-    let hasKilled = false;
-    await Promise.all([
-      injectAll([killedReplica], { installation, random }, untilMs).finally(() => (hasKilled = true)),
-      traffic.runWhile(() => !hasKilled || performance.now() < untilMs),
+    const conduct = async (): Promise<Finding[]> => {
+      const unused = await awaitBookmarks(installation, part);
+      const untilMs = performance.now() + this.partMs;
+      await Promise.all([injectAll(faults, { installation, random }, untilMs), pause(this.partMs)]);
+      return unused;
+    };
+    let isOver = false;
+    const [findings] = await Promise.all([
+      conduct().finally(() => (isOver = true)),
+      ...workloads.map((traffic) => traffic.runWhile(() => !isOver)),
     ]);
+    return findings;
   }
 }
 
