@@ -5,6 +5,7 @@ import { TaskTransactions } from '../../src/core/transaction/task-transactions.j
 import type { Database } from '../../src/database/database.js';
 import { findOldestTransaction } from '../../src/database/server/open-transactions.js';
 import { MoveBookmarks } from '../../src/features/leases/move-bookmarks.job.js';
+import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { findQueue } from '../../src/store/queues.js';
 import { indexStart } from '../../src/store/ready-index.js';
 import { setUpStore } from '../support/bare-store.js';
@@ -149,6 +150,21 @@ describe('Two replicas with bookmarks', () => {
     const request = { workerId: 'worker-1', max: 1, lookahead: 10 };
     const [next] = (await here.exchange(queue, { complete: [{ id, leaseToken }], dequeue: request })).tasks;
     expect([next?.id, ...idsOf(next?.reservation ?? [])]).toEqual(ids.slice(1));
+  });
+
+  it('prune the commit markers that have just become old', async () => {
+    await bookmarkedQueue();
+    const job = spool.application.app.get(PruneHousekeeping);
+    await job.run();
+    const database = withoutRecording(spool.database);
+    const insert = 'INSERT INTO transaction_marks (mark, made_at) VALUES (?, NOW(3) - INTERVAL ? SECOND)';
+    const [old, needed] = [Buffer.alloc(16, 1), Buffer.alloc(16, 2)];
+    await database.write((sql) =>
+      Promise.all([sql.change(insert, [old, 601]), sql.change(insert, [needed, 500])]),
+    );
+    await job.run();
+    const select = 'SELECT mark FROM transaction_marks WHERE mark IN (?)';
+    expect(await database.read((sql) => sql.rows(select, [[old, needed]]))).toEqual([{ mark: needed }]);
   });
 
   it('park the heads whose key is at its limit', async () => {

@@ -15,6 +15,9 @@ const selectFutureMarker = `
   SELECT 1 FROM transaction_marks FORCE INDEX (transaction_marks_by_age) WHERE made_at > NOW(3) LIMIT 1`;
 const deleteOldMarkers = `
   DELETE FROM transaction_marks WHERE made_at < NOW(3) - INTERVAL 10 MINUTE ORDER BY made_at LIMIT ?`;
+const deleteJustOldMarkers = `
+  DELETE FROM transaction_marks WHERE made_at >= NOW(3) - INTERVAL 620 SECOND AND made_at < NOW(3) - INTERVAL 10 MINUTE
+  ORDER BY made_at LIMIT ?`;
 
 interface GeneratedRow {
   first_id: string | number | null;
@@ -126,3 +129,7 @@ export const hasClockSteppedBack = async (sql: Sql): Promise<boolean> =>
 /** Deletes markers that no check needs any more; returns how many. */
 export const pruneCommitMarkers = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteOldMarkers, [limit])).affectedRows;
+
+/** The same for the markers that have become old in the last 20 seconds. It passes none that were deleted before. */
+export const pruneJustOldMarkers = async (sql: Sql, limit: number): Promise<number> =>
+  (await sql.change(deleteJustOldMarkers, [limit])).affectedRows;

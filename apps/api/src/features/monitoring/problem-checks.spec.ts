@@ -149,20 +149,7 @@ describe('A queue', () => {
 
 it('A long wait names only the time that its histogram proves', () => {
   const queues = [queueWith({ flow: { enqueued: 9, finished: 9, waitP95Ms: 14 * minuteMs } })];
-  const facts = {
-    nowMs,
-    queues,
-    leases: [],
-    retries: [],
-    errors: [],
-    lateSchedules: [],
-    invalidSchedules: [],
-    operations: [],
-    stalls: [],
-    failing: new Map(),
-    isComplete: true,
-  };
-  expect(findProblems(facts)[0]?.message).toContain('waited for more than 5 min.');
+  expect(problemsOf({ queues })[0]?.message).toContain('waited for more than 5 min.');
 });
 
 describe('A retry that blocks its thread', () => {
@@ -218,20 +205,7 @@ it.each([
 ])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
   const flow = { enqueued: 100, finished: 5, waitP95Ms: null };
   const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
-  const facts = {
-    nowMs,
-    queues,
-    leases: [],
-    retries: [],
-    errors: [],
-    lateSchedules: [],
-    invalidSchedules: [],
-    operations: [],
-    stalls: [],
-    failing: new Map(),
-    isComplete: true,
-  };
-  expect(findProblems(facts)).toMatchObject([
+  expect(problemsOf({ queues })).toMatchObject([
     {
       since: new Date(nowMs - minutes * minuteMs).toISOString(),
       numbers: { enqueuedPerMinute: 100 / minutes, drainMs: 4 * minutes * minuteMs },

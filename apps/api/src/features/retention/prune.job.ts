@@ -5,7 +5,7 @@ import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { pruneCommitMarkers } from '../../database/server/commit-markers.js';
+import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/commit-markers.js';
 import { idsOf } from '../../shared/collections.js';
 import { pruneAudit } from '../../store/audit-log.js';
 import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
@@ -134,6 +134,8 @@ const allOf = (queueId: number, nowMs: number): Expired[] =>
   finishedStates.map((state) => ({ queueId, state, beforeMs: nowMs + 1 }));
 
 const rowsPerTransaction = 1_000;
+/** Under an old snapshot, a search from the first marker takes seconds. */
+const allMarkersEveryMs = 600_000;
 
 /**
  * Deletes rows that are no longer needed: expired dedup keys, commit markers, workers, empty error groups, old operations,
@@ -143,9 +145,11 @@ const rowsPerTransaction = 1_000;
 export class PruneHousekeeping implements Job {
   readonly name = 'prune-housekeeping';
   readonly intervalMs = 5_000;
+  private allMarkersAtMs = 0;
 
   constructor(
     private readonly database: Database,
+    private readonly transactions: TaskTransactions,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -157,7 +161,7 @@ export class PruneHousekeeping implements Job {
       pruneIdempotencyKeys,
       pruneAwaitedOutcomes,
       pruneBuckets,
-      pruneCommitMarkers,
+      this.pruningOfMarkers(),
       pruneWorkers,
       pruneGroupHours,
       pruneGroups,
@@ -170,6 +174,13 @@ export class PruneHousekeeping implements Job {
     ])
       pruned += await this.pruneAll(prune);
     return pruned;
+  }
+
+  private pruningOfMarkers(): typeof pruneCommitMarkers {
+    const nowMs = performance.now();
+    if (this.transactions.bookmarks.isPurgeBehind && nowMs < this.allMarkersAtMs) return pruneJustOldMarkers;
+    this.allMarkersAtMs = nowMs + allMarkersEveryMs;
+    return pruneCommitMarkers;
   }
 
   private async pruneAll(prune: (sql: Sql, limit: number) => Promise<number>): Promise<number> {

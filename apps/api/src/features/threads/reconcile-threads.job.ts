@@ -10,6 +10,7 @@ import {
 import { repair } from '../../core/change/repair.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { pauseFactor } from '../../core/transaction/type-walks.js';
 import { Database } from '../../database/database.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
@@ -25,6 +26,7 @@ export class ReconcileThreads implements Job {
   readonly name = 'reconcile-threads';
   readonly intervalMs = 1_000;
   private position: WalkPosition | null = null;
+  private restsUntilMs = 0;
   private readonly repairs;
 
   constructor(
@@ -41,8 +43,13 @@ export class ReconcileThreads implements Job {
     for (const kind of repairKinds) this.repairs.inc({ kind }, 0);
   }
 
-  run(): Promise<number> {
-    return this.reconcile();
+  /** Under an old snapshot a page passes the rows of all tasks that have ended, so the walk rests after each. */
+  async run(): Promise<number> {
+    const startedAtMs = performance.now();
+    if (this.transactions.bookmarks.isPurgeBehind && startedAtMs < this.restsUntilMs) return 0;
+    const repaired = await this.reconcile();
+    this.restsUntilMs = startedAtMs + pauseFactor * (performance.now() - startedAtMs);
+    return repaired;
   }
 
   /** Looks at the next page, or the first after the last, and repairs it; returns the number of repairs. */
