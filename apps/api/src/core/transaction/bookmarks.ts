@@ -70,8 +70,9 @@ export class Bookmarks {
   of(queueId: number, uncommitted?: ReadyNotices): Bookmark | undefined {
     const bookmark = this.byQueue.get(queueId);
     if (bookmark === undefined) return undefined;
-    this.reads += 1;
-    return earlierOf(bookmark.at(performance.now()), uncommitted?.earliestIn(queueId));
+    const place = bookmark.at(performance.now());
+    if (place.some((atMs) => atMs > 0)) this.reads += 1;
+    return earlierOf(place, uncommitted?.earliestIn(queueId));
   }
 
   /** Notes the tasks that a committed transaction has made eligible. */
