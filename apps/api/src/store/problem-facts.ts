@@ -1,6 +1,6 @@
 import type { QueuePush } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { findOldestTransaction, type OpenTransaction } from '../database/server/open-transactions.js';
+import type { OpenTransaction } from '../database/server/open-transactions.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../shared/attempt-summary.js';
 import { dayMs, hourMs } from '../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from './alert-channels.js';
@@ -309,7 +309,7 @@ const readQueueFacts = async (
 export const readProblemFacts = async (
   sql: Sql,
   expected: Expectations,
-): Promise<Omit<ProblemFacts, 'invalidSchedules'>> => {
+): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'oldestTransaction'>> => {
   const nowMs = await readClock(sql);
   const records = new Map((await listQueues(sql)).map((queue) => [queue.id, queue]));
   const queues = await readQueueFacts(sql, records, expected, nowMs);
@@ -332,7 +332,6 @@ export const readProblemFacts = async (
   const channelFailures = await readChannelFailures(sql);
   const operations = await readPausedOperations(sql);
   const slowQueues = await readSlowQueues(sql);
-  const oldestTransaction = slowQueues.length === 0 ? null : await findOldestTransaction(sql, nowMs);
   const facts = {
     nowMs,
     queues,
@@ -345,7 +344,6 @@ export const readProblemFacts = async (
     operations,
     channelFailures,
     slowQueues,
-    oldestTransaction,
   };
   return { ...facts, isComplete: isWithinBounds(facts) };
 };

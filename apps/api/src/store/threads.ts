@@ -192,7 +192,7 @@ export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void 
       place: 'id' in current ? undefined : current.insertedAt,
       size,
       arrival: sqlTimeOrNull(lastArrivalMs),
-      line: sqlTimeOrNull(line?.lineStartMs ?? null),
+      line: line && sqlTimeOrNull(line.lineStartMs),
       seen: line?.decisions,
     }));
   sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
@@ -316,7 +316,7 @@ export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[])
       id: memberId,
       ready: sqlTimeOrNull(eligibleAtMs),
       size,
-      line: sqlTimeOrNull(line?.lineStartMs ?? null),
+      line: line && sqlTimeOrNull(line.lineStartMs),
       seen: line?.decisions,
     }));
   sql.defer(promoteMany, [JSON.stringify(rows)]);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
 import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import type { Database } from '../../src/database/database.js';
+import { type Database, withDatabase } from '../../src/database/database.js';
 import { findOldestTransaction } from '../../src/database/server/open-transactions.js';
 import { MoveBookmarks } from '../../src/features/leases/move-bookmarks.job.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
@@ -229,11 +229,30 @@ describe('An open snapshot', () => {
         'a counted read',
         async () => (await readCounter(spool, 'spool_bookmarked_reads_total')) > 0,
       );
-      const oldest = await spool.database.read((sql) => findOldestTransaction(sql, Date.now(), 0));
+      const oldest = await findOldestTransaction(spool.database, Date.now(), 0);
       // Another test on this server may have an older transaction.
       expect(Date.now() - (oldest?.startedAtMs ?? 0)).toBeLessThan(hourMs / 4);
     } finally {
       await snapshot.end();
     }
   }, 90_000);
+
+  it('is not named by a session without the privilege, also just after a grant', async () => {
+    const url = new URL(spool.databaseUrl);
+    const user = url.pathname.slice(1);
+    const admin = await createConnection({ uri: spool.databaseUrl });
+    await admin.query(`CREATE USER ${user}@'127.0.0.1' IDENTIFIED BY 'a password'`);
+    try {
+      await admin.query(`GRANT ALL ON ${user}.* TO ${user}@'127.0.0.1'`);
+      Object.assign(url, { username: user, password: 'a password' });
+      await withDatabase({ url: url.href }, async (database) => {
+        expect(await findOldestTransaction(database, Date.now(), 0)).toBeNull();
+        await admin.query(`GRANT PROCESS ON *.* TO ${user}@'127.0.0.1'`);
+        expect(await findOldestTransaction(database, Date.now(), 0)).toBeNull();
+      });
+    } finally {
+      await admin.query(`DROP USER ${user}@'127.0.0.1'`);
+      await admin.end();
+    }
+  });
 });

@@ -265,7 +265,7 @@ const rowOf = (
 };
 
 const writeThreads = (
-  { sql, counters }: TaskTransaction,
+  { sql, counters, cache }: TaskTransaction,
   { batches, threadPlans, schedule }: Pick<Placement<Arrival>, 'batches' | 'threadPlans' | 'schedule'>,
   ids: InsertedIds,
 ): void => {
@@ -275,7 +275,9 @@ const writeThreads = (
     sql,
     demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   );
-  const lines = new Map(batches.map((batch) => [batch.thread.key, lineAfter(batch)]));
+  const lines = new Map(
+    cache.bookmarks.isPurgeBehind ? batches.map((batch) => [batch.thread.key, lineAfter(batch)]) : [],
+  );
   const updates = [...threadPlans.plans].map(([key, { current, size }]) => {
     if (current === null) throw new Error(`Thread ${key} has new members but no current one.`);
     const lastArrivalMs = schedule.lastArrivalMs.get(key) ?? null;

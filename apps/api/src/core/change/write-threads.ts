@@ -28,7 +28,7 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
     ...returned.values(),
     ...demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   ]);
-  const lines = linesAfter(work, promotions);
+  const lines: Lines = transaction.cache.bookmarks.isPurgeBehind ? linesAfter(work, promotions) : new Map();
   writePromotions(work, promotions, lines);
   writeOtherThreads(work, promotions, lines);
   writePins(transaction.sql, threadPlans, locked.threads);

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
+import { findOldestTransaction } from '../../database/server/open-transactions.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
@@ -56,7 +57,9 @@ export class ProblemFactsCache {
     const stored = await this.database.read((sql) =>
       readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }),
     );
-    const facts = { ...stored, invalidSchedules };
+    const oldestTransaction =
+      stored.slowQueues.length === 0 ? null : await findOldestTransaction(this.database, stored.nowMs);
+    const facts = { ...stored, invalidSchedules, oldestTransaction };
     const endMs = performance.now();
     const freshMs = Math.max(freshBoundsMs.least, (endMs - startedMs) * freshFactor);
     this.latest = { facts, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };
