@@ -131,6 +131,7 @@ CREATE TABLE dead_tasks (
   `limit_key` VARBINARY(255),
   `tags` TEXT,
   `refunded_attempts` SMALLINT UNSIGNED NOT NULL DEFAULT 0,
+  `follows_from` BIGINT,
   PRIMARY KEY (id),
   KEY dead_tasks_by_death (died_at, id),
   KEY dead_tasks_by_group (error_group, died_at, id),
@@ -257,6 +258,8 @@ CREATE TABLE finished_tasks (
   `refunded_attempts` SMALLINT UNSIGNED NOT NULL DEFAULT 0,
   `pinned` TINYINT,
   `first_token` BIGINT,
+  `follows_from` BIGINT,
+  `follow_up_ids` TEXT CHARACTER SET ascii,
   PRIMARY KEY (id),
   KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key)
 );
@@ -637,6 +640,7 @@ CREATE TABLE tasks (
   `refunded_attempts` SMALLINT UNSIGNED NOT NULL DEFAULT 0,
   `awaited` TINYINT NOT NULL DEFAULT 0,
   `possibly_run` TINYINT NOT NULL DEFAULT 0,
+  `follows_from` BIGINT,
   PRIMARY KEY (id),
   KEY tasks_line (thread_key, scheduled_at, id),
   KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)

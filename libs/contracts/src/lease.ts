@@ -13,7 +13,7 @@ import {
   wholeNumber,
   workerId,
 } from './scalars.js';
-import { itemRefusal, possiblyRun, resultsOf, shownAttributes, taskParams } from './task.js';
+import { followUp, itemRefusal, possiblyRun, resultsOf, shownAttributes, taskParams } from './task.js';
 import { delayMs, keepaliveTimeoutMs, timestampIn, timestampOut } from './time.js';
 
 const typesToDequeue = z
@@ -104,7 +104,18 @@ const keepaliveFields = {
   extendMs: orUnset(keepaliveTimeoutMs),
   progress: jsonText(limits.progressBytes, 'progress').optional(),
 };
-const completeFields = { leaseToken, result: jsonText(limits.resultBytes, 'result').optional() };
+const followUpRule = `A request has at most ${limits.followUps} follow-ups: let one of them enqueue the rest, or send the other completions in the next request.`;
+const completeFields = {
+  leaseToken,
+  result: jsonText(limits.resultBytes, 'result').optional(),
+  followUps: orUnset(z.array(followUp).max(limits.followUps, followUpRule)).meta({
+    description: 'Tasks that are enqueued if and only if the completion is accepted (F1).',
+  }),
+};
+
+const hasFewFollowUps = (
+  items: readonly { readonly followUps?: readonly unknown[] | undefined }[],
+): boolean => items.reduce((sum, { followUps }) => sum + (followUps?.length ?? 0), 0) <= limits.followUps;
 const failFields = {
   leaseToken,
   error: z.strictObject({
@@ -150,7 +161,10 @@ const batchOf = <Item extends z.ZodType>(item: Item) =>
   z.strictObject({ items: z.array(item).min(1).max(limits.batchItems) });
 
 export const keepaliveBatch = batchOf(keepaliveItem);
-export const completeBatch = batchOf(completeItem);
+export const completeBatch = batchOf(completeItem).refine(({ items }) => hasFewFollowUps(items), {
+  path: ['items'],
+  message: followUpRule,
+});
 export const failBatch = batchOf(failItem);
 export const releaseBatch = batchOf(releaseItem);
 /** Leases that a worker believes to hold. */
@@ -179,7 +193,14 @@ export const runningResult = z.object({
 });
 export type RunningResult = z.infer<typeof runningResult>;
 /** A completed task. */
-export const completeResult = z.object({ ...ok, ...promoted });
+export const completeResult = z.object({
+  ...ok,
+  ...promoted,
+  followUpIds: z
+    .array(taskId)
+    .optional()
+    .meta({ description: 'In the order of `followUps`. A duplicate has the id of its first task.' }),
+});
 export type CompleteResult = z.infer<typeof completeResult>;
 /** A failed attempt: the task is retried at `scheduledAt`, or dead. */
 export const failResult = z.object({
@@ -237,6 +258,7 @@ export const exchangeRequest = z
   .refine(({ complete, fail }) => complete.length + fail.length <= limits.batchItems, {
     message: `An exchange settles at most ${limits.batchItems} tasks: send the rest in the next.`,
   })
+  .refine(({ complete }) => hasFewFollowUps(complete), { path: ['complete'], message: followUpRule })
   .refine(
     ({ complete, fail, running, dequeue }) =>
       complete.length + fail.length + running.length > 0 || dequeue !== undefined,
@@ -349,7 +371,7 @@ export const leaseRoutes = {
     params: taskParams,
     query: noMembers,
     body: completeOne,
-    bodyBytes: limits.taskBodyBytes,
+    bodyBytes: limits.requestBodyBytes,
     responses: { 200: completeResult },
   }),
   failTask: route('POST', '/v1/tasks/:id/fail', {

@@ -17,6 +17,8 @@ export const limits = {
   errorMessageBytes: 8 * 1024,
   errorStackBytes: 32 * 1024,
   batchItems: 1_000,
+  /** Of all completions of one request. */
+  followUps: 1_000,
   dequeueTasks: 500,
   dequeueTypes: 200,
   lookahead: 250,

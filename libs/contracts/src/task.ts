@@ -82,6 +82,7 @@ export const shownAttributes = {
   limitKey: z.string().optional(),
   tags: z.array(z.string()).optional(),
   schedule: scheduledBy.optional(),
+  followsFrom: taskId.optional().meta({ description: 'The task whose completion enqueued it (F2).' }),
 };
 
 /** The mark of A6. */
@@ -166,6 +167,10 @@ export const taskDetail = z.object({
   ...task.shape,
   history: z.array(taskAttempt),
   holds: deathHold.optional(),
+  followUpIds: z
+    .array(taskId)
+    .optional()
+    .meta({ description: 'The tasks that its completion enqueued (F2).' }),
   traceId: z.string().optional().meta({ description: 'The trace of its `traceparent`.' }),
   traceUrl: z
     .string()
@@ -237,6 +242,14 @@ export const newTask = z
 export type NewTask = z.output<typeof newTask>;
 /** A new task before validation. */
 export type NewTaskInput = z.input<typeof newTask>;
+
+/** A task that a completion enqueues (F1). */
+export const followUp = newTask.safeExtend({
+  queue: orUnset(queueName).meta({ description: 'By default the queue of the completed task.' }),
+  dedupMode: orUnset(z.literal('keep', 'A follow-up replaces no task: leave "dedupMode" out.')),
+});
+export type FollowUp = z.output<typeof followUp>;
+export type FollowUpInput = z.input<typeof followUp>;
 
 /** New tasks that are enqueued all or nothing. */
 export const newTaskBatch = z.strictObject({ tasks: z.array(newTask).min(1).max(limits.batchItems) });

@@ -53,12 +53,14 @@ export const toAttributesResponse = ({
   limitKey,
   tags,
   schedule,
+  followsFrom,
 }: TaskAttributes): ShownAttributes => ({
   priority,
   limitKey: limitKey ?? undefined,
   tags: parseTags(tags) ?? undefined,
   // This service wrote it from the contract's own type.
   schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
+  followsFrom: followsFrom ?? undefined,
 });
 
 /** A task in a list. */

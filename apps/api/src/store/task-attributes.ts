@@ -17,6 +17,8 @@ export interface TaskAttributes {
   readonly limitKey: string | null;
   /** A JSON array, or null for none. */
   readonly tags: string | null;
+  /** The task whose completion enqueued it (F2). */
+  readonly followsFrom: string | null;
 }
 
 type Name = keyof TaskAttributes;
@@ -44,6 +46,7 @@ const table: { readonly [Each in Name]: Attribute<TaskAttributes[Each]> } = {
   priority: { column: 'priority', unset: defaultPriority, given: ({ priority }) => priority },
   limitKey: { column: 'limit_key', unset: null, given: ({ limitKey }) => limitKey, isBytes: true },
   tags: { column: 'tags', unset: null, given: ({ tags }) => storedTags(tags) },
+  followsFrom: { column: 'follows_from', unset: null, given: setBySpool },
 };
 
 const attributes = (Object.keys(table) as Name[]).map((name) => ({ name, ...table[name] }));

@@ -186,7 +186,7 @@ export class TaskCalls {
     return await this.perItem('/v1/tasks/keepalive', itemsOf(tasks, options), keepaliveResult);
   }
 
-  async complete(tasks: readonly TaskLease[], options: { result?: unknown } = {}) {
+  async complete(tasks: readonly TaskLease[], options: { result?: unknown; followUps?: object[] } = {}) {
     return await this.perItem('/v1/tasks/complete', itemsOf(tasks, options), completeResult);
   }
 

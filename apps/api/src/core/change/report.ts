@@ -2,12 +2,21 @@ import type { ItemRefusal, RunningResult } from '@spool/contracts';
 import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
+import { lockEarliestOthers } from '../../store/earliest-members.js';
 import { type Lease, passLeases } from '../../store/leases.js';
 import { markClaimed } from '../../store/ready-index.js';
 import { readStandingIds } from '../../store/reservations.js';
-import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transaction/locked-tasks.js';
+import {
+  loadLockedTasks,
+  locateLeased,
+  type LockedTask,
+  type LockedTasks,
+  lockLocated,
+} from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ChangeOptions } from './changes.js';
+import { followUpsOf, lockFollowUpTargets } from './follow-up-targets.js';
+import { admitReports, enqueueFollowUps } from './follow-ups.js';
 import { type NamedMember, orderReports, type OrderedReports, type ReportedLease } from './report-order.js';
 import { type SettleItem, settleLocked, type SettleResult } from './settle.js';
 import { refusalOf, withTokenStates } from './token-states.js';
@@ -29,29 +38,67 @@ export interface ReportResults {
 
 export const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items), ...idsOf(running)];
 
+export const hasFollowUps = ({ items }: Reports): boolean =>
+  items.some((item) => followUpsOf(item).length > 0);
+
+/** The share of a transaction that items take. */
+export const sizeOfItems = (items: readonly SettleItem[]): number =>
+  items.reduce((size, item) => size + 1 + followUpsOf(item).length, 0);
+
 /** Locks the tasks of reports, settles them, and passes each lease to the member that its worker is running. */
-export const applyReports = async (transaction: TaskTransaction, reports: Reports): Promise<ReportResults> =>
-  await applyLockedReports(
-    transaction,
-    await loadLockedTasks(transaction, idsOfReports(reports), { areLeased: true }),
-    reports,
+export const applyReports = async (
+  transaction: TaskTransaction,
+  reports: Reports,
+): Promise<ReportResults> => {
+  if (hasFollowUps(reports)) return await applyWithFollowUps(transaction, reports);
+  const locked = await loadLockedTasks(transaction, idsOfReports(reports), { areLeased: true });
+  return await applyLockedReports(transaction, locked, reports);
+};
+
+const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports): Promise<ReportResults> => {
+  const located = await locateLeased(transaction, idsOfReports(reports));
+  const targets = await lockFollowUpTargets(transaction, reports.items, located.locations);
+  const locked = await lockLocated(transaction, located, lockEarliestOthers);
+  const { refusals, ...admitted } = admitReports(locked, targets, reports);
+  const results = await applyInOrder(transaction, locked, admitted, async (items, options) => {
+    const settled = await settleLocked(transaction, locked, items, options);
+    const paired = items.map((item, place) => ({ item, result: required(settled[place]) }));
+    return await enqueueFollowUps(transaction, locked, targets, paired);
+  });
+  const settled = new Map(admitted.items.map((item, place) => [item, results.settled[place]]));
+  const confirmed = new Map(admitted.running.map((item, place) => [item, results.running[place]]));
+  return {
+    settled: reports.items.map((item) => settled.get(item) ?? { refusal: required(refusals.get(item)) }),
+    running: reports.running.map((item) => required(confirmed.get(item) ?? refusals.get(item))),
+  };
+};
+
+/** The same for tasks that are locked, and items without follow-ups. */
+export const applyLockedReports = (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  reports: Reports,
+  options?: ChangeOptions,
+): Promise<ReportResults> =>
+  applyInOrder(transaction, locked, reports, (items, own) =>
+    settleLocked(transaction, locked, items, { ...own, ...options }),
   );
 
-/** The same for tasks that are locked. */
-export const applyLockedReports = async (
+/** `settle` gets the items whose reports are in order. */
+const applyInOrder = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   { items, running }: Reports,
-  options?: ChangeOptions,
+  settle: (items: readonly SettleItem[], options: ChangeOptions) => Promise<SettleResult[]>,
 ): Promise<ReportResults> => {
   if (running.length === 0 && !hasReservation(locked))
-    return { settled: await settleLocked(transaction, locked, items, options), running: [] };
+    return { settled: await settle(items, {}), running: [] };
   const ordered = await orderReports(transaction.sql, locked, [...items, ...running]);
   const refusals = await refuseRunning(transaction, locked, running, ordered);
   const accepted = items.filter((item) => !ordered.conflicts.has(item));
   beginMembers(transaction, locked, ordered.leases, accepted);
   const advances = advancesOf(locked, ordered.leases);
-  const results = await settleLocked(transaction, locked, accepted, { advances, ...options });
+  const results = await settle(accepted, { advances });
   const confirmations = await confirmLeases(transaction, locked, ordered.leases);
   const resultOf = new Map(accepted.map((item, place) => [item, results[place]]));
   return {

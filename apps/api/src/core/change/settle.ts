@@ -29,7 +29,12 @@ export type SettleItem = { readonly audit: AuditContext } & (
 
 /** The outcome of an item and the member that the batch promoted in its thread, or the refusal of its token. */
 export type SettleResult =
-  | { readonly outcome: Outcome; readonly promoted: { readonly promoted?: string }; readonly refusal: null }
+  | {
+      readonly outcome: Outcome;
+      readonly promoted: { readonly promoted?: string };
+      readonly followUpIds?: string[] | undefined;
+      readonly refusal: null;
+    }
   | { readonly refusal: ItemRefusal };
 
 /**

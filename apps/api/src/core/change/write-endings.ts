@@ -111,6 +111,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
       restartedFrom: null,
       deadLetter: JSON.stringify(origin),
       schedule: null,
+      followsFrom: null,
     },
     isParked: false,
   };

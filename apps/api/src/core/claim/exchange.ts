@@ -8,6 +8,7 @@ import type { Promotions } from '../change/changes.js';
 import {
   applyLockedReports,
   applyReports,
+  hasFollowUps,
   idsOfReports,
   type ReportResults,
   type Reports,
@@ -33,7 +34,7 @@ export const exchangeTasks = async (
   requests: readonly ClaimRequest[],
 ): Promise<{ readonly results: ReportResults; readonly claim: Claim }> => {
   const seen = transaction.cache.queueNamed(queueName);
-  const onlyCompletes = reports.items.every(({ kind }) => kind === 'complete');
+  const onlyCompletes = reports.items.every(({ kind }) => kind === 'complete') && !hasFollowUps(reports);
   if (seen === undefined || !claimsByPosition(seen) || !onlyCompletes || requests.length === 0) {
     const results = await applyReports(transaction, reports);
     return { results, claim: await claimTasks(transaction, queueName, requests) };

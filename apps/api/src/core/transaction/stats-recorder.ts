@@ -22,6 +22,7 @@ const empty: Depths = { depth: 0, inProgress: 0, dead: 0 };
 export class QueueStatsRecorder implements OnApplicationShutdown {
   /** Everything since this replica started, for metrics. */
   readonly sinceStart = new QueueStats();
+  followUps = 0;
   private readonly unwritten = new QueueStats();
   private attempts = new UnwrittenAttempts();
   private flushing: Promise<void> | null = null;

@@ -27,6 +27,7 @@ export class TaskTransaction {
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
   readonly lanes = new ChangedLanes();
+  followUps = 0;
 
   constructor(
     readonly sql: Sql,
@@ -68,6 +69,7 @@ export class TaskTransactions {
     );
     this.noteForBookmarks(transaction);
     for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
+    this.recorder.followUps += transaction.followUps;
     this.recorder.record(transaction.stats, transaction.attempts);
     if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);
     return result;

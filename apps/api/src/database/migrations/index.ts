@@ -43,6 +43,7 @@ import { CreateRecentAttempts1764780000000 } from './1764780000000-create-recent
 import { MarkOlderWebhookIds1764781000000 } from './1764781000000-mark-older-webhook-ids.js';
 import { WidenSecrets1764782000000 } from './1764782000000-widen-secrets.js';
 import { KeepStartsOfLines1764783000000 } from './1764783000000-keep-starts-of-lines.js';
+import { LinkFollowUps1764784000000 } from './1764784000000-link-follow-ups.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -93,4 +94,5 @@ export const migrations: readonly Migration[] = [
   MarkOlderWebhookIds1764781000000,
   WidenSecrets1764782000000,
   KeepStartsOfLines1764783000000,
+  LinkFollowUps1764784000000,
 ];

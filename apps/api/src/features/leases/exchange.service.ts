@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
-import type { ReportResults, Reports } from '../../core/change/report.js';
+import { type ReportResults, type Reports, sizeOfItems } from '../../core/change/report.js';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import { type ClaimedTask, type ClaimRequest, sharesOf } from '../../core/claim/claim.js';
 import { exchangeTasks } from '../../core/claim/exchange.js';
@@ -51,7 +51,7 @@ export class ExchangeService {
   ) {
     this.batchers = new KeyedCallBatchers((key, calls) => this.run(queueNameOf(key), calls), {
       ...taskBatches,
-      sizeOf: ({ items, running, claim }) => items.length + running.length + (claim?.max ?? 0),
+      sizeOf: ({ items, running, claim }) => sizeOfItems(items) + running.length + (claim?.max ?? 0),
     });
   }
 

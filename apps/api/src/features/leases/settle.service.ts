@@ -8,7 +8,7 @@ import type {
   ReleaseItem,
   ReleaseResult,
 } from '@spool/contracts';
-import { applyReports } from '../../core/change/report.js';
+import { applyReports, sizeOfItems } from '../../core/change/report.js';
 import type { SettleItem, SettleResult } from '../../core/change/settle.js';
 import { CallBatcher, divideByCall, taskBatches } from '../../core/transaction/call-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
@@ -28,7 +28,12 @@ const releaseItems = (items: readonly ReleaseItem[], audit: AuditContext): Settl
 
 /** The response to an item of a complete call. */
 export const completeResultOf = (settled: SettleResult): CompleteResult | ItemRefusal =>
-  settled.refusal ?? { id: settled.outcome.id, status: 'ok', ...settled.promoted };
+  settled.refusal ?? {
+    id: settled.outcome.id,
+    status: 'ok',
+    ...settled.promoted,
+    ...(settled.followUpIds && { followUpIds: settled.followUpIds }),
+  };
 
 /** The response to an item of a fail call. */
 export const failResultOf = (settled: SettleResult): FailResult | ItemRefusal => {
@@ -60,7 +65,7 @@ export class SettleService {
         );
         return divideByCall(calls, settled);
       },
-      { ...taskBatches, sizeOf: (items) => items.length },
+      { ...taskBatches, sizeOf: sizeOfItems },
     );
   }
 

@@ -40,6 +40,12 @@ export class MetricsController {
       ),
       installationMetrics(numbers, numbers === null ? [] : groups),
       problemMetrics(problems),
+      metricText(
+        'counter',
+        'spool_follow_ups_total',
+        'Tasks that completions on this replica have enqueued.',
+        [{ labels: {}, value: this.statistics.followUps }],
+      ),
       replicaMetrics(this.statistics.sinceStart, groups),
     ].join('\n');
   }

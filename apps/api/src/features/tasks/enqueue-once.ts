@@ -4,7 +4,7 @@ import type { TaskTransaction } from '../../core/transaction/task-transactions.j
 import { LockedKeys } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';
 import { idsOf } from '../../shared/collections.js';
-import { withLastReplacements } from './deduplication.js';
+import { withLastReplacements } from '../../core/change/deduplication.js';
 import { at, type EnqueueCall, enqueueIn, readRepeated, responsesOf } from './enqueue.js';
 
 /** A reused key is no error of the transaction, so the calls that share it need not run again. */

@@ -4,7 +4,7 @@ import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transac
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
-import { isReplacing } from './deduplication.js';
+import { isReplacing } from '../../core/change/deduplication.js';
 import { enqueueOnce, type EnqueueOutcome } from './enqueue-once.js';
 import { type EnqueueCall, enqueueIn, responsesOf } from './enqueue.js';
 

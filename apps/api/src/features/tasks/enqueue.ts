@@ -32,7 +32,7 @@ import {
   hasDedupKey,
   isReplacing,
   openWindows,
-} from './deduplication.js';
+} from '../../core/change/deduplication.js';
 
 /** One request to enqueue tasks. */
 export interface EnqueueCall {

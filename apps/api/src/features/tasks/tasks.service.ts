@@ -51,6 +51,7 @@ import { readThread, type ThreadView } from '../../store/thread-views.js';
 import { threadKeyOf } from '../../store/threads.js';
 import { readRequestedTypes, WorkersSeen } from '../../store/workers.js';
 import { readTraceparent } from '../../telemetry/tracing.js';
+import { readFollowUpIds } from '../../store/follow-up-ids.js';
 
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()
@@ -71,6 +72,7 @@ export class TasksService {
       return {
         ...toTaskResponse(task, texts),
         history,
+        followUpIds: task.state === 'COMPLETED' ? await readFollowUpIds(sql, id) : undefined,
         holds: (await readDeathHolds(sql, [task])).get(id),
         ...(trace === null ? {} : { traceId: trace.traceId }),
       };

@@ -7,10 +7,10 @@ import {
   type DedupRequest,
   type KnownTask,
 } from '@spool/thread-engine';
-import { changeTasks } from '../../core/change/change-tasks.js';
-import { threadIn } from '../../core/change/insert.js';
-import { loadLockedTasks, type LockedTasks, type Outcome } from '../../core/transaction/locked-tasks.js';
-import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import { changeTasks } from './change-tasks.js';
+import { threadIn } from './insert.js';
+import { loadLockedTasks, type LockedTasks, type Outcome } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { lockDedupKeys, openDedupWindows } from '../../store/dedup-keys.js';
@@ -87,7 +87,7 @@ export const openWindows = (sql: Sql, queue: QueueRecord, stored: readonly Store
   openDedupWindows(sql, queue.id, windows);
 };
 
-const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
+export const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
   task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
 
 /** Without a window a task is new, also within one batch. Throws `conflict` for a task that relies on a window. */
@@ -179,7 +179,13 @@ const dedupConflict = (key: string, taskId: string | null, difference: string): 
 };
 
 /** The key and a digest of the payload's text, the type and the thread; null without a key. */
-const toDedupRequest = ({ dedupKey, dedupMatch, payload, type, threadId }: NewTask): DedupRequest | null => {
+export const toDedupRequest = ({
+  dedupKey,
+  dedupMatch,
+  payload,
+  type,
+  threadId,
+}: NewTask): DedupRequest | null => {
   if (dedupKey === undefined) return null;
   const digest = createHash('sha256')
     .update(JSON.stringify([type ?? null, threadId ?? null]))
@@ -192,7 +198,7 @@ const toDedupRequest = ({ dedupKey, dedupMatch, payload, type, threadId }: NewTa
 export type AcceptedTask = Exclude<DeduplicatedTask, { readonly kind: 'conflict' }>;
 
 /** Throws `dedup_conflict` for a task whose key belongs to another one. */
-const requireNoConflict = (source: DeduplicatedTask): AcceptedTask => {
+export const requireNoConflict = (source: DeduplicatedTask): AcceptedTask => {
   if (source.kind !== 'conflict') return source;
   const difference = 'payload, type or thread: send another key, or "dedupMatch": "key" to get that task.';
   throw dedupConflict(source.key, source.taskId, difference);

@@ -1,0 +1,171 @@
+/** Locks where follow-ups go, before their completions lock anything, and finds the items that are refused (F3). */
+import type { FollowUp, ItemRefusal } from '@spool/contracts';
+import { type DedupRequest, deduplicate, type KnownTask } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
+import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
+import { lockDedupKeys } from '../../store/dedup-keys.js';
+import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
+import type { TaskLocation } from '../../store/tasks.js';
+import { deleteThreads, lockOrCreateThreads, readThreads, type ThreadIdentity } from '../../store/threads.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { requireNoConflict, toDedupRequest, windowMsOf } from './deduplication.js';
+import { threadIn } from './insert.js';
+import type { SettleItem } from './settle.js';
+
+/** A follow-up with its locked queue. */
+export interface TargetedTask {
+  readonly task: FollowUp;
+  readonly queue: QueueRecord;
+  /** Its key includes the queue, so that the follow-ups of all queues can be sorted together. */
+  readonly dedup: DedupRequest | null;
+}
+
+export interface FollowUpTargets {
+  /** The follow-ups of each item whose task is live, or why the caller may not enqueue them. */
+  readonly byItem: ReadonlyMap<SettleItem, readonly TargetedTask[] | SpoolError>;
+  /** The first tasks of the dedup keys whose windows are open. */
+  readonly known: ReadonlyMap<string, KnownTask>;
+}
+
+export const followUpsOf = (item: SettleItem): readonly FollowUp[] =>
+  item.kind === 'complete' ? (item.followUps ?? []) : [];
+
+const keyIn = (queue: QueueRecord, dedupKey: string): string => `${queue.id} ${dedupKey}`;
+
+/** Locks the queues, dedup keys and threads of follow-ups. The threads of all located tasks are locked with them. */
+export const lockFollowUpTargets = async (
+  { sql, cache }: TaskTransaction,
+  items: readonly SettleItem[],
+  locations: readonly TaskLocation[],
+): Promise<FollowUpTargets> => {
+  const located = indexBy(locations, ({ id }) => id);
+  const origins = items.flatMap((item) => {
+    const own = cache.queueOf(located.get(item.id)?.queueId ?? 0)?.name;
+    const tasks =
+      own === undefined ? [] : followUpsOf(item).map((task) => ({ task, name: task.queue ?? own }));
+    return tasks.length === 0 ? [] : { item, tasks };
+  });
+  const queues = await lockQueues(
+    sql,
+    origins.flatMap(({ tasks }) => tasks.map(({ name }) => name)),
+  );
+  const byItem = new Map(
+    origins.map(({ item, tasks }) => [
+      item,
+      orRefusal(() => tasks.map(({ task, name }) => targetOf(item.audit.caller, task, name, queues))),
+    ]),
+  );
+  const targeted = [...byItem.values()].flatMap((tasks) => (tasks instanceof SpoolError ? [] : tasks));
+  if (targeted.length > 0) requireReplicasWith(sql, 'followUps');
+  const known = await lockKeys(sql, targeted);
+  await lockThreadsWith(sql, targeted, locations);
+  return { byItem, known };
+};
+
+const orRefusal = <Result>(decide: () => Result): Result | SpoolError => {
+  try {
+    return decide();
+  } catch (error) {
+    if (error instanceof SpoolError) return error;
+    throw error;
+  }
+};
+
+const lockQueues = async (sql: Sql, names: readonly string[]): Promise<Map<string, QueueRecord>> => {
+  const queues = await Promise.all([...new Set(names)].sort().map((name) => lockQueueShared(sql, name)));
+  return indexBy(
+    queues.filter((queue) => queue !== null),
+    ({ name }) => name,
+  );
+};
+
+/** Throws `forbidden`, `queue_not_found`. */
+const targetOf = (
+  caller: Caller,
+  task: FollowUp,
+  name: string,
+  queues: ReadonlyMap<string, QueueRecord>,
+): TargetedTask => {
+  if (!caller.permissions.has('enqueue'))
+    throw new SpoolError('forbidden', 'Follow-ups need the permission "enqueue".');
+  const queue = coversQueue(caller, name) ? queues.get(name) : undefined;
+  if (queue === undefined) throw queueNotFound(name);
+  if ((task.threadId ?? null) !== null && threadScopeOf(queue) === 0) requireSharedThreads(caller);
+  const dedup = windowMsOf(task, queue) === 0 ? null : toDedupRequest(task);
+  return { task, queue, dedup: dedup && { ...dedup, key: keyIn(queue, dedup.key) } };
+};
+
+const lockKeys = async (sql: Sql, targeted: readonly TargetedTask[]): Promise<Map<string, KnownTask>> => {
+  const keyed = groupBy(
+    targeted.filter(({ dedup }) => dedup !== null),
+    ({ queue }) => queue,
+  );
+  const byQueue = [...keyed].sort(([left], [right]) => left.id - right.id);
+  const found = await Promise.all(
+    byQueue.map(async ([queue, tasks]) => {
+      const known = await lockDedupKeys(
+        sql,
+        queue.id,
+        tasks.flatMap(({ task }) => task.dedupKey ?? []),
+      );
+      return [...known].map(([key, first]) => [keyIn(queue, key), first] as const);
+    }),
+  );
+  return new Map(found.flat());
+};
+
+/**
+ * One statement locks all threads in the order of their keys, and creates those that are missing. The new rows are
+ * deleted again at once, because a completion may be refused (R10). The transaction keeps their locks.
+ */
+const lockThreadsWith = async (
+  sql: Sql,
+  targeted: readonly TargetedTask[],
+  locations: readonly TaskLocation[],
+): Promise<void> => {
+  const threads = new Map<string, ThreadIdentity>();
+  for (const { threadKey: key } of locations)
+    if (key !== null) threads.set(key, { key, threadId: '', scopeQueueId: 0 });
+  const others = targeted
+    .flatMap(({ task, queue }) => threadIn(queue, task.threadId) ?? [])
+    .filter(({ key }) => !threads.has(key));
+  if (others.length === 0) return;
+  for (const thread of others) threads.set(thread.key, thread);
+  lockOrCreateThreads(sql, [...threads.values()]);
+  const rows = await readThreads(sql, threads.keys());
+  deleteThreads(
+    sql,
+    [...rows.values()].filter(({ currentId }) => currentId === null).map(({ key }) => key),
+  );
+};
+
+/** The refusals among items, in their order. An item's dedup keys count for the items after it. */
+export const refuseFollowUps = (
+  { byItem, known }: FollowUpTargets,
+  items: readonly SettleItem[],
+): Map<SettleItem, ItemRefusal> => {
+  const taken = new Map(known);
+  const refusals = new Map<SettleItem, ItemRefusal>();
+  for (const item of items) {
+    const tasks = byItem.get(item) ?? [];
+    const error = tasks instanceof SpoolError ? tasks : orRefusal(() => takeKeys(tasks, taken));
+    if (error === null) continue;
+    const detail = `${error.message} The task was not completed, and no follow-up was enqueued (F3).`;
+    refusals.set(item, { id: item.id, status: 'error', code: error.code, detail });
+  }
+  return refusals;
+};
+
+/** Throws `dedup_conflict`. */
+const takeKeys = (tasks: readonly TargetedTask[], taken: Map<string, KnownTask>): null => {
+  const requests = tasks.map(({ dedup }) => dedup);
+  for (const [index, source] of deduplicate(requests, taken).entries())
+    if (source.kind === 'conflict')
+      requireNoConflict({ ...source, key: tasks[index]?.task.dedupKey ?? '', taskId: source.taskId || null });
+  for (const { key, digest } of requests.filter((request) => request !== null))
+    if (!taken.has(key)) taken.set(key, { taskId: '', digest });
+  return null;
+};

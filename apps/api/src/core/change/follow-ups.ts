@@ -1,0 +1,182 @@
+/** Stores the follow-ups of completions in the transaction of those completions (F1 to F3). */
+import type { ItemRefusal } from '@spool/contracts';
+import { deduplicate } from '@spool/thread-engine';
+import { coversQueue } from '../../shared/caller.js';
+import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { markAwaited, mayLoseOutcomes } from '../../store/awaited-outcomes.js';
+import { storeFollowUpIds } from '../../store/follow-up-ids.js';
+import { hasReserved } from '../../store/leases.js';
+import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { queueOf } from './changes.js';
+import { openWindows, requireNoConflict } from './deduplication.js';
+import { type FollowUpTargets, refuseFollowUps, type TargetedTask } from './follow-up-targets.js';
+import { type Arrival, arrivalOf, insertPlaced, type Placement, placeTasks } from './insert.js';
+import type { NamedMember } from './report-order.js';
+import type { SettleItem, SettleResult } from './settle.js';
+
+type Item = SettleItem | NamedMember;
+
+/** What is left of reports after the refusals of follow-ups. */
+export interface AdmittedReports {
+  readonly items: readonly SettleItem[];
+  readonly running: readonly NamedMember[];
+  readonly refusals: ReadonlyMap<Item, ItemRefusal>;
+}
+
+/** An item with another token gets the usual code of that token, so that a repetition is `already_settled`. */
+const isHeldBy = (locked: LockedTasks, { id, leaseToken, audit }: SettleItem): boolean => {
+  const task = locked.tasks.get(id);
+  const lease = task?.lease ?? locked.leases.get(task?.threadKey ?? '');
+  if (task === undefined || lease?.token !== leaseToken) return false;
+  return (
+    (lease.taskId === id || hasReserved(lease, id)) && coversQueue(audit.caller, queueOf(locked, task).name)
+  );
+};
+
+const conflictAfter = ({ id }: Item, refused: Item): ItemRefusal => ({
+  id,
+  status: 'error',
+  code: 'conflict',
+  detail: `The follow-ups of task ${refused.id}, which is before this one, were refused. Nothing was changed for this task (F3).`,
+});
+
+/**
+ * Takes out each item whose follow-ups are refused, and what its call reports behind it under the same lease. A refused
+ * member becomes the running one: otherwise the items before it would end the lease, and it would run again.
+ */
+export const admitReports = (
+  locked: LockedTasks,
+  targets: FollowUpTargets,
+  { items, running }: Omit<AdmittedReports, 'refusals'>,
+): AdmittedReports => {
+  const held = items.filter((item) => isHeldBy(locked, item));
+  const refused: ReadonlyMap<Item, ItemRefusal> = refuseFollowUps(targets, held);
+  const refusals = new Map<Item, ItemRefusal>();
+  const named: NamedMember[] = [];
+  for (const ofCall of groupBy<Item, unknown>([...held, ...running], ({ audit }) => audit).values())
+    for (const report of groupBy(ofCall, ({ leaseToken }) => leaseToken).values()) {
+      // A second item of a task decides nothing, and gets the code of its token.
+      const isFirst = (item: Item): boolean => report.find(({ id }) => id === item.id) === item;
+      const place = report.findIndex((item) => refused.has(item) && isFirst(item));
+      const item = report[place];
+      const refusal = item && refused.get(item);
+      if (item === undefined || refusal === undefined) continue;
+      const { id, leaseToken, audit } = item;
+      refusals.set(item, refusal);
+      for (const later of report.slice(place + 1)) refusals.set(later, conflictAfter(later, item));
+      if (place > 0) named.push({ kind: 'running', id, leaseToken, audit, handBack: false });
+    }
+  const isAdmitted = (item: Item): boolean => !refusals.has(item);
+  return { items: items.filter(isAdmitted), running: [...running.filter(isAdmitted), ...named], refusals };
+};
+
+interface Origin {
+  readonly place: number;
+  readonly task: LockedTask;
+  readonly followUps: readonly TargetedTask[];
+}
+
+const arrivalAfter = (
+  origin: LockedTask,
+  { task, queue }: TargetedTask,
+): Arrival & { readonly payload: string } => {
+  const arrival = arrivalOf(queue, task);
+  const traceparent = arrival.attributes.traceparent ?? origin.traceparent;
+  return { ...arrival, attributes: { ...arrival.attributes, traceparent, followsFrom: origin.id } };
+};
+
+/** Enqueues the follow-ups of the accepted items. Returns the results of all items, with the ids of their follow-ups. */
+export const enqueueFollowUps = async (
+  transaction: TaskTransaction,
+  locked: LockedTasks,
+  targets: FollowUpTargets,
+  settled: readonly { readonly item: SettleItem; readonly result: SettleResult }[],
+): Promise<SettleResult[]> => {
+  const origins = settled.flatMap(({ item, result }, place): Origin | [] => {
+    const [task, followUps] = [locked.tasks.get(item.id), targets.byItem.get(item)];
+    if (result.refusal !== null || task === undefined || followUps === undefined) return [];
+    if (followUps instanceof SpoolError) throw followUps;
+    return { place, task, followUps };
+  });
+  const results = settled.map(({ result }) => result);
+  if (origins.length === 0) return results;
+  const { ids, promotedIds } = await insertFollowUps(transaction, targets, origins);
+  const idsOfOrigins = origins.map(({ task, place, followUps }) => ({
+    task,
+    place,
+    ids: ids.splice(0, followUps.length),
+  }));
+  await storeFollowUpIds(
+    transaction.sql,
+    idsOfOrigins
+      .filter(({ task }) => queueOf(locked, task).configuration.retention.completedMs > 0)
+      .map(({ task, ids: followUpIds }) => ({ id: task.id, followUpIds })),
+  );
+  const byPlace = indexBy(idsOfOrigins, ({ place }) => place);
+  return settled.map(({ item, result }, place) => {
+    if (result.refusal !== null) return result;
+    const head = promotedIds.get(locked.tasks.get(item.id)?.threadKey ?? '');
+    const shown =
+      head !== undefined && coversQueue(item.audit.caller, head.queue) ? { promoted: head.id } : {};
+    return {
+      ...result,
+      promoted: head === undefined ? result.promoted : shown,
+      followUpIds: byPlace.get(place)?.ids,
+    };
+  });
+};
+
+interface NewHead {
+  readonly id: string;
+  readonly queue: string;
+}
+
+/** Returns the id of each follow-up in order, and the follow-ups that became heads by the keys of their threads. */
+const insertFollowUps = async (
+  transaction: TaskTransaction,
+  { known }: FollowUpTargets,
+  origins: readonly Origin[],
+): Promise<{ ids: string[]; promotedIds: Map<string, NewHead> }> => {
+  const all = origins.flatMap(({ task, followUps }) =>
+    followUps.map((followUp) => ({ origin: task, ...followUp })),
+  );
+  const sources = deduplicate(
+    all.map(({ dedup }) => dedup),
+    known,
+  ).map(requireNoConflict);
+  const fresh = all.filter((_, index) => sources[index]?.kind === 'new');
+  const placement = await placeTasks(
+    transaction,
+    fresh.map((followUp) => arrivalAfter(followUp.origin, followUp)),
+  );
+  const newIds = await (await insertPlaced(transaction, placement, { needsIds: true })).all();
+  const stored = fresh.flatMap((followUp, index) => {
+    const [id, placed] = [newIds[index], placement.tasks[index]];
+    return id === undefined || placed === undefined ? [] : { ...placed.row, ...followUp, id };
+  });
+  for (const [queue, tasks] of groupBy(stored, (one) => one.queue)) {
+    openWindows(
+      transaction.sql,
+      queue,
+      tasks.filter(({ dedup }) => dedup !== null),
+    );
+    if (mayLoseOutcomes(queue))
+      markAwaited(transaction.sql, idsOf(tasks.filter(({ task }) => task.awaited === true)));
+  }
+  transaction.followUps += fresh.length;
+  return {
+    ids: sources.map((source) => (source.kind === 'known' ? source.taskId : (newIds[source.index] ?? ''))),
+    promotedIds: newHeadsOf(placement, newIds),
+  };
+};
+
+const newHeadsOf = ({ tasks }: Placement<Arrival>, ids: readonly string[]): Map<string, NewHead> =>
+  new Map(
+    tasks.flatMap(({ arrival, row: { threadKey, eligibleAtMs } }, index) =>
+      threadKey === null || eligibleAtMs === null
+        ? []
+        : [[threadKey, { id: ids[index] ?? '', queue: arrival.queue.name }]],
+    ),
+  );

@@ -1,0 +1,27 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const columns = [
+  ['tasks', 'follows_from', 'BIGINT NULL'],
+  ['dead_tasks', 'follows_from', 'BIGINT NULL'],
+  ['finished_tasks', 'follows_from', 'BIGINT NULL'],
+  ['finished_tasks', 'follow_up_ids', 'TEXT CHARACTER SET ascii NULL'],
+] as const;
+
+const lowerFloor = 'UPDATE schema_floor SET floor = 1764782000000 WHERE floor = 1764784000000';
+
+/** A follow-up names its origin, and a completed task its follow-ups (F2). The first follow-up raises the floor. */
+export class LinkFollowUps1764784000000 implements MigrationInterface {
+  readonly name = 'LinkFollowUps1764784000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    for (const [table, name, type] of columns)
+      if (!(await runner.hasColumn(table, name)))
+        await runner.query(`ALTER TABLE ${table} ADD COLUMN ${name} ${type}`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    await runner.query(lowerFloor);
+    for (const [table, name] of columns)
+      if (await runner.hasColumn(table, name)) await runner.query(`ALTER TABLE ${table} DROP COLUMN ${name}`);
+  }
+}

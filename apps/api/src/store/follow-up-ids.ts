@@ -1,0 +1,24 @@
+/** A completed task lists its follow-ups. An index by origin would cost every task. */
+import type { Sql } from '../database/pipelined-session.js';
+import { deferRows, rowTable } from './sql.js';
+
+const updateById = `
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ids: 'TEXT CHARACTER SET ascii' })} j
+  STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id SET f.follow_up_ids = j.ids`;
+const selectById = 'SELECT follow_up_ids FROM finished_tasks WHERE id = ?';
+
+export const storeFollowUpIds = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly followUpIds: readonly string[] }[],
+): Promise<void> =>
+  deferRows(
+    sql,
+    updateById,
+    tasks.map(({ id, followUpIds }) => ({ id, ids: followUpIds.join() })),
+  );
+
+/** Undefined for a task without follow-ups. */
+export const readFollowUpIds = async (sql: Sql, id: string): Promise<string[] | undefined> => {
+  const [row] = await sql.rows<{ follow_up_ids: string | null }>(selectById, [BigInt(id)]);
+  return row?.follow_up_ids?.split(',');
+};
