@@ -29,6 +29,7 @@ export {
   type JobDefinitions,
   type JobHandlers,
   type JobOptions,
+  type JobTask,
   type Jobs,
   type JobsOptions,
   type NewJob,
@@ -44,7 +45,7 @@ export type { RetryOptions } from './retry.js';
 export type { Schedules } from './schedules.js';
 export type { Search, Views } from './search.js';
 export { SpoolClient } from './spool-client.js';
-export type { NewTask, Tasks } from './tasks.js';
+export type { FollowUp, NewTask, Tasks } from './tasks.js';
 export type { Threads, ThreadView } from './threads.js';
 export {
   JsonBody,
@@ -59,6 +60,7 @@ export {
   type SpoolClientOptions,
 } from './transport.js';
 export {
+  FollowUpRefusedError,
   HandlerTimeoutError,
   LeaseLostError,
   NonRetryableError,

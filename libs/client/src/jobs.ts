@@ -1,9 +1,9 @@
 import type { Task } from '@spool/contracts';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { brand } from './errors.js';
-import { assertSerializable } from './json.js';
+import { assertSerializable, isRecord } from './json.js';
 import type { SpoolClient } from './spool-client.js';
-import type { NewTask } from './tasks.js';
+import type { FollowUp, NewTask } from './tasks.js';
 import type { CallOptions } from './transport.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
@@ -44,23 +44,51 @@ export type NewJob<Definitions> = {
   };
 }[TypeOf<Definitions>];
 
-type JobHandler<Job> = (
-  task: WorkerTask<ValueOf<Job, 'payload', 'output'>>,
+/** A task of one of the jobs, in any queue, or a task of another type, which names its queue. */
+type NextJob<Definitions, Type> = {
+  readonly type?: Type;
+  readonly payload: unknown;
+} & (Type extends TypeOf<Definitions>
+  ? { readonly payload: ValueOf<Definitions[Type], 'payload', 'input'> }
+  : { readonly queue: string });
+
+type AnyType = string | null | undefined;
+
+/** A task as the handler of a job sees it. */
+export interface JobTask<Definitions, Payload> extends WorkerTask<Payload> {
+  /** As for any task. The payload of a type that these jobs define is validated, and any other type needs a `queue`. */
+  followUp<const Type extends AnyType = undefined>(
+    this: void,
+    task: Omit<FollowUp, 'type' | 'payload'> & NextJob<Definitions, Type>,
+  ): void;
+}
+
+type JobHandler<Definitions, Job> = (
+  task: JobTask<Definitions, ValueOf<Job, 'payload', 'output'>>,
 ) => ValueOf<Job, 'result', 'input'> | Promise<ValueOf<Job, 'result', 'input'>>;
 
 /** Handlers for some or all of the jobs. */
 export type JobHandlers<Definitions> = {
   readonly [Type in keyof Definitions]?:
-    | JobHandler<Definitions[Type]>
-    | (HandlerLimits & { readonly handle: JobHandler<Definitions[Type]> });
+    | JobHandler<Definitions, Definitions[Type]>
+    | (HandlerLimits & { readonly handle: JobHandler<Definitions, Definitions[Type]> });
 };
+
+/** Tests call these handlers with tasks of their own, which need `followUp` only if the handler uses it. */
+type ValidatingHandler = (
+  task: Omit<WorkerTask, 'followUp'> & Partial<Pick<WorkerTask, 'followUp'>>,
+) => unknown;
+type ValidatingHandlers = Readonly<
+  Record<string, ValidatingHandler | (HandlerLimits & { readonly handle: ValidatingHandler })>
+>;
 
 interface Defined {
   readonly definitions: JobDefinitions;
 }
 
 /** The task that the handler of a job gets: `TaskOf<typeof jobs, 'order.charge'>`. */
-export type TaskOf<Of extends Defined, Type extends keyof Of['definitions']> = WorkerTask<
+export type TaskOf<Of extends Defined, Type extends keyof Of['definitions']> = JobTask<
+  Of['definitions'],
   ValueOf<Of['definitions'][Type], 'payload', 'output'>
 >;
 /** The value that the handler of a job returns. */
@@ -114,6 +142,11 @@ const asStored = (value: unknown, part: Part): unknown => {
   return JSON.parse(JSON.stringify(value));
 };
 
+const valueIn = (parsed: StandardSchemaV1.Result<unknown>, type: string, part: Part): unknown => {
+  if (parsed.issues !== undefined) throw new JobValidationError(type, part, parsed.issues);
+  return parsed.value;
+};
+
 /** Types of tasks with their schemas, shared by producers and workers. */
 export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   readonly #validatesInProducer: boolean;
@@ -133,11 +166,14 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   }
 
   /** The `handlers` of a worker. Throws a RangeError for a type that is not defined. */
-  handlers(handlers: JobHandlers<Definitions>): HandlersByType;
+  handlers(handlers: JobHandlers<Definitions>): ValidatingHandlers;
   handlers(handlers: object): HandlersByType {
     const validating = Object.entries(handlers as HandlersByType).map(([type, handler]) => {
       const { handle, ...limits } = typeof handler === 'function' ? { handle: handler } : handler;
-      return [type, { ...limits, handle: this.#validating(type, handle) }] as const;
+      return [
+        type,
+        { ...limits, handle: this.#validating(type, this.#validatingFollowUps(handle)) },
+      ] as const;
     });
     return Object.fromEntries(validating);
   }
@@ -173,6 +209,38 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     };
   }
 
+  /** A schema that validates asynchronously is awaited after the handler. */
+  #validatingFollowUps(handle: Handler): Handler {
+    if (!this.#validatesInProducer) return handle;
+    return async (task) => {
+      const add = task.followUp;
+      const pending: Promise<unknown>[] = [];
+      const followUp = (next: FollowUp): void => {
+        const checking = isRecord(next) ? this.#checkNext(next) : undefined;
+        // The handler may still run when the schema rejects.
+        checking?.catch(() => undefined);
+        add(next);
+        if (checking !== undefined) pending.push(checking);
+      };
+      const result = await handle(Object.assign(task, { followUp }));
+      for (const checking of pending) await checking;
+      return result;
+    };
+  }
+
+  /** Validates a task that may be for another queue. Returns a promise only if the schema does. */
+  #checkNext({ type, payload, queue }: FollowUp): Promise<unknown> | undefined {
+    const isDefined = typeof type === 'string' && Object.hasOwn(this.definitions, type);
+    if (!isDefined && queue !== undefined) return undefined;
+    if (!isDefined)
+      throw new RangeError(
+        `No job has the type "${type}": define it, or name the "queue" of the task. Defined are: ${Object.keys(this.definitions).join(', ')}.`,
+      );
+    const parsed = this.#definitionOf(type).payload['~standard'].validate(asStored(payload, 'payload'));
+    const check = (result: StandardSchemaV1.Result<unknown>) => void valueIn(result, type, 'payload');
+    return 'then' in parsed ? parsed.then(check) : check(parsed);
+  }
+
   /** The worker leaves out a result that cannot be stored, which only a schema that takes `undefined` allows. */
   async #validateResult(type: string, result: unknown): Promise<void> {
     const { value, loss } = storedResultOf(result);
@@ -192,9 +260,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   async #parse(type: string, part: Part, value: unknown): Promise<unknown> {
     const schema = this.#definitionOf(type)[part];
     if (schema === undefined) return value;
-    const parsed = await schema['~standard'].validate(value);
-    if (parsed.issues !== undefined) throw new JobValidationError(type, part, parsed.issues);
-    return parsed.value;
+    return valueIn(await schema['~standard'].validate(value), type, part);
   }
 }
 

@@ -25,6 +25,9 @@ export type NewTask<Payload = unknown> = TaskMembers & {
   readonly payload: Payload & NoInfer<Serializable<Payload>>;
 };
 
+/** A task that a completion enqueues, by default in the queue of the completed task. It replaces no task. */
+export type FollowUp = Omit<NewTask, 'dedupMode'> & { readonly queue?: string | undefined };
+
 /** Tasks to enqueue, each with a payload of its own type. */
 type NewTasks<Payloads extends readonly unknown[]> = {
   readonly [Index in keyof Payloads]: NewTask<Payloads[Index]>;
@@ -180,12 +183,12 @@ export class Tasks {
     return this.transport.call(routes.checkLeases, { body: { items } }, options);
   }
 
-  /** Completes one task (R12). */
+  /** Completes one task (R12), and enqueues its `followUps` in the same transaction (F1). */
   complete(id: string, lease: BodyOf<typeof routes.completeTask>, options?: CallOptions) {
     return this.transport.call(routes.completeTask, { params: { id }, body: lease }, options);
   }
 
-  /** Completes tasks (R12). */
+  /** Completes tasks (R12), with up to 1,000 `followUps` in all (F1). */
   completeBatch(items: BodyOf<typeof routes.completeTasks>['items'], options?: CallOptions) {
     return this.transport.call(routes.completeTasks, { body: { items } }, options);
   }

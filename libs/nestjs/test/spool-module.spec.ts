@@ -4,8 +4,9 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Inject, Module, Scope, type INestApplicationContext, type Provider } from '@nestjs/common';
 import { NestFactory, REQUEST } from '@nestjs/core';
-import type { JobQueue, WorkerEvents, WorkerTask } from '@spool/client';
+import { defineJobs, type JobQueue, type TaskOf, type WorkerEvents, type WorkerTask } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
+import { z } from 'zod';
 import {
   getQueueToken,
   OnTask,
@@ -104,6 +105,29 @@ describe('A processor', () => {
     const { mails } = await start([Both]);
     for (const type of 'ab') expect(await mails.enqueueAndWait(type, null)).toBe(type);
     expect(events).toHaveLength(4);
+  });
+
+  it('follows up with typed jobs', async () => {
+    const jobs = defineJobs({ write: { payload: z.string() }, send: { payload: z.string().min(1) } });
+    const idOf = ({ id }: WorkerTask) => id;
+    @Processor('mails', { jobs })
+    class Steps {
+      @OnTask('write')
+      write(task: TaskOf<typeof jobs, 'write'>) {
+        task.followUp({ type: 'send', payload: task.payload });
+        return idOf(task);
+      }
+
+      @OnTask('send')
+      send({ followsFrom }: TaskOf<typeof jobs, 'send'>) {
+        return followsFrom;
+      }
+    }
+    const { mails } = await start([Steps]);
+    await expect(mails.enqueueAndWait('write', '')).rejects.toThrow('The payload of "send" is invalid');
+    const id = await mails.enqueueAndWait('write', 'Hello');
+    await spool.drain();
+    expect(spool.tasks().at(-1)).toMatchObject({ type: 'send', payload: 'Hello', result: id });
   });
 
   it('serves several queues', async () => {

@@ -31,6 +31,7 @@ import {
   takeTokens,
   type Limit,
 } from '@spool/thread-engine';
+import { enqueueFollowUps } from './follow-ups.js';
 import { decideReports } from './reports.js';
 import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
 import { Refusal, type RouteHandlers } from './router.js';
@@ -180,12 +181,15 @@ const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'lea
 const complete = (store: Store, item: CompleteItem): CompleteResult => {
   const { task, lease } = heldBy(store, item);
   const { nowMs } = store;
+  // The task still occupies its thread, so the successor is chosen among its follow-ups too (F2).
+  const followUpIds = enqueueFollowUps(store, task, item.followUps ?? []);
+  task.followUpIds = followUpIds;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome: 'completed' });
   task.outcomeByToken.set(lease.token, 'completed');
   task.state = 'COMPLETED';
   task.result = item.result;
   task.end = { atMs: nowMs, keptUntilMs: nowMs + task.queue.configuration.retention.completedMs };
-  return { id: task.id, status: 'ok', ...store.move(task, { kind: 'leaves', id: task.id }) };
+  return { id: task.id, status: 'ok', followUpIds, ...store.move(task, { kind: 'leaves', id: task.id }) };
 };
 
 const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {

@@ -55,13 +55,21 @@ export const decideReports = (
       }
     }
   }
+  const stopped = new Set<LeaseRecord>();
   return <Given extends Item, Result>(act: (store: Store, item: Given) => Result) =>
     (_store: Store, item: Given): Result => {
       const refusal = refusals.get(item);
       if (refusal !== undefined) throw refusal;
       const lease = leases.get(item);
+      if (lease !== undefined && stopped.has(lease))
+        throw new Refusal('conflict', 'The follow-ups of an earlier member were refused.');
       const task = store.task(item.id);
       if (lease !== undefined && task.state === 'ENQUEUED' && task.attempt === 0) advance(store, task, lease);
-      return act(store, item);
+      try {
+        return act(store, item);
+      } catch (error) {
+        if (lease !== undefined) stopped.add(lease);
+        throw error;
+      }
     };
 };

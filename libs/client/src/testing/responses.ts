@@ -5,7 +5,7 @@ import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecor
 
 const parsed = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
 
-const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs }: TaskRecord) => ({
+const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs, links }: TaskRecord) => ({
   id,
   queue: queue.name,
   threadId: fields.threadId ?? null,
@@ -15,6 +15,7 @@ const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs }: T
   priority: fields.priority,
   limitKey: fields.limitKey ?? undefined,
   tags: fields.tags?.length === 0 ? undefined : fields.tags,
+  followsFrom: links.followsFrom,
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
 });
@@ -80,6 +81,7 @@ export const toDetail = (store: Store, task: TaskRecord): TaskDetail => ({
   ...toTask(store, task),
   history: [...task.history, ...(task.lease === null ? [] : [toRunningAttempt(task, task.lease)])],
   holds: holdsOf(task),
+  followUpIds: task.followUpIds,
 });
 
 /** A task for its worker. */

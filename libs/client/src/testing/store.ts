@@ -74,7 +74,10 @@ export interface TaskRecord {
   readonly history: TaskAttempt[];
   readonly log: TaskLog;
   readonly outcomeByToken: Map<string, SettledOutcome>;
-  readonly links: Pick<TaskSummary, 'restartedFrom' | 'restartedAs' | 'forwardedAs' | 'deadLetter'>;
+  readonly links: Pick<
+    TaskSummary,
+    'restartedFrom' | 'restartedAs' | 'forwardedAs' | 'deadLetter' | 'followsFrom'
+  >;
   fields: NewTask & { readonly maxAttempts: number; readonly priority: number };
   state: TaskState;
   attempt: number;
@@ -87,6 +90,7 @@ export interface TaskRecord {
   firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
+  followUpIds?: string[] | undefined;
 }
 
 /** A time as responses carry it. */

@@ -123,7 +123,7 @@ const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
 };
 
 /** Refuses a request before any of its tasks is stored. */
-const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]): void => {
+export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]): void => {
   for (const task of tasks) requireSupported('field', task, supportedFields);
   for (const [key, { expiresAtMs }] of queue.dedupKeys)
     if (expiresAtMs <= store.nowMs) queue.dedupKeys.delete(key);
@@ -142,7 +142,13 @@ const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[])
   }
 };
 
-const enqueue = (store: Store, queue: QueueRecord, fields: NewTask): EnqueuedTask => {
+/** Stores a task that {@link checkTasks} has accepted, unless it is a duplicate. */
+export const enqueue = (
+  store: Store,
+  queue: QueueRecord,
+  fields: NewTask,
+  links: TaskRecord['links'] = {},
+): EnqueuedTask => {
   const request = dedupRequestOf(queue, fields);
   const [source] = deduplicate([request], queue.dedupKeys);
   if (source?.kind === 'known' && !isReplacing(fields)) {
@@ -150,7 +156,7 @@ const enqueue = (store: Store, queue: QueueRecord, fields: NewTask): EnqueuedTas
     return { ...(first && toTask(store, first)), id: source.taskId, deduplicated: true };
   }
   const replaced = isReplacing(fields) ? replacementOf(store, queue, fields) : null;
-  const task = replaced?.task ?? insert(store, queue, fields);
+  const task = replaced?.task ?? insert(store, queue, fields, { ...links });
   if (replaced !== null) {
     task.fields = { ...task.fields, payload: fields.payload };
     reschedule(store, task, replaced);
@@ -219,7 +225,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
     store,
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
-    { restartedFrom: id },
+    { restartedFrom: id, followsFrom: dead.links.followsFrom },
   ).id;
   return dead.links.restartedAs;
 };

@@ -6,14 +6,16 @@ import { nextRequest, reportsToSend, type PendingResult } from './planning.js';
 import { Poller, type PollerParts } from './polling.js';
 import { prefetchCount } from './prefetch.js';
 import type { Runs } from './runs.js';
+import { followUpCountOf } from './settlement.js';
 import { Settler } from './settling.js';
 
 export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly runs: Runs;
 }
 
-const pendingOf = ({ bytes, isSentAlone, settled }: Report): PendingResult => ({
+const pendingOf = ({ bytes, followUps, isSentAlone, settled }: Report): PendingResult => ({
   bytes,
+  followUps,
   isSentAlone,
   members: settled.length,
 });
@@ -84,7 +86,11 @@ export class Dispatcher {
       held: this.#occupied,
       requested: this.#dequeues.requested,
       pending: [
-        ...unsent.map(({ settlement, isSentAlone }) => ({ bytes: settlement?.bytes ?? 0, isSentAlone })),
+        ...unsent.map(({ settlement, isSentAlone }) => ({
+          bytes: settlement?.bytes ?? 0,
+          followUps: followUpCountOf(settlement),
+          isSentAlone,
+        })),
         ...lastReports.map(pendingOf),
       ],
       settling: this.#settler.inFlight,

@@ -1,5 +1,5 @@
 import { limits } from '@spool/contracts';
-import { brand } from '../errors.js';
+import { brand, type SpoolProblemCode } from '../errors.js';
 import { builtInClassOf } from '../json.js';
 
 /** Thrown by a handler whose next attempts would fail too. The task dies at once (R6). */
@@ -95,6 +95,22 @@ export class UnusableResultError extends NonRetryableError {
 
   constructor(cause: unknown) {
     super(errorOf(cause).message, { cause });
+  }
+}
+
+/** Spool refused the follow-ups of a completion (F3). The task dies, since a retry would repeat its work. */
+export class FollowUpRefusedError extends NonRetryableError {
+  static {
+    brand(this, 'FollowUpRefusedError');
+  }
+
+  override readonly name: string = 'FOLLOW_UP_REFUSED';
+
+  constructor(
+    readonly code: SpoolProblemCode,
+    reason: string,
+  ) {
+    super(`The handler has finished, but its follow-ups were refused (${code}): ${reason}`);
   }
 }
 

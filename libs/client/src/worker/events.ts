@@ -19,7 +19,7 @@ export interface WorkerEvents {
   readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
   /** A result cannot be stored, so its task completes without it. Without a listener it becomes a process warning. */
   readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
-  /** A handler threw, timed out or did not exist; the failure is sent next. */
+  /** A handler threw, timed out or did not exist, or its follow-ups were refused; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
   /** Spool has the task's outcome. */
   readonly settled: { readonly task: LeasedTask; readonly outcome: SettledOutcome | 'released' };

@@ -56,6 +56,8 @@ export class HeldTask {
   readonly takenAtMs = performance.now();
   readonly timeoutMs: number;
   readonly isTakenAtStop: boolean;
+  /** The duration of its run, once that has ended. */
+  runMs = 0;
   readonly #byStage: TasksByStage;
   readonly #controller = new AbortController();
   #stage: Stage = 'waiting';
@@ -150,6 +152,11 @@ export class HeldTask {
 
   get settlement(): Settlement | null {
     return this.#settlement;
+  }
+
+  /** Replaces a settlement that Spool has refused, while its request is still under way. */
+  replaceSettlement(settlement: Settlement): void {
+    if (this.#stage === 'sending') this.#settlement = settlement;
   }
 
   /** Whether its settlement needs a request of its own, after a request with others was refused. */

@@ -2,6 +2,7 @@ import { type LeasedTask, limits, type LogLevel, taskType } from '@spool/contrac
 import { positiveDuration, shown } from '../durations.js';
 import type { Logger } from '../logger.js';
 import { SpoolClient } from '../spool-client.js';
+import type { FollowUp } from '../tasks.js';
 import type { SpoolClientOptions } from '../transport.js';
 import type { WorkerMetric } from './events.js';
 
@@ -20,6 +21,11 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
   progress(value: unknown): void;
   /** Adds a line to the log that Spool keeps with the task: the latest 1,000 lines within 64 KiB. Default level `info`. */
   log(message: string, level?: LogLevel): void;
+  /**
+   * Adds a task that Spool enqueues if and only if it accepts the completion of this run (F1). Throws a TypeError for an
+   * invalid task, a RangeError beyond 1,000 tasks or 15 MiB, and an Error after the handler has ended.
+   */
+  followUp(this: void, task: FollowUp): void;
 }
 
 /**

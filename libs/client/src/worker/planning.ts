@@ -7,6 +7,7 @@ export interface PendingResult {
   readonly isSentAlone: boolean;
   /** The number of members, if it is the report of a reservation. */
   readonly members?: number;
+  readonly followUps?: number;
 }
 
 /** The state that decides the next request of a worker. */
@@ -45,12 +46,18 @@ export const maxRequestBytes = limits.requestBodyBytes / 4;
 const resultsThatFit = (pending: readonly PendingResult[]): number => {
   let bytes = 0;
   let items = 0;
+  let followUps = 0;
   let count = 0;
   for (const result of pending) {
     bytes += result.bytes;
     items += result.members ?? 1;
+    followUps += result.followUps ?? 0;
     const fits =
-      count < maxResults && items <= limits.batchItems && bytes <= maxRequestBytes && !result.isSentAlone;
+      count < maxResults &&
+      items <= limits.batchItems &&
+      followUps <= limits.followUps &&
+      bytes <= maxRequestBytes &&
+      !result.isSentAlone;
     if (count > 0 && !fits) break;
     count += 1;
     if (result.isSentAlone) break;

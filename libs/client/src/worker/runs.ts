@@ -3,6 +3,7 @@ import type { InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
 import { errorOf, HandlerTimeoutError, NoHandlerError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
+import { FollowUps } from './follow-ups.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
 import type { Reservations } from './lookahead/reservations.js';
 import type { WorkerSettings } from './options.js';
@@ -53,7 +54,7 @@ interface RunParts {
   readonly events: WorkerEmitter;
   readonly inContext: InContext;
   readonly onProgress: () => void;
-  readonly onReturn: () => void;
+  readonly onReturn: (held: HeldTask) => void;
   /** Asks for a turn of the worker's loop. */
   readonly schedule: () => void;
 }
@@ -150,7 +151,7 @@ export class Runs {
     const averageMs = this.#averageMs ?? durationMs;
     this.#averageMs = averageMs + (durationMs - averageMs) * weightOfLatestRun;
     this.#endRun(held, ending, durationMs);
-    this.parts.onReturn();
+    this.parts.onReturn(held);
     const { reservation } = held;
     reservation?.finish();
     if (reservation !== null && performance.now() < this.#sliceEndsAtMs) this.#startMember(reservation);
@@ -162,15 +163,27 @@ export class Runs {
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
     const log = new RunLog(held, this.parts);
-    const task = workerTaskOf(held, onProgress, settings.logger, log);
-    const run = async () => await settings.onRun(task, async () => await handler.handle(task));
+    const followUps = new FollowUps(held.task.id);
+    const task = workerTaskOf(held, onProgress, settings.logger, { log, followUps });
+    const handle = async () => {
+      const { count } = followUps;
+      try {
+        return await handler.handle(task);
+      } catch (error) {
+        // Middleware may catch the exception, and complete the task.
+        followUps.truncate(count);
+        throw error;
+      }
+    };
+    const run = async () => await settings.onRun(task, handle);
     const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
+    const added = followUps.close();
     const lastLines = log.close();
     if (lastLines !== null) await lastLines;
     if (ending.kind === 'abandoned') this.#keepSlot(held, running);
-    return ending;
+    return ending.kind === 'returned' && added.length > 0 ? { ...ending, followUps: added } : ending;
   }
 
   #isTypeFull({ type }: LeasedTask): boolean {
@@ -207,6 +220,7 @@ export class Runs {
     const { events } = this.parts;
     const { task, cancelReason } = held;
     const settlement = settlementOf(ending, cancelReason);
+    held.runMs = durationMs;
     held.endRun(settlement);
     const name = settlement === null ? 'lost' : endingNames[settlement.kind];
     events.measure({ name: 'run', type: task.type, ending: name, durationMs });

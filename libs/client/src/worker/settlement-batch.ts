@@ -2,9 +2,11 @@ import type { ItemRefusal, routes } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
 import type { AnswerOf, BodyOf, CallOptions } from '../transport.js';
 import type { Backoff } from './backoff.js';
+import { FollowUpRefusedError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
 import type { HeldTask } from './held-task.js';
 import type { Leases } from './leases.js';
+import { fail, followUpCountOf } from './settlement.js';
 
 type ExchangeBody = BodyOf<typeof routes.exchange>;
 
@@ -26,6 +28,24 @@ const contentStatuses: ReadonlySet<number> = new Set([400, 403, 413]);
 
 export const isRefusedForContent = (error: unknown): boolean =>
   error instanceof SpoolProblem && contentStatuses.has(error.status);
+
+/** The refusals of an item that concern its lease or its report. Any other concerns its follow-ups (F3). */
+const leaseCodes: ReadonlySet<string> = new Set([
+  'lease_lost',
+  'task_not_found',
+  'already_settled',
+  'conflict',
+]);
+
+/** Why a request was refused for the follow-ups of one of its completions; null if the refusal does not name them. */
+const followUpIssueOf = ({ errors }: SpoolProblem, index: number): string | null => {
+  const member = `/complete/${index}/followUps`;
+  const issue = errors.find(({ path }) => path === member || path.startsWith(`${member}/`));
+  if (issue === undefined) return null;
+  return issue.path === member
+    ? `${issue.message} The service is older than follow-ups: upgrade it.`
+    : `/followUps${issue.path.slice(member.length)}: ${issue.message}`;
+};
 
 export interface BatchParts {
   readonly leases: Leases;
@@ -62,9 +82,14 @@ export class SettlementBatch {
       if (settlement === null || settlement.kind === 'release') {
         this.#released.push(held);
       } else if (settlement.kind === 'complete') {
-        const { result } = settlement;
+        const { result, followUps } = settlement;
         this.#completed.push(held);
-        this.items.complete.push({ id, leaseToken, ...(result === undefined ? {} : { result }) });
+        this.items.complete.push({
+          id,
+          leaseToken,
+          ...(result === undefined ? {} : { result }),
+          ...(followUps === undefined ? {} : { followUps: followUps.map(({ task }) => task) }),
+        });
       } else {
         this.#failed.push(held);
         this.items.fail.push({ id, leaseToken, ...settlement.failure });
@@ -86,6 +111,12 @@ export class SettlementBatch {
     for (const [index, held] of this.#completed.entries()) {
       const result = response.complete[index];
       if (keepsConflicts && result?.status === 'error' && result.code === 'conflict') this.#keep(held);
+      else if (
+        result?.status === 'error' &&
+        followUpCountOf(held.settlement) > 0 &&
+        !leaseCodes.has(result.code)
+      )
+        this.#failInstead(held, new FollowUpRefusedError(result.code, result.detail));
       else this.#apply(held, result);
     }
     for (const [index, held] of this.#failed.entries()) this.#apply(held, response.fail[index]);
@@ -94,6 +125,24 @@ export class SettlementBatch {
   applyReleases(results: readonly ItemResult[]): void {
     this.parts.backoff.recordSuccess();
     for (const [index, held] of this.#released.entries()) this.#apply(held, results[index]);
+  }
+
+  /**
+   * Handles an exchange that was refused as a whole for follow-ups, as by a service that is older than they are. Their
+   * tasks fail, and the other settlements are sent again at once. Returns false for any other error.
+   */
+  failRefusedFollowUps(error: unknown): boolean {
+    if (!(error instanceof SpoolProblem) || !(isInvalidRequest(error) || error.status === 413)) return false;
+    const refused = this.#completed.flatMap((held, index) => {
+      if (followUpCountOf(held.settlement) === 0) return [];
+      const reason = followUpIssueOf(error, index) ?? (this.itemCount === 1 ? error.detail : null);
+      return reason === null ? [] : { held, reason };
+    });
+    if (refused.length === 0) return false;
+    for (const { held, reason } of refused)
+      this.#failInstead(held, new FollowUpRefusedError(error.code, reason));
+    for (const held of [...this.#completed, ...this.#failed]) this.#keep(held);
+    return true;
   }
 
   retryExchange(error: unknown): void {
@@ -114,6 +163,14 @@ export class SettlementBatch {
     const outcome = result?.outcome ?? (held.settlement?.kind === 'release' ? 'released' : 'completed');
     held.confirm();
     this.parts.events.emit('settled', { task: held.task, outcome });
+  }
+
+  /** A completion without its follow-ups would lose them silently. */
+  #failInstead(held: HeldTask, error: FollowUpRefusedError): void {
+    if (held.stage !== 'sending') return;
+    held.replaceSettlement(fail(error));
+    this.#keep(held);
+    this.parts.events.emit('failed', { task: held.task, error, durationMs: held.runMs });
   }
 
   /** Queues settlements again after a failed request, whose effect is unknown. */

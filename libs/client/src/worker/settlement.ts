@@ -7,6 +7,7 @@ import {
   WorkerStoppedError,
   type Failure,
 } from './errors.js';
+import type { StoredFollowUp } from './follow-ups.js';
 import { storedResultOf } from './stored-values.js';
 
 /** What the worker tells Spool about a task; `bytes` is its approximate size in a request. */
@@ -15,6 +16,8 @@ export type Settlement =
       readonly kind: 'complete';
       readonly result: unknown;
       readonly loss: Error | null;
+      /** Absent if there are none. */
+      readonly followUps?: readonly StoredFollowUp[];
       readonly bytes: number;
     }
   | { readonly kind: 'fail'; readonly failure: Failure; readonly thrown: unknown; readonly bytes: number }
@@ -22,7 +25,7 @@ export type Settlement =
 
 /** The end of a handler's run; `abandoned` if its signal fired and it did not return in time. */
 export type RunEnding =
-  | { readonly kind: 'returned'; readonly value: unknown }
+  | { readonly kind: 'returned'; readonly value: unknown; readonly followUps?: readonly StoredFollowUp[] }
   | { readonly kind: 'threw'; readonly thrown: unknown }
   | { readonly kind: 'abandoned' };
 
@@ -31,7 +34,8 @@ const itemBytes = 100;
 /** Releases a task. */
 export const release: Settlement = { kind: 'release', bytes: itemBytes };
 
-const fail = (thrown: unknown): Settlement => {
+/** Fails an attempt with a thrown value. */
+export const fail = (thrown: unknown): Settlement => {
   try {
     const failure = failureOf(thrown);
     const { message, stack = '' } = failure.error;
@@ -41,10 +45,15 @@ const fail = (thrown: unknown): Settlement => {
   }
 };
 
-const complete = (returned: unknown): Settlement => {
+const complete = (returned: unknown, followUps: readonly StoredFollowUp[] | undefined): Settlement => {
   const { value: result, bytes, loss } = storedResultOf(returned);
-  return { kind: 'complete', result, loss, bytes: itemBytes + bytes };
+  if (followUps === undefined) return { kind: 'complete', result, loss, bytes: itemBytes + bytes };
+  const total = followUps.reduce((sum, followUp) => sum + followUp.bytes, itemBytes + bytes);
+  return { kind: 'complete', result, loss, followUps, bytes: total };
 };
+
+export const followUpCountOf = (settlement: Settlement | null): number =>
+  settlement?.kind === 'complete' ? (settlement.followUps?.length ?? 0) : 0;
 
 const decidesRetry = (ending: RunEnding): boolean =>
   ending.kind === 'threw' &&
@@ -52,11 +61,16 @@ const decidesRetry = (ending: RunEnding): boolean =>
 
 /**
  * The settlement of a run, whose cancellation has a reason or null. Null if the lease is lost. A result counts even
- * when the handler returned it after the cancellation.
+ * when the handler returned it after the cancellation, but the follow-ups of a run that has timed out may be incomplete.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;
-  if (ending.kind === 'returned') return complete(ending.value);
+  if (ending.kind === 'returned') {
+    const { value, followUps } = ending;
+    return followUps !== undefined && reason instanceof HandlerTimeoutError
+      ? fail(reason)
+      : complete(value, followUps);
+  }
   if (!decidesRetry(ending)) {
     if (reason instanceof WorkerStoppedError) return release;
     if (reason instanceof HandlerTimeoutError) return fail(reason);

@@ -71,6 +71,7 @@ export class Settler {
       const counts = { settled: batch.itemCount, asked: size.max, taken: tasks.length };
       events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
     } catch (error) {
+      if (batch.failRefusedFollowUps(error)) return;
       reservations.failReports(reports, error);
       batch.retryExchange(error);
     } finally {

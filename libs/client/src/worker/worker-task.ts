@@ -1,4 +1,5 @@
 import { silentLogger, type Logger } from '../logger.js';
+import type { FollowUps } from './follow-ups.js';
 import type { HeldTask } from './held-task.js';
 import { taskLogger } from './logging.js';
 import type { WorkerTask } from './options.js';
@@ -28,11 +29,12 @@ export const workerTaskOf = (
   held: HeldTask,
   onProgress: () => void,
   logger: Logger | null,
-  log: RunLog,
+  { log, followUps }: { readonly log: RunLog; readonly followUps: FollowUps },
 ): WorkerTask => {
-  const reporting: Pick<WorkerTask, 'logger' | 'log' | 'progress'> = {
+  const reporting: Pick<WorkerTask, 'logger' | 'log' | 'progress' | 'followUp'> = {
     logger: logger === null ? silentLogger : taskLogger(logger, held.task),
     log: (message, level) => log.add(message, level),
+    followUp: (task) => followUps.add(task),
     progress: (value) => {
       held.setProgress(storedProgressOf(value));
       onProgress();

@@ -13,6 +13,7 @@ import { Reservations } from './lookahead/reservations.js';
 import { workerSettingsOf, type WorkerOptions, type WorkerSettings } from './options.js';
 import { WaitLimit } from './prefetch.js';
 import { Runs } from './runs.js';
+import { followUpCountOf } from './settlement.js';
 import { Shutdown } from './shutdown.js';
 import { Startup } from './startup.js';
 
@@ -90,7 +91,10 @@ export class Worker {
       ...shared,
       inContext,
       onProgress: () => void inContext(() => leases.sendProgress()),
-      onReturn: () => waitLimit.noteEndOfRun(),
+      onReturn: ({ settlement }) => {
+        waitLimit.noteEndOfRun();
+        this.#sizer.noteRun(followUpCountOf(settlement) > 0);
+      },
     });
     this.#dispatcher = new Dispatcher({
       ...shared,

@@ -49,6 +49,8 @@ export class DequeueSizer {
   #futileResponses = 0;
   #polledAtMs = Number.NEGATIVE_INFINITY;
   #pausedUntilMs = Number.NEGATIVE_INFINITY;
+  #runsSinceFollowUps = Number.POSITIVE_INFINITY;
+  #runsBetweenFollowUps = Number.POSITIVE_INFINITY;
 
   constructor(private readonly cap: number) {}
 
@@ -65,7 +67,8 @@ export class DequeueSizer {
   /** The dequeue for so many free slots. Further dequeues fill those that it leaves. */
   sizeOf(free: number, averageRunMs: number | null, nowMs: number): DequeueSize {
     const budget = Math.floor(this.#budget);
-    const lookahead = Math.min(budget, lookaheadCount(this.cap, averageRunMs));
+    const usable = Math.max(this.#runsBetweenFollowUps, this.#runsSinceFollowUps);
+    const lookahead = Math.min(budget, usable, lookaheadCount(this.cap, averageRunMs));
     if (lookahead === 0 || nowMs < this.#pausedUntilMs) return { max: free };
     return {
       max: Math.min(free, Math.round(budget / Math.min(this.#expectedPerTask, lookahead))),
@@ -81,6 +84,12 @@ export class DequeueSizer {
       this.#pausedUntilMs = performance.now() + unknownFieldPauseMs;
       return call({ max: size.max });
     });
+  }
+
+  /** A run with follow-ups ends its reservation. The members behind it were sent, and counted by rates, in vain. */
+  noteRun(hasFollowUps: boolean): void {
+    if (hasFollowUps) this.#runsBetweenFollowUps = this.#runsSinceFollowUps;
+    this.#runsSinceFollowUps = hasFollowUps ? 0 : this.#runsSinceFollowUps + 1;
   }
 
   notePoll(size: DequeueSize, tasks: readonly LeasedTask[], nowMs: number): void {

@@ -1,6 +1,7 @@
 import { freshMs, type LeasedTask, type RunningResult } from '@spool/contracts';
 import type { HeldTask, HeldTasks, SharedLease } from '../held-task.js';
 import { maxRequestBytes } from '../planning.js';
+import { followUpCountOf } from '../settlement.js';
 
 /** The items of one call for one lease (A3). */
 export interface Report {
@@ -10,6 +11,7 @@ export interface Report {
   readonly running: HeldTask | null;
   readonly handBack: boolean;
   readonly bytes: number;
+  readonly followUps: number;
   readonly isSentAlone: boolean;
 }
 
@@ -105,8 +107,11 @@ export class Reservation implements SharedLease {
     return member;
   }
 
+  /** A follow-up may be refused (F3), or may come before the next member (F2), so follow-ups end the reservation. */
   finish(): void {
-    if (this.#last.settlement?.kind !== 'complete' || this.#last.cancelReason !== null) this.close();
+    const { settlement, cancelReason } = this.#last;
+    if (settlement?.kind !== 'complete' || cancelReason !== null || followUpCountOf(settlement) > 0)
+      this.close();
     this.#current = null;
   }
 
@@ -141,6 +146,7 @@ export class Reservation implements SharedLease {
       running,
       handBack,
       bytes: bytesOf(settled),
+      followUps: followUpCountOf(settled.at(-1)?.settlement ?? null),
       isSentAlone: this.#isSentAlone,
     };
   }

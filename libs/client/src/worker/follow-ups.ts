@@ -1,0 +1,68 @@
+import { followUp, issueMessage, limits, utf8Bytes } from '@spool/contracts';
+import { z } from 'zod';
+import { assertSerializableBody, isRecord } from '../json.js';
+import type { FollowUp } from '../tasks.js';
+
+/** Leaves room in a request for the result and the dequeue. */
+const maxBytes = limits.requestBodyBytes - 1024 * 1024;
+
+/** A follow-up as it is sent. */
+export interface StoredFollowUp {
+  readonly task: FollowUp;
+  readonly bytes: number;
+}
+
+/** The copy is what is checked and sent, so no follow-up can spoil a request with other tasks. */
+const storedFollowUpOf = (given: unknown): StoredFollowUp => {
+  if (!isRecord(given) || Array.isArray(given) || given instanceof Promise)
+    throw new TypeError('A follow-up is one task, such as { type, payload }.');
+  assertSerializableBody({ ...given, payload: given['payload'] }, true);
+  const text = JSON.stringify(given);
+  const task = JSON.parse(text) as FollowUp;
+  const { error } = followUp.safeParse(task, { error: issueMessage });
+  if (error !== undefined)
+    throw new TypeError(`Spool would refuse this follow-up.\n${z.prettifyError(error)}`);
+  return { task, bytes: utf8Bytes(text) + 1 };
+};
+
+/** The follow-ups of one run, until its handler ends. */
+export class FollowUps {
+  readonly #all: StoredFollowUp[] = [];
+  #bytes = 0;
+  #isClosed = false;
+
+  constructor(private readonly taskId: string) {}
+
+  get count(): number {
+    return this.#all.length;
+  }
+
+  add(given: unknown): void {
+    if (this.#isClosed)
+      throw new Error(
+        `The handler of task ${this.taskId} has ended: call followUp before the handler returns, and await the work that calls it.`,
+      );
+    const stored = storedFollowUpOf(given);
+    if (this.#all.length === limits.followUps)
+      throw new RangeError(
+        `A task has at most ${limits.followUps} follow-ups: let one of them enqueue the rest.`,
+      );
+    if (this.#bytes + stored.bytes > maxBytes)
+      throw new RangeError(
+        `The follow-ups of a task have at most ${maxBytes} bytes: store their data elsewhere and send references.`,
+      );
+    this.#all.push(stored);
+    this.#bytes += stored.bytes;
+  }
+
+  /** Drops all but the first `count`. */
+  truncate(count: number): void {
+    for (const { bytes } of this.#all.splice(count)) this.#bytes -= bytes;
+  }
+
+  /** Takes no further follow-ups, and returns those that it has. */
+  close(): readonly StoredFollowUp[] {
+    this.#isClosed = true;
+    return this.#all.splice(0);
+  }
+}
