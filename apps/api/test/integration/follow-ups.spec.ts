@@ -183,6 +183,24 @@ describe('A refusal of follow-ups (F3)', () => {
     expect((await here.task(task.id)).state).toBe('IN_PROGRESS');
   });
 
+  it('lets an earlier follow-up end a reservation, but not displace the running member (R3, A5)', async () => {
+    const queue = await here.makeQueue({ lookahead: 10 });
+    const threadId = freshName('thread');
+    const [a = '', b = ''] = idsOf(await here.enqueueBatch(queue, repeat(3, { threadId })));
+    const { leaseToken } = await here.takeOne(queue, { lookahead: 10 });
+    const { complete, running } = await here.exchange(queue, {
+      complete: [
+        { id: a, leaseToken, followUps: [{ threadId, payload: 1, scheduledAt: '2001-01-01T00:00:00Z' }] },
+      ],
+      running: [{ id: b, leaseToken }],
+    });
+    const { followUpIds: [early = ''] = [], promoted } = okOf(complete);
+    expect(promoted).toBeUndefined();
+    expect(running).toMatchObject([{ status: 'ok', reservedIds: [] }]);
+    expect(await here.task(early)).toMatchObject({ phase: 'waiting' });
+    expect(await here.complete([{ id: b, leaseToken }])).toMatchObject([{ promoted: early }]);
+  });
+
   it('makes the refused member of a report the task in progress', async () => {
     const queue = await here.makeQueue({ lookahead: 10 });
     const [a = '', b = '', c = '', d = ''] = idsOf(

@@ -60,10 +60,11 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
   const targets = await lockFollowUpTargets(transaction, reports.items, located.locations);
   const locked = await lockLocated(transaction, located, lockEarliestOthers);
   const { refusals, ...admitted } = admitReports(locked, targets, reports);
-  const results = await applyInOrder(transaction, locked, admitted, async (items, options) => {
-    const settled = await settleLocked(transaction, locked, items, options);
-    const paired = items.map((item, place) => ({ item, result: required(settled[place]) }));
-    return await enqueueFollowUps(transaction, locked, targets, paired);
+  const results = await applyInOrder(transaction, locked, admitted, {
+    follow: (items, settled) => {
+      const paired = items.map((item, place) => ({ item, result: required(settled[place]) }));
+      return enqueueFollowUps(transaction, locked, targets, paired);
+    },
   });
   const settled = new Map(admitted.items.map((item, place) => [item, results.settled[place]]));
   const confirmed = new Map(admitted.running.map((item, place) => [item, results.running[place]]));
@@ -79,27 +80,36 @@ export const applyLockedReports = (
   locked: LockedTasks,
   reports: Reports,
   options?: ChangeOptions,
-): Promise<ReportResults> =>
-  applyInOrder(transaction, locked, reports, (items, own) =>
-    settleLocked(transaction, locked, items, { ...own, ...options }),
-  );
+): Promise<ReportResults> => applyInOrder(transaction, locked, reports, { options });
 
-/** `settle` gets the items whose reports are in order. */
+interface Settling {
+  readonly options?: ChangeOptions | undefined;
+  /**
+   * Gets the items whose reports are in order, with their results. It runs after the leases have passed, because an
+   * arrival would otherwise take a running member for a head and displace it (R3).
+   */
+  readonly follow?: (items: readonly SettleItem[], results: SettleResult[]) => Promise<SettleResult[]>;
+}
+
 const applyInOrder = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   { items, running }: Reports,
-  settle: (items: readonly SettleItem[], options: ChangeOptions) => Promise<SettleResult[]>,
+  { options = {}, follow }: Settling,
 ): Promise<ReportResults> => {
-  if (running.length === 0 && !hasReservation(locked))
-    return { settled: await settle(items, {}), running: [] };
+  if (running.length === 0 && !hasReservation(locked)) {
+    const settled = await settleLocked(transaction, locked, items, options);
+    return { settled: follow === undefined ? settled : await follow(items, settled), running: [] };
+  }
   const ordered = await orderReports(transaction.sql, locked, [...items, ...running]);
   const refusals = await refuseRunning(transaction, locked, running, ordered);
   const accepted = items.filter((item) => !ordered.conflicts.has(item));
   beginMembers(transaction, locked, ordered.leases, accepted);
   const advances = advancesOf(locked, ordered.leases);
-  const results = await settle(accepted, { advances });
-  const confirmations = await confirmLeases(transaction, locked, ordered.leases);
+  const settled = await settleLocked(transaction, locked, accepted, { advances, ...options });
+  const confirmed = await passNamedLeases(transaction, locked, ordered.leases);
+  const results = follow === undefined ? settled : await follow(accepted, settled);
+  const confirmations = await confirmLeases(transaction, locked, confirmed);
   const resultOf = new Map(accepted.map((item, place) => [item, results[place]]));
   return {
     settled: items.map((item) => resultOf.get(item) ?? { refusal: required(ordered.conflicts.get(item)) }),
@@ -170,12 +180,14 @@ const advancesOf = ({ tasks }: LockedTasks, leases: readonly ReportedLease[]): M
     ),
   );
 
-/** Writes the leases that go on, and tells their workers which members they may still start. */
-const confirmLeases = async (
-  { sql, cache }: TaskTransaction,
+type ConfirmedLease = ReportedLease & { readonly after: Lease };
+
+/** Writes the leases that go on. */
+const passNamedLeases = async (
+  { sql }: TaskTransaction,
   locked: LockedTasks,
   leases: readonly ReportedLease[],
-): Promise<Map<NamedMember, Confirmation>> => {
+): Promise<ConfirmedLease[]> => {
   const confirmed = leases
     .filter(({ named }) => named.length > 0)
     .map((reported) => ({ ...reported, after: leaseAfter(locked, reported) }));
@@ -184,6 +196,16 @@ const confirmLeases = async (
     sql,
     lasting.map(({ lease, after }) => ({ ...after, keepsProgress: after.taskId === lease.taskId })),
   );
+  return confirmed;
+};
+
+/** Tells the workers of the leases that go on which members they may still start. */
+const confirmLeases = async (
+  { sql, cache }: TaskTransaction,
+  locked: LockedTasks,
+  confirmed: readonly ConfirmedLease[],
+): Promise<Map<NamedMember, Confirmation>> => {
+  const lasting = confirmed.filter(({ ids }) => ids.length > 0);
   const confirmedAtMs = performance.now();
   const standing = await readStandingIds(
     sql,
