@@ -22,7 +22,11 @@ export function applyChange(
     if (task.state === 'ENQUEUED')
       timesBefore.set(task, isEligible(installation, task) ? task.scheduledAtMs : null);
 
+  const countBefore = installation.tasks.length;
   change();
+  // F2: a follow-up arrives while its origin is still in progress, so it waits like any other member.
+  for (const task of installation.tasks.slice(countBefore))
+    if (task.followsFrom !== null && task.restartedFrom === null) timesBefore.set(task, null);
 
   const promotedIn = new Set<string>();
   for (const task of installation.tasks) {
@@ -74,7 +78,7 @@ type Arrival = Pick<
 > &
   Partial<Task>;
 
-/** Adds a task with the next id, attempt 0 and no lease. */
+/** Adds a task with attempt 0 and no lease, by default with the next id. */
 export function arrive(installation: Installation, arrival: Arrival): Task {
   const task: Task = {
     state: 'ENQUEUED',
@@ -88,11 +92,12 @@ export function arrive(installation: Installation, arrival: Arrival): Task {
     firstToken: null,
     restartedFrom: null,
     forwardedFrom: null,
+    followsFrom: null,
     replacedBy: null,
-    ...arrival,
     id: installation.nextId,
+    ...arrival,
   };
-  installation.nextId += 1;
+  installation.nextId = Math.max(installation.nextId, task.id + 1);
   installation.tasks.push(task);
   return task;
 }

@@ -2,6 +2,8 @@ import type { Backoff, Settlement } from './installation.js';
 
 /** A task as a producer sends it. Without `scheduledAtMs` it is scheduled at its arrival (R4). */
 export interface NewTask {
+  /** The id that the service gave it; without one it gets the next id of the model. */
+  id?: number;
   queue: string;
   threadId: string | null;
   scheduledAtMs?: number;
@@ -12,6 +14,15 @@ export interface NewTask {
   dedupKey?: string;
   priority?: number;
   limitKey?: string;
+}
+
+/** A task that a completion carries. */
+export interface FollowUp extends Omit<NewTask, 'queue'> {
+  queue?: string;
+  /** Whether its key must not stand for a task with other content. */
+  isCompared?: boolean;
+  /** The instant of its arrival, if that is later in the transaction than the completion. */
+  arrivedAtMs?: number;
 }
 
 /** The proof of a lease (R12). */
@@ -30,6 +41,7 @@ export interface Failure extends LeaseProof {
 /** A completed attempt as its worker reports it. */
 export interface Completion extends LeaseProof {
   result?: unknown;
+  followUps?: readonly FollowUp[];
 }
 
 /** A lease that its worker extends, with the progress that it reports. */
@@ -95,6 +107,7 @@ export interface Accepted {
   promoted?: number;
   /** The members that the worker may start next (A2, A5). */
   reservedIds?: readonly number[];
+  followUpIds?: readonly number[];
   /** Set if an earlier task of the same `dedupKey` stands for the item. */
   deduplicated?: true;
 }
@@ -109,6 +122,8 @@ export interface Refused {
     | 'already_settled'
     | 'already_restarted'
     | 'task_not_enqueued'
+    | 'queue_not_found'
+    | 'dedup_conflict'
     | 'conflict';
   outcome?: Settlement['outcome'];
   newId?: number;

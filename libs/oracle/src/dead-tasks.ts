@@ -31,6 +31,7 @@ export function restart(
         backoff,
         scheduledAtMs: Math.max(nowMs, request.scheduledAtMs ?? nowMs),
         restartedFrom: id,
+        followsFrom: dead.followsFrom,
       });
       if (installation.holds.some(({ deadId }) => deadId === id)) {
         restarted.isPinned = true;

@@ -1,6 +1,6 @@
 import { applyChange, arrive } from './changes.js';
-import type { ItemResult, NewTask } from './commands.js';
-import { type Installation, queueNamed } from './installation.js';
+import type { Accepted, NewTask } from './commands.js';
+import { type Installation, queueNamed, type Task } from './installation.js';
 
 /** The name of a thread with its scope, so that equal ids in two scopes differ. */
 export function threadName(
@@ -25,15 +25,20 @@ function timeOfArrival(installation: Installation, thread: string | null, nowMs:
   return last.atMs;
 }
 
-/** The first task of a key whose window is open; undefined without such a key. */
-function firstOfKey(
-  installation: Installation,
-  { queue, dedupKey }: NewTask,
-  nowMs: number,
-): number | undefined {
+const contentOf = ({ threadId, type = null, payload = null }: NewTask): string =>
+  JSON.stringify([threadId, type, payload]);
+
+/** The key of a task, if its window is open. */
+function openKey(installation: Installation, { queue, dedupKey }: NewTask, nowMs: number) {
   if (dedupKey === undefined || queueNamed(installation, queue).dedupWindowMs === 0) return undefined;
   const known = installation.dedupKeys.find((one) => one.queue === queue && one.key === dedupKey);
-  return known !== undefined && known.expiresAtMs > nowMs ? known.taskId : undefined;
+  return known !== undefined && known.expiresAtMs > nowMs ? known : undefined;
+}
+
+/** Whether the key of a task stands for a task with another thread, type or payload. */
+export function differsFromFirst(installation: Installation, item: NewTask, nowMs: number): boolean {
+  const known = openKey(installation, item, nowMs);
+  return known !== undefined && known.content !== contentOf(item);
 }
 
 /** Opens the window of a task's key, if it has one. */
@@ -43,35 +48,49 @@ function openWindow(installation: Installation, item: NewTask, taskId: number, n
   if (dedupKey === undefined || dedupWindowMs === 0) return;
   installation.dedupKeys = [
     ...installation.dedupKeys.filter((one) => one.queue !== queue || one.key !== dedupKey),
-    { queue, key: dedupKey, taskId, expiresAtMs: nowMs + dedupWindowMs },
+    { queue, key: dedupKey, taskId, content: contentOf(item), expiresAtMs: nowMs + dedupWindowMs },
   ];
 }
 
-/** Enqueues a batch in request order. Each result has the id and the time of the task, or the first task of its key. */
-export function enqueue(installation: Installation, tasks: readonly NewTask[], nowMs: number): ItemResult[] {
-  return tasks.map((item): ItemResult => {
-    const first = firstOfKey(installation, item, nowMs);
-    if (first !== undefined) return { id: first, status: 'ok', deduplicated: true };
-    const queue = queueNamed(installation, item.queue);
-    const thread = threadName(installation, item.queue, item.threadId);
-    const id = installation.nextId;
-    let scheduledAtMs = item.scheduledAtMs ?? nowMs;
-    applyChange(installation, nowMs, () => {
-      if (item.scheduledAtMs === undefined) scheduledAtMs = timeOfArrival(installation, thread, nowMs);
-      const { maxAttempts = queue.maxAttempts, backoff = null, type = null, payload = null } = item;
-      arrive(installation, {
-        queue: item.queue,
-        thread,
-        type,
-        payload,
-        priority: item.priority ?? 5,
-        limitKey: item.limitKey ?? null,
-        scheduledAtMs,
-        maxAttempts,
-        backoff,
-      });
-    });
-    openWindow(installation, item, id, nowMs);
-    return { id, status: 'ok', scheduledAtMs };
+/** Adds a task as part of a change. The result has its id and time, or the id of the first task of its key. */
+export function admit(
+  installation: Installation,
+  item: NewTask,
+  nowMs: number,
+  links: Partial<Task> = {},
+): Accepted {
+  const first = openKey(installation, item, nowMs);
+  if (first !== undefined) return { id: first.taskId, status: 'ok', deduplicated: true };
+  const queue = queueNamed(installation, item.queue);
+  const thread = threadName(installation, item.queue, item.threadId);
+  const scheduledAtMs = item.scheduledAtMs ?? timeOfArrival(installation, thread, nowMs);
+  const { id = installation.nextId, maxAttempts = queue.maxAttempts, backoff = null } = item;
+  arrive(installation, {
+    id,
+    queue: item.queue,
+    thread,
+    type: item.type ?? null,
+    payload: item.payload ?? null,
+    priority: item.priority ?? 5,
+    limitKey: item.limitKey ?? null,
+    scheduledAtMs,
+    maxAttempts,
+    backoff,
+    ...links,
   });
+  openWindow(installation, item, id, nowMs);
+  return { id, status: 'ok', scheduledAtMs };
+}
+
+/** Enqueues a batch in request order. */
+export function enqueue(
+  installation: Installation,
+  tasks: readonly NewTask[],
+  nowMs: number,
+  links: Partial<Task> = {},
+): Accepted[] {
+  const results: Accepted[] = [];
+  for (const item of tasks)
+    applyChange(installation, nowMs, () => results.push(admit(installation, item, nowMs, links)));
+  return results;
 }

@@ -99,6 +99,8 @@ export interface Task {
   firstToken: number | null;
   restartedFrom: number | null;
   forwardedFrom: number | null;
+  /** The task whose completion carried it (F2). */
+  followsFrom: number | null;
   /** The task that replaces a RESTARTED or FORWARDED one. */
   replacedBy: number | null;
 }
@@ -114,6 +116,8 @@ interface DedupKey {
   queue: string;
   key: string;
   taskId: number;
+  /** The thread, type and payload of that task at its enqueue. */
+  content: string;
   expiresAtMs: number;
 }
 

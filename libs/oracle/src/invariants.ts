@@ -327,10 +327,14 @@ const onlyTheNextAreReserved: StepRule = ({ results, nowMs, after }) =>
       .map((id) => `A5: task ${id} is reserved, and is not the next due member`);
   });
 
+/** F3: a member whose follow-ups are refused has started all the same. */
+const hasStarted = (result: ItemResult): boolean =>
+  result.status === 'ok' || result.code === 'queue_not_found' || result.code === 'dedup_conflict';
+
 const neighboursKeepTheirAttempts: StepRule = ({ before, command, results, after }) =>
   before.live
     .filter(({ id, attempt }) => (byId(after.live, id)?.attempt ?? attempt) !== attempt)
-    .filter(({ id }) => !results.some((result) => result.id === id && result.status === 'ok'))
+    .filter(({ id }) => !results.some((result) => result.id === id && hasStarted(result)))
     .map(({ id }) => `A3: ${command.kind} of other tasks changed the attempt of task ${id}`);
 
 const sharedLapsesAreFree: StepRule = ({ before, command, results, after }) => {

@@ -1,6 +1,7 @@
 import { applyItems } from './changes.js';
 import type { Accepted, Completion, ItemResult, ReportItem } from './commands.js';
 import { failAttempt } from './failures.js';
+import { admitFollowUps, refusalsOfFollowUps } from './follow-ups.js';
 import { blocksThread } from './holds.js';
 import { type Installation, type Lease, queueNamed, type Task } from './installation.js';
 import { expiry, proveLease } from './leases.js';
@@ -12,25 +13,32 @@ export function report(
   items: readonly ReportItem[],
   nowMs: number,
 ): ItemResult[] {
+  const refusals = refusalsOfFollowUps(installation, items, nowMs);
   const turns = new Map<ReportItem, { lease: Lease; member: Task } | 'conflict'>();
   for (const token of new Set(items.map((item) => item.token))) {
     const holder = holderOf(installation, token);
     if (holder === undefined) continue;
     const line = lineOf(installation, holder);
     const own = items.filter((item) => item.token === token);
-    const isAccepted = isInOrder(line, own);
+    // F3: a report ends at an item whose follow-ups are refused.
+    const refusedAt = own.findIndex((item) => refusals.has(item));
+    const counted = refusedAt === -1 ? own : own.slice(0, refusedAt + 1);
+    const isAccepted = isInOrder(line, counted);
     for (const item of own) {
       const member = line.find(({ id }) => id === item.id);
-      if (member === undefined) continue;
-      if (!isAccepted) turns.set(item, 'conflict');
+      if (!counted.includes(item) && (member !== undefined || item.verb === 'running'))
+        turns.set(item, 'conflict');
+      else if (member === undefined) continue;
+      else if (!isAccepted) turns.set(item, 'conflict');
       else if (member !== holder.task && own.find(({ id }) => id === item.id) === item)
         turns.set(item, { lease: holder.lease, member });
     }
   }
   return applyItems(installation, items, nowMs, (item) => {
     const turn = turns.get(item);
-    if (turn === 'conflict') return { id: item.id, status: 'error', code: turn };
-    if (turn !== undefined) passLease(turn.lease, turn.member, nowMs);
+    if (turn !== undefined && turn !== 'conflict') passLease(turn.lease, turn.member, nowMs);
+    const code = refusals.get(item) ?? (turn === 'conflict' ? turn : undefined);
+    if (code !== undefined) return { id: item.id, status: 'error', code };
     const held = proveLease(installation, item);
     if ('status' in held) return held;
     if (item.verb !== 'running') held.task.lease = null;
@@ -46,9 +54,11 @@ function applyItem(
 ): Partial<Accepted> {
   const { task, lease } = held;
   switch (item.verb) {
-    case 'complete':
+    case 'complete': {
+      const followUpIds = admitFollowUps(installation, task, item.followUps ?? [], nowMs);
       complete(installation, held, item, nowMs);
-      return {};
+      return followUpIds.length === 0 ? {} : { followUpIds };
+    }
     case 'fail': {
       const result = failAttempt(installation, task, item, nowMs);
       task.settlements = [...task.settlements, { token: lease.token, outcome: result.outcome }];

@@ -1,4 +1,12 @@
-import type { Command, Failure, ItemResult, LeaseProof, NewTask, ReportItem } from './commands.js';
+import type {
+  Command,
+  Completion,
+  Failure,
+  ItemResult,
+  LeaseProof,
+  NewTask,
+  ReportItem,
+} from './commands.js';
 import { type Installation, newInstallation, type Queue, type QueueSettings } from './installation.js';
 import { brokenByStep, brokenInvariants, type LiveTask, type Observation, observe } from './invariants.js';
 import { perform } from './model.js';
@@ -83,6 +91,19 @@ function newTasks(text: string): NewTask[] {
   }));
 }
 
+/** The completions of `complete 1#1 2#2 then T,- into r`. The last one carries the follow-ups. */
+function completions(text: string): Completion[] {
+  const [own = '', tasks] = text.split(' then ');
+  const items = proofs(own);
+  if (tasks === undefined) return items;
+  const followUps = newTasks(`enqueue ${tasks}`).map(({ queue, ...task }) => ({
+    ...task,
+    ...(tasks.includes('into') && { queue }),
+    isCompared: true,
+  }));
+  return items.map((item) => (item === items.at(-1) ? { ...item, followUps } : item));
+}
+
 function failures(text: string): Failure[] {
   const after = numberAfter(text, 'after', 'retryAfterMs');
   return proofs(text).map((proof) => ({ ...proof, ...after, retryable: !text.includes('for good') }));
@@ -90,9 +111,9 @@ function failures(text: string): Failure[] {
 
 /** The items of `report complete 1#1 2#1, fail 3#1 for good, running 4#1 alone`. */
 function reportItems(text: string): ReportItem[] {
-  return text.split(',').flatMap((part): ReportItem[] => {
+  return text.split(', ').flatMap((part): ReportItem[] => {
     if (part.includes('fail')) return failures(part).map((failure) => ({ ...failure, verb: 'fail' }));
-    if (part.includes('complete')) return proofs(part).map((proof) => ({ ...proof, verb: 'complete' }));
+    if (part.includes('complete')) return completions(part).map((item) => ({ ...item, verb: 'complete' }));
     return proofs(part).map((proof) => ({ ...proof, verb: 'running', handBack: part.includes('alone') }));
   });
 }
@@ -123,6 +144,7 @@ function parseCommand(text: string): Command {
       };
     }
     case 'complete':
+      return { kind, items: completions(text) };
     case 'undo':
     case 'keepalive':
       return { kind, items: proofs(text) };
@@ -169,6 +191,7 @@ function showResult(result: ItemResult): string {
       ? ''
       : ` until ${result.leaseExpiresAtMs}`,
     result.reservedIds === undefined ? '' : ` (${result.reservedIds.join(' ')})`,
+    result.followUpIds === undefined ? '' : ` then ${result.followUpIds.join(' ')}`,
     result.promoted === undefined ? '' : ` > ${result.promoted}`,
   ].join('');
   return `${result.id}${added === '' ? ' ok' : added}`;

@@ -1,0 +1,55 @@
+import type { FollowUp, Refused, ReportItem } from './commands.js';
+import { admit, differsFromFirst } from './enqueue.js';
+import { copyInstallation, type Installation, type Task } from './installation.js';
+import { holderOf, lineOf } from './reservation.js';
+
+/** F3: why the follow-ups of a completion cannot be enqueued; null if they can. It enqueues them on the way. */
+function tryFollowUps(
+  trial: Installation,
+  origin: Task,
+  followUps: readonly FollowUp[],
+  nowMs: number,
+): Refused['code'] | null {
+  const tasks = followUps.map((followUp) => ({ queue: origin.queue, ...followUp }));
+  if (tasks.some(({ queue }) => trial.queues.every(({ name }) => name !== queue))) return 'queue_not_found';
+  for (const task of tasks) {
+    if (task.isCompared === true && differsFromFirst(trial, task, nowMs)) return 'dedup_conflict';
+    admit(trial, task, nowMs);
+  }
+  return null;
+}
+
+/** F3: the completions of a call that are refused. A follow-up can conflict with an earlier one of the same call. */
+export function refusalsOfFollowUps(
+  installation: Installation,
+  items: readonly ReportItem[],
+  nowMs: number,
+): Map<ReportItem, Refused['code']> {
+  const refusals = new Map<ReportItem, Refused['code']>();
+  let accepted = installation;
+  for (const item of items) {
+    if (item.verb !== 'complete' || item.followUps === undefined) continue;
+    const holder = holderOf(installation, item.token);
+    const origin = holder && lineOf(installation, holder).find(({ id }) => id === item.id);
+    if (origin === undefined || [...refusals.keys()].some(({ token }) => token === item.token)) continue;
+    const trial = copyInstallation(accepted);
+    const code = tryFollowUps(trial, origin, item.followUps, nowMs);
+    if (code === null) accepted = trial;
+    else refusals.set(item, code);
+  }
+  return refusals;
+}
+
+/** F2: adds follow-ups in their order, and returns their ids. */
+export function admitFollowUps(
+  installation: Installation,
+  origin: Task,
+  followUps: readonly FollowUp[],
+  nowMs: number,
+): number[] {
+  const links = { followsFrom: origin.id };
+  return followUps.map(
+    (followUp) =>
+      admit(installation, { queue: origin.queue, ...followUp }, followUp.arrivedAtMs ?? nowMs, links).id,
+  );
+}
