@@ -36,6 +36,7 @@ import {
   type Entry,
   type Item,
   type QueueCommand,
+  type SentFollowUp,
   type SentTask,
   type ServiceResult,
 } from './history.js';
@@ -51,6 +52,7 @@ const itemResult = z.object({
   newId: z.string().optional(),
   promoted: z.string().optional(),
   reservedIds: z.array(z.string()).optional(),
+  followUpIds: z.array(z.string()).optional(),
 });
 const results = z.object({ results: z.array(z.union([itemResult, itemRefusal])) });
 const batchResponse = z.object({ tasks: z.array(enqueuedTask) });
@@ -64,6 +66,7 @@ const serviceResultOf = (given: z.output<typeof itemResult>): ServiceResult => (
   ...(given.newId === undefined ? {} : { newId: Number(given.newId) }),
   ...(given.promoted === undefined ? {} : { promoted: Number(given.promoted) }),
   ...(given.reservedIds === undefined ? {} : { reservedIds: given.reservedIds.map(Number) }),
+  ...(given.followUpIds === undefined ? {} : { followUpIds: given.followUpIds.map(Number) }),
 });
 
 const enqueuedTaskOf = (given: z.output<typeof enqueuedTask>): EnqueuedTask => {
@@ -96,10 +99,12 @@ const timeBody = (scheduledAtMs: number | undefined): object =>
   scheduledAtMs === undefined ? {} : { scheduledAt: isoTime(scheduledAtMs) };
 
 /** A key that is no marker belongs to several tasks: the model lets the key alone decide. */
-const sentBody = ({ marker, scheduledAtMs, ...sent }: SentTask): object => ({
+const sentBody = ({ marker, scheduledAtMs, isCompared, ...sent }: SentFollowUp): object => ({
   payload: marker,
   ...sent,
-  ...(sent.dedupKey === undefined || sent.dedupKey === marker ? {} : { dedupMatch: 'key' }),
+  ...(sent.dedupKey === undefined || sent.dedupKey === marker || isCompared === true
+    ? {}
+    : { dedupMatch: 'key' }),
   ...timeBody(scheduledAtMs),
 });
 
@@ -109,6 +114,8 @@ export const usualErrorType = 'OnPurpose';
 const itemBody = (item: Extract<Item, { token: number }>): object => {
   const { verb: _verb, id, token, ...options } = item;
   const lease = { id: String(id), leaseToken: String(token) };
+  if (item.verb === 'complete' && item.followUps !== undefined)
+    return { ...lease, ...options, followUps: item.followUps.map(sentBody) };
   if (item.verb !== 'fail') return { ...lease, ...options };
   const { retryable, retryAfterMs, errorType = usualErrorType } = item;
   const error = { message: 'A failure on purpose.', type: errorType };

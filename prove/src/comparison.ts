@@ -165,13 +165,14 @@ export interface Expected {
 }
 
 /** The instants of a call's effects by the database's clock, from its response, or else from its start. */
-const instantsOf = (model: Model, { request, response, startedAtMs }: Entry) => {
+const instantsOf = (model: Model, { request, response, startedAtMs }: Entry, stored: FollowUpInstants) => {
   const startMs = Math.floor(startedAtMs);
   const [claimed] = response?.claimed ?? [];
   const queue = model.queues.find(({ name }) => name === request.queue);
-  const ofItems = request.items.flatMap(
-    (item, index) => instantFrom(model, item, response?.results[index]) ?? [],
-  );
+  const ofItems = [
+    ...request.items.flatMap((item, index) => instantFrom(model, item, response?.results[index]) ?? []),
+    ...[stored.startedAtMs, stored.arrivedAtMs].filter((atMs) => atMs !== undefined),
+  ];
   const termMs = queue === undefined ? 0 : leaseTermMs(queue, request.claim?.keepaliveTimeoutMs);
   return {
     arrivalMs: response?.enqueued.find(({ deduplicated }) => deduplicated !== true)?.enqueuedAtMs ?? startMs,
@@ -209,10 +210,69 @@ const newTaskOf = (
   ...(limitKey === undefined ? {} : { limitKey }),
 });
 
+/** The items of a call. Each follow-up has its payload, and the id of the response if that id is new. */
+const itemsForModel = (
+  model: Model,
+  { request, response }: Entry,
+  { arrivedAtMs }: FollowUpInstants,
+): Item[] => {
+  const known = new Set(model.tasks.map(({ id }) => id));
+  return request.items.map((item, index) => {
+    if (item.verb !== 'complete' || item.followUps === undefined) return item;
+    const followUps = item.followUps.map((followUp, place) => {
+      const id = response?.results[index]?.followUpIds?.[place];
+      const isNew = id !== undefined && !known.has(id);
+      if (isNew) known.add(id);
+      return {
+        ...followUp,
+        payload: followUp.marker,
+        ...(isNew && { id }),
+        ...(arrivedAtMs !== undefined && { arrivedAtMs }),
+      };
+    });
+    return { ...item, followUps };
+  });
+};
+
+/** The instants of a call with follow-ups. No response has them, but the tasks show them. */
+export interface FollowUpInstants {
+  /** When its follow-ups arrived. */
+  readonly arrivedAtMs?: number;
+  /** When a refused member became the task in progress (F3). */
+  readonly startedAtMs?: number;
+}
+
+export const readFollowUpInstants = async (
+  { model }: ModelWorld,
+  { response, request }: Entry,
+  reader: ApiReader,
+): Promise<FollowUpInstants> => {
+  const results = response?.results ?? [];
+  const newId = results
+    .flatMap(({ followUpIds = [] }) => followUpIds)
+    .find((id) => taskNamed(model, id) === undefined);
+  const refused = request.items.find(
+    ({ id }, index) =>
+      taskNamed(model, id)?.lease === null &&
+      ['queue_not_found', 'dedup_conflict'].includes(results[index]?.code ?? ''),
+  );
+  const arrivedAt = newId === undefined ? undefined : (await reader.task(newId))?.enqueuedAt;
+  const startedAt = refused && (await reader.task(refused.id))?.lease?.startedAt;
+  return {
+    ...(arrivedAt !== undefined && { arrivedAtMs: Date.parse(arrivedAt) }),
+    ...(startedAt !== undefined && { startedAtMs: Date.parse(startedAt) }),
+  };
+};
+
 /** Performs an answered call on the model at its instants, with the ids and tokens of its response. */
-export const performOnModel = ({ model, restartTimes }: ModelWorld, entry: Entry): Expected => {
-  const { request, response } = entry;
-  const { arrivalMs, changeMs, ofItems, claimMs } = instantsOf(model, entry);
+export const performOnModel = (
+  { model, restartTimes }: ModelWorld,
+  entry: Entry,
+  instants: FollowUpInstants = {},
+): Expected => {
+  const { response } = entry;
+  const request = { ...entry.request, items: itemsForModel(model, entry, instants) };
+  const { arrivalMs, changeMs, ofItems, claimMs } = instantsOf(model, entry, instants);
   const enqueued = request.sent.flatMap((sent, index) => {
     const accepted = response?.enqueued[index];
     if (accepted !== undefined && accepted.deduplicated !== true) model.nextId = accepted.id;
@@ -512,6 +572,7 @@ const expectedFields = (model: Model, task: Task): Readonly<Record<string, strin
     payload: textOf(task.payload),
     result: task.state === 'COMPLETED' ? textOf(task.result) : '-',
     restartedFrom: String(task.restartedFrom ?? '-'),
+    followsFrom: String(task.followsFrom ?? '-'),
     restartedAs: successorOf(task, 'RESTARTED'),
     forwardedAs: successorOf(task, 'FORWARDED'),
     deadLetter:
@@ -529,6 +590,7 @@ const reportedFields = (detail: TaskDetail): Readonly<Record<string, string>> =>
     payload: textOf(payload),
     result: textOf(result),
     restartedFrom: detail.restartedFrom ?? '-',
+    followsFrom: detail.followsFrom ?? '-',
     restartedAs: detail.restartedAs ?? '-',
     forwardedAs: detail.forwardedAs ?? '-',
     deadLetter:

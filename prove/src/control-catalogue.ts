@@ -37,6 +37,7 @@ export interface Control {
     | 'breaker'
     | 'hot-threads'
     | 'push'
+    | 'pipelines'
     | 'early-tasks'
     | 'snapshot';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
@@ -629,6 +630,38 @@ export const controls: readonly Control[] = [
     reason: /^order: /,
     trouble: 'none',
     workload: 'snapshot',
+    needsMinutes: true,
+  },
+  {
+    name: 'a completion that is not accepted stores its follow-ups',
+    layers: wrongApi(
+      'core/change/follow-ups.js',
+      'result.refusal !== null || task === undefined ||',
+      'task === undefined || followUps instanceof SpoolError ||',
+    ),
+    reason: /^F1: .* was enqueued more than once/,
+    trouble: 'none',
+    workload: 'pipelines',
+    needsMinutes: true,
+  },
+  {
+    name: 'a completion is accepted without its refused follow-ups',
+    layers: [
+      {
+        name: 'the refusal',
+        edits: [
+          api('core/change/follow-up-targets.js', 'if (error === null) continue;', 'continue;'),
+          api(
+            'core/change/follow-ups.js',
+            'if (followUps instanceof SpoolError) throw followUps;',
+            'if (followUps instanceof SpoolError) return [];',
+          ),
+        ],
+      },
+    ],
+    reason: /^F1: .* never came/,
+    trouble: 'none',
+    workload: 'pipelines',
     needsMinutes: true,
   },
   {

@@ -20,9 +20,21 @@ export interface SentTask {
   readonly limitKey?: string;
 }
 
+/** A task that a completion carries. With `isCompared`, its `dedupKey` conflicts with that of any other task. */
+export interface SentFollowUp extends SentTask {
+  readonly queue?: string;
+  readonly isCompared?: boolean;
+}
+
 /** An item of a call: an action on one task. */
 export type Item =
-  | { readonly verb: 'complete'; readonly id: number; readonly token: number; readonly result?: string }
+  | {
+      readonly verb: 'complete';
+      readonly id: number;
+      readonly token: number;
+      readonly result?: string;
+      readonly followUps?: readonly SentFollowUp[];
+    }
   | {
       readonly verb: 'fail';
       readonly id: number;
@@ -124,6 +136,7 @@ export interface ServiceResult {
   readonly newId?: number;
   readonly promoted?: number;
   readonly reservedIds?: readonly number[];
+  readonly followUpIds?: readonly number[];
 }
 
 /** The response to a call, in the order of its request. */
@@ -195,8 +208,10 @@ export class Recorder {
     const ids = new Set<number>();
     for (const { response } of this.entries) {
       for (const { id } of response?.enqueued ?? []) ids.add(id);
-      for (const { newId, status } of response?.results ?? [])
+      for (const { newId, status, followUpIds = [] } of response?.results ?? []) {
         if (status === 'ok' && newId !== undefined) ids.add(newId);
+        for (const id of followUpIds) ids.add(id);
+      }
     }
     return ids;
   }

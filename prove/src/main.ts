@@ -19,6 +19,7 @@ import { writeDocument } from './report.js';
 import { run, type StageRun } from './run.js';
 import { snapshotStage } from './snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
+import { stepsStage } from './steps-stage.js';
 import { minuteMs } from './time.js';
 import { steadyTraffic } from './traffic.js';
 
@@ -31,6 +32,7 @@ const stages: readonly Stage[] = [
   shortFaultsStage,
   limitsStage,
   hotThreadsStage,
+  stepsStage,
   snapshotStage,
   pushStage,
   purgesStage,

@@ -12,11 +12,13 @@ import { HotTraffic } from './hot-traffic.js';
 import { checkRows, type Installation } from './installation.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { leaveDeadEntries, underSnapshot } from './open-snapshot.js';
+import { PipelineTraffic } from './pipeline-traffic.js';
 import { purgeWhile } from './purges.js';
 import { pushEnvironment, PushTraffic } from './push-traffic.js';
 import { compareWithOracle } from './random-histories.js';
 import { Random } from './random.js';
 import type { ControlRun, Stage, StageContext } from './stage.js';
+import type { StepTraffic } from './step-traffic.js';
 import { checkTraffic, controlTraffic, Traffic, trafficQueues } from './traffic.js';
 import path from 'node:path';
 
@@ -199,7 +201,7 @@ const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Find
 const purgeCalls = 9;
 
 const press = async (
-  traffic: LimitedTraffic | BreakerTraffic | HotTraffic | PushTraffic,
+  traffic: LimitedTraffic | BreakerTraffic | HotTraffic | PushTraffic | StepTraffic,
 ): Promise<Finding[]> => {
   await traffic.prepare();
   const untilMs = performance.now() + 2 * sliceMs;
@@ -251,6 +253,7 @@ const runModified = async (
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));
+      if (workload === 'pipelines') return await press(new PipelineTraffic(installation, new Random(seed)));
       if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)

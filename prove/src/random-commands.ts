@@ -98,26 +98,27 @@ const newTask = fc.record({
   limitKey: fc.constantFrom(null, 'x', 'x', 'y'),
 });
 
+type TaskChoices = typeof newTask extends fc.Arbitrary<infer Choices> ? Choices : never;
+
+const sentTaskOf = (world: ModelWorld, task: TaskChoices): SentTask => ({
+  marker: newMarker(),
+  threadId: world.thread(task.thread),
+  ...timeAfter(task.offset),
+  ...(task.attempts === null ? {} : { maxAttempts: task.attempts }),
+  ...(task.type === null ? {} : { type: task.type }),
+  ...(task.backoff === null ? {} : { backoff: task.backoff }),
+  ...(task.key === null ? {} : { dedupKey: task.key }),
+  ...(task.priority === null ? {} : { priority: task.priority }),
+  ...(task.limitKey === null ? {} : { limitKey: task.limitKey }),
+});
+
 const enqueue = fc
   .record({ queue: choice, tasks: fc.array(newTask, { minLength: 1, maxLength: 4 }) })
-  .map(({ queue, tasks }): RandomCommand => {
-    const sentIn = (world: ModelWorld): SentTask[] =>
-      tasks.map((task) => ({
-        marker: newMarker(),
-        threadId: world.thread(task.thread),
-        ...timeAfter(task.offset),
-        ...(task.attempts === null ? {} : { maxAttempts: task.attempts }),
-        ...(task.type === null ? {} : { type: task.type }),
-        ...(task.backoff === null ? {} : { backoff: task.backoff }),
-        ...(task.key === null ? {} : { dedupKey: task.key }),
-        ...(task.priority === null ? {} : { priority: task.priority }),
-        ...(task.limitKey === null ? {} : { limitKey: task.limitKey }),
-      }));
-    return {
-      name: `enqueue ${tasks.length}`,
-      toAction: (world) => call({ queue: world.queue(queue), sent: sentIn(world) }),
-    };
-  });
+  .map(({ queue, tasks }): RandomCommand => ({
+    name: `enqueue ${tasks.length}`,
+    toAction: (world) =>
+      call({ queue: world.queue(queue), sent: tasks.map((task) => sentTaskOf(world, task)) }),
+  }));
 
 const claimOf = (max: number, dice: number): ClaimRequest => ({
   max,
@@ -241,6 +242,47 @@ const report = fc
         claim: wanted,
       });
     },
+  }));
+
+const followUp = fc.record({
+  task: newTask,
+  queue: fc.constantFrom(null, null, null, null, null, 0, 0, 1, 1, 2, 2, 'unknown'),
+  isCompared: fc.boolean(),
+});
+
+/** The same command, whose completions carry follow-ups (F1 to F3). It names each task once. */
+const withFollowUps = (commands: fc.Arbitrary<RandomCommand>): fc.Arbitrary<RandomCommand> =>
+  fc
+    .record({
+      command: commands,
+      sets: fc.array(fc.array(followUp, { maxLength: 3 }), { minLength: 4, maxLength: 4 }),
+    })
+    .map(({ command, sets }) => ({
+      name: `${command.name} with follow-ups`,
+      toAction: (world) => {
+        const action = command.toAction(world);
+        if (action.kind !== 'call') return action;
+        const items = action.request.items
+          .filter(({ id }, index, all) => all.findIndex((first) => first.id === id) === index)
+          .map((item, index): Item => {
+            const followUps = (sets[index] ?? []).map(({ task, queue, isCompared }) => ({
+              ...sentTaskOf(world, task),
+              ...(queue !== null && { queue: typeof queue === 'string' ? queue : world.queue(queue) }),
+              isCompared,
+            }));
+            return item.verb === 'complete' && followUps.length > 0 ? { ...item, followUps } : item;
+          });
+        return call({ ...action.request, items });
+      },
+    }));
+
+/** It has no failures, because a task that the same call forwards has no known place among the follow-ups. */
+const completeAndTake = fc
+  .record({ queue: choice, chosen: choices, claim })
+  .map(({ queue, chosen, claim: wanted }): RandomCommand => ({
+    name: 'complete and take',
+    toAction: (world) =>
+      call({ queue: world.queue(queue), items: proofsIn(world, chosen).map(completionOf), claim: wanted }),
   }));
 
 const release = fc
@@ -377,6 +419,8 @@ const usualCommands = [
   { weight: 6, arbitrary: dequeue },
   { weight: 1, arbitrary: wait },
   { weight: 3, arbitrary: complete },
+  { weight: 2, arbitrary: withFollowUps(complete) },
+  { weight: 2, arbitrary: withFollowUps(completeAndTake) },
   { weight: 4, arbitrary: fail },
   { weight: 2, arbitrary: exchange },
   { weight: 1, arbitrary: report },
@@ -518,7 +562,8 @@ const hotThread = fc
     dice: fc.nat(2),
     commands: fc.array(
       fc.oneof(
-        { weight: 8, arbitrary: report },
+        { weight: 6, arbitrary: report },
+        { weight: 4, arbitrary: withFollowUps(report) },
         deletion,
         reschedule,
         enqueue,

@@ -14,8 +14,10 @@ import {
   compareTimes,
   type CompletedOperation,
   findDetailDifferences,
+  type FollowUpInstants,
   ModelWorld,
   performOnModel,
+  readFollowUpInstants,
 } from './comparison.js';
 import { countEntries, type Entry, type Finding, latenciesOf, nowMs, setClock } from './history.js';
 import type { Installation } from './installation.js';
@@ -277,14 +279,14 @@ class HistoryRun {
     if (entry.response === null) return [`the call ended with ${entry.status} (${entry.reason})`];
     for (const { id, token } of entry.response.claimed.flatMap((task) => [task, ...(task.reservation ?? [])]))
       this.world.leases.push({ id, token });
-    return this.compare(entry);
+    return this.compare(entry, await readFollowUpInstants(this.world, entry, this.reader));
   }
 
-  private compare(entry: Entry): string[] {
+  private compare(entry: Entry, instants: FollowUpInstants): string[] {
     const { model } = this.world;
     const { request, response } = entry;
     const disorder = this.findDisorder(restartsIn(request.items, response?.results ?? []));
-    const expected = performOnModel(this.world, entry);
+    const expected = performOnModel(this.world, entry, instants);
     const times = compareTimes(model, entry, expected);
     this.adjustExpiries(entry);
     if (response === null) return [];
@@ -438,7 +440,9 @@ class HistoryRun {
         return [lease.expiresAtMs, ...(namesMember && lease.reservation ? [lease.reservation.untilMs] : [])];
       return state === 'ENQUEUED' ? [eligibleAtMs, scheduledAtMs] : [];
     });
-    const keys = action?.kind === 'call' ? action.request.sent.flatMap(({ dedupKey }) => dedupKey ?? []) : [];
+    const { sent = [], items = [] } = action?.kind === 'call' ? action.request : {};
+    const followUps = items.flatMap((item) => (item.verb === 'complete' ? (item.followUps ?? []) : []));
+    const keys = [...sent, ...followUps].flatMap(({ dedupKey }) => dedupKey ?? []);
     const ofKeys = model.dedupKeys.filter(({ key }) => keys.includes(key));
     return [...ofTasks, ...ofKeys.map(({ expiresAtMs }) => expiresAtMs)];
   }

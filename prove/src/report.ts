@@ -87,7 +87,10 @@ const violations: readonly { readonly name: string; readonly matches: (finding: 
     matches: ({ rule }) => rule === 'repaired' || rule === 'refused',
   },
   { name: 'inconsistencies found by the consistency check', matches: ({ rule }) => rule === 'audit' },
-  { name: 'other violations of a rule', matches: ({ rule }) => /^(R(2|5|8|9|14|16)|L\d|A[2-7])$/.test(rule) },
+  {
+    name: 'other violations of a rule',
+    matches: ({ rule }) => /^(R(2|5|8|9|14|16)|L\d|A[2-7]|[FJE]\d)$/.test(rule),
+  },
 ];
 
 const violationsTable = ({ findings, counts }: RunTotals): string =>

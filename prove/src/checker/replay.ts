@@ -134,6 +134,7 @@ export const formatResult = (result: Partial<ServiceResult>): string =>
     result.outcome,
     result.scheduledAtMs,
     result.newId,
+    result.followUpIds?.join('+'),
     result.promoted,
     result.reservedIds?.join(),
   ]
