@@ -132,6 +132,8 @@ CREATE TABLE dead_tasks (
   `tags` TEXT,
   `refunded_attempts` SMALLINT UNSIGNED NOT NULL DEFAULT 0,
   `follows_from` BIGINT,
+  `join_id` BIGINT,
+  `ended_join` TEXT,
   PRIMARY KEY (id),
   KEY dead_tasks_by_death (died_at, id),
   KEY dead_tasks_by_group (error_group, died_at, id),
@@ -260,6 +262,8 @@ CREATE TABLE finished_tasks (
   `first_token` BIGINT,
   `follows_from` BIGINT,
   `follow_up_ids` TEXT CHARACTER SET ascii,
+  `join_id` BIGINT,
+  `ended_join` TEXT,
   PRIMARY KEY (id),
   KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key)
 );
@@ -276,6 +280,42 @@ CREATE TABLE installation_keys (
   `purpose` VARCHAR(20) CHARACTER SET ascii NOT NULL,
   `secret` BINARY(32) NOT NULL,
   PRIMARY KEY (purpose)
+);
+
+CREATE TABLE join_counts (
+  `join_id` BIGINT NOT NULL,
+  `slot` SMALLINT UNSIGNED NOT NULL,
+  `live` BIGINT NOT NULL,
+  `completed` BIGINT NOT NULL,
+  `dead` BIGINT NOT NULL,
+  `removed` BIGINT NOT NULL,
+  `in_dlq` BIGINT NOT NULL,
+  PRIMARY KEY (join_id, slot)
+);
+
+CREATE TABLE join_tasks (
+  `join_id` BIGINT NOT NULL,
+  `task_id` BIGINT NOT NULL,
+  PRIMARY KEY (join_id, task_id)
+);
+
+CREATE TABLE joins (
+  `id` BIGINT NOT NULL AUTO_INCREMENT,
+  `queue_id` INT UNSIGNED NOT NULL,
+  `name` VARBINARY(400),
+  `state` VARCHAR(10) CHARACTER SET ascii NOT NULL,
+  `wait_for_dead` TINYINT NOT NULL,
+  `final_queue_id` INT UNSIGNED NOT NULL,
+  `final_task` TEXT NOT NULL,
+  `final_payload` MEDIUMTEXT NOT NULL,
+  `returns_count` BIGINT UNSIGNED NOT NULL DEFAULT 0,
+  `created_at` DATETIME(3) NOT NULL,
+  `closed_at` DATETIME(3),
+  `task_id` BIGINT,
+  `counts` VARCHAR(200) CHARACTER SET ascii,
+  PRIMARY KEY (id),
+  KEY joins_by_end (queue_id, closed_at),
+  KEY joins_by_state (state, id)
 );
 
 CREATE TABLE known_addresses (
@@ -641,6 +681,8 @@ CREATE TABLE tasks (
   `awaited` TINYINT NOT NULL DEFAULT 0,
   `possibly_run` TINYINT NOT NULL DEFAULT 0,
   `follows_from` BIGINT,
+  `join_id` BIGINT,
+  `ended_join` TEXT,
   PRIMARY KEY (id),
   KEY tasks_line (thread_key, scheduled_at, id),
   KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)

@@ -50,6 +50,10 @@ import { ConvertSecrets } from './features/encryption/convert-secrets.job.js';
 import { ChangeFeed } from './features/events/change-feed.js';
 import { EventsController } from './features/events/events.controller.js';
 import { EventsService } from './features/events/events.service.js';
+import { CloseJoins } from './features/joins/close-joins.job.js';
+import { JoinsController } from './features/joins/joins.controller.js';
+import { JoinsService } from './features/joins/joins.service.js';
+import { PruneJoins } from './features/joins/prune-joins.job.js';
 import { DequeueService } from './features/leases/dequeue.service.js';
 import { ExchangeService } from './features/leases/exchange.service.js';
 import { ExpireLeases } from './features/leases/expire-leases.job.js';
@@ -123,6 +127,7 @@ const controllers = [
   PushController,
   TasksController,
   ClaimController,
+  JoinsController,
   LeasesController,
   TaskLogsController,
   ThreadsController,
@@ -170,6 +175,7 @@ const services: Provider[] = [
   ForecastsService,
   IdentityProvider,
   InstallationCache,
+  JoinsService,
   KeepaliveService,
   LeaseCheckService,
   Claims,
@@ -244,6 +250,7 @@ const services: Provider[] = [
 ];
 
 const jobs = [
+  CloseJoins,
   ConvertSecrets,
   ExpireHolds,
   ExpireLeases,
@@ -253,6 +260,7 @@ const jobs = [
   MoveBookmarks,
   PruneFinished,
   PruneHousekeeping,
+  PruneJoins,
   ReconcileThreads,
   RecordStatistics,
   RecordWorkers,

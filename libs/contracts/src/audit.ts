@@ -28,6 +28,7 @@ export const auditTarget = z.object({
     'deploy',
     'alert-channel',
     'alert-silence',
+    'join',
   ]),
   id: z.string().nullable(),
 });

@@ -5,6 +5,7 @@ export * from './configuration-check.js';
 export * from './dead-task.js';
 export * from './error-summary.js';
 export * from './forecast.js';
+export * from './join.js';
 export * from './json.js';
 export * from './lease.js';
 export * from './limits.js';

@@ -14,6 +14,7 @@ export const healthProblemKind = z.enum([
   'silent-worker',
   'blocked-thread',
   'held-threads',
+  'blocked-join',
   'rising-error',
   'stopped-operation',
   'late-schedule',
@@ -34,7 +35,7 @@ export type HealthProblemSeverity = z.infer<typeof healthProblemSeverity>;
 
 /** The object that has a problem. */
 export const healthProblemSubject = z.object({
-  type: z.enum(['queue', 'thread', 'worker', 'dead-task-group', 'schedule', 'operation']),
+  type: z.enum(['queue', 'thread', 'worker', 'dead-task-group', 'schedule', 'operation', 'join']),
   id: z.string(),
   scope: queueName
     .nullable()

@@ -11,6 +11,7 @@ export const problemStatus = {
   thread_not_found: 404,
   operation_not_found: 404,
   schedule_not_found: 404,
+  join_not_found: 404,
   method_not_allowed: 405,
   not_acceptable: 406,
   request_timeout: 408,

@@ -47,6 +47,7 @@ export const auditAction = z.enum([
   'schedule.trigger',
   'schedule.backfill',
   'schedule.delete',
+  'join.delete',
   'operation.create',
   'operation.pause',
   'operation.resume',

@@ -4,6 +4,7 @@ import { auditRoutes } from './audit.js';
 import { configurationCheckRoutes } from './configuration-check.js';
 import { deadTaskRoutes } from './dead-task.js';
 import { forecastRoutes } from './forecast.js';
+import { joinRoutes } from './join.js';
 import { leaseRoutes } from './lease.js';
 import { healthProblemRoutes, monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation.js';
@@ -24,6 +25,7 @@ export const routes = {
   ...taskRoutes,
   ...leaseRoutes,
   ...taskLogRoutes,
+  ...joinRoutes,
   ...threadRoutes,
   ...threadHoldRoutes,
   ...forecastRoutes,

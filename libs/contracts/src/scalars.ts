@@ -156,6 +156,10 @@ export const apiKeyName = label('name', plainName).meta({ examples: ['billing'] 
 export const viewName = label('name', plainName).meta({ examples: ['Dead invoices'] });
 /** The note of a deploy. */
 export const deployNote = label('note', plainName).meta({ examples: ['billing 2.4.1'] });
+/** The id of a join. */
+export const joinId = decimalId('A join id');
+/** The name of a join, for people. */
+export const joinName = label('name').meta({ examples: ['invoices of March'] });
 /** The type of a task; workers choose its handler by it. */
 export const taskType = label('type').meta({ examples: ['send-webhook'] });
 /** A key that makes an enqueue idempotent within the queue's dedup window. */

@@ -4,6 +4,7 @@ import { pageOf, paging } from './paging.js';
 import { noMembers, route } from './route.js';
 import {
   decimalId,
+  joinId,
   limitKey,
   priorityText,
   queueName,
@@ -75,6 +76,7 @@ interface FilterValues extends StateQuery {
   readonly priority?: number;
   readonly limitKey?: string;
   readonly tag?: string;
+  readonly joinId?: string;
   readonly minAgeMs?: number;
   readonly maxAgeMs?: number;
 }
@@ -123,7 +125,7 @@ const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPar
 };
 
 const compileExact = (
-  name: 'priority' | 'limitKey' | 'tag',
+  name: 'priority' | 'limitKey' | 'tag' | 'joinId',
   { data, error }: z.ZodSafeParseResult<unknown>,
 ): CompiledPart =>
   error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
@@ -144,6 +146,8 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
       return compileExact('limitKey', limitKey.safeParse(value));
     case 'tag':
       return compileExact('tag', tag.safeParse(value));
+    case 'join':
+      return compileExact('joinId', joinId.safeParse(value));
     case 'age':
       return compileAge(value);
     case 'queue':
@@ -154,7 +158,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, tag, priority, key, worker, error, payload or age, ` +
+          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, payload or age, ` +
           `or put a text with a colon in quotes. For a tag, write tag:${key}:${value}.`,
       };
   }

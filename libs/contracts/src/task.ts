@@ -7,8 +7,11 @@ import { backoff, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
   dedupKey,
+  joinId,
+  joinName,
   leaseToken,
   limitKey,
+  orDefault,
   orUnset,
   priority,
   priorityText,
@@ -67,6 +70,14 @@ export type DeadLetterRecord = z.infer<typeof deadLetterRecord>;
 export const scheduledBy = z.object({ name: z.string(), dueAt: timestampOut });
 export type ScheduledBy = z.infer<typeof scheduledBy>;
 
+/** The tasks of a join by what became of them. A forwarded task is `dead`; a deleted or cancelled one is `removed` (J3). */
+export const joinCounts = z.object({ live: z.int(), completed: z.int(), dead: z.int(), removed: z.int() });
+export type JoinCounts = z.infer<typeof joinCounts>;
+
+/** The join whose end enqueued a task (J2). */
+export const endedJoin = z.object({ id: joinId, name: z.string().nullable(), counts: joinCounts });
+export type EndedJoin = z.infer<typeof endedJoin>;
+
 /** What a producer or a schedule may give a task, besides its payload, type, thread and time. */
 export const givenAttributes = {
   priority: orUnset(priority),
@@ -83,6 +94,8 @@ export const shownAttributes = {
   tags: z.array(z.string()).optional(),
   schedule: scheduledBy.optional(),
   followsFrom: taskId.optional().meta({ description: 'The task whose completion enqueued it (F2).' }),
+  joinId: joinId.optional().meta({ description: 'The join that it belongs to (J1).' }),
+  join: endedJoin.optional(),
 };
 
 /** The mark of A6. */
@@ -194,6 +207,18 @@ export type DedupMode = z.infer<typeof dedupMode>;
 
 const isUnset = (member: string) => ({ properties: { [member]: { type: 'null' } } });
 
+interface GivenTimes {
+  readonly scheduledAt?: number | undefined;
+  readonly delayMs?: number | undefined;
+}
+
+const timeRules = [
+  z.refine<GivenTimes>((given) => given.scheduledAt === undefined || given.delayMs === undefined, {
+    path: ['delayMs'],
+    message: 'Send "scheduledAt" or "delayMs", not both.',
+  }),
+];
+
 /** A new task in a request. */
 export const newTask = z
   .strictObject({
@@ -215,10 +240,7 @@ export const newTask = z
         'Whether a read with `waitMs` follows, which then gets the outcome whatever the queue retains.',
     }),
   })
-  .refine((given) => given.scheduledAt === undefined || given.delayMs === undefined, {
-    path: ['delayMs'],
-    message: 'Send "scheduledAt" or "delayMs", not both.',
-  })
+  .check(...timeRules)
   .refine((given) => given.dedupMode === undefined || given.dedupKey !== undefined, {
     path: ['dedupKey'],
     message: '"dedupMode" needs a "dedupKey".',
@@ -251,8 +273,33 @@ export const followUp = newTask.safeExtend({
 export type FollowUp = z.output<typeof followUp>;
 export type FollowUpInput = z.input<typeof followUp>;
 
+/** The task that is enqueued when a join ends. Its `delayMs` counts from then. */
+export const finalTask = z
+  .strictObject(newTask.shape)
+  .omit({ dedupKey: true, dedupMatch: true, dedupMode: true, dedupWindowMs: true, awaited: true })
+  .extend({ queue: orUnset(queueName).meta({ description: 'By default the queue of the batch.' }) })
+  .check(...timeRules)
+  .meta({ dependentSchemas: { scheduledAt: { anyOf: [isUnset('scheduledAt'), isUnset('delayMs')] } } });
+export type FinalTask = z.output<typeof finalTask>;
+export type FinalTaskInput = z.input<typeof finalTask>;
+
+/** Makes a join of the tasks of a batch (J1 to J4). */
+export const newJoin = z.strictObject({
+  name: orUnset(joinName),
+  task: finalTask,
+  waitForDead: orDefault(
+    z.boolean().meta({ description: 'Whether it stays open while one of its tasks is in the DLQ.' }),
+    false,
+  ),
+});
+export type NewJoin = z.output<typeof newJoin>;
+export type NewJoinInput = z.input<typeof newJoin>;
+
 /** New tasks that are enqueued all or nothing. */
-export const newTaskBatch = z.strictObject({ tasks: z.array(newTask).min(1).max(limits.batchItems) });
+export const newTaskBatch = z.strictObject({
+  tasks: z.array(newTask).min(1).max(limits.batchItems),
+  join: orUnset(newJoin),
+});
 
 /** A new task, or the first task of its `dedupKey`. */
 export const acceptedTask = task.extend({ deduplicated: z.literal(true).optional() });
@@ -292,6 +339,7 @@ export const taskQuery = z.strictObject({
   priority: priorityText.optional(),
   limitKey: limitKey.optional(),
   tag: tag.optional(),
+  joinId: joinId.optional(),
   ...timeRange,
   ...paging,
 });
@@ -299,7 +347,7 @@ export type TaskQuery = z.output<typeof taskQuery>;
 
 /** The ENQUEUED tasks that a bulk change is about: the filters of their list, or ids. */
 export const liveTaskFilter = taskQuery
-  .omit({ state: true, workerId: true, limit: true, cursor: true })
+  .omit({ state: true, workerId: true, joinId: true, limit: true, cursor: true })
   .extend({ priority: priority.optional(), ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
 
 /** A new time, a new priority, or both, for an ENQUEUED task. */
@@ -427,7 +475,7 @@ export const taskRoutes = {
     bodyBytes: limits.requestBodyBytes,
     takesIdempotencyKey: true,
     location: '/v1/tasks?queue=:queue',
-    responses: { 201: z.object({ tasks: z.array(enqueuedTask) }) },
+    responses: { 201: z.object({ tasks: z.array(enqueuedTask), join: z.object({ id: joinId }).optional() }) },
   }),
   listTasks: route('GET', '/v1/tasks', {
     permission: ['read'],

@@ -3,6 +3,7 @@ export * from './deduplication.js';
 export * from './failure.js';
 export * from './forecast.js';
 export * from './hold.js';
+export * from './join.js';
 export * from './lease.js';
 export * from './limit.js';
 export * from './line-start.js';

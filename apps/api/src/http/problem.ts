@@ -14,6 +14,7 @@ const titles: Readonly<Record<ProblemCode, string>> = {
   task_not_found: 'There is no such task',
   thread_not_found: 'There is no such thread',
   operation_not_found: 'There is no such operation',
+  join_not_found: 'There is no such join',
   schedule_not_found: 'There is no such schedule',
   method_not_allowed: 'The route has no such method',
   not_acceptable: 'The response has no acceptable type',

@@ -2,6 +2,7 @@ import type {
   DeadLetterRecord,
   DeadTask,
   DeathHold,
+  EndedJoin,
   ItemRefusal,
   LeasedTask,
   NextStep,
@@ -54,6 +55,8 @@ export const toAttributesResponse = ({
   tags,
   schedule,
   followsFrom,
+  joinId,
+  endedJoin,
 }: TaskAttributes): ShownAttributes => ({
   priority,
   limitKey: limitKey ?? undefined,
@@ -61,6 +64,8 @@ export const toAttributesResponse = ({
   // This service wrote it from the contract's own type.
   schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
   followsFrom: followsFrom ?? undefined,
+  joinId: joinId ?? undefined,
+  join: endedJoin === null ? undefined : (JSON.parse(endedJoin) as EndedJoin),
 });
 
 /** A task in a list. */

@@ -52,6 +52,8 @@ const checkRows = async (sql: Sql, options: ConsistencyCheckOptions): Promise<st
     }
   }
   await runChecks(sumChecks, null);
+  // These read the task tables whole, which an installation without joins is spared.
+  if ((await sql.rows('SELECT 1 FROM joins LIMIT 1')).length > 0) await runChecks(joinChecks, null);
   return [...found.values()].flat();
 };
 
@@ -300,6 +302,22 @@ const operationChecks: readonly string[] = [...progressChecks, ...countChecks];
 const operationSumChecks: readonly string[] = [
   `SELECT CONCAT('Restarted ', COUNT(*), ' times by operations: task ', c.task_id, '.') AS sentence FROM operation_tasks c
    WHERE c.outcome IN (${restartedOnes}) GROUP BY c.task_id HAVING COUNT(*) > 1`,
+];
+
+const countedInJoins = (table: string): string =>
+  `(SELECT t.join_id, COUNT(*) AS count FROM ${table} t WHERE t.join_id IS NOT NULL GROUP BY t.join_id)`;
+const joinSums =
+  '(SELECT join_id, SUM(live) AS live, SUM(in_dlq) AS in_dlq FROM join_counts GROUP BY join_id)';
+
+const joinChecks: readonly string[] = [
+  // J2
+  `SELECT CONCAT('Join ', j.id, ' has ', COALESCE(t.count, 0), ' live tasks, but counts ', COALESCE(c.live, 0), '.') AS sentence
+   FROM joins j LEFT JOIN ${countedInJoins('tasks')} t ON t.join_id = j.id LEFT JOIN ${joinSums} c ON c.join_id = j.id
+   WHERE COALESCE(t.count, 0) <> COALESCE(c.live, 0)`,
+  // J3
+  `SELECT CONCAT('Join ', j.id, ' has ', COALESCE(t.count, 0), ' tasks in the DLQ, but counts ', COALESCE(c.in_dlq, 0), '.') AS sentence
+   FROM joins j LEFT JOIN ${countedInJoins('dead_tasks')} t ON t.join_id = j.id LEFT JOIN ${joinSums} c ON c.join_id = j.id
+   WHERE j.state = 'open' AND j.wait_for_dead = 1 AND COALESCE(t.count, 0) <> COALESCE(c.in_dlq, 0)`,
 ];
 
 /** The checks of each live task; a page is of ids. */

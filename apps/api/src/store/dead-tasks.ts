@@ -2,6 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import { sqlTime } from '../shared/time.js';
 import { noteDeaths, noteRemovals } from './error-group-changes.js';
+import { isAwaitedByJoin } from './joins.js';
 import { idList, idTable, rowLists, rowTable, textOrNull } from './sql.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaggedTask } from './task-tags.js';
@@ -66,8 +67,8 @@ const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
-  SELECT id, tags FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
-  WHERE queue_id = ? AND died_at < ? ORDER BY died_at LIMIT ?`;
+  SELECT d.id, d.tags FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
+  WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin}) ORDER BY d.died_at LIMIT ?`;
 
 const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   id: row.id,

@@ -212,6 +212,7 @@ export interface CancelledTask {
   readonly threadId: string | null;
   /** Whether it was in front of its thread whatever its time (R23, R24). */
   readonly wasPinned: boolean;
+  readonly joinId: string | null;
 }
 
 /** Whether a live task `t` is the pinned member of its thread. */
@@ -223,12 +224,16 @@ const copyLiveToCancelled = `
   FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinCancelled = `
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id WHERE f.state = ${finishedState.CANCELLED}`;
-const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned FROM ${idTable} j ${joinCancelled}`;
-const restoredColumns = carriedColumns.map((name) => (name === 'thread_key' ? 'UNHEX(j.hex)' : `f.${name}`));
+const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_id FROM ${idTable} j ${joinCancelled}`;
+const changedByRestore: Readonly<Record<string, string>> = {
+  thread_key: 'UNHEX(j.hex)',
+  join_id: 'j.joined',
+};
+const restoredColumns = carriedColumns.map((name) => changedByRestore[name] ?? `f.${name}`);
 const copyCancelledToLive = `
   INSERT INTO tasks (id, ${carriedInto}, ready_priority)
   SELECT f.id, ${restoredColumns.join(', ')}, f.priority
-  FROM ${rowTable({ id: 'BIGINT', hex: 'CHAR(32) CHARACTER SET ascii' })} j ${joinCancelled}
+  FROM ${rowTable({ id: 'BIGINT', hex: 'CHAR(32) CHARACTER SET ascii', joined: 'BIGINT' })} j ${joinCancelled}
   ON DUPLICATE KEY UPDATE tasks.id = tasks.id`;
 
 /** Keeps live tasks as CANCELLED; the payload never leaves the database. */
@@ -238,24 +243,34 @@ export const insertCancelled = (sql: Sql, ids: readonly string[], nowMs: number)
 
 /** Reads cancelled tasks in the order of their ids, without a lock. */
 export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<CancelledTask[]> => {
-  const rows = await sql.rows<{ id: string; queue_id: number; thread_id: Buffer | null; pinned: number }>(
-    selectCancelled,
-    [idList(ids)],
-  );
+  const rows = await sql.rows<{
+    id: string;
+    queue_id: number;
+    thread_id: Buffer | null;
+    pinned: number;
+    join_id: string | null;
+  }>(selectCancelled, [idList(ids)]);
   return rows.map((row) => ({
     id: row.id,
     queueId: row.queue_id,
     threadId: textOrNull(row.thread_id),
     wasPinned: row.pinned === 1,
+    joinId: row.join_id,
   }));
 };
 
 /** Inserts cancelled tasks as waiting members of these threads. A task that is live already stays as it is. */
 export const insertRestored = (
   sql: Sql,
-  tasks: readonly { readonly id: string; readonly threadKey: string | null }[],
+  tasks: readonly {
+    readonly id: string;
+    readonly threadKey: string | null;
+    readonly joinId: string | null;
+  }[],
 ): void => {
   sql.defer(copyCancelledToLive, [
-    JSON.stringify(tasks.map(({ id, threadKey }) => ({ id, hex: threadKey }))),
+    JSON.stringify(
+      tasks.map(({ id, threadKey, joinId }) => ({ id, hex: threadKey, joined: joinId ?? undefined })),
+    ),
   ]);
 };

@@ -4,6 +4,7 @@ import type { OpenTransaction } from '../database/server/open-transactions.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../shared/attempt-summary.js';
 import { dayMs, hourMs } from '../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from './alert-channels.js';
+import { type BlockedJoin, readBlockedJoins } from './blocked-joins.js';
 import { type BlockingRetry, readBlockingRetries } from './blocking-retries.js';
 import { readSketches, type Sketches } from './duration-sketches.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './error-groups.js';
@@ -88,6 +89,7 @@ export interface ProblemFacts {
   readonly invalidSchedules: readonly InvalidSchedule[];
   readonly operations: readonly PausedOperation[];
   readonly channelFailures: readonly ChannelFailure[];
+  readonly blockedJoins: readonly BlockedJoin[];
   readonly slowQueues: readonly SlowQueue[];
   /** It is looked for only while a queue is slow. */
   readonly oldestTransaction: OpenTransaction | null;
@@ -331,6 +333,7 @@ export const readProblemFacts = async (
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const channelFailures = await readChannelFailures(sql);
   const operations = await readPausedOperations(sql);
+  const blockedJoins = await readBlockedJoins(sql);
   const slowQueues = await readSlowQueues(sql);
   const facts = {
     nowMs,
@@ -343,6 +346,7 @@ export const readProblemFacts = async (
     lateSchedules,
     operations,
     channelFailures,
+    blockedJoins,
     slowQueues,
   };
   return { ...facts, isComplete: isWithinBounds(facts) };

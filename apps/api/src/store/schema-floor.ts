@@ -6,6 +6,7 @@ const floors = {
   push: 1_764_771_000_000,
   encryption: 1_764_782_000_000,
   followUps: 1_764_784_000_000,
+  joins: 1_764_785_000_000,
 } as const;
 
 const raiseFloor = 'UPDATE schema_floor SET floor = ? WHERE id = 1 AND floor < ?';

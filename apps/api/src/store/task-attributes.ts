@@ -19,6 +19,9 @@ export interface TaskAttributes {
   readonly tags: string | null;
   /** The task whose completion enqueued it (F2). */
   readonly followsFrom: string | null;
+  readonly joinId: string | null;
+  /** The join whose final task it is, as JSON. */
+  readonly endedJoin: string | null;
 }
 
 type Name = keyof TaskAttributes;
@@ -47,6 +50,8 @@ const table: { readonly [Each in Name]: Attribute<TaskAttributes[Each]> } = {
   limitKey: { column: 'limit_key', unset: null, given: ({ limitKey }) => limitKey, isBytes: true },
   tags: { column: 'tags', unset: null, given: ({ tags }) => storedTags(tags) },
   followsFrom: { column: 'follows_from', unset: null, given: setBySpool },
+  joinId: { column: 'join_id', unset: null, given: setBySpool },
+  endedJoin: { column: 'ended_join', unset: null, given: setBySpool },
 };
 
 const attributes = (Object.keys(table) as Name[]).map((name) => ({ name, ...table[name] }));

@@ -2,6 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { batchesWithin } from '../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
+import { insertJoinTasks } from './join-tasks.js';
 import { insertGenerating, insertGeneratingAtEnd } from './sql.js';
 import {
   attributeBytes,
@@ -93,13 +94,13 @@ export const knownIds = (ids: readonly string[]): InsertedIds => ({
  */
 export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
   const fitsOneStatement = [...batchesOf(tasks)].length === 1;
-  const needsIds = tasks.some(({ attributes }) => attributes.tags !== null);
+  const needsIds = tasks.some(({ attributes }) => attributes.tags !== null || attributes.joinId !== null);
   if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
   const { statement, valuesOf } = insertionOf(tasks);
   return { known: null, all: await insertGeneratingAtEnd(sql, statement, tasks.map(valuesOf)) };
 };
 
-/** Inserts tasks and indexes their tags; returns their ids, in order. */
+/** Inserts tasks and indexes their tags and joins; returns their ids, in order. */
 export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
   const { statement, valuesOf } = insertionOf(tasks);
   const ids = await insertGenerating(
@@ -110,6 +111,10 @@ export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Pr
   insertTags(
     sql,
     ids.map((id, index) => ({ id, tags: tasks[index]?.attributes.tags ?? null })),
+  );
+  insertJoinTasks(
+    sql,
+    ids.map((id, index) => ({ id, joinId: tasks[index]?.attributes.joinId ?? null })),
   );
   return ids;
 };

@@ -10,6 +10,7 @@ import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
+import { findTasksOfSmallJoin } from './join-tasks.js';
 
 /** A page of tasks: the filters, the id that the page ends below, the number of rows. */
 export interface TaskSelection extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'> {
@@ -65,7 +66,8 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
   if (queueIds?.length === 0) return [];
   const parts: SearchedRows[] = [];
   const unindexed: TaskSource[] = [];
-  const tagged = await findRarelyTagged(sql, selection.tag);
+  const tagged =
+    (await findRarelyTagged(sql, selection.tag)) ?? (await findTasksOfSmallJoin(sql, selection.joinId));
   for (const source of sourcesOf(selection).map((one) => withTexts(one, selection))) {
     if (isDense(selection) && !hasTexts(selection)) {
       const below: Condition[] = belowId === null ? [] : [['t.id < ?', belowId]];
@@ -139,6 +141,7 @@ export const sharedConditions = ({
   priority,
   limitKey,
   tag,
+  joinId,
   from,
   to,
 }: Omit<TaskSelection, 'belowId' | 'rows'>): Condition[] => {
@@ -149,6 +152,7 @@ export const sharedConditions = ({
   if (priority !== undefined) conditions.push(['t.priority = ?', priority]);
   if (limitKey !== undefined) conditions.push(['t.limit_key = ?', Buffer.from(limitKey, 'utf8')]);
   if (tag !== undefined) conditions.push(hasTag(tag));
+  if (joinId !== undefined) conditions.push(['t.join_id = ?', BigInt(joinId)]);
   if (from !== undefined) conditions.push(['t.enqueued_at >= ?', new Date(from)]);
   if (to !== undefined) conditions.push(['t.enqueued_at < ?', new Date(to)]);
   return conditions;
@@ -208,6 +212,7 @@ const isDense = ({
   priority,
   limitKey,
   tag,
+  joinId,
   workerId,
   from,
   to,
@@ -215,7 +220,7 @@ const isDense = ({
   denseStates.has(state) &&
   queueIds === null &&
   threadKeys === null &&
-  [phase, type, priority, limitKey, tag, workerId, from, to].every((filter) => filter === undefined);
+  [phase, type, priority, limitKey, tag, joinId, workerId, from, to].every((filter) => filter === undefined);
 
 const read = (
   sql: Sql,

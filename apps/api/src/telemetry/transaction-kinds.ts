@@ -17,6 +17,7 @@ export const transactionKinds = [
   'repair',
   'operation',
   'schedule',
+  'join',
   'prune',
   'other',
 ] as const;

@@ -76,6 +76,7 @@ const tablesOfNewRows = [
 const unorderedTables: Readonly<Record<string, string>> = {
   awaited_endings: 'the lock of the task guards the row',
   failed_attempts: 'the lock of the task guards the row',
+  join_tasks: 'each row is new, or its join has ended',
   task_logs: 'the lock of the task guards the row',
   thread_holds: 'the lock of the thread guards the row, or that of a queue without live tasks',
   operation_queues: 'the lock of the operation guards the row',

@@ -110,6 +110,9 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   deleteQueue: { params: { queue: 'nowhere' } },
   enqueueTask: { params: byQueue, body: newTask },
   enqueueBatch: { params: byQueue, body: { tasks: [newTask, { payload: null, delayMs: 5 }] } },
+  listJoins: { query: { queue: 'orders', state: 'open', ...paged } },
+  getJoin: { params: { id: '1' } },
+  deleteJoin: { params: { id: '1' } },
   listTasks: {
     query: {
       queue: 'orders',
@@ -121,6 +124,7 @@ const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
       priority: '5',
       limitKey: 'acme',
       tag: 'order:4711',
+      joinId: '1',
       ...span,
       ...paged,
     },
@@ -531,6 +535,12 @@ const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => P
     params: { name: await given.schedule() },
     body: { from: '2026-01-01T00:00:00Z', to: '2026-01-03T00:00:00Z' },
   }),
+  deleteJoin: async (given) => {
+    const batch = { tasks: [{ payload: 1 }], join: { task: { payload: 2 } } };
+    const path = `/v1/queues/${await given.queue()}/tasks/batch`;
+    const { body } = await given.tasks.call<{ join: { id: string } }>('POST', path, batch);
+    return { params: body.join };
+  },
   deleteSchedule: async (given) => ({ params: { name: await given.schedule() } }),
   pauseOperation: async (given) => ({ params: { id: await given.operation() } }),
   resumeOperation: async (given) => {

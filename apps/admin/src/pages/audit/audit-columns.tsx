@@ -20,6 +20,7 @@ const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
   thread: 'thread',
   'dead-task-group': 'group',
   schedule: 'schedule',
+  join: 'join',
   operation: 'operation',
   session: 'session',
   'api-key': 'key',

@@ -10,6 +10,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'refused-push': 'push refused',
   'open-breaker': null,
   'failing-attempts': 'attempts fail',
+  'blocked-join': 'join waits',
   'old-snapshot': 'old snapshot',
   'silent-worker': 'silent worker',
   'blocked-thread': 'blocked',

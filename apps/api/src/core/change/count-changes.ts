@@ -1,12 +1,13 @@
 /** What changes add to counters, limits, statistics and traces. */
 import { overtakeOf } from '@spool/thread-engine';
 import { dyingMs } from '../../shared/attempt-summary.js';
+import type { JoinTotals } from '../../store/join-counts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
-import { type Change, isFinal, isRetained, routeOf, type Work } from './changes.js';
+import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';
 
 /** Counts each task out of the place that it leaves, and one that ends into the place where it is kept. */
-export const countChanges = ({ transaction: { counters }, locked, changes }: Work): void => {
+export const countChanges = ({ transaction: { counters, joins }, locked, changes }: Work): void => {
   for (const change of changes) {
     const { queueId, lease, eligibleAtMs } = change.task;
     if (lease !== null) counters.add(queueId, 'inProgress', -1);
@@ -14,7 +15,14 @@ export const countChanges = ({ transaction: { counters }, locked, changes }: Wor
     if (isFinal(change)) counters.add(queueId, 'live', -1);
     if (change.kind === 'completed' && isRetained(change)) counters.add(queueId, 'completed', 1);
     if (change.kind === 'dead' && routeOf(locked, change) === 'retain') counters.add(queueId, 'dead', 1);
+    if (change.task.joinId !== null && isFinal(change)) joins.add(change.task, joinChangeOf(locked, change));
   }
+};
+
+const joinChangeOf = (locked: LockedTasks, change: FinalChange): Partial<JoinTotals> => {
+  if (change.kind === 'completed') return { live: -1, completed: 1 };
+  if (change.kind === 'deleted') return { live: -1, removed: 1 };
+  return { live: -1, dead: 1, inDlq: routeOf(locked, change) === 'retain' ? 1 : 0 };
 };
 
 /** Notes the slots that were freed (L6), and the lanes that tasks may have left. */

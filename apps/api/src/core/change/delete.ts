@@ -71,7 +71,10 @@ export const deleteLocked = async (
     sql,
     ids.flatMap((id) => dead.get(id) ?? finished.get(id) ?? []),
   );
-  for (const id of deadIds) counters.add(dead.get(id)?.queueId ?? 0, 'dead', -1);
+  countDeletedDead(
+    transaction,
+    deadIds.flatMap((id) => dead.get(id) ?? []),
+  );
   for (const id of finishedIds) {
     const record = finished.get(id);
     if (record?.state === 'COMPLETED') counters.add(record.queueId, 'completed', -1);
@@ -81,12 +84,20 @@ export const deleteLocked = async (
 
 /** Deletes locked dead tasks with their histories. */
 export const deleteDeadTasks = async (
-  { sql, counters }: TaskTransaction,
+  transaction: TaskTransaction,
   dead: readonly DeadTaskRecord[],
 ): Promise<void> => {
+  const { sql } = transaction;
   const ids = idsOf(dead);
   await deleteDead(sql, ids);
   deleteFailedAttempts(sql, ids);
   deleteTags(sql, dead);
-  for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
+  countDeletedDead(transaction, dead);
+};
+
+const countDeletedDead = ({ counters, joins }: TaskTransaction, dead: readonly DeadTaskRecord[]): void => {
+  for (const task of dead) {
+    counters.add(task.queueId, 'dead', -1);
+    joins.add(task, { dead: -1, inDlq: -1, removed: 1 });
+  }
 };

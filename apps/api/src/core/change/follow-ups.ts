@@ -84,7 +84,10 @@ const arrivalAfter = (
 ): Arrival & { readonly payload: string } => {
   const arrival = arrivalOf(queue, task);
   const traceparent = arrival.attributes.traceparent ?? origin.traceparent;
-  return { ...arrival, attributes: { ...arrival.attributes, traceparent, followsFrom: origin.id } };
+  return {
+    ...arrival,
+    attributes: { ...arrival.attributes, traceparent, followsFrom: origin.id, joinId: origin.joinId },
+  };
 };
 
 /** Enqueues the follow-ups of the accepted items. Returns the results of all items, with the ids of their follow-ups. */

@@ -150,13 +150,14 @@ export const joinThreads = async (
 };
 
 const countInserts = (
-  { counters, stats, ready, lanes }: TaskTransaction,
+  { counters, stats, ready, lanes, joins }: TaskTransaction,
   tasks: readonly PlacedTask<Arrival>[],
 ): void => {
   for (const { row } of tasks) {
     const { queueId, type, eligibleAtMs, isParked, attributes } = row;
     counters.add(queueId, 'live', 1);
     stats.add(queueId, 'enqueued');
+    if (attributes.joinId !== null) joins.add(attributes, { live: 1 });
     if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
     else ready.add(queueId, type, rankOf(attributes.priority, eligibleAtMs));
     if (attributes.limitKey !== null && isParked) lanes.add(queueId, attributes.limitKey);

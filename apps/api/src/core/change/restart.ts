@@ -18,6 +18,7 @@ import {
   returnToDead,
 } from '../../store/finished-tasks.js';
 import { readFirstTokens } from '../../store/first-runs.js';
+import { keepJoinsOpen } from '../../store/joins.js';
 import { type CoveredTask, storeUndone } from '../../store/operation-tasks.js';
 import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues.js';
 import { knownIds } from '../../store/task-inserts.js';
@@ -91,10 +92,15 @@ export const restartDead = async (
   queues: ReadonlyMap<number, QueueRecord>,
   options: RestartOptions,
 ): Promise<RestartedTask[]> => {
-  const { sql, counters } = transaction;
+  const { sql, counters, joins } = transaction;
+  const openJoins = await keepJoinsOpen(sql, dead);
+  const returning = dead.map((task) =>
+    task.joinId === null || openJoins.has(task.joinId) ? task : { ...task, joinId: null },
+  );
+  for (const task of returning) joins.add(task, { dead: -1, inDlq: -1 });
   const placement = await placeTasks(
     transaction,
-    dead.map((task) => arrivalOfDead(task, queues, options)),
+    returning.map((task) => arrivalOfDead(task, queues, options)),
   );
   const edited = options.payload === null ? {} : { payload: options.payload };
   const copies = placement.tasks.map(({ arrival, row }) => ({
@@ -185,7 +191,11 @@ export const undoRestarts = async (
     returning.map(({ taskId }) => taskId),
   );
   storeUndone(sql, returning);
-  for (const { newId } of returning) counters.add(locked.tasks.get(newId)?.queueId ?? 0, 'dead', 1);
+  for (const task of returning.flatMap(({ newId }) => locked.tasks.get(newId) ?? [])) {
+    counters.add(task.queueId, 'dead', 1);
+    // Its deletion below counts it as removed.
+    transaction.joins.add(task, { removed: -1, dead: 1, inDlq: 1 });
+  }
   const newHolds = returning.flatMap(
     (one) => holdAfterUndo(locked, one, finished.get(one.taskId)?.errorType ?? null) ?? [],
   );

@@ -8,6 +8,7 @@ import {
   lockFinished,
   readCancelled,
 } from '../../store/finished-tasks.js';
+import { keepJoinsOpen } from '../../store/joins.js';
 import { lockQueuesShared } from '../../store/queues.js';
 import { lockOrCreateThreads } from '../../store/threads.js';
 import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
@@ -32,7 +33,8 @@ export const restoreCancelled = async (
   if (ids.length === 0) return new Set();
   const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
   const tasks = [...locked.tasks.values()];
-  for (const { queueId } of tasks) {
+  for (const { queueId, joinId } of tasks) {
+    transaction.joins.add({ joinId }, { removed: -1, live: 1 });
     counters.add(queueId, 'live', 1);
     counters.add(queueId, 'waiting', 1);
   }
@@ -65,11 +67,17 @@ const insertAsWaiting = async (
     sql,
     cancelled.map(({ queueId }) => queueId),
   );
-  const tasks = cancelled.flatMap(({ id, queueId, threadId }) => {
+  const openJoins = await keepJoinsOpen(sql, cancelled);
+  const tasks = cancelled.flatMap(({ id, queueId, threadId, joinId }) => {
     const queue = queues.get(queueId);
     if (queue === undefined) return [];
     const thread = threadIn(queue, threadId);
-    return { id, thread, threadKey: thread?.key ?? null };
+    return {
+      id,
+      thread,
+      threadKey: thread?.key ?? null,
+      joinId: openJoins.has(joinId ?? '') ? joinId : null,
+    };
   });
   const threads = tasks.flatMap(({ thread }) => thread ?? []);
   if (threads.length > 0) lockOrCreateThreads(sql, threads);

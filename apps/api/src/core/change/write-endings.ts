@@ -112,6 +112,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
       deadLetter: JSON.stringify(origin),
       schedule: null,
       followsFrom: null,
+      joinId: null,
     },
     isParked: false,
   };

@@ -38,6 +38,7 @@ export const lockOrder = [
   'alert_silences',
   'dedup_keys',
   'dead_tasks',
+  'joins',
   'threads',
   'tasks',
   'leases',
@@ -51,6 +52,7 @@ export const lockOrder = [
   'lanes',
   'counters',
   'operation_counts',
+  'join_counts',
   'recent_attempts',
   'slow_queues',
 ] as const;

@@ -1,6 +1,7 @@
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { addToCounters, CounterDelta } from '../../store/counters.js';
+import { addToJoinCounts, JoinDelta } from '../../store/join-counts.js';
 import { ChangedLanes } from '../../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../../store/operation-tasks.js';
 import { QueueStats } from '../../store/queue-stats.js';
@@ -27,6 +28,7 @@ export class TaskTransaction {
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
   readonly lanes = new ChangedLanes();
+  readonly joins = new JoinDelta();
   followUps = 0;
 
   constructor(
@@ -64,11 +66,13 @@ export class TaskTransactions {
         if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
         addToCounters(sql, shard, running.counters);
         addToOperationCounts(sql, shard, running.operationCounts);
+        addToJoinCounts(sql, shard, running.joins);
         return { transaction: running, result: done };
       }, purpose),
     );
     this.noteForBookmarks(transaction);
     for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
+    if (transaction.joins.byJoin.size > 0) this.notifier.notifyJoins([...transaction.joins.byJoin.keys()]);
     this.recorder.followUps += transaction.followUps;
     this.recorder.record(transaction.stats, transaction.attempts);
     if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);

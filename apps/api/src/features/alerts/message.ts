@@ -48,6 +48,7 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'refused-push': 'Pushes are refused',
   'open-breaker': 'The breaker is open',
   'failing-attempts': 'Attempts are failing',
+  'blocked-join': 'A join waits for dead tasks',
   'old-snapshot': 'The database keeps an old snapshot',
   'silent-worker': 'A worker is silent',
   'blocked-thread': 'A thread is blocked',
@@ -84,6 +85,7 @@ const pathOf = ({ kind, queue, problems: [first] }: NewsItem): string => {
   if (first === undefined) return `/queues/${queue}`;
   const { type, id, scope } = first.subject;
   if (type === 'schedule') return `/schedules/${id}`;
+  if (type === 'join') return `/joins/${id}`;
   if (type === 'operation') return `/operations/${id}`;
   if (type === 'thread')
     return withQuery('/threads/line', { threadId: id, ...(scope === null ? {} : { queue: scope }) });

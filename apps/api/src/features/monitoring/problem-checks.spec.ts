@@ -57,6 +57,7 @@ const problemsOf = (facts: Partial<ProblemFacts>) =>
     retries: [],
     stalls: [],
     slowQueues: [],
+    blockedJoins: [],
     oldestTransaction: null,
     failing: new Map(),
     errors: [],

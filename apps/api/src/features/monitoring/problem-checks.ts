@@ -10,6 +10,7 @@ import type { ProblemFacts } from '../../store/problem-facts.js';
 import type { Check } from './check-parts.js';
 import { findDeadTasks, findRegressedErrors, findRisingErrors, findUnkeptDeaths } from './death-problems.js';
 import { findFailingAttempts } from './failing-attempts.js';
+import { findBlockedJoins } from './join-problems.js';
 import { findBlockedThreads, findLongLeases, findSilentWorkers } from './lease-problems.js';
 import { findStoppedOperations } from './operation-problems.js';
 import {
@@ -45,6 +46,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
     ...findStalledThreads(facts),
   ],
   'held-threads': findHeldThreads,
+  'blocked-join': findBlockedJoins,
   'rising-error': findRisingErrors,
   'stopped-operation': findStoppedOperations,
   'late-schedule': findLateSchedules,

@@ -5,6 +5,7 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { hasLiveTasks, hasTasks, type QueueRecord } from '../../store/queues.js';
 import { findScheduleOfQueue } from '../../store/schedules.js';
+import { findOpenJoinOfQueue } from '../../store/joins.js';
 
 /** A queue, as far as forwarding depends on it. */
 export interface Forwarding {
@@ -51,6 +52,16 @@ export const checkNoSchedule = async (sql: Sql, { id, name }: QueueRecord): Prom
   throw new SpoolError(
     'conflict',
     `Schedule "${schedule}" enqueues into "${name}": delete or change it first.`,
+  );
+};
+
+/** Throws `conflict` while a join needs the queue. */
+export const checkNoOpenJoin = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
+  const joinId = await findOpenJoinOfQueue(sql, id);
+  if (joinId === null) return;
+  throw new SpoolError(
+    'conflict',
+    `The open join ${joinId} has its batch or its final task in "${name}": delete the join first.`,
   );
 };
 

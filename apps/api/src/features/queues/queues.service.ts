@@ -53,6 +53,7 @@ import {
   checkEmpty,
   checkForwarding,
   checkNoForwardingTo,
+  checkNoOpenJoin,
   checkNoSchedule,
   checkThreadScope,
   targetOf,
@@ -192,6 +193,7 @@ export class QueuesService {
       checkNoForwardingTo(name, queues, audit.caller);
       await checkEmpty(sql, current);
       await checkNoSchedule(sql, current);
+      await checkNoOpenJoin(sql, current);
       await removeQueue(sql, current.id);
       if (current.configuration.push !== null) removePushTarget(sql, current.id);
       removeBreaker(sql, current.id);

@@ -8,8 +8,8 @@ import { isReplacing } from '../../core/change/deduplication.js';
 import { enqueueOnce, type EnqueueOutcome } from './enqueue-once.js';
 import { type EnqueueCall, enqueueIn, responsesOf } from './enqueue.js';
 
-/** Whether a call needs a transaction of its own: its effect depends on the call before it. */
-const runsAlone = ({ tasks }: EnqueueCall): boolean => tasks.some(isReplacing);
+/** Whether a call needs a transaction of its own: its effect depends on the call before it, or all tasks join. */
+const runsAlone = ({ tasks, join }: EnqueueCall): boolean => join !== undefined || tasks.some(isReplacing);
 
 /** Enqueues tasks, all of a request or none. Concurrent requests for one queue share a transaction. */
 @Injectable()
@@ -45,7 +45,22 @@ export class EnqueueService {
     audit: AuditContext,
     idempotency: Idempotency | null,
   ): Promise<EnqueuedTask[]> {
-    const outcome = await this.batchers.submit(queueName, { tasks, audit, idempotency });
+    return await this.submit(queueName, { tasks, audit, idempotency });
+  }
+
+  /** The same for a batch, which may have a join. */
+  async enqueueBatch(
+    queueName: string,
+    call: EnqueueCall,
+  ): Promise<{ tasks: EnqueuedTask[]; join?: { id: string } }> {
+    const tasks = await this.submit(queueName, call);
+    const [first] = tasks;
+    const id = call.join !== undefined && first !== undefined && 'joinId' in first ? first.joinId : undefined;
+    return id === undefined ? { tasks } : { tasks, join: { id } };
+  }
+
+  private async submit(queueName: string, call: EnqueueCall): Promise<EnqueuedTask[]> {
+    const outcome = await this.batchers.submit(queueName, call);
     if (outcome === 'key-reused') throw keyReused();
     return outcome;
   }

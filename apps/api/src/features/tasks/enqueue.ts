@@ -1,4 +1,4 @@
-import type { EnqueuedTask, NewTask } from '@spool/contracts';
+import type { EnqueuedTask, NewJoin, NewTask } from '@spool/contracts';
 import { phaseOf } from '@spool/thread-engine';
 import {
   type Arrival,
@@ -33,12 +33,15 @@ import {
   isReplacing,
   openWindows,
 } from '../../core/change/deduplication.js';
+import { openJoin, requireAllNew } from './open-join.js';
 
 /** One request to enqueue tasks. */
 export interface EnqueueCall {
   readonly tasks: readonly NewTask[];
   readonly audit: AuditContext;
   readonly idempotency: Idempotency | null;
+  /** A call with a join has a transaction of its own. */
+  readonly join?: NewJoin | undefined;
 }
 
 /** The tasks of an enqueue after their insert. */
@@ -69,8 +72,12 @@ export const enqueueIn = async (
   const hasKeys = tasks.some(hasDedupKey);
   const locking = lockQueue(transaction, queueName, calls);
   const seen = (hasKeys ? undefined : transaction.cache.queueNamed(queueName)) ?? (await locking);
+  const { join, audit } = at(calls, 0);
+  const joinId =
+    join === undefined ? null : await openJoin(transaction.sql, await locking, join, audit.caller);
   const deduplicated = hasKeys ? await applyDedupKeys(transaction, seen, tasks) : allNew(tasks);
-  const arrivals = deduplicated.fresh.map((task) => arrivalOf(seen, task));
+  if (joinId !== null) requireAllNew(deduplicated);
+  const arrivals = deduplicated.fresh.map((task) => inJoin(arrivalOf(seen, task), joinId));
   const [queue, placement] = await Promise.all([locking, placeTasks(transaction, arrivals)]);
   if (queue.id !== seen.id || queue.version !== seen.version)
     throw new TransactionConflict(`Queue ${queueName} has changed.`);
@@ -78,6 +85,9 @@ export const enqueueIn = async (
   const inserted = { queue, placed: placement.tasks, ids, ...deduplicated };
   return { repeated: isPlain ? new Map() : await recordIds(transaction.sql, calls, inserted), ...inserted };
 };
+
+const inJoin = <Given extends Arrival>(arrival: Given, joinId: string | null): Given =>
+  joinId === null ? arrival : { ...arrival, attributes: { ...arrival.attributes, joinId } };
 
 const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
   source.kind === 'known' ? source.taskId : at(ids, source.index);

@@ -32,15 +32,15 @@ export class TasksController {
   }
 
   @Serves(routes.enqueueBatch)
-  async enqueueBatch({ params, body, headers, audit, idempotency }: Call<typeof routes.enqueueBatch>) {
-    return {
-      tasks: await this.enqueues.enqueue(
-        params.queue,
-        withTraceparent(headers, body.tasks),
-        audit,
-        idempotency,
-      ),
-    };
+  enqueueBatch({ params, body, headers, audit, idempotency }: Call<typeof routes.enqueueBatch>) {
+    const [task] = body.join === undefined ? [] : withTraceparent(headers, [body.join.task]);
+    const join = body.join && task && { ...body.join, task };
+    return this.enqueues.enqueueBatch(params.queue, {
+      tasks: withTraceparent(headers, body.tasks),
+      audit,
+      idempotency,
+      join,
+    });
   }
 
   @Serves(routes.listTasks)

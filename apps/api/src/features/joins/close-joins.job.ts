@@ -1,0 +1,141 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { EndedJoin } from '@spool/contracts';
+import { isJoinOver } from '@spool/thread-engine';
+import type { Logger } from 'pino';
+import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
+import { Notifier } from '../../core/transaction/notifier.js';
+import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { isDatabaseDown } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
+import {
+  deleteJoinCounts,
+  findCountedJoins,
+  type JoinTotals,
+  readJoinTotals,
+} from '../../store/join-counts.js';
+import { type JoinRecord, lockJoin, readFinalPayload, readJoins, storeClosed } from '../../store/joins.js';
+import { lockQueuesShared, type QueueRecord } from '../../store/queues.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { Metrics } from '../../telemetry/metrics.js';
+
+const joinsPerRead = 500;
+const walkEveryMs = 500;
+const transactionsAtOnce = 4;
+
+const isOver = ({ state, waitsForDead }: JoinRecord, totals: JoinTotals): boolean =>
+  isJoinOver({ ...totals, waitsForDead: waitsForDead && state === 'open' });
+
+/**
+ * Enqueues the final tasks of joins (J2). A replica looks at the joins whose counts it has changed. It also walks over all
+ * joins, for those whose last replica has stopped.
+ */
+@Injectable()
+export class CloseJoins implements Job {
+  readonly name = 'close-joins';
+  readonly intervalMs = 200;
+  private changedIds = new Set<string>();
+  private walkedToId = '0';
+  private walkAtMs = 0;
+  private readonly closed;
+
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+    @Inject(LOGGER) private readonly logger: Logger,
+    notifier: Notifier,
+    metrics: Metrics,
+  ) {
+    this.closed = metrics.counter({
+      name: 'spool_joins_closed_total',
+      help: 'Joins whose final task this replica has enqueued.',
+    });
+    notifier.onJoins((ids) => {
+      for (const id of ids) this.changedIds.add(id);
+    });
+  }
+
+  async run(): Promise<void> {
+    const changedIds = this.changedIds;
+    this.changedIds = new Set();
+    const ids = [...new Set([...changedIds, ...(await this.walk())])];
+    for (let from = 0; from < ids.length; from += joinsPerRead)
+      await this.check(ids.slice(from, from + joinsPerRead));
+  }
+
+  private async walk(): Promise<string[]> {
+    if (performance.now() < this.walkAtMs) return [];
+    this.walkAtMs = performance.now() + walkEveryMs;
+    const ids = await this.database.read((sql) => findCountedJoins(sql, this.walkedToId, joinsPerRead));
+    this.walkedToId = ids[joinsPerRead - 1] ?? '0';
+    return ids;
+  }
+
+  private async check(ids: readonly string[]): Promise<void> {
+    const [joins, totals] = await this.database.read((sql) =>
+      Promise.all([readJoins(sql, ids), readJoinTotals(sql, ids)]),
+    );
+    const due = [...totals]
+      .filter(([id, ofJoin]) => {
+        const join = joins.get(id);
+        return join?.closedAtMs !== null || isOver(join, ofJoin);
+      })
+      .values();
+    const closeEach = async (): Promise<void> => {
+      for (const [id] of due) await this.close(id, joins.get(id)?.finalQueueId ?? 0);
+    };
+    await Promise.all(Array.from({ length: transactionsAtOnce }, closeEach));
+  }
+
+  /** One join that cannot be closed does not delay the others. */
+  private async close(id: string, finalQueueId: number): Promise<void> {
+    try {
+      const hasEnqueued = await this.transactions.run({ kind: 'join' }, (transaction) =>
+        closeIn(transaction, id, finalQueueId),
+      );
+      if (hasEnqueued) this.closed.inc();
+    } catch (error) {
+      if (isDatabaseDown(error)) throw error;
+      this.logger.error({ err: error, joinId: id }, 'a join could not be closed');
+    }
+  }
+}
+
+/** The counts are read after the lock, so they include each restart that has seen the join open. */
+const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: number): Promise<boolean> => {
+  const { sql } = transaction;
+  const [queues, join, totals] = await Promise.all([
+    lockQueuesShared(sql, [finalQueueId]),
+    lockJoin(sql, id),
+    readJoinTotals(sql, [id]).then((found) => found.get(id)),
+  ]);
+  if (totals === undefined) return false;
+  // The deletion of a dead task counts for its join, also after the end.
+  if (join?.closedAtMs !== null) {
+    deleteJoinCounts(sql, id);
+    return false;
+  }
+  if (!isOver(join, totals)) return false;
+  const { inDlq: _, ...counts } = totals;
+  const ended = { id, name: join.name, counts };
+  const taskId =
+    join.state === 'open' ? await enqueueFinalTask(transaction, join, queues.get(finalQueueId), ended) : null;
+  storeClosed(sql, id, taskId, counts);
+  deleteJoinCounts(sql, id);
+  return taskId !== null;
+};
+
+const enqueueFinalTask = async (
+  transaction: TaskTransaction,
+  { id, finalTask }: JoinRecord,
+  queue: QueueRecord | undefined,
+  ended: EndedJoin,
+): Promise<string> => {
+  if (queue === undefined)
+    throw new Error(`The queue of the final task of join ${id} is gone: delete the join.`);
+  const arrival = arrivalOf(queue, { ...finalTask, payload: await readFinalPayload(transaction.sql, id) });
+  const attributes = { ...arrival.attributes, endedJoin: JSON.stringify(ended) };
+  const placement = await placeTasks(transaction, [{ ...arrival, attributes }]);
+  const [taskId = ''] = await (await insertPlaced(transaction, placement, { needsIds: true })).all();
+  return taskId;
+};

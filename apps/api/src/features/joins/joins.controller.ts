@@ -1,0 +1,24 @@
+import { Controller } from '@nestjs/common';
+import { routes } from '@spool/contracts';
+import { type Call, Serves } from '../../http/serves.js';
+import { JoinsService } from './joins.service.js';
+
+@Controller()
+export class JoinsController {
+  constructor(private readonly joins: JoinsService) {}
+
+  @Serves(routes.listJoins)
+  list({ query, caller }: Call<typeof routes.listJoins>) {
+    return this.joins.list(query, caller);
+  }
+
+  @Serves(routes.getJoin)
+  get({ params, caller }: Call<typeof routes.getJoin>) {
+    return this.joins.get(params.id, caller);
+  }
+
+  @Serves(routes.deleteJoin)
+  delete({ params, audit }: Call<typeof routes.deleteJoin>) {
+    return this.joins.delete(params.id, audit);
+  }
+}

@@ -1,0 +1,123 @@
+import { Injectable } from '@nestjs/common';
+import type { Join, JoinQuery, Page } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { AuditContext, Caller } from '../../shared/caller.js';
+import { idsOf } from '../../shared/collections.js';
+import { Cursors, idValue } from '../../shared/cursor.js';
+import { SpoolError } from '../../shared/spool-error.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import { noJoinTotals, readJoinTotals } from '../../store/join-counts.js';
+import { type JoinRecord, listJoins, lockJoin, readJoins, storeDeleted } from '../../store/joins.js';
+import { readVisibleQueues, visibleQueueIds } from '../../store/queues.js';
+
+const joinNotFound = (id: string): SpoolError =>
+  new SpoolError(
+    'join_not_found',
+    `There is no join ${id}: it never existed, was deleted, or its retention ended.`,
+  );
+
+/** A join is visible to the callers that cover the queue of its batch. */
+@Injectable()
+export class JoinsService {
+  constructor(
+    private readonly database: Database,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** Throws `queue_not_found`. */
+  list(query: JoinQuery, caller: Caller): Promise<Page<Join>> {
+    const page = this.cursors.page('joins', query, [idValue]);
+    return this.database.readSnapshot(async (sql) => {
+      const queueIds = await visibleQueueIds(sql, caller, query.queue);
+      const records = await listJoins(sql, {
+        queueIds,
+        state: query.state,
+        belowId: page.after?.[0] ?? null,
+        rows: page.rows,
+      });
+      const responses = await toResponses(sql, records, caller);
+      const { items, nextCursor } = page.of(
+        records,
+        ({ id }) => responses.get(id),
+        ({ id }) => [id],
+      );
+      return { items: items.filter((join) => join !== undefined), nextCursor };
+    });
+  }
+
+  /** Throws `join_not_found`. */
+  get(id: string, caller: Caller): Promise<Join> {
+    return this.database.readSnapshot(
+      async (sql) => await findVisible(sql, id, (await readJoins(sql, [id])).get(id), caller),
+    );
+  }
+
+  /** Throws `join_not_found`, and `conflict` for a closed join. */
+  async delete(id: string, audit: AuditContext): Promise<void> {
+    await this.database.write(async (sql) => {
+      const { state, queue, name, counts } = await findVisible(
+        sql,
+        id,
+        (await lockJoin(sql, id)) ?? undefined,
+        audit.caller,
+      );
+      if (state === 'closed')
+        throw new SpoolError(
+          'conflict',
+          `Join ${id} is closed, and its final task has been enqueued: delete that task instead.`,
+        );
+      storeDeleted(sql, id);
+      recordAudit(sql, audit, { target: { type: 'join', id }, queue, before: { name, counts }, after: null });
+    });
+  }
+}
+
+const findVisible = async (
+  sql: Sql,
+  id: string,
+  record: JoinRecord | undefined,
+  caller: Caller,
+): Promise<Join> => {
+  const join = record && (await toResponses(sql, [record], caller)).get(id);
+  if (join === undefined) throw joinNotFound(id);
+  return join;
+};
+
+/** The joins that the caller may see, by id. */
+const toResponses = async (
+  sql: Sql,
+  records: readonly JoinRecord[],
+  caller: Caller,
+): Promise<Map<string, Join>> => {
+  const [queues, totals] = await Promise.all([
+    readVisibleQueues(
+      sql,
+      records.flatMap(({ queueId, finalQueueId }) => [queueId, finalQueueId]),
+      caller,
+    ),
+    readJoinTotals(sql, idsOf(records.filter(({ counts }) => counts === null))),
+  ]);
+  const responses = new Map<string, Join>();
+  for (const { id, name, state, finalTask, ...record } of records) {
+    const queue = queues.get(record.queueId)?.name;
+    if (queue === undefined || state === 'deleted') continue;
+    const { inDlq: _, ...counts } = totals.get(id) ?? noJoinTotals;
+    const finalQueue = queues.get(record.finalQueueId)?.name ?? null;
+    const { type = null, threadId = null } = finalQueue === null ? {} : finalTask;
+    responses.set(id, {
+      id,
+      name,
+      queue,
+      state,
+      waitForDead: record.waitsForDead,
+      counts: record.counts ?? counts,
+      finalTask: { queue: finalQueue, type, threadId },
+      createdAt: isoTime(record.createdAtMs),
+      closedAt: isoTimeOrNull(record.closedAtMs) ?? undefined,
+      taskId: finalQueue === null ? undefined : (record.taskId ?? undefined),
+    });
+  }
+  return responses;
+};

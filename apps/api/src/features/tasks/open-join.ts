@@ -1,0 +1,35 @@
+import type { NewJoin } from '@spool/contracts';
+import type { Deduplicated } from '../../core/change/deduplication.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
+import { insertJoin } from '../../store/joins.js';
+import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
+
+/** Creates the join of a batch whose queue is locked; returns its id. Throws `queue_not_found`, `forbidden`. */
+export const openJoin = async (
+  sql: Sql,
+  queue: QueueRecord,
+  join: NewJoin,
+  caller: Caller,
+): Promise<string> => {
+  const { queue: name = queue.name, threadId = null } = join.task;
+  const finalQueue = coversQueue(caller, name) ? await lockQueueShared(sql, name) : null;
+  if (finalQueue === null) throw queueNotFound(name);
+  if (threadId !== null && threadScopeOf(finalQueue) === 0) requireSharedThreads(caller);
+  requireReplicasWith(sql, 'joins');
+  return await insertJoin(sql, join, { queueId: queue.id, finalQueueId: finalQueue.id });
+};
+
+/** A duplicate may have ended already, or belong to another join. Throws `dedup_conflict` (J4). */
+export const requireAllNew = ({ sources }: Deduplicated): void => {
+  const index = sources.findIndex(({ kind }) => kind !== 'new');
+  const source = sources[index];
+  if (source === undefined) return;
+  throw new SpoolError(
+    'dedup_conflict',
+    `The task at index ${index} repeats a dedupKey, and a batch with a join takes only new tasks. Nothing was stored.`,
+    source.kind === 'known' ? { facts: { taskId: source.taskId } } : {},
+  );
+};

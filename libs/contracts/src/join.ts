@@ -1,0 +1,64 @@
+import { z } from 'zod';
+import { pageOf, paging } from './paging.js';
+import { noMembers, route } from './route.js';
+import { joinId, queueName, taskId } from './scalars.js';
+import { joinCounts } from './task.js';
+import { timestampOut } from './time.js';
+
+/** A join is open until its final task has been enqueued (J2). */
+export const joinState = z.enum(['open', 'closed']);
+export type JoinState = z.infer<typeof joinState>;
+
+/** The tasks of a batch with their follow-ups, and the task that is enqueued when they have ended (J1 to J4). */
+export const join = z.object({
+  id: joinId,
+  name: z.string().nullable(),
+  queue: queueName.meta({ description: 'The queue of its batch.' }),
+  state: joinState,
+  waitForDead: z.boolean(),
+  counts: joinCounts,
+  finalTask: z
+    .object({ queue: queueName.nullable(), type: z.string().nullable(), threadId: z.string().nullable() })
+    .meta({
+      description: 'All members are null where the caller does not cover the queue of the final task.',
+    }),
+  createdAt: timestampOut,
+  closedAt: timestampOut.optional(),
+  taskId: taskId.optional().meta({ description: 'The final task, once the join is closed.' }),
+});
+export type Join = z.infer<typeof join>;
+
+/** The filter of a list of joins. */
+export const joinQuery = z.strictObject({
+  queue: queueName.optional(),
+  state: joinState.optional(),
+  ...paging,
+});
+export type JoinQuery = z.output<typeof joinQuery>;
+
+const joinParams = z.object({ id: joinId });
+
+/** The routes of joins. A batch creates one with its member `join`. */
+export const joinRoutes = {
+  listJoins: route('GET', '/v1/joins', {
+    permission: ['read'],
+    summary: 'List joins, newest first',
+    query: joinQuery,
+    responses: { 200: pageOf(join) },
+  }),
+  getJoin: route('GET', '/v1/joins/:id', {
+    permission: ['read'],
+    summary: 'A join with its counts',
+    params: joinParams,
+    query: noMembers,
+    responses: { 200: join },
+  }),
+  deleteJoin: route('DELETE', '/v1/joins/:id', {
+    permission: ['operate', 'enqueue'],
+    action: 'join.delete',
+    summary: 'Delete an open join, so that its final task never comes; its tasks stay',
+    params: joinParams,
+    query: noMembers,
+    responses: { 204: null },
+  }),
+};
