@@ -74,6 +74,15 @@ const examples: Readonly<Record<string, Example>> = {
       [true, true, { payload: { version: 3 } }],
     ],
   },
+  'follow-ups.md': {
+    check: [
+      `[shipments, (await spool.tasks.list({ queue: 'checkout' })).items]`,
+      [
+        [{ state: 'COMPLETED', result: expect.stringMatching(/^Shipped after task \d+$/) }],
+        [{ type: 'ship' }, { type: 'charge', attempt: 2 }],
+      ],
+    ],
+  },
   'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
   'order-and-holds.md': {
     check: [

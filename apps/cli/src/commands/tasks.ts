@@ -81,6 +81,8 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['lease until', formatTime(lease?.expiresAt)],
     ['progress', lease?.progress === undefined ? null : escapedJson(lease.progress)],
     ['error', error && `${error.type ?? ''} ${error.message}`.trim()],
+    ['follows from', task.followsFrom],
+    ['follow-ups', task.followUpIds?.join(', ')],
     ['restarted from', task.restartedFrom],
     ['restarted as', task.restartedAs],
     ['forwarded as', task.forwardedAs],

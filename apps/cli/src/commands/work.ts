@@ -1,8 +1,10 @@
 import type { LeasedTask, Tasks } from '@spool/client';
+import { followUp, type FollowUpInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { durationArgument, jsonArgument, subcommand, wholeNumberArgument } from '../arguments.js';
 import { withContext, type CommandContext, type Program } from '../context.js';
 import { CommandError, endedEarly, exitCodes } from '../errors.js';
+import { taskArgument } from '../input/task-text.js';
 import { escapedJson, formatTime, type Output } from '../terminal.js';
 import { runWorker, type DequeueOptions } from '../work/run.js';
 import { finalFailureCode } from '../work/shell-commands.js';
@@ -67,9 +69,11 @@ const runHelp = `
 The command gets the payload as JSON on standard input, and SPOOL_TASK_ID, SPOOL_TASK_QUEUE, SPOOL_TASK_TYPE,
 SPOOL_TASK_THREAD_ID, SPOOL_TASK_ATTEMPT and SPOOL_TASK_LEASE_TOKEN. Its standard error is the log of the task.
 Exit code 0 completes the task with its standard output, ${finalFailureCode} fails it for good, any other fails the attempt.
+Each line that it writes to the file $SPOOL_FOLLOW_UPS_FILE is a task, which is enqueued with the completion.
 
-Example:
-  spool work orders --exec ./ship.sh --concurrency 4`;
+Examples:
+  spool work orders --exec ./ship.sh --concurrency 4
+  spool work orders --exec './charge.sh && cat next-tasks.ndjson > "$SPOOL_FOLLOW_UPS_FILE"'`;
 
 /** Makes the action of a command on one lease. `send` returns the response, and a word for people. */
 const onLease = <Options>(
@@ -84,10 +88,18 @@ const onLease = <Options>(
     await output.result(response, `${id} ${word}`);
   });
 
-const complete = onLease<{ result?: unknown }>(async (tasks, id, request) => [
-  await tasks.complete(id, request),
-  'completed',
-]);
+const followUpArgument = (text: string, before: readonly FollowUpInput[] = []): FollowUpInput[] => [
+  ...before,
+  taskArgument(followUp, text),
+];
+
+const complete = onLease<{ result?: unknown; followUp?: FollowUpInput[] }>(
+  async (tasks, id, { followUp: followUps, ...request }) => {
+    const completed = await tasks.complete(id, { ...request, followUps });
+    const ids = completed.followUpIds;
+    return [completed, ids === undefined ? 'completed' : `completed, followed by ${ids.join(', ')}`];
+  },
+);
 
 const fail = onLease<{ message: string; retry: boolean }>(
   async (tasks, id, { leaseToken, message, retry }) => {
@@ -125,6 +137,11 @@ export const addWork = (program: Program): void => {
     .action(withContext(take));
   subcommand(work, 'complete <id> <token>', 'Complete a task')
     .option('--result <json>', 'its result', jsonArgument)
+    .option('--follow-up <json>', 'a task to enqueue with the completion; can be repeated', followUpArgument)
+    .addHelpText(
+      'after',
+      `\nExample:\n  spool work complete 7 12 --follow-up '{"queue":"mail","payload":{"order":1}}'`,
+    )
     .action(complete);
   subcommand(work, 'fail <id> <token>', 'Fail an attempt')
     .option('--message <text>', 'the error', 'Failed by hand.')

@@ -6,6 +6,7 @@ import { NonRetryableError, type WorkerTask } from '@spool/client';
 import { findJsonIssue, limits } from '@spool/contracts';
 import { parseJson } from '../input/json.js';
 import { decode } from '../input/text.js';
+import { FollowUpFile } from './follow-up-file.js';
 import { CommandProcesses } from './processes.js';
 import type { Watchdog } from './watchdog.js';
 
@@ -23,7 +24,7 @@ const gate =
 const killAfterMs = 400;
 const lookEveryMs = 25;
 
-const environmentOf = (task: WorkerTask): NodeJS.ProcessEnv => ({
+const environmentOf = (task: WorkerTask, followUps: FollowUpFile): NodeJS.ProcessEnv => ({
   ...process.env,
   SPOOL_TASK_ID: task.id,
   SPOOL_TASK_QUEUE: task.queue,
@@ -31,6 +32,7 @@ const environmentOf = (task: WorkerTask): NodeJS.ProcessEnv => ({
   SPOOL_TASK_THREAD_ID: task.threadId ?? '',
   SPOOL_TASK_ATTEMPT: String(task.attempt),
   SPOOL_TASK_LEASE_TOKEN: task.leaseToken,
+  SPOOL_FOLLOW_UPS_FILE: followUps.path,
 });
 
 /** The output as JSON where Spool keeps that value, else as text. */
@@ -85,6 +87,7 @@ const terminate = async (processes: CommandProcesses): Promise<void> => {
 /** Runs a shell command for each task, with the payload on standard input. No part of a task enters the command's text. */
 export class ShellCommands {
   readonly #running = new Map<WorkerTask, CommandProcesses>();
+  readonly #files = new Set<FollowUpFile>();
   #isKilled = false;
 
   constructor(
@@ -94,9 +97,15 @@ export class ShellCommands {
 
   /** The handler. Every process of the command has ended when it returns. */
   readonly handle = async (task: WorkerTask): Promise<unknown> => {
+    const followUps = new FollowUpFile();
+    this.#files.add(followUps);
     try {
-      return await this.#run(task);
+      const result = await this.#run(task, followUps);
+      await followUps.addTo(task);
+      return result;
     } finally {
+      this.#files.delete(followUps);
+      followUps.remove();
       // A command that the program kills on its way out has not failed.
       if (this.#isKilled) await new Promise(() => undefined);
     }
@@ -106,15 +115,16 @@ export class ShellCommands {
   kill(): WorkerTask[] {
     this.#isKilled = true;
     for (const processes of this.#running.values()) processes.signal('SIGKILL');
+    for (const file of this.#files) file.remove();
     return [...this.#running.keys()];
   }
 
-  async #run(task: WorkerTask): Promise<unknown> {
+  async #run(task: WorkerTask, followUps: FollowUpFile): Promise<unknown> {
     this.watchdog.start();
     const child = spawn(gate.script + this.command, {
       shell: true,
       detached: true,
-      env: environmentOf(task),
+      env: environmentOf(task, followUps),
     });
     if (child.pid === undefined) throw ((await once(child, 'error')) as [Error])[0];
     const processes = new CommandProcesses(child.pid);

@@ -29,6 +29,7 @@ import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { auditColumns } from '../audit/audit-columns.js';
 import { describeExplanation, describeNextStep } from './explanation.js';
+import { FollowUpLinks } from './follow-up-links.js';
 import { JsonView } from './json-view.js';
 import { buildWaterfall, type Segment } from './waterfall.js';
 import './tasks.css';
@@ -83,6 +84,10 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Started: lease !== undefined && <PreciseTime at={lease.startedAt} />,
         'Last heard': lease !== undefined && <PreciseTime at={lease.heardAt} />,
         'Lease lapses': lease !== undefined && <PreciseTime at={lease.expiresAt} />,
+        'Follows from': task.followsFrom !== undefined && <TaskLink id={task.followsFrom} />,
+        'Follow-ups': task.followUpIds !== undefined && (
+          <FollowUpLinks key={task.id} ids={task.followUpIds} />
+        ),
         'Restarted from': restartedFrom !== undefined && <TaskLink id={restartedFrom} />,
         'Restarted as': restartedAs !== undefined && <TaskLink id={restartedAs} />,
         'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,

@@ -1,0 +1,31 @@
+import { isObject, issueMessage } from '@spool/contracts';
+import { InvalidArgumentError } from 'commander';
+import type { z } from 'zod';
+import { parseJson } from './json.js';
+import { readMembers, wholeNumbersAsText } from './settings.js';
+import { findTextIssue } from './text.js';
+
+type ParsedTask<Task> = { readonly task: Task } | { readonly issue: string };
+
+/** Parses the JSON of one whole task, such as a follow-up, and validates it as the service does. */
+export const parseTaskText = <Schema extends z.ZodType>(
+  schema: Schema,
+  text: string,
+): ParsedTask<z.input<Schema>> => {
+  const textIssue = findTextIssue(text);
+  if (textIssue !== null) return { issue: textIssue };
+  const parsed = parseJson(text);
+  if ('issue' in parsed) return parsed;
+  if (!isObject(parsed.value)) return { issue: 'It is no task: write an object such as {"payload":1}.' };
+  const task = readMembers(parsed.value, wholeNumbersAsText);
+  const [issue] = schema.safeParse(task, { error: issueMessage }).error?.issues ?? [];
+  if (issue === undefined) return { task: task as z.input<Schema> };
+  return { issue: issue.path.length === 0 ? issue.message : `/${issue.path.join('/')}: ${issue.message}` };
+};
+
+/** The same for the value of an option. */
+export const taskArgument = <Schema extends z.ZodType>(schema: Schema, text: string): z.input<Schema> => {
+  const parsed = parseTaskText(schema, text);
+  if ('issue' in parsed) throw new InvalidArgumentError(parsed.issue);
+  return parsed.task;
+};

@@ -1,0 +1,48 @@
+import { createReadStream, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { FollowUpRefusedError, type FollowUp, type WorkerTask } from '@spool/client';
+import { followUp } from '@spool/contracts';
+import { InputError, readLines } from '../commands/enqueue-input.js';
+import { messageOf } from '../errors.js';
+import { parseTaskText } from '../input/task-text.js';
+
+/** A command without follow-ups must also run where no temporary folder is writable. */
+const makeFolder = (): string | undefined => {
+  try {
+    return mkdtempSync(path.join(tmpdir(), 'spool-task-'));
+  } catch {
+    return undefined;
+  }
+};
+
+/** The file into which one run of a command writes its follow-ups, one per line. Only its user can read it. */
+export class FollowUpFile {
+  readonly #folder = makeFolder();
+  readonly path = this.#folder === undefined ? undefined : path.join(this.#folder, 'follow-ups.ndjson');
+
+  /** Gives the follow-ups to the task. Throws a FollowUpRefusedError that names the first invalid line. */
+  async addTo(task: WorkerTask): Promise<void> {
+    if (this.path === undefined || !existsSync(this.path)) return;
+    let line = 1;
+    try {
+      for await (const { number, text } of readLines(createReadStream(this.path))) {
+        line = number;
+        const parsed = parseTaskText(followUp, text);
+        if ('issue' in parsed) throw new InputError(number, parsed.issue);
+        // The service takes a null as a member that is not set.
+        task.followUp(parsed.task as FollowUp);
+      }
+    } catch (error) {
+      const number = error instanceof InputError ? error.number : line;
+      throw new FollowUpRefusedError(
+        'validation_failed',
+        `Line ${number} of the follow-ups: ${messageOf(error)}`,
+      );
+    }
+  }
+
+  remove(): void {
+    if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+  }
+}
