@@ -1,5 +1,6 @@
 export type {
   EnqueuedTask,
+  Join,
   LeasedTask,
   Page,
   Queue,
@@ -37,6 +38,7 @@ export {
   type ResultOf,
   type TaskOf,
 } from './jobs.js';
+export type { Joins } from './joins.js';
 export { withDates, type Serializable, type WithDates } from './json.js';
 export type { LogFields, Logger } from './logger.js';
 export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from './monitoring.js';
@@ -45,7 +47,7 @@ export type { RetryOptions } from './retry.js';
 export type { Schedules } from './schedules.js';
 export type { Search, Views } from './search.js';
 export { SpoolClient } from './spool-client.js';
-export type { FollowUp, NewTask, Tasks } from './tasks.js';
+export type { FinalTask, FollowUp, NewJoin, NewTask, Tasks } from './tasks.js';
 export type { Threads, ThreadView } from './threads.js';
 export {
   JsonBody,

@@ -3,7 +3,7 @@ import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { brand } from './errors.js';
 import { assertSerializable, isRecord } from './json.js';
 import type { SpoolClient } from './spool-client.js';
-import type { FollowUp, NewTask } from './tasks.js';
+import type { FinalTask, FollowUp, NewJoin, NewTask } from './tasks.js';
 import type { CallOptions } from './transport.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
@@ -184,6 +184,11 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     return job;
   }
 
+  /** Validates a task that may be for another queue, as `followUp` does. Rejects with a JobValidationError. */
+  async validate(task: FinalTask): Promise<void> {
+    if (this.#validatesInProducer && isRecord(task)) await this.#checkNext(task);
+  }
+
   /** The result of a task that has ended. Rejects with a JobFailedError unless it is COMPLETED. */
   resultOf<Type extends TypeOf<Definitions>>(
     type: Type,
@@ -292,6 +297,17 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
   async enqueueBatch(jobs: readonly NewJob<Definitions>[], options?: CallOptions) {
     const tasks = await Promise.all(jobs.map((job) => this.jobs.task(job)));
     return this.client.tasks.enqueueBatch(this.name, tasks, options);
+  }
+
+  /** Enqueues 1 to 1,000 jobs as a join. A final task whose type these jobs do not define needs a `queue`. */
+  async enqueueJoin<const Type extends AnyType = undefined>(
+    jobs: readonly NewJob<Definitions>[],
+    join: NewJoin<Omit<FinalTask, 'type' | 'payload'> & NextJob<Definitions, Type>>,
+    options?: CallOptions,
+  ) {
+    const tasks = await Promise.all(jobs.map((job) => this.jobs.task(job)));
+    await this.jobs.validate(join.task);
+    return this.client.tasks.enqueueJoin(this.name, tasks, join, options);
   }
 
   /** Enqueues a job and returns its result. Rejects with a JobFailedError when its task ends without one. */

@@ -1,6 +1,7 @@
 import { ApiKeys, Audit, CurrentSession, Operators, Sessions } from './access.js';
 import { Alerts } from './alerts.js';
 import { DeadTasks, Operations } from './dead-tasks.js';
+import { Joins } from './joins.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
 import { Queues } from './queues.js';
 import { Schedules } from './schedules.js';
@@ -19,6 +20,7 @@ import { Transport, type SpoolClientOptions } from './transport.js';
 export class SpoolClient {
   readonly queues: Queues;
   readonly tasks: Tasks;
+  readonly joins: Joins;
   readonly threads: Threads;
   readonly deadTasks: DeadTasks;
   readonly operations: Operations;
@@ -43,6 +45,7 @@ export class SpoolClient {
     const transport = new Transport(options);
     this.queues = new Queues(transport);
     this.tasks = new Tasks(transport);
+    this.joins = new Joins(transport);
     this.threads = new Threads(transport);
     this.deadTasks = new DeadTasks(transport);
     this.operations = new Operations(transport);

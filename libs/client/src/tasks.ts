@@ -1,7 +1,7 @@
-import { isLive, limits, routes } from '@spool/contracts';
+import { isLive, limits, routes, type EnqueuedTask } from '@spool/contracts';
 import { duration, fromDigits } from './durations.js';
 import { EnqueueMerger } from './enqueue/merger.js';
-import { SpoolTimeoutError } from './errors.js';
+import { localProblem, SpoolTimeoutError } from './errors.js';
 import { isRecord, type Serializable } from './json.js';
 import { wait } from './retry.js';
 import { JsonBody, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
@@ -27,6 +27,18 @@ export type NewTask<Payload = unknown> = TaskMembers & {
 
 /** A task that a completion enqueues, by default in the queue of the completed task. It replaces no task. */
 export type FollowUp = Omit<NewTask, 'dedupMode'> & { readonly queue?: string | undefined };
+
+/** The task that is enqueued when a join ends, by default in the queue of its batch. Its `delayMs` counts from then. */
+export type FinalTask = Omit<FollowUp, `dedup${string}` | 'awaited'>;
+
+/** What makes a join of a batch. */
+export interface NewJoin<Final = FinalTask> {
+  /** For people, in the console and in `task.join`. */
+  readonly name?: string | undefined;
+  readonly task: Final;
+  /** Whether the join stays open while one of its tasks is in the DLQ; default false. */
+  readonly waitForDead?: boolean | undefined;
+}
 
 /** Tasks to enqueue, each with a payload of its own type. */
 type NewTasks<Payloads extends readonly unknown[]> = {
@@ -64,6 +76,33 @@ export class Tasks {
     options?: CallOptions,
   ) {
     return this.transport.call(routes.enqueueBatch, { params: { queue }, body: { tasks } }, options);
+  }
+
+  /**
+   * Enqueues 1 to 1,000 tasks, and a final task for when they and their follow-ups have ended (J1 to J4). The call has an
+   * `Idempotency-Key`, so its retries are safe. Rejects with `dedup_conflict` if one of the tasks is a duplicate.
+   */
+  async enqueueJoin<Payloads extends readonly unknown[]>(
+    queue: string,
+    tasks: NewTasks<Payloads>,
+    join: NewJoin,
+    options?: CallOptions,
+  ): Promise<{ tasks: EnqueuedTask[]; join: { id: string } }> {
+    // Spool would take the batch, and no final task would ever come.
+    if (!isRecord(join)) throw new TypeError('Pass the join third: enqueueJoin(queue, tasks, { task }).');
+    const request = { params: { queue }, body: { tasks, join } };
+    const response = await this.transport.call(
+      routes.enqueueBatch,
+      request,
+      this.transport.withIdempotencyKey(options),
+    );
+    if (response.join === undefined)
+      throw localProblem(
+        'internal_error',
+        'No Join',
+        'The tasks were enqueued, but the response names no join.',
+      );
+    return { tasks: response.tasks, join: response.join };
   }
 
   /** Lists tasks, newest first, without payloads. */

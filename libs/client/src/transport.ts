@@ -249,6 +249,12 @@ export class Transport {
     return this.#merging !== 'unless-watched' || !areRequestsWatched();
   }
 
+  /** The options of a call with a random `Idempotency-Key`, unless the call or the client has a key. */
+  withIdempotencyKey(options: CallOptions = {}): CallOptions {
+    if (hasIdempotencyKey({ ...this.#headers, ...options.headers })) return options;
+    return { ...options, headers: { ...options.headers, 'idempotency-key': globalThis.crypto.randomUUID() } };
+  }
+
   /** Starts the time of a call. Throws a RangeError for a timeout that is no duration. */
   deadlineOf({ timeoutMs, signal }: CallOptions): Deadline {
     return new Deadline(positiveDuration('timeoutMs', timeoutMs ?? this.#timeoutMs), signal);

@@ -130,6 +130,21 @@ describe('A processor', () => {
     expect(spool.tasks().at(-1)).toMatchObject({ type: 'send', payload: 'Hello', result: id });
   });
 
+  it('gets the final task of a join from an injected queue', async () => {
+    @Processor('mails')
+    class Campaign {
+      @OnTask()
+      handle({ join, joinId }: WorkerTask) {
+        return join?.counts.completed ?? joinId;
+      }
+    }
+    const { mails } = await start([Campaign]);
+    const letters = ['ann', 'bo'].map((payload) => ({ type: 'send', payload }));
+    const { join } = await mails.enqueueJoin(letters, { task: { type: 'report', payload: null } });
+    await spool.drain();
+    expect(spool.tasks().map(({ result }) => result)).toEqual([join.id, join.id, 2]);
+  });
+
   it('serves several queues', async () => {
     @Processor('mails')
     @Processor('faxes')

@@ -19,5 +19,6 @@ export const enqueueFollowUps = (
       target,
       arrivals.flatMap(({ queue, fields }) => (queue === target ? fields : [])),
     );
-  return arrivals.map(({ queue, fields }) => enqueue(store, queue, fields, { followsFrom: origin.id }).id);
+  const links = { followsFrom: origin.id, joinId: origin.links.joinId };
+  return arrivals.map(({ queue, fields }) => enqueue(store, queue, fields, links).id);
 };

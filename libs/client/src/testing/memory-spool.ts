@@ -3,6 +3,7 @@ import { duration, fromDigits } from '../durations.js';
 import { SpoolClient } from '../spool-client.js';
 import type { BodyOf } from '../transport.js';
 import { wholeNumber } from '../worker/options.js';
+import { batchHandlers, closeJoins } from './joins.js';
 import { lapse, leaseHandlers, readyTasks } from './leases.js';
 import { putQueue, queueHandlers, threadHandlers } from './queues.js';
 import { toDetail } from './responses.js';
@@ -49,13 +50,18 @@ export class MemorySpool {
     const serve = fetchOf({
       ...queueHandlers(store),
       ...taskHandlers(store),
+      ...batchHandlers(store),
       ...leaseHandlers(store),
       ...threadHandlers(store),
       live: () => ({ status: 'ok' }),
       ready: () => ({ status: 'ok' }),
     });
     this.#store = store;
-    this.fetch = (address, init) => serve(address, init).finally(() => store.notify());
+    this.fetch = (address, init) =>
+      serve(address, init).finally(() => {
+        this.#runJobs();
+        store.notify();
+      });
     this.client = new SpoolClient({ url: 'http://spool.invalid', fetch: this.fetch, retry: false });
   }
 
@@ -79,6 +85,7 @@ export class MemorySpool {
     for (let next = this.#nextExpiry(); next !== undefined && next.atMs <= endMs; next = this.#nextExpiry()) {
       store.nowMs = next.atMs;
       next.expire();
+      this.#runJobs();
     }
     store.nowMs = endMs;
     store.notify();
@@ -88,6 +95,7 @@ export class MemorySpool {
   async drain({ queue, timeoutMs: given }: DrainOptions = {}): Promise<void> {
     const store = this.#store;
     const timeoutMs = duration('timeoutMs', fromDigits(given ?? 30_000));
+    this.#runJobs();
     const endsAtMs = performance.now() + timeoutMs;
     const leftMs = () => Math.max(0, endsAtMs - performance.now());
     const isBusy = () => store.list().some(({ lease }) => lease !== null);
@@ -107,6 +115,11 @@ export class MemorySpool {
     throw new Error(
       `Not drained within ${isUntaken ? untakenMs : timeoutMs} ms. Task ${left.id} of "${left.queue.name}" ${reason}.`,
     );
+  }
+
+  /** Does at once what the service does in the background. */
+  #runJobs(): void {
+    closeJoins(this.#store);
   }
 
   #firstUnfinished(name: string | undefined): TaskRecord | undefined {

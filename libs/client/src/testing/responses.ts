@@ -16,6 +16,8 @@ const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs, lin
   limitKey: fields.limitKey ?? undefined,
   tags: fields.tags?.length === 0 ? undefined : fields.tags,
   followsFrom: links.followsFrom,
+  joinId: links.joinId,
+  join: links.join,
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
 });

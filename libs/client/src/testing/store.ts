@@ -1,6 +1,6 @@
 import {
   isLive,
-  type EnqueuedTask,
+  type JoinCounts,
   type NewTask,
   type QueueConfiguration,
   type TaskAttempt,
@@ -76,7 +76,7 @@ export interface TaskRecord {
   readonly outcomeByToken: Map<string, SettledOutcome>;
   readonly links: Pick<
     TaskSummary,
-    'restartedFrom' | 'restartedAs' | 'forwardedAs' | 'deadLetter' | 'followsFrom'
+    'restartedFrom' | 'restartedAs' | 'forwardedAs' | 'deadLetter' | 'followsFrom' | 'joinId' | 'join'
   >;
   fields: NewTask & { readonly maxAttempts: number; readonly priority: number };
   state: TaskState;
@@ -93,6 +93,24 @@ export interface TaskRecord {
   followUpIds?: string[] | undefined;
 }
 
+/** A batch with a final task. */
+export interface JoinRecord {
+  readonly id: string;
+  readonly name: string | null;
+  readonly queue: QueueRecord;
+  readonly waitsForDead: boolean;
+  readonly finalQueue: QueueRecord;
+  readonly finalTask: NewTask;
+  readonly createdAtMs: number;
+  /** Also those that were deleted, or are past their retention. */
+  readonly members: TaskRecord[];
+  end: { readonly atMs: number; readonly taskId: string; readonly counts: JoinCounts } | null;
+}
+
+/** Whether a task has died, and its queue has retained it. */
+export const isInDlq = ({ state, end }: TaskRecord): boolean =>
+  state === 'DEAD' && end !== null && end.keptUntilMs > end.atMs;
+
 /** A time as responses carry it. */
 export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
 
@@ -101,9 +119,11 @@ export class Store {
   readonly queues = new Map<string, QueueRecord>();
   readonly threads = new Map<string, ThreadRecord>();
   readonly tasks = new Map<string, TaskRecord>();
-  readonly enqueuesByKey = new Map<string, { readonly request: string; readonly enqueued: EnqueuedTask[] }>();
+  readonly joins = new Map<string, JoinRecord>();
+  readonly enqueuesByKey = new Map<string, { readonly request: string; readonly response: unknown }>();
   readonly #waiting = new Set<() => void>();
   #lastId = 0;
+  #lastJoinId = 0;
 
   constructor(public nowMs: number) {}
 
@@ -111,6 +131,17 @@ export class Store {
   nextId(): string {
     this.#lastId += 1;
     return String(this.#lastId);
+  }
+
+  nextJoinId(): string {
+    this.#lastJoinId += 1;
+    return String(this.#lastJoinId);
+  }
+
+  /** The join of a task, while it is open. */
+  openJoinOf({ links: { joinId } }: TaskRecord): JoinRecord | undefined {
+    const join = joinId === undefined ? undefined : this.joins.get(joinId);
+    return join?.end === null ? join : undefined;
   }
 
   /** Throws `queue_not_found`. */
@@ -137,10 +168,11 @@ export class Store {
     return thread;
   }
 
-  /** A task that is live or within its retention. */
+  /** A task that is live or within its retention, or that a join waits for (J3). */
   find(id: string): TaskRecord | undefined {
     const task = this.tasks.get(id);
-    return (task?.end?.keptUntilMs ?? Infinity) > this.nowMs ? task : undefined;
+    if (task === undefined || (task.end?.keptUntilMs ?? Infinity) > this.nowMs) return task;
+    return isInDlq(task) && this.openJoinOf(task)?.waitsForDead === true ? task : undefined;
   }
 
   /** Throws `task_not_found`. */

@@ -86,6 +86,7 @@ export const insert = (
     outcomeByToken: new Map(),
   };
   store.tasks.set(task.id, task);
+  store.openJoinOf(task)?.members.push(task);
   const isPinned = links.restartedFrom !== undefined && links.restartedFrom === thread?.hold?.deadTaskId;
   store.move(task, { kind: 'arrives', arrival: 0, scheduledAtMs, isPinned }, isPinned ? null : undefined);
   return task;
@@ -122,8 +123,8 @@ const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
   });
 };
 
-/** Refuses a request before any of its tasks is stored. */
-export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]): void => {
+/** Refuses a request before any of its tasks is stored. Returns for each task whether it is new. */
+export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]) => {
   for (const task of tasks) requireSupported('field', task, supportedFields);
   for (const [key, { expiresAtMs }] of queue.dedupKeys)
     if (expiresAtMs <= store.nowMs) queue.dedupKeys.delete(key);
@@ -132,14 +133,16 @@ export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly New
       throw new Unsupported('"dedupMode" for a key that occurs twice in a batch');
     replacementOf(store, queue, task);
   }
-  for (const source of deduplicate(
+  const sources = deduplicate(
     tasks.map((task) => dedupRequestOf(queue, task)),
     queue.dedupKeys,
-  )) {
+  );
+  for (const source of sources) {
     if (source.kind !== 'conflict') continue;
     const detail = `The dedupKey "${source.key}" belongs to a task with another payload, type or thread.`;
     throw new Refusal('dedup_conflict', detail, { taskId: source.taskId ?? undefined });
   }
+  return sources;
 };
 
 /** Stores a task that {@link checkTasks} has accepted, unless it is a duplicate. */
@@ -168,23 +171,23 @@ export const enqueue = (
   return { ...toTask(store, task), deduplicated: replaced === null ? undefined : true };
 };
 
-/** Enqueues all tasks or none, and once for an `Idempotency-Key`. */
-const enqueueAll = (
+/** Enqueues once for an `Idempotency-Key`, and repeats the first response. */
+export const oncePerKey = <Response>(
   store: Store,
-  name: string,
-  tasks: readonly NewTask[],
   idempotencyKey: string | null,
-): EnqueuedTask[] => {
-  const request = JSON.stringify([name, tasks]);
-  const first = idempotencyKey === null ? undefined : store.enqueuesByKey.get(idempotencyKey);
-  if (first?.request === request) return first.enqueued;
+  asked: unknown,
+  act: () => Response,
+): Response => {
+  if (idempotencyKey === null) return act();
+  const request = JSON.stringify(asked);
+  const first = store.enqueuesByKey.get(idempotencyKey);
+  // An equal request has called the same route.
+  if (first?.request === request) return first.response as Response;
   if (first !== undefined)
     throw new Refusal('idempotency_key_reused', 'This key belongs to another request.');
-  const queue = store.queue(name);
-  checkTasks(store, queue, tasks);
-  const enqueued = tasks.map((task) => enqueue(store, queue, task));
-  if (idempotencyKey !== null) store.enqueuesByKey.set(idempotencyKey, { request, enqueued });
-  return enqueued;
+  const response = act();
+  store.enqueuesByKey.set(idempotencyKey, { request, response });
+  return response;
 };
 
 const reschedule = (
@@ -220,12 +223,13 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
     dead.thread?.hold?.deadTaskId === id
       ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
       : scheduleRestart(requestedAtMs, store.nowMs);
+  const { followsFrom, join } = dead.links;
   dead.state = 'RESTARTED';
   dead.links.restartedAs = insert(
     store,
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
-    { restartedFrom: id, followsFrom: dead.links.followsFrom },
+    { restartedFrom: id, followsFrom, join, joinId: store.openJoinOf(dead)?.id },
   ).id;
   return dead.links.restartedAs;
 };
@@ -256,21 +260,20 @@ const awaitEnd = async (store: Store, id: string, waitMs: number, signal: AbortS
   return store.tasks.get(id) ?? store.task(id);
 };
 
-const newestFirst = ({ id }: { readonly id: string }): number => -Number(id);
+/** The position of an item in a list. */
+export const newestFirst = ({ id }: { readonly id: string }): number => -Number(id);
 
 const listed = (store: Store, queue: string | undefined) =>
   store.list(queue === undefined ? undefined : store.queue(queue)).reverse();
 
 /** The routes of tasks for producers and operators. */
 export const taskHandlers = (store: Store): RouteHandlers => ({
-  enqueueTask: ({ params, body, idempotencyKey }) => {
-    const [task] = enqueueAll(store, params.queue, [body], idempotencyKey);
-    if (task === undefined) throw new Error('A batch of one has one result.');
-    return task;
-  },
-  enqueueBatch: ({ params, body, idempotencyKey }) => ({
-    tasks: enqueueAll(store, params.queue, body.tasks, idempotencyKey),
-  }),
+  enqueueTask: ({ params, body, idempotencyKey }) =>
+    oncePerKey(store, idempotencyKey, [params.queue, body], () => {
+      const queue = store.queue(params.queue);
+      checkTasks(store, queue, [body]);
+      return enqueue(store, queue, body);
+    }),
   getTask: async ({ params: { id }, query: { waitMs = 0 }, signal }) =>
     toDetail(store, waitMs === 0 ? store.task(id) : await awaitEnd(store, id, waitMs, signal)),
   getTaskLog: ({ params }) => store.task(params.id).log,
@@ -279,7 +282,7 @@ export const taskHandlers = (store: Store): RouteHandlers => ({
     return pageOf(
       tasks,
       query,
-      ['queue', 'state', 'phase', 'threadId', 'type', 'priority', 'limitKey'],
+      ['queue', 'state', 'phase', 'threadId', 'type', 'priority', 'limitKey', 'joinId'],
       newestFirst,
     );
   },

@@ -1,0 +1,22 @@
+import { routes } from '@spool/contracts';
+import type { CallOptions, QueryOf, Transport } from './transport.js';
+
+/** Joins: batches with a task that is enqueued when their tasks have ended. `tasks.enqueueJoin` creates one. */
+export class Joins {
+  constructor(private readonly transport: Transport) {}
+
+  /** A join with its counts, and once it is closed the id of its final task. */
+  get(id: string, options?: CallOptions) {
+    return this.transport.call(routes.getJoin, { params: { id } }, options);
+  }
+
+  /** Lists joins, newest first. */
+  list(query: QueryOf<typeof routes.listJoins> = {}, options?: CallOptions) {
+    return this.transport.call(routes.listJoins, { query }, options);
+  }
+
+  /** Deletes an open join, so that its final task never comes. Its tasks stay. `conflict` for a closed join. */
+  delete(id: string, options?: CallOptions) {
+    return this.transport.call(routes.deleteJoin, { params: { id } }, options);
+  }
+}

@@ -1,0 +1,116 @@
+import { isLive, type Join, type JoinCounts, type NewJoin, type NewTask } from '@spool/contracts';
+import { isJoinOver } from '@spool/thread-engine';
+import { pageOf, Refusal, type RouteHandlers } from './router.js';
+import { isInDlq, isoTime, type JoinRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
+import { checkTasks, enqueue, insert, newestFirst, oncePerKey } from './tasks.js';
+
+/** Null for a restarted task, for which its restart counts (J3). */
+const countedAs = (store: Store, { id, state }: TaskRecord): keyof JoinCounts | null => {
+  if (state === 'RESTARTED') return null;
+  if (state === 'COMPLETED') return 'completed';
+  if (state === 'FORWARDED') return 'dead';
+  if (state === 'CANCELLED' || !store.tasks.has(id)) return 'removed';
+  return isLive(state) ? 'live' : 'dead';
+};
+
+const countsOf = (store: Store, { members }: JoinRecord): JoinCounts => {
+  const counts = { live: 0, completed: 0, dead: 0, removed: 0 };
+  for (const task of members) {
+    const name = countedAs(store, task);
+    if (name !== null) counts[name] += 1;
+  }
+  return counts;
+};
+
+/** Enqueues the final task of each join whose tasks have ended (J2). */
+export const closeJoins = (store: Store): void => {
+  for (const join of store.joins.values()) {
+    if (join.end !== null) continue;
+    const { id, name, waitsForDead, members } = join;
+    const counts = countsOf(store, join);
+    const inDlq = members.filter((task) => isInDlq(task) && store.tasks.has(task.id)).length;
+    if (!isJoinOver({ live: counts.live, inDlq, waitsForDead })) continue;
+    const task = insert(store, join.finalQueue, join.finalTask, { join: { id, name, counts } });
+    join.end = { atMs: store.nowMs, taskId: task.id, counts };
+  }
+};
+
+const openJoin = (store: Store, queue: QueueRecord, tasks: readonly NewTask[], given: NewJoin) => {
+  const { queue: finalName = queue.name, ...finalTask } = given.task;
+  const finalQueue = store.queue(finalName);
+  checkTasks(store, finalQueue, [finalTask]);
+  const repeated = checkTasks(store, queue, tasks).find(({ kind }) => kind !== 'new');
+  if (repeated !== undefined)
+    throw new Refusal('dedup_conflict', 'A batch with a join takes only new tasks. Nothing was stored.', {
+      taskId: repeated.kind === 'known' ? repeated.taskId : undefined,
+    });
+  const id = store.nextJoinId();
+  store.joins.set(id, {
+    id,
+    name: given.name ?? null,
+    queue,
+    waitsForDead: given.waitForDead,
+    finalQueue,
+    finalTask,
+    createdAtMs: store.nowMs,
+    members: [],
+    end: null,
+  });
+  return { tasks: tasks.map((task) => enqueue(store, queue, task, { joinId: id })), join: { id } };
+};
+
+const toJoin = (store: Store, join: JoinRecord): Join => {
+  const { id, name, finalTask, end } = join;
+  return {
+    id,
+    name,
+    queue: join.queue.name,
+    state: end === null ? 'open' : 'closed',
+    waitForDead: join.waitsForDead,
+    counts: end?.counts ?? countsOf(store, join),
+    finalTask: {
+      queue: join.finalQueue.name,
+      type: finalTask.type ?? null,
+      threadId: finalTask.threadId ?? null,
+    },
+    createdAt: isoTime(join.createdAtMs),
+    closedAt: end === null ? undefined : isoTime(end.atMs),
+    taskId: end?.taskId,
+  };
+};
+
+const isKept = ({ nowMs }: Store, { queue, end }: JoinRecord): boolean =>
+  end === null || end.atMs + queue.configuration.retention.completedMs > nowMs;
+
+const joinOf = (store: Store, id: string): JoinRecord => {
+  const join = store.joins.get(id);
+  if (join === undefined || !isKept(store, join))
+    throw new Refusal('join_not_found', `There is no join ${id}.`);
+  return join;
+};
+
+/** The routes of batches and their joins. */
+export const batchHandlers = (store: Store): RouteHandlers => ({
+  enqueueBatch: ({ params, body: { tasks, join }, idempotencyKey }) =>
+    oncePerKey(store, idempotencyKey, [params.queue, tasks, join], () => {
+      const queue = store.queue(params.queue);
+      if (join !== undefined) return openJoin(store, queue, tasks, join);
+      checkTasks(store, queue, tasks);
+      return { tasks: tasks.map((task) => enqueue(store, queue, task)) };
+    }),
+  getJoin: ({ params }) => toJoin(store, joinOf(store, params.id)),
+  listJoins: ({ query }) => {
+    const kept = [...store.joins.values()].filter((join) => isKept(store, join)).reverse();
+    return pageOf(
+      kept.map((join) => toJoin(store, join)),
+      query,
+      ['queue', 'state'],
+      newestFirst,
+    );
+  },
+  deleteJoin: ({ params: { id } }) => {
+    if (joinOf(store, id).end !== null)
+      throw new Refusal('conflict', `Join ${id} is closed: its final task has been enqueued.`);
+    store.joins.delete(id);
+  },
+});
