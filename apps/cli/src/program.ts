@@ -9,6 +9,7 @@ import { addEnqueue } from './commands/enqueue.js';
 import { addExport } from './commands/export.js';
 import { addForecast } from './commands/forecast.js';
 import { addHealth, addProblems, addWorkers } from './commands/installation.js';
+import { addJoins } from './commands/joins.js';
 import { addBulk, addOperations } from './commands/operations.js';
 import { addProfiles } from './commands/profiles.js';
 import { addQueues } from './commands/queues.js';
@@ -89,6 +90,7 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     addTail,
     addTasks,
     addThreads,
+    addJoins,
     addForecast,
     addDead,
     addBulk,

@@ -15,6 +15,12 @@ export const TaskLink = ({ id }: { readonly id: string | null }) =>
     </Link>
   );
 
+export const JoinLink = ({ id }: { readonly id: string }) => (
+  <Link to="/joins/$joinId" params={{ joinId: id }} className="untrusted">
+    {id}
+  </Link>
+);
+
 interface ThreadLinkProps {
   readonly threadId: string | null;
   /** A queue of the thread's members: it identifies the thread when threads are scoped to queues. */

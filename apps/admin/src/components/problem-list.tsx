@@ -55,6 +55,12 @@ const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => {
           {sentence}
         </Link>
       );
+    case 'join':
+      return (
+        <Link to="/joins/$joinId" params={{ joinId: subject.id }}>
+          {sentence}
+        </Link>
+      );
     case 'dead-task-group':
       return (
         <Link to="/dlq" search={{ queue, group: subject.id }}>

@@ -1,4 +1,5 @@
 import {
+  IconArrowsJoin,
   IconBell,
   IconCalendarClock,
   IconHistory,
@@ -22,6 +23,7 @@ export const navigationItems = [
   { to: '/queues', label: 'Queues', key: 'q', icon: IconStack2 },
   { to: '/tasks', label: 'Tasks', key: 't', icon: IconListDetails },
   { to: '/threads', label: 'Threads', key: 'h', icon: IconLineDashed },
+  { to: '/joins', label: 'Joins', key: 'n', icon: IconArrowsJoin },
   { to: '/dlq', label: 'Dead tasks', key: 'd', icon: IconOctagon },
   { to: '/operations', label: 'Operations', key: 'p', icon: IconRotateClockwise },
   { to: '/schedules', label: 'Schedules', key: 'c', icon: IconCalendarClock },

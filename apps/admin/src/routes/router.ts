@@ -113,6 +113,19 @@ const threadRoute = createRoute({
   component: lazyPage(() => import('../pages/threads/thread-page.js'), 'ThreadPage'),
 });
 
+const joinsRoute = createRoute({
+  getParentRoute: () => consoleRoute,
+  path: '/joins',
+  validateSearch: search.joinsSearch,
+  component: lazyPage(() => import('../pages/joins/joins-page.js'), 'JoinsPage'),
+});
+
+const joinRoute = createRoute({
+  getParentRoute: () => consoleRoute,
+  path: '/joins/$joinId',
+  component: lazyPage(() => import('../pages/joins/join-page.js'), 'JoinPage'),
+});
+
 const dlqRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/dlq',
@@ -195,6 +208,8 @@ const routeTree = rootRoute.addChildren([
     taskRoute,
     threadsRoute,
     threadRoute,
+    joinsRoute,
+    joinRoute,
     dlqRoute,
     dlqPlanRoute,
     operationPlanRoute,

@@ -50,6 +50,9 @@ export type TaskTab = NonNullable<z.output<typeof taskSearch>['tab']>;
 export const tasksSearch = taskSearch.extend({ q: text, open: text });
 export type TasksSearch = z.output<typeof tasksSearch>;
 
+/** The list of joins. */
+export const joinsSearch = z.object({ queue: text, state: choice(['open', 'closed']) });
+
 /** The list of threads. */
 export const threadsSearch = z.object({
   queue: text,

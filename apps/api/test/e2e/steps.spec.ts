@@ -1,8 +1,8 @@
-import { describe, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { setUpConsole } from '../support/console.js';
+import { rowsOf, setUpConsole, toast } from '../support/console.js';
 import { repeat, TaskCalls } from '../support/task-calls.js';
-import { expectCount, expectShown } from './page-checks.js';
+import { expectCount, expectRowCount, expectShown, expectSoundPage } from './page-checks.js';
 
 const stage = setUpConsole();
 const tasks = new TaskCalls(stage.spool.call);
@@ -26,5 +26,72 @@ describe('follow-ups', () => {
     await expectShown(page.getByRole('heading', { name: `Task ${followUpIds[11]}`, exact: true }));
     await fact(page, 'Follows from').getByRole('link').click();
     await expectShown(page.getByRole('heading', { name: `Task ${id}`, exact: true }));
+  });
+});
+
+describe('joins', () => {
+  const markup = '<img src="/x" onerror="window.ran=1">';
+
+  /** A join of three tasks: one has completed, one is dead and one runs. */
+  const makeJoin = async () => {
+    const queue = await tasks.makeQueue({ maxAttempts: 1 });
+    const { join } = await stage.client.tasks.enqueueJoin(queue, repeat(3, { payload: null }), {
+      name: markup,
+      task: { type: markup, payload: null },
+      waitForDead: true,
+    });
+    await tasks.complete([await tasks.takeOne(queue)]);
+    const dead = await tasks.takeOne(queue);
+    await tasks.fail([dead]);
+    const running = await tasks.takeOne(queue, { keepaliveTimeoutMs: 600_000 });
+    await tasks.enqueue(queue, { delayMs: 3_600_000 });
+    return { id: join.id, queue, dead, running };
+  };
+
+  it('are listed with their progress, and lead to the tasks that they wait for', async () => {
+    const { id, queue, dead } = await makeJoin();
+    const page = await stage.load(`/joins?queue=${queue}`);
+    await expectSoundPage(page, 'onerror=');
+    await expectShown(rowsOf(page, 'Joins').getByText('Progress: 1 completed, 1 dead, 1 live'));
+    await rowsOf(page, 'Joins').getByRole('link', { name: id, exact: true }).click();
+    await expectShown(fact(page, 'Name').getByText(markup));
+    expect(await page.locator('img[src="/x"]').count()).toBe(0);
+
+    await fact(page, 'Find live tasks').getByRole('link', { name: 'running' }).click();
+    await expectRowCount(page, 'Tasks', 1);
+    await page.goBack();
+    await page.getByRole('link', { name: 'All tasks of this join' }).click();
+    await expectRowCount(page, 'Tasks', 3);
+    // A bulk change has no filter by join, and would take the tasks of others.
+    await expectShown(page.getByRole('button', { name: 'Change all', disabled: true }));
+    await page.goBack();
+    await page.getByRole('link', { name: '1 dead task' }).click();
+    await expectRowCount(page, 'Tasks', 1);
+    await rowsOf(page, 'Tasks').getByRole('link', { name: dead.id, exact: true }).click();
+    await fact(page, 'Join').getByRole('link').click();
+    await expectShown(page.getByRole('heading', { name: `Join ${id}` }));
+  });
+
+  it('are reached from their problem, and show the final task when they close', async () => {
+    const { id, queue, dead, running } = await makeJoin();
+    await tasks.complete([running]);
+    const page = await stage.open(`/queues/${queue}`);
+    await page.getByRole('region', { name: 'Problems' }).locator(`a[href="/joins/${id}"]`).click();
+    await expectShown(page.getByText('Only dead tasks keep it open.'));
+
+    await stage.client.tasks.delete(dead.id);
+    await fact(page, 'Task').getByRole('link').click();
+    await expectShown(fact(page, 'Final task of join').getByRole('link', { name: id }));
+  });
+
+  it('are deleted while they are open', async () => {
+    const { id, queue } = await makeJoin();
+    const page = await stage.load(`/joins/${id}`);
+    await expectSoundPage(page, 'The final task waits for 1 live task, and for its dead tasks.');
+    await page.getByRole('button', { name: 'Delete' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete join' }).click();
+    await expectShown(toast(page, `Deleted join ${id}`));
+    await expectShown(page.getByRole('heading', { name: 'Joins' }));
+    expect((await stage.client.joins.list({ queue })).items).toEqual([]);
   });
 });

@@ -84,6 +84,9 @@ const examples: Readonly<Record<string, Example>> = {
     ],
   },
   'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
+  'joins.md': {
+    check: ['[summary, await spool.joins.get(join.id)]', ['Sent 500 invoices of March', { state: 'closed' }]],
+  },
   'order-and-holds.md': {
     check: [
       `(await spool.tasks.dequeue('ledger', { workerId: 'test', max: 9 })).tasks`,

@@ -1,7 +1,7 @@
 import type { ValidTask } from './enqueue-task.js';
 
 /** Well below the 16 MiB of a request. */
-const maxBatchBytes = 8 * 1024 * 1024;
+export const maxBatchBytes = 8 * 1024 * 1024;
 
 /** The tasks of the next call, in the order of the input. */
 export class Batch {

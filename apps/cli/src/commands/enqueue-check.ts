@@ -2,7 +2,7 @@ import type { CommandContext } from '../context.js';
 import { endedEarly, messageOf, usageError } from '../errors.js';
 import { Batch } from './enqueue-batch.js';
 import { InputError, type InputItem, type Source } from './enqueue-input.js';
-import { parseTask, type InvalidItem, type ItemFormat } from './enqueue-task.js';
+import { parseTask, type InvalidItem, type ItemFormat, type ValidTask } from './enqueue-task.js';
 import type { EnqueueWarnings, Reading } from './enqueue-warnings.js';
 
 /** The items to enqueue, and how they become tasks. */
@@ -22,6 +22,8 @@ export interface Pass {
   readonly warnings: EnqueueWarnings | null;
   readonly batch: number;
   readonly skip: number;
+  /** Is given each valid task of a check. */
+  readonly onValid?: (task: ValidTask) => void;
 }
 
 export const describeIssue = ({ file, noun }: Input, { number, line, issue }: InvalidItem): string =>
@@ -33,7 +35,7 @@ export const unreadable = ({ file }: Input, error: unknown) =>
 /** Reads and validates everything behind `skip`, and sends nothing. Returns the number of valid tasks. */
 export const checkInput = async (
   { output, signal }: CommandContext,
-  { input, warnings, batch: batchTasks, skip }: Pass,
+  { input, warnings, batch: batchTasks, skip, onValid }: Pass,
   report: (item: InvalidItem) => void,
 ): Promise<number> => {
   output.terminal.ending.describe = () => 'Nothing was sent.';
@@ -52,6 +54,7 @@ export const checkInput = async (
         batch.clear();
       }
       batch.add(parsed);
+      onValid?.(parsed);
       good += 1;
     }
   } catch (error) {

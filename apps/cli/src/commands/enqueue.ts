@@ -1,4 +1,4 @@
-import { dedupMatch, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
+import { dedupMatch, finalTask, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -9,10 +9,12 @@ import {
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, usageError } from '../errors.js';
+import { taskArgument } from '../input/task-text.js';
 import { formatCounted } from '../terminal.js';
 import { checkInput, describeIssue, type Input, type Pass } from './enqueue-check.js';
 import { readTasks } from './enqueue-csv.js';
 import { openSource, readElements, readLines, type Source } from './enqueue-input.js';
+import { JoinBatch, type JoinRequest } from './enqueue-join.js';
 import { readRowsAsPayloads } from './enqueue-rows.js';
 import { BulkEnqueue } from './enqueue-send.js';
 import type { ItemFormat } from './enqueue-task.js';
@@ -37,6 +39,9 @@ interface EnqueueOptions {
   readonly dedupMode?: DedupMode;
   readonly dedupMatch?: NewTaskInput['dedupMatch'];
   readonly dedupPrefix?: string;
+  readonly join?: JoinRequest['task'];
+  readonly joinName?: string;
+  readonly waitForDead?: true;
   readonly batch: number;
   readonly skip: number;
   readonly keepGoing?: true;
@@ -77,6 +82,8 @@ const checkOptions = (payloads: readonly string[], options: EnqueueOptions): voi
     throw usageError('--rows reads --file or standard input, not payloads.');
   if (options.threadFrom !== undefined && options.rows !== true)
     throw usageError('--thread-from goes with --rows.');
+  if ((options.joinName ?? options.waitForDead) !== undefined && options.join === undefined)
+    throw usageError('--join-name and --wait-for-dead go with --join.');
 };
 
 const itemsOf = (
@@ -102,13 +109,14 @@ const printSummary = async (
   if (invalid > 0) throw new CommandError(`${invalid} of them are bad and were left out.`, exitCodes.usage);
 };
 
-const dryRun = async (context: CommandContext, pass: Pass): Promise<void> => {
+const dryRun = async (context: CommandContext, pass: Pass, join?: JoinBatch): Promise<void> => {
   const { output } = context;
   const flaws: { readonly number: number; readonly flaw: string }[] = [];
   const good = await checkInput(context, pass, (item) => {
     flaws.push({ number: item.number, flaw: item.issue });
     output.note(describeIssue(pass.input, item));
   });
+  if (flaws.length === 0) join?.check();
   await output.result(
     { good, bad: flaws.length, flaws },
     `Good: ${formatCounted(good, 'task')}; nothing was sent.`,
@@ -129,6 +137,20 @@ const requireValid = async (context: CommandContext, pass: Pass): Promise<void> 
   if (bad > issues.length)
     issues.push(`Bad: ${formatCounted(bad, pass.input.noun)}. --dry-run lists them all.`);
   if (bad > 0) throw usageError([...issues, 'Nothing was accepted.'].join('\n'));
+};
+
+const enqueueJoin = async (
+  context: CommandContext,
+  queue: string,
+  pass: Pass & EnqueueOptions,
+  task: JoinRequest['task'],
+): Promise<void> => {
+  const join = new JoinBatch({ task, name: pass.joinName, waitForDead: pass.waitForDead });
+  const collecting = { ...pass, onValid: join.add };
+  if (pass.dryRun === true) return await dryRun(context, collecting, join);
+  await requireValid(context, collecting);
+  join.check();
+  await join.send(context, queue);
 };
 
 const enqueueAll = async (
@@ -154,6 +176,7 @@ const enqueueAll = async (
     return { items, noun, file, source, format };
   };
   const first = { ...options, input: await open(), warnings };
+  if (options.join !== undefined) return await enqueueJoin(context, queue, first, options.join);
   if (options.dryRun === true) return await dryRun(context, first);
   // A pipe can be read only once.
   const isCheckedFirst = first.input.source?.size !== null && options.keepGoing !== true;
@@ -172,6 +195,7 @@ Examples:
   spool enqueue orders --tasks --file dead.csv   a file of spool dead export
   spool enqueue orders --array < orders.json
   spool enqueue orders --rows --thread-from customer --file orders.csv
+  spool enqueue invoices --file march.ndjson --join '{"queue":"mail","payload":{"month":3}}'
 
 A file is checked whole before anything is sent; a pipe is sent up to its first invalid line.
 After a failure, --skip continues behind the last accepted line.`;
@@ -210,6 +234,13 @@ export const addEnqueue = (program: Command): void => {
       ),
     )
     .option('--dedup-prefix <text>', 'the prefix of dedup keys, which end with the number of the line')
+    .addOption(
+      new Option('--join <json>', 'a final task, which is enqueued when all these tasks have ended')
+        .argParser((text) => taskArgument(finalTask, text))
+        .conflicts(['batch', 'keepGoing']),
+    )
+    .option('--join-name <name>', 'with --join: the name of the join')
+    .option('--wait-for-dead', 'with --join: a dead task keeps the join open')
     .option('--batch <number>', 'tasks per call', wholeNumberArgument, limits.batchItems)
     .option('--skip <number>', 'skip so many lines', wholeNumberArgument, 0)
     .option('--keep-going', 'report invalid lines and enqueue the others')

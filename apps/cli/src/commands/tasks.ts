@@ -81,6 +81,8 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['lease until', formatTime(lease?.expiresAt)],
     ['progress', lease?.progress === undefined ? null : escapedJson(lease.progress)],
     ['error', error && `${error.type ?? ''} ${error.message}`.trim()],
+    ['join', task.joinId],
+    ['final task of join', task.join?.id],
     ['follows from', task.followsFrom],
     ['follow-ups', task.followUpIds?.join(', ')],
     ['restarted from', task.restartedFrom],
@@ -189,6 +191,7 @@ interface TaskListOptions extends PagingOptions {
   readonly thread?: string;
   readonly type?: string;
   readonly tag?: string;
+  readonly join?: string;
   readonly worker?: string;
   readonly priority?: string;
   readonly limitKey?: string;
@@ -204,6 +207,7 @@ const addListCommand = (tasks: Command): void => {
     .option('--thread <id>', 'of this thread')
     .option('--type <type>', 'of this type')
     .option('--tag <tag>', 'with this tag')
+    .option('--join <id>', 'of this join')
     .option('--worker <id>', 'in progress at this worker')
     .option('--priority <number>', 'of this priority')
     .option('--limit-key <key>', 'of this limit key')
@@ -220,6 +224,7 @@ const addListCommand = (tasks: Command): void => {
           threadId: thread,
           type,
           tag,
+          joinId: options.join,
           workerId: worker,
           priority,
           limitKey,

@@ -74,6 +74,7 @@ const phrases: Readonly<Partial<Record<AuditAction, Phrase>>> = {
   'schedule.resume': 'resumed {target} {in}',
   'schedule.trigger': 'triggered {target} {in}',
   'schedule.backfill': 'backfilled {target} {in}',
+  'join.delete': 'deleted {target} {in}',
   'schedule.delete': 'deleted {target} {in}',
   'operation.pause': 'paused {target} {in}',
   'operation.resume': 'resumed {target} {in}',

@@ -53,6 +53,7 @@ const bulkDisabledReason = ({ values, texts, issues }: ReturnType<typeof compile
   if (issues.length > 0) return 'Correct the filter first.';
   if (texts.length > 0)
     return 'A bulk change needs exact filters: no words, wildcards, workers, errors or payloads.';
+  if (values.joinId !== undefined) return 'A bulk change cannot select the tasks of a join.';
   if (state === 'ENQUEUED') return null;
   if (state !== 'CANCELLED') return 'Only enqueued and cancelled tasks can be changed here.';
   return (minAgeMs ?? maxAgeMs) === undefined ? null : 'Cancelled tasks cannot be selected by age.';

@@ -1,5 +1,6 @@
 import type { Operation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import { OutcomeBar, type OutcomeCount } from '../../components/outcome-bar.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
 import { formatCount } from '../../format.js';
 import {
@@ -43,13 +44,6 @@ export const OperationLink = ({ operation: { id, action } }: OperationProps) => 
   </Link>
 );
 
-/** The number of an operation's tasks with the same outcome. */
-interface OutcomeCount {
-  readonly name: string;
-  readonly tone: 'done' | 'dead' | 'waiting' | 'returned' | 'failed' | 'pending';
-  readonly count: number;
-}
-
 const restartOutcomes = ({ verified }: Operation): OutcomeCount[] => [
   { name: 'completed', tone: 'done', count: verified.passed },
   { name: 'failed again', tone: 'dead', count: verified.failedAgain },
@@ -72,7 +66,6 @@ const otherOutcomes = (operation: Operation): OutcomeCount[] => [
 ];
 
 const isPresent = ({ count }: OutcomeCount): boolean => count > 0;
-const outcomeText = ({ name, count }: OutcomeCount): string => `${formatCount(count)} ${name}`;
 
 interface ProgressBarProps extends OperationProps {
   readonly isSlim?: boolean;
@@ -83,24 +76,7 @@ export const ProgressBar = ({ operation, isSlim = false }: ProgressBarProps) => 
   const processed: OutcomeCount[] = awaitsEnds(operation)
     ? restartOutcomes(operation)
     : [{ name: doneWord(operation.action), tone: 'done', count: operation.done }];
-  const outcomes = [...processed, ...otherOutcomes(operation)].filter(isPresent);
-  return (
-    <div className="progress">
-      <span className="screen-reader-only">
-        Progress: {outcomes.map(outcomeText).join(', ') || 'no tasks'}
-      </span>
-      <div className="progress-bar" data-slim={isSlim} aria-hidden="true">
-        {outcomes.map((outcome) => (
-          <span
-            key={outcome.name}
-            data-tone={outcome.tone}
-            style={{ flexGrow: outcome.count }}
-            title={outcomeText(outcome)}
-          />
-        ))}
-      </div>
-    </div>
-  );
+  return <OutcomeBar outcomes={[...processed, ...otherOutcomes(operation)]} isSlim={isSlim} />;
 };
 
 interface ReportTermProps {

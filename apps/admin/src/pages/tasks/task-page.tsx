@@ -10,7 +10,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { useExplanation, useTask, useTaskLog } from '../../api/tasks.js';
 import { CopyIcon, CopyText } from '../../components/buttons.js';
 import { EndHoldAction, HeldThreadText, HoldNotice, threadOf } from '../../components/death-hold.js';
-import { QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/links.js';
+import { JoinLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, Section, SidePanel } from '../../components/page.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
@@ -84,6 +84,8 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Started: lease !== undefined && <PreciseTime at={lease.startedAt} />,
         'Last heard': lease !== undefined && <PreciseTime at={lease.heardAt} />,
         'Lease lapses': lease !== undefined && <PreciseTime at={lease.expiresAt} />,
+        Join: task.joinId !== undefined && <JoinLink id={task.joinId} />,
+        'Final task of join': task.join !== undefined && <JoinLink id={task.join.id} />,
         'Follows from': task.followsFrom !== undefined && <TaskLink id={task.followsFrom} />,
         'Follow-ups': task.followUpIds !== undefined && (
           <FollowUpLinks key={task.id} ids={task.followUpIds} />

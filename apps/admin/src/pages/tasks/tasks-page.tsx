@@ -76,6 +76,7 @@ const useFilterFields = (types: readonly string[]): FilterField[] => [
   { key: 'priority', hint: '0 (most urgent) to 9', values: [] },
   { key: 'key', hint: 'limit key', values: [] },
   { key: 'tag', hint: 'a whole tag', values: [] },
+  { key: 'join', hint: 'id of a join', values: [] },
   { key: 'error', hint: 'error type or message', values: [] },
   { key: 'payload', hint: 'exact text; newest tasks first', values: [] },
   {

@@ -1,0 +1,27 @@
+import type { Join } from '@spool/contracts';
+import { useLiveList } from '../live/live-list.js';
+import type { LiveScope } from '../live/live-updates.js';
+import { client, idOf, useChange, useRead } from './client.js';
+
+/** The tasks of a join can be in any queue. */
+const members: LiveScope = { changes: ['tasks', 'dead-tasks'] };
+
+interface JoinFilter {
+  readonly queue?: string | undefined;
+  readonly state?: Join['state'] | undefined;
+}
+
+/** Joins, newest first, as a live list. */
+export const useJoinList = (filter: JoinFilter) =>
+  useLiveList(
+    ['joins', 'list', filter],
+    (page, options) => client.joins.list({ ...filter, ...page }, options),
+    idOf,
+    members,
+  );
+
+export const useJoin = (id: string) =>
+  useRead(['joins', 'detail', id], (options) => client.joins.get(id, options), members);
+
+/** Deletes an open join. Its tasks stay. */
+export const useDeleteJoin = (id: string) => useChange(() => client.joins.delete(id));

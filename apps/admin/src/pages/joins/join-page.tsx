@@ -1,0 +1,159 @@
+import { Box, Group } from '@mantine/core';
+import type { Join } from '@spool/contracts';
+import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
+import { useDeleteJoin, useJoin } from '../../api/joins.js';
+import { useMissingPermission } from '../../api/session.js';
+import { ConfirmedAction } from '../../components/buttons.js';
+import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
+import { Facts, Page, PageActions, Section } from '../../components/page.js';
+import { QueryResult } from '../../components/query-result.js';
+import { UntrustedText } from '../../components/text.js';
+import { RelativeTime } from '../../components/time.js';
+import { showFailure, showSuccess } from '../../components/toasts.js';
+import { formatCount, formatCounted } from '../../format.js';
+import { isBlocked, JoinBadge, JoinBar, type JoinProps } from './join-progress.js';
+
+const describeWait = (join: Join): string => {
+  const { state, counts, waitForDead } = join;
+  if (state === 'closed') return 'Its tasks have ended, and the final task was enqueued.';
+  if (isBlocked(join))
+    return 'Only dead tasks keep it open. Restart or delete them, and the final task follows.';
+  if (counts.live === 0) return 'Its tasks have ended, and the final task is about to be enqueued.';
+  const dead = waitForDead && counts.dead > 0 ? ', and for its dead tasks' : '';
+  return `The final task waits for ${formatCounted(counts.live, 'live task')}${dead}.`;
+};
+
+interface MembersLinkProps extends JoinProps {
+  readonly state?: string;
+  readonly children: string;
+}
+
+const MembersLink = ({ join: { id }, state, children }: MembersLinkProps) => (
+  <Link to="/tasks" search={{ q: state === undefined ? `join:${id}` : `join:${id} state:${state}` }}>
+    {children}
+  </Link>
+);
+
+/** The search has no one state for live tasks. */
+const liveStates = ['running', 'ready', 'waiting', 'backoff', 'scheduled', 'paused'];
+
+const Members = ({ join }: JoinProps) => {
+  const { live, completed, dead, removed } = join.counts;
+  const linked = (count: number, state: string) =>
+    count === 0 ? (
+      0
+    ) : (
+      <MembersLink join={join} state={state}>
+        {formatCounted(count, `${state} task`)}
+      </MembersLink>
+    );
+  return (
+    <Section title="Tasks" aside={<MembersLink join={join}>All tasks of this join</MembersLink>}>
+      <Box mb="sm">
+        <JoinBar join={join} />
+      </Box>
+      <Facts
+        facts={{
+          Live: formatCount(live),
+          Completed: linked(completed, 'completed'),
+          Dead: linked(dead, 'dead'),
+          'Deleted or cancelled': formatCount(removed),
+          'Find live tasks': live > 0 && (
+            <Group gap="xs">
+              {liveStates.map((state) => (
+                <MembersLink key={state} join={join} state={state}>
+                  {state}
+                </MembersLink>
+              ))}
+            </Group>
+          ),
+        }}
+      />
+    </Section>
+  );
+};
+
+const FinalTask = ({ join: { finalTask, taskId } }: JoinProps) => (
+  <Section title="Final task">
+    <Facts
+      facts={{
+        Task: taskId === undefined ? 'not enqueued yet' : <TaskLink id={taskId} />,
+        Queue: finalTask.queue !== null && <QueueLink queue={finalTask.queue} />,
+        Type: finalTask.type !== null && <UntrustedText text={finalTask.type} />,
+        Thread: finalTask.threadId !== null && (
+          <ThreadLink threadId={finalTask.threadId} queue={finalTask.queue} />
+        ),
+      }}
+    />
+  </Section>
+);
+
+const JoinView = ({ join }: JoinProps) => (
+  <>
+    <p className="page-text">{describeWait(join)}</p>
+    <Facts
+      facts={{
+        Name: join.name !== null && <UntrustedText text={join.name} />,
+        Queue: <QueueLink queue={join.queue} />,
+        'A dead task': join.waitForDead ? 'keeps the join open' : 'counts as ended',
+        Created: <RelativeTime at={join.createdAt} />,
+        Closed: join.closedAt !== undefined && <RelativeTime at={join.closedAt} />,
+      }}
+    />
+    <Members join={join} />
+    <FinalTask join={join} />
+  </>
+);
+
+const DeleteJoinAction = ({ join: { id, state } }: JoinProps) => {
+  const navigate = useNavigate();
+  const deletion = useDeleteJoin(id);
+  return (
+    <ConfirmedAction
+      label="Delete"
+      title={`Delete join ${id}`}
+      confirmLabel="Delete join"
+      isDestructive
+      isHidden={state === 'closed'}
+      isBusy={deletion.isPending}
+      disabledReason={useMissingPermission('operate')}
+      onConfirm={(close) =>
+        deletion.run(undefined, {
+          onSuccess: () => void navigate({ to: '/joins' }),
+          onError: close,
+          notify: () => showSuccess(`Deleted join ${id}`),
+          notifyFailure: (error) => showFailure('The join was not deleted', error),
+        })
+      }
+    >
+      <p className="dialog-text">
+        Its final task will never be enqueued. Its other tasks stay and run. This cannot be undone.
+      </p>
+    </ConfirmedAction>
+  );
+};
+
+const route = getRouteApi('/console/joins/$joinId');
+
+export const JoinPage = () => {
+  const { joinId } = route.useParams();
+  const query = useJoin(joinId);
+  return (
+    <Page
+      title={`Join ${joinId}`}
+      parent={<Link to="/joins">Joins</Link>}
+      aside={
+        query.data !== undefined && (
+          <>
+            <JoinBadge join={query.data} />
+            <PageActions>
+              <DeleteJoinAction join={query.data} />
+            </PageActions>
+          </>
+        )
+      }
+    >
+      <QueryResult query={query}>{(join) => <JoinView join={join} />}</QueryResult>
+    </Page>
+  );
+};

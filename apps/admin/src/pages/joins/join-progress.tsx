@@ -1,0 +1,32 @@
+import type { Join } from '@spool/contracts';
+import { OutcomeBar } from '../../components/outcome-bar.js';
+import { StatusBadge } from '../../components/task-status.js';
+
+export interface JoinProps {
+  readonly join: Join;
+}
+
+/** Whether only dead tasks keep a join open (J3). */
+export const isBlocked = ({ state, waitForDead, counts }: Join): boolean =>
+  state === 'open' && waitForDead && counts.live === 0 && counts.dead > 0;
+
+export const JoinBadge = ({ join }: JoinProps) => {
+  if (join.state === 'closed') return <StatusBadge status="done" label="closed" />;
+  return isBlocked(join) ? (
+    <StatusBadge status="backoff" label="blocked" />
+  ) : (
+    <StatusBadge status="running" label="open" />
+  );
+};
+
+export const JoinBar = ({ join: { counts }, isSlim = false }: JoinProps & { readonly isSlim?: boolean }) => (
+  <OutcomeBar
+    isSlim={isSlim}
+    outcomes={[
+      { name: 'completed', tone: 'done', count: counts.completed },
+      { name: 'dead', tone: 'dead', count: counts.dead },
+      { name: 'removed', tone: 'returned', count: counts.removed },
+      { name: 'live', tone: 'waiting', count: counts.live },
+    ]}
+  />
+);

@@ -1,0 +1,73 @@
+import type { Join } from '@spool/contracts';
+import { Option, type Command } from 'commander';
+import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
+import { withContext, type CommandContext } from '../context.js';
+import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+
+const countNames = ['live', 'completed', 'dead', 'removed'] as const;
+
+const joinColumns: readonly Column<Join>[] = [
+  { title: 'ID', value: ({ id }) => id, align: 'right' },
+  { title: 'NAME', value: ({ name }) => name },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'STATE', value: ({ state }) => state },
+  ...countNames.map((name): Column<Join> => ({
+    title: name.toUpperCase(),
+    value: ({ counts }) => counts[name],
+    align: 'right',
+  })),
+  { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
+];
+
+const showJoin = async ({ client, output }: CommandContext, id: string): Promise<void> => {
+  const join = await client.joins.get(id);
+  if (output.isJson) return await output.document(join);
+  await output.details([
+    ['join', join.id],
+    ['name', join.name],
+    ['queue', join.queue],
+    ['state', join.state],
+    ['waits for dead', join.waitForDead ? 'yes' : 'no'],
+    ...countNames.map((name) => [name, join.counts[name]] as const),
+    ['created', formatTime(join.createdAt)],
+    ['closed', formatTime(join.closedAt)],
+    ['final task', join.taskId ?? 'not enqueued yet'],
+    ['  queue', join.finalTask.queue],
+    ['  type', join.finalTask.type],
+    ['  thread', join.finalTask.threadId],
+  ]);
+  if (join.state === 'open') output.note(`List its tasks: spool tasks --join ${join.id}`);
+};
+
+interface JoinListOptions extends PagingOptions {
+  readonly queue?: string;
+  readonly state?: Join['state'];
+}
+
+/** `spool joins …` */
+export const addJoins = (program: Command): void => {
+  const joins = program.command('joins').alias('join').description('List, show and delete joins');
+  listCommand(joins, 'list', 'List joins, newest first')
+    .option('-q, --queue <queue>', 'whose batch went to this queue')
+    .addOption(new Option('-s, --state <state>', 'in this state').choices(['open', 'closed']))
+    .addHelpText('after', '\nExample:\n  spool joins --state open')
+    .action(
+      withContext((context, options: JoinListOptions) =>
+        printList(context, joinColumns, options, (paging) =>
+          context.client.joins.list({ queue: options.queue, state: options.state, ...paging }),
+        ),
+      ),
+    );
+  subcommand(joins, 'show <id>', 'Show a join with its counts and its final task').action(
+    withContext(showJoin),
+  );
+  subcommand(joins, 'delete <id>', 'Delete an open join: its final task never comes, and its tasks stay')
+    .option('-y, --yes', 'do not ask')
+    .action(
+      withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
+        await output.confirm(`Delete join ${id}, so that its final task never comes?`, options);
+        await client.joins.delete(id);
+        await output.result({ join: id, deleted: true }, `Join ${id} is deleted.`);
+      }),
+    );
+};
