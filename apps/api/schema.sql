@@ -134,6 +134,7 @@ CREATE TABLE dead_tasks (
   `follows_from` BIGINT,
   `join_id` BIGINT,
   `ended_join` TEXT,
+  `expiry` DATETIME(3),
   PRIMARY KEY (id),
   KEY dead_tasks_by_death (died_at, id),
   KEY dead_tasks_by_group (error_group, died_at, id),
@@ -211,6 +212,13 @@ CREATE TABLE error_groups (
   KEY error_groups_by_size (dead, last_seen_at, error_group, queue_id)
 );
 
+CREATE TABLE expiry_checks (
+  `task_id` BIGINT NOT NULL,
+  `check_at` DATETIME(3) NOT NULL,
+  PRIMARY KEY (task_id),
+  KEY expiry_checks_by_time (check_at)
+);
+
 CREATE TABLE failed_attempts (
   `task_id` BIGINT NOT NULL,
   `attempt` SMALLINT UNSIGNED NOT NULL,
@@ -264,6 +272,7 @@ CREATE TABLE finished_tasks (
   `follow_up_ids` TEXT CHARACTER SET ascii,
   `join_id` BIGINT,
   `ended_join` TEXT,
+  `expiry` DATETIME(3),
   PRIMARY KEY (id),
   KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key)
 );
@@ -683,6 +692,7 @@ CREATE TABLE tasks (
   `follows_from` BIGINT,
   `join_id` BIGINT,
   `ended_join` TEXT,
+  `expiry` DATETIME(3),
   PRIMARY KEY (id),
   KEY tasks_line (thread_key, scheduled_at, id),
   KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)

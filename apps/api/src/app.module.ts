@@ -96,6 +96,7 @@ import { SavedViewsService } from './features/search/saved-views.service.js';
 import { SearchController } from './features/search/search.controller.js';
 import { SearchService } from './features/search/search.service.js';
 import { EnqueueService } from './features/tasks/enqueue.service.js';
+import { ExpireTasks } from './features/tasks/expire-tasks.job.js';
 import { TaskLogsController } from './features/tasks/task-logs.controller.js';
 import { TaskLogsService } from './features/tasks/task-logs.service.js';
 import { EndWaiters, TaskWaitService } from './features/tasks/task-wait.service.js';
@@ -254,6 +255,7 @@ const jobs = [
   ConvertSecrets,
   ExpireHolds,
   ExpireLeases,
+  ExpireTasks,
   FindSlowReads,
   ForgetFirstPassword,
   GroupDeadTasks,

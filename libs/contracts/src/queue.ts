@@ -4,7 +4,7 @@ import { pageOf } from './paging.js';
 import { queuePush, queuePushRequest } from './push.js';
 import { listQuery, noMembers, route } from './route.js';
 import { orDefault, orUnset, queueName, wholeNumber } from './scalars.js';
-import { keepaliveTimeoutMs, timestampOut } from './time.js';
+import { keepaliveTimeoutMs, timestampOut, ttlMs } from './time.js';
 
 /** The delays between the attempts of a task. Every part has a default. */
 export const backoff = z
@@ -99,6 +99,11 @@ export const queueConfiguration = z.strictObject({
   ordering: z.enum(['scheduled', 'fair']).default('scheduled'),
   retryOrder: z.enum(['compete', 'block']).default('compete'),
   onDeath: z.enum(['advance', 'hold']).default('advance'),
+  ttlMs: ttlMs
+    .nullable()
+    .default(null)
+    .meta({ description: 'The time to live of new tasks that have no expiry of their own (E1).' }),
+  onExpiry: z.enum(['die', 'cancel']).default('die'),
   limits: queueLimits.prefault({}),
   breaker: queueBreaker.nullable().default(null),
   inheritPriority: z.boolean().default(false),
@@ -124,6 +129,8 @@ export const queuePatch = z
     ordering: z.unknown(),
     retryOrder: z.unknown(),
     onDeath: z.unknown(),
+    ttlMs: z.unknown(),
+    onExpiry: z.unknown(),
     limits: z.record(z.string(), z.unknown()).nullable().optional(),
     breaker: z.record(z.string(), z.unknown()).nullable().optional(),
     inheritPriority: z.unknown(),

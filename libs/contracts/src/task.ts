@@ -26,7 +26,7 @@ import {
   wholeNumberText,
   workerId,
 } from './scalars.js';
-import { delayMs, timeRange, timestampIn, timestampOut } from './time.js';
+import { delayMs, timeRange, timestampIn, timestampOut, ttlMs } from './time.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
 export const taskState = z.enum([
@@ -85,6 +85,9 @@ export const givenAttributes = {
   tags: orUnset(tags),
   maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
   backoff: orUnset(backoff),
+  ttlMs: orUnset(ttlMs).meta({
+    description: 'It expires this long after it is first due (E1). By default that of the queue.',
+  }),
 };
 
 /** What every response with a task shows of its attributes, to workers too. */
@@ -96,6 +99,7 @@ export const shownAttributes = {
   followsFrom: taskId.optional().meta({ description: 'The task whose completion enqueued it (F2).' }),
   joinId: joinId.optional().meta({ description: 'The join that it belongs to (J1).' }),
   join: endedJoin.optional(),
+  expiresAt: timestampOut.optional().meta({ description: 'No attempt starts at or after this time (E1).' }),
 };
 
 /** The mark of A6. */
@@ -210,6 +214,8 @@ const isUnset = (member: string) => ({ properties: { [member]: { type: 'null' } 
 interface GivenTimes {
   readonly scheduledAt?: number | undefined;
   readonly delayMs?: number | undefined;
+  readonly expiresAt?: number | undefined;
+  readonly ttlMs?: number | undefined;
 }
 
 const timeRules = [
@@ -217,7 +223,17 @@ const timeRules = [
     path: ['delayMs'],
     message: 'Send "scheduledAt" or "delayMs", not both.',
   }),
+  z.refine<GivenTimes>((given) => given.expiresAt === undefined || given.ttlMs === undefined, {
+    path: ['ttlMs'],
+    message: 'Send "expiresAt" or "ttlMs", not both.',
+  }),
 ];
+
+/** The same for JSON Schema. */
+const dependentTimes = {
+  scheduledAt: { anyOf: [isUnset('scheduledAt'), isUnset('delayMs')] },
+  expiresAt: { anyOf: [isUnset('expiresAt'), isUnset('ttlMs')] },
+};
 
 /** A new task in a request. */
 export const newTask = z
@@ -227,6 +243,7 @@ export const newTask = z
     threadId: threadId.nullable().optional(),
     scheduledAt: orUnset(timestampIn),
     delayMs: orUnset(delayMs),
+    expiresAt: orUnset(timestampIn),
     ...givenAttributes,
     dedupKey: orUnset(dedupKey),
     dedupMatch: orUnset(dedupMatch),
@@ -257,7 +274,7 @@ export const newTask = z
           { properties: { dedupKey: { type: 'string' } }, required: ['dedupKey'] },
         ],
       },
-      scheduledAt: { anyOf: [isUnset('scheduledAt'), isUnset('delayMs')] },
+      ...dependentTimes,
     },
   });
 /** A new task after validation: the payload is JSON text, times are milliseconds. */
@@ -273,13 +290,13 @@ export const followUp = newTask.safeExtend({
 export type FollowUp = z.output<typeof followUp>;
 export type FollowUpInput = z.input<typeof followUp>;
 
-/** The task that is enqueued when a join ends. Its `delayMs` counts from then. */
+/** The task that is enqueued when a join ends. Its `delayMs` and `ttlMs` count from then. */
 export const finalTask = z
   .strictObject(newTask.shape)
   .omit({ dedupKey: true, dedupMatch: true, dedupMode: true, dedupWindowMs: true, awaited: true })
   .extend({ queue: orUnset(queueName).meta({ description: 'By default the queue of the batch.' }) })
   .check(...timeRules)
-  .meta({ dependentSchemas: { scheduledAt: { anyOf: [isUnset('scheduledAt'), isUnset('delayMs')] } } });
+  .meta({ dependentSchemas: dependentTimes });
 export type FinalTask = z.output<typeof finalTask>;
 export type FinalTaskInput = z.input<typeof finalTask>;
 

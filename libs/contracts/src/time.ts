@@ -50,3 +50,6 @@ export const durationText = z
   .string()
   .regex(durationForm, 'A length of time is such as 10s, 5m, 1h, 7d, or a number of milliseconds.')
   .transform(durationOf);
+
+/** How long a task may wait for a start, from the time at which it is first due. */
+export const ttlMs = wholeNumber(1, limits.delayMs);

@@ -1,5 +1,6 @@
 export * from './breaker.js';
 export * from './deduplication.js';
+export * from './expiry.js';
 export * from './failure.js';
 export * from './forecast.js';
 export * from './hold.js';

@@ -1,8 +1,11 @@
+import { isExpiredAt } from './expiry.js';
 import type { Member } from './ordering.js';
 import { referTo, type ThreadPlan } from './thread.js';
 
 /** A reservation ends this long after its dequeue (A2). */
 export const reservationMs = 1_000;
+/** A member can start 100 ms after its last confirmation (A4). */
+const lastStartMs = reservationMs + 100;
 
 /** What decides whether a member is reserved. */
 export interface ReservableMember extends Member {
@@ -11,6 +14,7 @@ export interface ReservableMember extends Member {
   readonly type: string | null;
   readonly attempt: number;
   readonly isPossiblyRun: boolean;
+  readonly expiresAtMs?: number | null;
 }
 
 const prefixWhile = <Item>(items: readonly Item[], holds: (item: Item, place: number) => boolean): Item[] => {
@@ -32,7 +36,7 @@ export interface ReservationTerms {
   readonly types?: { has(type: string | null): boolean } | undefined;
 }
 
-/** The members that the lease of a task reserves, of the others of its thread in their order (A2, A6). */
+/** The members that the lease of a task reserves, of the others of its thread in their order (A2, A6, E1). */
 export const decideReservation = <Other extends ReservableMember>(
   task: Pick<ReservableMember, 'queueId' | 'limitKey' | 'isPossiblyRun'>,
   others: readonly Other[],
@@ -47,7 +51,8 @@ export const decideReservation = <Other extends ReservableMember>(
       member.limitKey === task.limitKey &&
       types?.has(member.type) !== false &&
       member.attempt === 0 &&
-      !member.isPossiblyRun,
+      !member.isPossiblyRun &&
+      !isExpiredAt(member, nowMs + lastStartMs),
   );
 
 /** The members that a lease was given behind its task, and has neither settled nor handed back. */

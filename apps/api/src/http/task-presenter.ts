@@ -57,6 +57,7 @@ export const toAttributesResponse = ({
   followsFrom,
   joinId,
   endedJoin,
+  expiresAtMs,
 }: TaskAttributes): ShownAttributes => ({
   priority,
   limitKey: limitKey ?? undefined,
@@ -66,6 +67,7 @@ export const toAttributesResponse = ({
   followsFrom: followsFrom ?? undefined,
   joinId: joinId ?? undefined,
   join: endedJoin === null ? undefined : (JSON.parse(endedJoin) as EndedJoin),
+  expiresAt: expiresAtMs === null ? undefined : isoTime(expiresAtMs),
 });
 
 /** A task in a list. */

@@ -332,6 +332,10 @@ const taskChecks: readonly string[] = [
    FROM tasks t JOIN threads h ON h.thread_key = t.thread_key WHERE ${withinPage('t.id')} AND NOT t.thread_id <=> h.thread_id`,
   `SELECT CONCAT('A thread id without a thread, or the reverse, is on ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND (t.thread_id IS NULL) <> (t.thread_key IS NULL)`,
+  // E2
+  `SELECT CONCAT('With an expiry that nothing checks: ', ${task('t.id')}, '.') AS sentence FROM tasks t
+   WHERE ${withinPage('t.id')} AND t.expiry IS NOT NULL
+   AND NOT EXISTS (SELECT 1 FROM expiry_checks c WHERE c.task_id = t.id)`,
   // L5
   `SELECT CONCAT('Parked where no dequeue finds it: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND ${isOutsideItsLane}`,

@@ -228,6 +228,7 @@ const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_
 const changedByRestore: Readonly<Record<string, string>> = {
   thread_key: 'UNHEX(j.hex)',
   join_id: 'j.joined',
+  expiry: 'NULL',
 };
 const restoredColumns = carriedColumns.map((name) => changedByRestore[name] ?? `f.${name}`);
 const copyCancelledToLive = `

@@ -16,11 +16,12 @@ export const firstTokenOf = (task: string): string => `COALESCE(
 
 /**
  * The same for a dead task `t`. One that never ran takes the token of the first dead task of its thread with a larger
- * id, and so goes before that task.
+ * id, and so goes before that task. The search begins at the attempts, because thousands may have expired without one.
  */
 export const firstTokenOfDead = `COALESCE(${firstTokenOf('t')}, (
-  SELECT MIN(${firstTokenOf('fo')}) FROM dead_tasks fo FORCE INDEX (dead_tasks_by_thread)
-  WHERE fo.thread_key = t.thread_key AND fo.id > t.id))`;
+  SELECT MIN(${firstTokenOf('fo')}) FROM failed_attempts fx FORCE INDEX (failed_attempts_by_thread)
+  STRAIGHT_JOIN dead_tasks fo FORCE INDEX (PRIMARY) ON fo.id = fx.task_id
+  WHERE fx.thread_key = t.thread_key AND fx.attempt = 1 AND fx.task_id > t.id))`;
 
 /** Sorts the rows of this alias by their `first_token`, as the engine's `compareFirstRuns` does. */
 export const byFirstRun = (rows: string): string =>

@@ -83,7 +83,7 @@ const recordOf = (row: JoinRow): JoinRecord => ({
 /** Returns the id of the new join. */
 export const insertJoin = async (
   sql: Sql,
-  { name, waitForDead, task: { payload, queue: _, ...fields } }: NewJoin,
+  { name, waitForDead, task: { payload, ...fields } }: NewJoin,
   { queueId, finalQueueId }: Pick<JoinRecord, 'queueId' | 'finalQueueId'>,
 ): Promise<string> => {
   const values = [
@@ -91,7 +91,7 @@ export const insertJoin = async (
     bytesOrNull(name ?? null),
     waitForDead ? 1 : 0,
     finalQueueId,
-    JSON.stringify(fields),
+    JSON.stringify({ ...fields, queue: undefined }),
     payload,
   ];
   return (await sql.change(insertRow, values)).insertId;

@@ -19,15 +19,25 @@ const withLaterSettings = (stored: unknown): QueueConfiguration =>
       onDeath: 'advance',
       lookahead: 0,
       push: null,
+      ttlMs: null,
+      onExpiry: 'die',
     },
     stored as QueueConfiguration,
   );
 
 /** A replica of an older release refuses to patch a configuration with a setting that it does not know. */
-const withoutUnusedSettings = ({ lookahead, push, ...others }: QueueConfiguration): object => ({
+const withoutUnusedSettings = ({
+  lookahead,
+  push,
+  ttlMs,
+  onExpiry,
+  ...others
+}: QueueConfiguration): object => ({
   ...others,
   ...(lookahead === 0 ? {} : { lookahead }),
   ...(push === null ? {} : { push }),
+  ...(ttlMs === null ? {} : { ttlMs }),
+  ...(onExpiry === 'die' ? {} : { onExpiry }),
 });
 
 /** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */

@@ -3,6 +3,7 @@ import { comparePositions, rankOf, type ReadyPosition, splitRank } from '@spool/
 import type { Sql } from '../database/pipelined-session.js';
 import { traitsOf } from '../database/server/kinds.js';
 import { groupBy, idsOf } from '../shared/collections.js';
+import { isUnexpired } from './expiry-checks.js';
 import { leaseKeyOfTask } from './leases.js';
 import { type Condition, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
 import { withReadyStoppers } from './stoppers.js';
@@ -119,13 +120,13 @@ const selectReadyTypes = (step: ReadyStep): string => `
   UNION ALL ${stepEnd(step, 'NULL, ready_priority, ready_at, ready_at, id')}`;
 const lockReadyById = `
   SELECT /* any order */ ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
-  WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+  WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
 /** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
 const lockEntries = (selectEntries: string, id: string): string => `
   SELECT r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at, r.payload_bytes AS entry_bytes,
     ${liveColumns}, t.enqueued_at, t.payload FROM (${selectEntries}) r
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = ${id} AND t.queue_id = ?
-    AND t.ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+    AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
 const withTotals = (selectEntries: string): string => `
   SELECT e.*, SUM(e.payload_bytes + ${envelopeBytes}) OVER (ORDER BY ${positionColumns} ROWS UNBOUNDED PRECEDING) AS total
   FROM (${selectEntries}) e`;

@@ -6,7 +6,7 @@ import { sqlTime } from '../shared/time.js';
 import { readBreakers } from './breakers.js';
 import type { Lease } from './leases.js';
 import { readQueuesNow } from './queues.js';
-import { idValues, selectEach, textOrNull } from './sql.js';
+import { idValues, msOrNull, selectEach, textOrNull } from './sql.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 import { readThreads, type ThreadRecord } from './threads.js';
 
@@ -34,10 +34,11 @@ interface OtherRow {
   attempt: number;
   possibly_run: number;
   payload_bytes: number;
+  expiry: Date | null;
 }
 
 const selectOthers = `
-  (SELECT ? AS place, id, scheduled_at, queue_id, limit_key, type, attempt, possibly_run, payload_bytes
+  (SELECT ? AS place, id, scheduled_at, queue_id, limit_key, type, attempt, possibly_run, payload_bytes, expiry
     FROM tasks FORCE INDEX (tasks_line)
     WHERE thread_key = ? AND (scheduled_at > ? OR scheduled_at = ? AND id > ?) AND id <> ?
     ORDER BY thread_key, scheduled_at, id LIMIT ?)`;
@@ -52,6 +53,7 @@ const otherOf = (row: OtherRow): OtherMember => ({
   attempt: row.attempt,
   isPossiblyRun: row.possibly_run === 1,
   payloadBytes: row.payload_bytes,
+  expiresAtMs: msOrNull(row.expiry),
 });
 
 /** The members of each search in their order, by position; without a lock. */

@@ -7,10 +7,13 @@ const floors = {
   encryption: 1_764_782_000_000,
   followUps: 1_764_784_000_000,
   joins: 1_764_785_000_000,
+  expiry: 1_764_786_000_000,
 } as const;
+
+export type Feature = keyof typeof floors;
 
 const raiseFloor = 'UPDATE schema_floor SET floor = ? WHERE id = 1 AND floor < ?';
 
 /** Keeps the replicas that do not know a feature from serving (ADR 29). */
-export const requireReplicasWith = (sql: Sql, feature: keyof typeof floors): void =>
+export const requireReplicasWith = (sql: Sql, feature: Feature): void =>
   sql.defer(raiseFloor, [floors[feature], floors[feature]]);

@@ -1,5 +1,6 @@
 /** The optional fields that a task keeps from its enqueue on. A field of the type that the table lacks is a type error. */
 import { defaultPriority, type NewTask } from '@spool/contracts';
+import { sqlTimeOrNull } from '../shared/time.js';
 import { textOrNull } from './sql.js';
 import { storedTags } from './task-tags.js';
 
@@ -22,6 +23,7 @@ export interface TaskAttributes {
   readonly joinId: string | null;
   /** The join whose final task it is, as JSON. */
   readonly endedJoin: string | null;
+  readonly expiresAtMs: number | null;
 }
 
 type Name = keyof TaskAttributes;
@@ -36,6 +38,8 @@ interface Attribute<Value> {
   readonly given: (task: GivenTask) => Value | null | undefined;
   /** Set for a binary column that holds text. */
   readonly isBytes?: true;
+  /** Set for a DATETIME whose attribute is in milliseconds. */
+  readonly isTime?: true;
 }
 
 const setBySpool = (): undefined => undefined;
@@ -52,6 +56,7 @@ const table: { readonly [Each in Name]: Attribute<TaskAttributes[Each]> } = {
   followsFrom: { column: 'follows_from', unset: null, given: setBySpool },
   joinId: { column: 'join_id', unset: null, given: setBySpool },
   endedJoin: { column: 'ended_join', unset: null, given: setBySpool },
+  expiresAtMs: { column: 'expiry', unset: null, given: ({ expiresAt }) => expiresAt, isTime: true },
 };
 
 const attributes = (Object.keys(table) as Name[]).map((name) => ({ name, ...table[name] }));
@@ -85,13 +90,17 @@ export const attributesOfRequest = (task: GivenTask): TaskAttributes =>
 
 /** Maps a row that has the columns of {@link attributesFrom}. */
 export const attributesOfRow = (row: object): TaskAttributes =>
-  collect(row, ({ column, isBytes }, source) => {
+  collect(row, ({ column, isBytes, isTime }, source) => {
     const stored: unknown = Reflect.get(source, column);
+    if (isTime === true) return (stored as Date | null | undefined)?.getTime();
     return isBytes === true ? textOrNull(stored as Buffer | null) : stored;
   });
 
 /** The values of {@link attributeColumns}. */
-export const attributeValues = (task: TaskAttributes): unknown[] => attributes.map(({ name }) => task[name]);
+export const attributeValues = (task: TaskAttributes): unknown[] =>
+  attributes.map(({ name, isTime }) =>
+    isTime === true ? sqlTimeOrNull(task[name] as number | null) : task[name],
+  );
 
 export const hasAttributes = (task: TaskAttributes): boolean =>
   task !== noAttributes && attributes.some(({ name, unset }) => task[name] !== unset);

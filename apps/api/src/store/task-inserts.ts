@@ -2,6 +2,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { batchesWithin } from '../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
+import { checkAtExpiry } from './expiry-checks.js';
 import { insertJoinTasks } from './join-tasks.js';
 import { insertGenerating, insertGeneratingAtEnd } from './sql.js';
 import {
@@ -9,6 +10,7 @@ import {
   attributeColumns,
   attributeValues,
   hasAttributes,
+  noAttributes,
   type TaskAttributes,
 } from './task-attributes.js';
 import { insertTags } from './task-tags.js';
@@ -94,13 +96,15 @@ export const knownIds = (ids: readonly string[]): InsertedIds => ({
  */
 export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
   const fitsOneStatement = [...batchesOf(tasks)].length === 1;
-  const needsIds = tasks.some(({ attributes }) => attributes.tags !== null || attributes.joinId !== null);
+  const needsIds = tasks.some(
+    ({ attributes }) => (attributes.tags ?? attributes.joinId ?? attributes.expiresAtMs) !== null,
+  );
   if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
   const { statement, valuesOf } = insertionOf(tasks);
   return { known: null, all: await insertGeneratingAtEnd(sql, statement, tasks.map(valuesOf)) };
 };
 
-/** Inserts tasks and indexes their tags and joins; returns their ids, in order. */
+/** Inserts tasks and indexes their tags, joins and expiries; returns their ids, in order. */
 export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
   const { statement, valuesOf } = insertionOf(tasks);
   const ids = await insertGenerating(
@@ -108,13 +112,11 @@ export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Pr
     statement,
     Array.from(batchesOf(tasks), (batch) => batch.map(valuesOf)),
   );
-  insertTags(
-    sql,
-    ids.map((id, index) => ({ id, tags: tasks[index]?.attributes.tags ?? null })),
+  const indexed = tasks.flatMap(({ attributes }, index) =>
+    attributes === noAttributes ? [] : { ...attributes, id: ids[index] ?? '' },
   );
-  insertJoinTasks(
-    sql,
-    ids.map((id, index) => ({ id, joinId: tasks[index]?.attributes.joinId ?? null })),
-  );
+  insertTags(sql, indexed);
+  insertJoinTasks(sql, indexed);
+  checkAtExpiry(sql, indexed);
   return ids;
 };

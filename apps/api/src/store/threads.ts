@@ -91,7 +91,7 @@ const fromThreads = `
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
 export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
-  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority
+  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.expiry
   ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
 const selectThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;
@@ -169,7 +169,16 @@ export const readThreadsWithCurrent = async (
 
 const currentMemberOf = (row: CurrentMemberRow): CurrentMember | null => {
   const { member_id: id, queue_id: queueId, attempt, priority } = row;
-  return id === null ? null : { id, scheduledAtMs: row.scheduled_at.getTime(), queueId, attempt, priority };
+  return id === null
+    ? null
+    : {
+        id,
+        scheduledAtMs: row.scheduled_at.getTime(),
+        queueId,
+        attempt,
+        priority,
+        expiresAtMs: msOrNull(row.expiry),
+      };
 };
 
 /** Locks threads that get new members, and creates those that do not exist yet (R10). */
@@ -213,6 +222,7 @@ export interface ThreadMember extends Member {
   readonly queueId: number;
   readonly attempt: number;
   readonly priority: number;
+  readonly expiresAtMs: number | null;
   readonly threadKey: string;
 }
 
@@ -222,6 +232,7 @@ interface CurrentMemberRow {
   queue_id: number;
   attempt: number;
   priority: number;
+  expiry: Date | null;
 }
 
 export interface MemberRow {
@@ -230,11 +241,13 @@ export interface MemberRow {
   queue_id: number;
   attempt: number;
   priority: number;
+  expiry: Date | null;
   /** Null where an inconsistent thread names a task without a thread. */
   thread_key: Buffer | null;
 }
 
-export const memberColumns = 't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.thread_key';
+export const memberColumns =
+  't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.expiry, t.thread_key';
 const selectMembers = `SELECT /* any order */ ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 export const memberOf = (row: MemberRow): ThreadMember => ({
   id: row.id,
@@ -242,6 +255,7 @@ export const memberOf = (row: MemberRow): ThreadMember => ({
   queueId: row.queue_id,
   attempt: row.attempt,
   priority: row.priority,
+  expiresAtMs: msOrNull(row.expiry),
   threadKey: hexOrNull(row.thread_key) ?? '',
 });
 

@@ -14,7 +14,7 @@ const operations = new OperationCalls(spool.call);
 const { problemsOf } = problemReadsOf(spool);
 
 const post = (queue: string, body: object, headers = {}) =>
-  spool.call<Record<string, unknown>>('POST', `/v1/queues/${queue}/tasks/batch`, body, headers);
+  spool.call('POST', `/v1/queues/${queue}/tasks/batch`, body, headers);
 
 const makeJoin = async (count: number, given: object = {}, configuration = {}) => {
   const [queue, mail] = [await here.makeQueue(configuration), await here.makeQueue()];
@@ -42,10 +42,10 @@ describe('A join', () => {
   it('ends once, when its tasks and their follow-ups in any queue have ended (J1, J2)', async () => {
     const { queue, mail, id } = await makeJoin(3);
     const other = await here.makeQueue();
-    const [first, ...rest] = await here.dequeue(queue, { max: 3 });
+    const [first, rest] = [await here.takeOne(queue), await here.dequeue(queue, { max: 2 })];
     expect(first).toMatchObject({ joinId: id });
     await Promise.all([
-      here.complete([first!], { followUps: [{ queue: other, payload: 1 }] }),
+      here.complete([first], { followUps: [{ queue: other, payload: 1 }] }),
       elsewhere.complete(rest),
     ]);
     expect(await afterLook(id)).toMatchObject({ state: 'open', counts: { live: 1, completed: 3 } });
@@ -68,13 +68,13 @@ describe('A join', () => {
     const parked = await here.makeQueue();
     const forwarding = await here.makeQueue({ deadLetter: { mode: 'forward', queue: parked } });
     const { queue, id, ids } = await makeJoin(3);
-    const [a, b] = await here.dequeue(queue, { max: 2 });
-    await here.complete([a!], { followUps: [{ queue: forwarding, payload: 1 }] });
-    await here.fail([b!, await here.takeOne(forwarding)], { retryable: false });
+    const [a, b] = [await here.takeOne(queue), await here.takeOne(queue)];
+    await here.complete([a], { followUps: [{ queue: forwarding, payload: 1 }] });
+    await here.fail([b, await here.takeOne(forwarding)], { retryable: false });
     await here.delete(ids.slice(2));
     const counts = { live: 0, completed: 1, dead: 2, removed: 1 };
     expect((await untilClosed(id)).counts).toEqual(counts);
-    await here.restart({ ids: [b!.id] });
+    await here.restart({ ids: [b.id] });
     expect([(await here.takeOne(queue)).joinId, (await here.takeOne(parked)).joinId]).toEqual([
       undefined,
       undefined,

@@ -181,8 +181,10 @@ describe('Two replicas with bookmarks', () => {
 describe('An open snapshot', () => {
   const { spool, here } = setUpReplicas();
   const digits = '(SELECT 0 AS n UNION SELECT 1 UNION SELECT 2 UNION SELECT 3 UNION SELECT 4 UNION SELECT 5)';
-  const numbers = [...'abcdef'].map((alias) => `${digits} ${alias}`).join(', ');
-  const number = [...'abcdef'].map((alias, place) => `${alias}.n * ${6 ** place}`).join(' + ');
+  const numbers = ['a', 'b', 'c', 'd', 'e', 'f'].map((alias) => `${digits} ${alias}`).join(', ');
+  const number = ['a', 'b', 'c', 'd', 'e', 'f']
+    .map((alias, place) => `${alias}.n * ${6 ** place}`)
+    .join(' + ');
 
   /** Leaves the deleted entries of 46,656 tasks in a queue, and of as many leases. */
   const passTasks = (queueId: number) =>

@@ -44,15 +44,19 @@ export const recordStats = ({ transaction: { stats, attempts }, locked, changes 
   for (const change of changes) {
     if (change.kind === 'returned' || change.kind === 'deleted') continue;
     const { queueId, lease, sharedRunMs } = change.task;
+    const mark = { taskId: change.id, atMs: locked.nowMs };
+    // An expiry ends no attempt. Only a death that leaves no dead task is noted, for its alert.
+    if (change.kind === 'dead' && lease === null) {
+      stats.add(queueId, 'died');
+      if (isUnkeptDeath(locked, change)) attempts.addFailure(queueId, mark, change.failure, true);
+      continue;
+    }
     if (lease !== null) stats.addDuration(queueId, 'run', sharedRunMs ?? locked.nowMs - lease.startedAtMs);
     stats.add(queueId, change.kind === 'completed' ? 'completed' : 'failed');
     if (change.kind === 'dead') stats.add(queueId, 'died');
     if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');
     if (change.kind === 'completed') attempts.addCompletion(queueId, locked.nowMs);
-    else {
-      const mark = { taskId: change.id, atMs: locked.nowMs };
-      attempts.addFailure(queueId, mark, change.failure, isUnkeptDeath(locked, change));
-    }
+    else attempts.addFailure(queueId, mark, change.failure, isUnkeptDeath(locked, change));
     if (ranBeforeEarlierArrival(locked, change.task)) stats.add(queueId, 'overtook');
   }
 };

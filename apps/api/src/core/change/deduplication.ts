@@ -5,6 +5,7 @@ import {
   deduplicate,
   type DeduplicatedTask,
   type DedupRequest,
+  expiryOf,
   type KnownTask,
 } from '@spool/thread-engine';
 import { changeTasks } from './change-tasks.js';
@@ -14,6 +15,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { lockDedupKeys, openDedupWindows } from '../../store/dedup-keys.js';
+import { updateExpiries } from '../../store/expiry-checks.js';
 import { hasReserved } from '../../store/leases.js';
 import type { QueueRecord } from '../../store/queues.js';
 import type { TaskInsert } from '../../store/task-inserts.js';
@@ -133,6 +135,14 @@ const replaceWaiting = async (
     .flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
   const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
   await updatePayloads(transaction.sql, payloads);
+  const expiries = replaced
+    .map(({ id, task, scheduledAtMs }) => {
+      const terms = { expiresAtMs: task.expiresAt ?? null, ttlMs: task.ttlMs ?? queue.configuration.ttlMs };
+      return { id, expiresAtMs: expiryOf(terms, scheduledAtMs, locked.nowMs) };
+    })
+    .filter(({ id, expiresAtMs }) => expiresAtMs !== locked.tasks.get(id)?.expiresAtMs);
+  if (expiries.length > 0) transaction.use('expiry');
+  updateExpiries(transaction.sql, expiries);
   const moves = replaced
     .filter(({ task }) => task.dedupMode === 'debounce')
     .map(({ id, scheduledAtMs }): Outcome => ({ kind: 'returned', id, scheduledAtMs, attempt: 0 }));

@@ -7,7 +7,6 @@ import { groupBy, indexBy } from '../../shared/collections.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { lockDedupKeys } from '../../store/dedup-keys.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks.js';
 import { deleteThreads, lockOrCreateThreads, readThreads, type ThreadIdentity } from '../../store/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
@@ -37,10 +36,11 @@ const keyIn = (queue: QueueRecord, dedupKey: string): string => `${queue.id} ${d
 
 /** Locks the queues, dedup keys and threads of follow-ups. The threads of all located tasks are locked with them. */
 export const lockFollowUpTargets = async (
-  { sql, cache }: TaskTransaction,
+  transaction: TaskTransaction,
   items: readonly SettleItem[],
   locations: readonly TaskLocation[],
 ): Promise<FollowUpTargets> => {
+  const { sql, cache } = transaction;
   const located = indexBy(locations, ({ id }) => id);
   const origins = items.flatMap((item) => {
     const own = cache.queueOf(located.get(item.id)?.queueId ?? 0)?.name;
@@ -59,7 +59,7 @@ export const lockFollowUpTargets = async (
     ]),
   );
   const targeted = [...byItem.values()].flatMap((tasks) => (tasks instanceof SpoolError ? [] : tasks));
-  if (targeted.length > 0) requireReplicasWith(sql, 'followUps');
+  if (targeted.length > 0) transaction.use('followUps');
   const known = await lockKeys(sql, targeted);
   await lockThreadsWith(sql, targeted, locations);
   return { byItem, known };

@@ -1,6 +1,7 @@
 import type { NewTask } from '@spool/contracts';
 import {
   eligibleAtMsAfter,
+  expiryOf,
   isLimiting,
   type Member,
   rankOf,
@@ -54,6 +55,8 @@ export interface Arrival extends Pick<TaskInsert, 'type' | 'maxAttempts' | 'payl
   /** Without a time and a delay it is scheduled at its arrival (R4). */
   readonly requestedAtMs: number | null;
   readonly delayMs: number | null;
+  /** It counts where the attributes have no expiry. */
+  readonly ttlMs: number | null;
 }
 
 /** An arrival with its row, whose times its thread has decided. */
@@ -91,6 +94,7 @@ export const arrivalOf = (
   attributes: attributesOfRequest(task),
   requestedAtMs: task.scheduledAt ?? null,
   delayMs: task.delayMs ?? null,
+  ttlMs: task.ttlMs ?? queue.configuration.ttlMs,
 });
 
 /**
@@ -102,6 +106,8 @@ export const placeTasks = async <Given extends Arrival>(
   arrivals: readonly Given[],
 ): Promise<Placement<Given>> => {
   const { sql } = transaction;
+  if (arrivals.some(({ ttlMs, attributes }) => (ttlMs ?? attributes.expiresAtMs) !== null))
+    transaction.use('expiry');
   const [{ threads, currentMembers }, nowMs] = await Promise.all([
     lockThreadsOf(sql, arrivals),
     readClock(sql),
@@ -232,7 +238,7 @@ const batchesOf = (
 };
 
 const rowOf = (
-  { thread, queue, type, maxAttempts, payloadBytes, attributes }: Arrival,
+  { thread, queue, type, maxAttempts, payloadBytes, attributes, ttlMs }: Arrival,
   arrival: number,
   schedule: Schedule,
   { plans }: ThreadPlans,
@@ -260,7 +266,10 @@ const rowOf = (
     eligibleAtMs,
     enqueuedAtMs: nowMs,
     payloadBytes,
-    attributes,
+    attributes:
+      ttlMs === null
+        ? attributes
+        : { ...attributes, expiresAtMs: expiryOf({ ...attributes, ttlMs }, scheduledAtMs, nowMs) },
     isParked,
   };
 };

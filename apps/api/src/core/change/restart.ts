@@ -135,10 +135,11 @@ const arrivalOfDead = (
     type: dead.type,
     maxAttempts: dead.maxAttempts,
     payloadBytes: payload === null ? dead.payloadBytes : Buffer.byteLength(payload),
-    attributes: { ...dead, restartedFrom: dead.id },
+    attributes: { ...dead, restartedFrom: dead.id, expiresAtMs: null },
     dead: { id: dead.id, scheduledAtMs: dead.scheduledAtMs },
     requestedAtMs,
     delayMs: null,
+    ttlMs: null,
   };
 };
 

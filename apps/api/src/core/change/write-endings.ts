@@ -5,6 +5,7 @@ import { groupBy, idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { type AwaitedOutcome, insertAwaitedOutcomes } from '../../store/awaited-outcomes.js';
 import { insertDead } from '../../store/dead-tasks.js';
+import { deleteChecks } from '../../store/expiry-checks.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../../store/failed-attempts.js';
 import {
   type FinishedInsert,
@@ -113,6 +114,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
       schedule: null,
       followsFrom: null,
       joinId: null,
+      expiresAtMs: null,
     },
     isParked: false,
   };
@@ -171,6 +173,7 @@ export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   const ended = changes.filter(isFinal);
   const ids = idsOf(ended);
   deleteTasks(transaction.sql, ids);
+  deleteChecks(transaction.sql, idsOf(ended.filter(({ task }) => task.expiresAtMs !== null)));
   transaction.cache.forgetLocations(ids);
   const forgotten = ended.filter((change) => isForgotten(locked, change));
   deleteFailedAttempts(transaction.sql, idsOf(forgotten));

@@ -1,4 +1,5 @@
-import { decideEligibleAtMs, eligibleAtMsAfter, rankOf } from '@spool/thread-engine';
+import { decideEligibleAtMs, eligibleAtMsAfter, isExpiredAt, rankOf } from '@spool/thread-engine';
+import { checkAtExpiry } from '../../store/expiry-checks.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
 import { type TaskUpdate, updateTasks } from '../../store/tasks.js';
 import {
@@ -31,12 +32,25 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
   const lines: Lines = transaction.cache.bookmarks.isPurgeBehind ? linesAfter(work, promotions) : new Map();
   writePromotions(work, promotions, lines);
   writeOtherThreads(work, promotions, lines);
+  checkExpired(work, promotions);
   writePins(transaction.sql, threadPlans, locked.threads);
   await inheritPriorities(transaction, [
     ...work.changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
     ...promotions.values(),
   ]);
   return promotions;
+};
+
+/** An expired task may have been passed over while it ran, or while it was not its turn (E2, E4). */
+const checkExpired = ({ transaction, locked, changes }: Work, promotions: Promotions): void => {
+  const tasks = [
+    ...changes.filter(staysLive).map(({ task }) => task),
+    ...[...promotions.values()].map(({ member }) => member),
+  ];
+  checkAtExpiry(
+    transaction.sql,
+    tasks.filter((task) => isExpiredAt(task, locked.nowMs)),
+  );
 };
 
 /** The rows of the tasks that stay live, with their new times and attempts, by id. */

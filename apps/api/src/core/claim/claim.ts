@@ -1,5 +1,5 @@
 import type { QueueConfiguration } from '@spool/contracts';
-import { leaseExpiryMs, reservationMs } from '@spool/thread-engine';
+import { isExpiredAt, leaseExpiryMs, reservationMs } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
@@ -127,7 +127,7 @@ export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimReq
 export const claimLocked = async (
   transaction: TaskTransaction,
   seen: QueueRecord,
-  { tasks, queueNow, allowances, ...next }: LockedReady,
+  { tasks: locked, queueNow, allowances, ...next }: LockedReady,
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
   const { cache } = transaction;
@@ -138,6 +138,8 @@ export const claimLocked = async (
   cache.noteQueue(queueNow.queue);
   if (queueNow.queue.hasHadLimits && queueNow.queue.version !== seen.version)
     throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
+  // The leases start at a time that was read after the locks (E1).
+  const tasks = locked.filter((task) => !isExpiredAt(task, queueNow.nowMs));
   if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
   if (queueNow.queue.isPaused) throw new TransactionConflict(`Queue ${seen.name} was paused.`);
   const shares = shareOut(tasks, requests);

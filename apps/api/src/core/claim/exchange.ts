@@ -120,7 +120,8 @@ const claimablesOf = (
     if (successor?.id !== id) return { id, rank, payloadBytes: limits.payloadBytes };
     const { type, payload, payloadBytes } = successor;
     if (types?.has(type) === false) return [];
-    return payload === null
+    // The claim may come later than this promotion, so a task with an expiry goes through the index (E1).
+    return payload === null || successor.expiresAtMs !== null
       ? { id, rank, payloadBytes }
       : Object.assign(successor, { rank, payload, eligibleAtMs: null });
   });

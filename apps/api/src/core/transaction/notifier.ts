@@ -51,7 +51,6 @@ type Listener<Arguments extends unknown[]> = (...given: Arguments) => void;
 export class Notifier {
   private readonly readyListeners = new Set<Listener<[queueId: number, ready: ReadyTypes]>>();
   private readonly operationListeners = new Set<Listener<[]>>();
-  private readonly joinListeners = new Set<Listener<[ids: readonly string[]]>>();
   private readonly pushListeners = new Set<Listener<[]>>();
 
   /** Calls `listener` with each queue in which tasks became eligible, now or at a later time. */
@@ -70,15 +69,6 @@ export class Notifier {
 
   notifyOperation(): void {
     for (const listener of this.operationListeners) listener();
-  }
-
-  /** Calls `listener` with the joins whose counts have changed. */
-  onJoins(listener: Listener<[ids: readonly string[]]>): void {
-    this.joinListeners.add(listener);
-  }
-
-  notifyJoins(ids: readonly string[]): void {
-    for (const listener of this.joinListeners) listener(ids);
   }
 
   /** Calls `listener` when a queue that pushes was changed or seen. */

@@ -1,4 +1,5 @@
 import type { QueueRecord } from '../../store/queues.js';
+import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks.js';
 import { Bookmarks } from './bookmarks.js';
 import { TypeWalks } from './type-walks.js';
@@ -14,6 +15,8 @@ const maxLocations = 100_000;
 export class RowCache {
   readonly typeWalks = new TypeWalks();
   readonly bookmarks = new Bookmarks();
+  /** The features for which a committed transaction has raised the schema floor. */
+  readonly features = new Set<Feature>();
   private readonly queuesById = new Map<number, QueueRecord>();
   private readonly queuesByName = new Map<string, QueueRecord>();
   private readonly locations = new Map<string, TaskLocation>();

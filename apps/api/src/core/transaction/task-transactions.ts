@@ -5,6 +5,7 @@ import { addToJoinCounts, JoinDelta } from '../../store/join-counts.js';
 import { ChangedLanes } from '../../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../../store/operation-tasks.js';
 import { QueueStats } from '../../store/queue-stats.js';
+import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CounterShards } from './counter-shards.js';
@@ -30,17 +31,26 @@ export class TaskTransaction {
   readonly lanes = new ChangedLanes();
   readonly joins = new JoinDelta();
   followUps = 0;
+  readonly newFeatures: Feature[] = [];
 
   constructor(
     readonly sql: Sql,
     readonly cache = new RowCache(),
   ) {}
+
+  /** Keeps replicas without a feature from serving. Only a replica's first use of the feature costs a statement. */
+  use(feature: Feature): void {
+    if (this.cache.features.has(feature)) return;
+    requireReplicasWith(this.sql, feature);
+    this.newFeatures.push(feature);
+  }
 }
 
 /** Runs every transaction that changes tasks. */
 export class TaskTransactions {
   private readonly cache = new RowCache();
   readonly bookmarks = this.cache.bookmarks;
+  private joinListener: ((ids: Iterable<string>) => void) | undefined;
 
   constructor(
     private readonly database: Database,
@@ -72,11 +82,17 @@ export class TaskTransactions {
     );
     this.noteForBookmarks(transaction);
     for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
-    if (transaction.joins.byJoin.size > 0) this.notifier.notifyJoins([...transaction.joins.byJoin.keys()]);
+    if (transaction.joins.byJoin.size > 0) this.joinListener?.(transaction.joins.byJoin.keys());
+    for (const feature of transaction.newFeatures) this.cache.features.add(feature);
     this.recorder.followUps += transaction.followUps;
     this.recorder.record(transaction.stats, transaction.attempts);
     if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);
     return result;
+  }
+
+  /** Calls `listener` after each commit with the joins whose counts it has changed. */
+  onJoinsChanged(listener: (ids: Iterable<string>) => void): void {
+    this.joinListener = listener;
   }
 
   private noteForBookmarks({ ready, counters, startedAtMs }: TaskTransaction): void {

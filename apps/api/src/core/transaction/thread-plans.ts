@@ -45,7 +45,10 @@ export interface LockedMembers {
 }
 
 /** A member that a plan names. */
-export type PlannedMember = Pick<ThreadMember, 'id' | 'scheduledAtMs' | 'queueId' | 'attempt' | 'priority'>;
+export type PlannedMember = Pick<
+  ThreadMember,
+  'id' | 'scheduledAtMs' | 'queueId' | 'attempt' | 'priority' | 'expiresAtMs'
+>;
 
 /** The plans of several threads by key, and the members that they may name. */
 export interface ThreadPlans {

@@ -45,6 +45,7 @@ import { WidenSecrets1764782000000 } from './1764782000000-widen-secrets.js';
 import { KeepStartsOfLines1764783000000 } from './1764783000000-keep-starts-of-lines.js';
 import { LinkFollowUps1764784000000 } from './1764784000000-link-follow-ups.js';
 import { CreateJoins1764785000000 } from './1764785000000-create-joins.js';
+import { CreateExpiryChecks1764786000000 } from './1764786000000-create-expiry-checks.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -97,4 +98,5 @@ export const migrations: readonly Migration[] = [
   KeepStartsOfLines1764783000000,
   LinkFollowUps1764784000000,
   CreateJoins1764785000000,
+  CreateExpiryChecks1764786000000,
 ];

@@ -3,7 +3,6 @@ import type { EndedJoin } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
-import { Notifier } from '../../core/transaction/notifier.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -43,14 +42,13 @@ export class CloseJoins implements Job {
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
     @Inject(LOGGER) private readonly logger: Logger,
-    notifier: Notifier,
     metrics: Metrics,
   ) {
     this.closed = metrics.counter({
       name: 'spool_joins_closed_total',
       help: 'Joins whose final task this replica has enqueued.',
     });
-    notifier.onJoins((ids) => {
+    transactions.onJoinsChanged((ids) => {
       for (const id of ids) this.changedIds.add(id);
     });
   }

@@ -307,7 +307,8 @@ const insertQueue = async (sql: Sql, name: string, configuration: QueueConfigura
   raiseFloorFor(sql, configuration);
 };
 
-const raiseFloorFor = (sql: Sql, { lookahead, push }: QueueConfiguration): void => {
+const raiseFloorFor = (sql: Sql, { lookahead, push, ttlMs, onExpiry }: QueueConfiguration): void => {
+  if (ttlMs !== null || onExpiry !== 'die') requireReplicasWith(sql, 'expiry');
   if (push !== null) requireReplicasWith(sql, 'push');
   if (lookahead > 0) requireReplicasWith(sql, 'lookahead');
 };

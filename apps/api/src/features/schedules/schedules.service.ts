@@ -61,6 +61,7 @@ import {
 import { readClock } from '../../store/sql.js';
 import { recurrenceOf, tickOf } from './schedule-runs.js';
 import { nextTimeOf } from './schedule-times.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
 
 const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
 const latestRuns = 5;
@@ -179,6 +180,7 @@ export class SchedulesService {
       ...pause,
       ...tick,
     };
+    if (task.ttlMs !== undefined) requireReplicasWith(sql, 'expiry');
     if (before === null) await insertNew(sql, name, settings);
     else await storeSettings(sql, before.record.id, settings);
     recordAudit(sql, audit, {

@@ -1,0 +1,40 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const createExpiryChecks = `
+CREATE TABLE IF NOT EXISTS expiry_checks (
+  task_id  BIGINT NOT NULL,
+  check_at DATETIME(3) NOT NULL,
+  PRIMARY KEY (task_id),
+  KEY expiry_checks_by_time (check_at)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
+
+const tables = ['tasks', 'dead_tasks', 'finished_tasks'];
+
+/** The version before refuses to change a queue or a schedule with a setting that it does not know. */
+const removeSettings = [
+  `UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.ttlMs', '$.onExpiry')
+   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.ttlMs', '$.onExpiry')`,
+  `UPDATE schedules SET configuration = JSON_REMOVE(configuration, '$.task.ttlMs')
+   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.task.ttlMs')`,
+];
+const lowerFloor = 'UPDATE schema_floor SET floor = 1764785000000 WHERE floor = 1764786000000';
+
+/** The expiry of tasks (E1 to E5). Its first use raises the floor. */
+export class CreateExpiryChecks1764786000000 implements MigrationInterface {
+  readonly name = 'CreateExpiryChecks1764786000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createExpiryChecks);
+    for (const table of tables)
+      if (!(await runner.hasColumn(table, 'expiry')))
+        await runner.query(`ALTER TABLE ${table} ADD COLUMN expiry DATETIME(3) NULL`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    for (const statement of [...removeSettings, lowerFloor]) await runner.query(statement);
+    for (const table of tables)
+      if (await runner.hasColumn(table, 'expiry'))
+        await runner.query(`ALTER TABLE ${table} DROP COLUMN expiry`);
+    await runner.query('DROP TABLE IF EXISTS expiry_checks');
+  }
+}

@@ -1,0 +1,121 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { decideExpiry, isExpiredAt } from '@spool/thread-engine';
+import type { Logger } from 'pino';
+import { changeTasks } from '../../core/change/change-tasks.js';
+import { queueOf } from '../../core/change/changes.js';
+import {
+  loadLockedTasks,
+  type LockedTask,
+  type LockedTasks,
+  type Outcome,
+} from '../../core/transaction/locked-tasks.js';
+import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { isDatabaseDown } from '../../database/database-error.js';
+import { Database } from '../../database/database.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
+import { fingerprintOf } from '../../shared/error-fingerprint.js';
+import { deleteChecks, findDueChecks, storeChecks } from '../../store/expiry-checks.js';
+import { hasReserved } from '../../store/leases.js';
+import { readClock } from '../../store/sql.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { Metrics } from '../../telemetry/metrics.js';
+
+const tasksPerTransaction = 500;
+/** A lease hands its members back without a write to them, so a listed member is looked at often. */
+const listedAgainMs = 500;
+/** A task that returns or is promoted is looked at at once. This pause is for a change of its queue's settings. */
+const othersAgainMs = 60_000;
+const retryMs = 5_000;
+
+/** Removes the ENQUEUED tasks whose expiry has come (E2 to E4). Claims pass them over until then. */
+@Injectable()
+export class ExpireTasks implements Job {
+  readonly name = 'expire-tasks';
+  readonly intervalMs = 250;
+  private readonly expired;
+
+  constructor(
+    private readonly database: Database,
+    private readonly transactions: TaskTransactions,
+    @Inject(LOGGER) private readonly logger: Logger,
+    metrics: Metrics,
+  ) {
+    this.expired = metrics.counter({
+      name: 'spool_tasks_expired_total',
+      help: 'Tasks that this replica let die or cancelled, because their expiry had come.',
+    });
+  }
+
+  async run(): Promise<void> {
+    for (;;) {
+      const ids = await this.database.read((sql) => findDueChecks(sql, tasksPerTransaction));
+      if (ids.length > 0) await this.check(ids);
+      if (ids.length < tasksPerTransaction) return;
+    }
+  }
+
+  /** Checks tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */
+  private async check(ids: readonly string[]): Promise<void> {
+    try {
+      this.expired.inc(
+        await this.transactions.run({ kind: 'expire' }, (transaction) => checkIn(transaction, ids)),
+      );
+    } catch (error) {
+      if (isDatabaseDown(error)) throw error;
+      if (ids.length === 1) return await this.postpone(ids, error);
+      const middle = Math.ceil(ids.length / 2);
+      await this.check(ids.slice(0, middle));
+      await this.check(ids.slice(middle));
+    }
+  }
+
+  private async postpone(ids: readonly string[], error: unknown): Promise<void> {
+    this.logger.error({ err: error, taskId: ids[0] }, 'an expired task could not be removed');
+    await this.database.write(async (sql) => {
+      const atMs = (await readClock(sql)) + retryMs;
+      storeChecks(
+        sql,
+        ids.map((id) => ({ id, atMs })),
+      );
+    });
+  }
+}
+
+/** Returns how many tasks have left. */
+const checkIn = async (transaction: TaskTransaction, ids: readonly string[]): Promise<number> => {
+  const { sql } = transaction;
+  const locked = await loadLockedTasks(transaction, ids, { areLeased: true });
+  const decided = [...locked.tasks.values()].flatMap((task) => decide(locked, task) ?? []);
+  const decidedIds = new Set(decided.map(({ id }) => id));
+  deleteChecks(
+    sql,
+    ids.filter((id) => !decidedIds.has(id)),
+  );
+  storeChecks(
+    sql,
+    decided.filter((one) => 'atMs' in one),
+  );
+  const outcomes = decided.filter((one) => 'kind' in one);
+  await changeTasks(transaction, locked, outcomes);
+  return outcomes.length;
+};
+
+/** The end of a task, or its next check; null for a task that has no expiry any more. */
+const decide = (locked: LockedTasks, task: LockedTask): Outcome | { id: string; atMs: number } | null => {
+  const { id, expiresAtMs, attempt } = task;
+  if (expiresAtMs === null) return null;
+  if (!isExpiredAt(task, locked.nowMs)) return { id, atMs: expiresAtMs };
+  const queue = queueOf(locked, task);
+  const isListed = hasReserved(locked.leases.get(task.threadKey ?? ''), id);
+  const state = { isRunning: task.lease !== null, isListed, isEligible: task.eligibleAtMs !== null };
+  const decision = decideExpiry(state, queue.configuration);
+  if (decision === 'wait') return { id, atMs: locked.nowMs + (isListed ? listedAgainMs : othersAgainMs) };
+  if (decision === 'cancel') return { kind: 'deleted', id, isCancelled: true };
+  const message = `The task expired before its ${attempt === 0 ? 'first' : 'next'} attempt could start.`;
+  const failure = { type: 'EXPIRED', message, stack: null, lapsed: false };
+  return {
+    kind: 'dead',
+    id,
+    failure: { ...failure, group: fingerprintOf({ queue: queue.name, ...failure }) },
+  };
+};

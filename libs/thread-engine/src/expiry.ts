@@ -1,0 +1,41 @@
+/** What a request, or else its queue, says about the expiry of a task. */
+export interface ExpiryTerms {
+  readonly expiresAtMs: number | null;
+  readonly ttlMs: number | null;
+}
+
+/** The time from which a task starts no more; null for none. A time to live counts from when the task is first due. */
+export const expiryOf = (
+  { expiresAtMs, ttlMs }: ExpiryTerms,
+  scheduledAtMs: number,
+  nowMs: number,
+): number | null => expiresAtMs ?? (ttlMs === null ? null : Math.max(scheduledAtMs, nowMs) + ttlMs);
+
+/** Whether a task may not start at a time (E1). */
+export const isExpiredAt = (
+  { expiresAtMs = null }: { readonly expiresAtMs?: number | null },
+  atMs: number,
+): boolean => expiresAtMs !== null && expiresAtMs <= atMs;
+
+/** A live task whose expiry has come. */
+export interface ExpiredTask {
+  readonly isRunning: boolean;
+  /** Whether the lease of its thread lists it, so that a worker may have started it. */
+  readonly isListed: boolean;
+  /** It has no thread, or heads a thread that is not held and in which no member runs. */
+  readonly isEligible: boolean;
+}
+
+export interface ExpiryPolicy {
+  readonly onExpiry: 'die' | 'cancel';
+  readonly onDeath: 'advance' | 'hold';
+}
+
+/** What becomes of an expired task now (E1 to E4). A death that holds its thread must come in the task's turn. */
+export const decideExpiry = (
+  { isRunning, isListed, isEligible }: ExpiredTask,
+  { onExpiry, onDeath }: ExpiryPolicy,
+): 'die' | 'cancel' | 'wait' => {
+  if (isRunning || isListed) return 'wait';
+  return onExpiry === 'die' && onDeath === 'hold' && !isEligible ? 'wait' : onExpiry;
+};
