@@ -19,6 +19,17 @@ const callsWithKey = async (key: object): Promise<TaskCalls> => {
 };
 
 describe('Follow-ups', () => {
+  it('compete in the claim of their own exchange, also with a limited key (R20, L3)', async () => {
+    const { queue, task } = await leased({}, { limits: { perKey: { maxInProgress: 1 } } });
+    await here.enqueue(queue, {});
+    const followUps = [{ payload: 1, priority: 0, limitKey: 'a' }];
+    const { complete, tasks } = await here.exchange(queue, {
+      complete: [{ id: task.id, leaseToken: task.leaseToken, followUps }],
+      dequeue: { workerId: 'worker', max: 1 },
+    });
+    expect(idsOf(tasks)).toEqual(okOf(complete).followUpIds);
+  });
+
   it('are stored with their completion, in any queue, and inherit only the trace (F1, F2)', async () => {
     const threadId = freshName('thread');
     const { queue, task } = await leased({ threadId, traceparent, priority: 1, tags: ['a'] });
