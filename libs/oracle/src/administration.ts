@@ -1,6 +1,6 @@
 import { applyChange, applyItems } from './changes.js';
 import type { ItemResult } from './commands.js';
-import { type Installation, queueNamed, retentionEndMs, visibleTask } from './installation.js';
+import { type Installation, isLive, queueNamed, retentionEndMs, visibleTask } from './installation.js';
 
 /** Deletes the tasks whose retention has ended, with their history. */
 export function prune(installation: Installation, nowMs: number): ItemResult[] {
@@ -18,6 +18,7 @@ export function deleteTasks(installation: Installation, ids: readonly number[], 
   return applyItems(installation, items, nowMs, ({ id }) => {
     const task = visibleTask(installation, id);
     if (task === undefined) return { id, status: 'error', code: 'task_not_found' };
+    if (isLive(task) || task.state === 'DEAD') task.countsAs = 'removed';
     task.state = 'DELETED';
     task.lease = null;
     return { id, status: 'ok' };

@@ -93,6 +93,8 @@ export function arrive(installation: Installation, arrival: Arrival): Task {
     restartedFrom: null,
     forwardedFrom: null,
     followsFrom: null,
+    joinId: null,
+    countsAs: null,
     replacedBy: null,
     id: installation.nextId,
     ...arrival,

@@ -1,4 +1,4 @@
-import type { Backoff, Settlement } from './installation.js';
+import type { Backoff, Join, Settlement } from './installation.js';
 
 /** A task as a producer sends it. Without `scheduledAtMs` it is scheduled at its arrival (R4). */
 export interface NewTask {
@@ -73,10 +73,14 @@ export interface Dequeue {
 /**
  * A command to an installation. `lapse` ends the leases whose time has passed, `prune` deletes the tasks whose
  * retention has ended. `delete-dead` and `revert` are what operations do besides restarts: they delete tasks of the
- * DLQ, and undo restarts by their new ids. `report` is the settling part of an exchange.
+ * DLQ, and undo restarts by their new ids. `report` is the settling part of an exchange. `close-join` enqueues the
+ * final task of a join that is over, with the id that the service gave it.
  */
 export type Command =
   | { kind: 'enqueue'; tasks: readonly NewTask[] }
+  | { kind: 'open-join'; tasks: readonly NewTask[]; join: Pick<Join, 'id' | 'waitsForDead' | 'finalTask'> }
+  | { kind: 'close-join'; id: number; taskId?: number }
+  | { kind: 'delete-join'; id: number }
   | ({ kind: 'dequeue' } & Dequeue)
   | { kind: 'complete'; items: readonly Completion[] }
   | { kind: 'fail'; items: readonly Failure[] }
@@ -124,6 +128,7 @@ export interface Refused {
     | 'task_not_enqueued'
     | 'queue_not_found'
     | 'dedup_conflict'
+    | 'join_not_found'
     | 'conflict';
   outcome?: Settlement['outcome'];
   newId?: number;

@@ -3,7 +3,7 @@ import { applyChange, applyItems, arrive } from './changes.js';
 import type { ItemResult } from './commands.js';
 import { firstTokenOf, inOrderOfFirstRuns } from './first-runs.js';
 import { endHold, holdAfterDeath } from './holds.js';
-import { type Installation, visibleTask } from './installation.js';
+import { type Installation, openJoinOf, visibleTask } from './installation.js';
 
 /** R9: a dead task becomes a new arrival, once, and keeps what it was sent with. A time before now becomes now. */
 export function restart(
@@ -32,6 +32,7 @@ export function restart(
         scheduledAtMs: Math.max(nowMs, request.scheduledAtMs ?? nowMs),
         restartedFrom: id,
         followsFrom: dead.followsFrom,
+        joinId: openJoinOf(installation, dead)?.id ?? null,
       });
       if (installation.holds.some(({ deadId }) => deadId === id)) {
         restarted.isPinned = true;
@@ -40,6 +41,7 @@ export function restart(
       }
       dead.firstToken = firstTokenOf(installation, dead);
       dead.state = 'RESTARTED';
+      dead.countsAs = null;
       dead.replacedBy = newId;
       dead.retainedFromMs = nowMs;
     });
@@ -62,6 +64,7 @@ export function revert(installation: Installation, newIds: readonly number[], no
     restarted.state = 'DELETED';
     if (restarted.isPinned) holdAfterDeath(installation, dead);
     dead.state = 'DEAD';
+    dead.countsAs = 'dead';
     dead.replacedBy = null;
     dead.retainedFromMs = dead.endedAtMs;
     return { id, status: 'ok' };

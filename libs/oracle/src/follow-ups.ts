@@ -47,7 +47,7 @@ export function admitFollowUps(
   followUps: readonly FollowUp[],
   nowMs: number,
 ): number[] {
-  const links = { followsFrom: origin.id };
+  const links = { followsFrom: origin.id, joinId: origin.joinId };
   return followUps.map(
     (followUp) =>
       admit(installation, { queue: origin.queue, ...followUp }, followUp.arrivedAtMs ?? nowMs, links).id,

@@ -101,6 +101,9 @@ export interface Task {
   forwardedFrom: number | null;
   /** The task whose completion carried it (F2). */
   followsFrom: number | null;
+  joinId: number | null;
+  /** How its join counts it after its end; null while it is live, and once a restart stands for it (J3). */
+  countsAs: 'completed' | 'dead' | 'removed' | null;
   /** The task that replaces a RESTARTED or FORWARDED one. */
   replacedBy: number | null;
 }
@@ -121,6 +124,19 @@ interface DedupKey {
   expiresAtMs: number;
 }
 
+/** The tasks of a join, by how they count (J3). */
+export type JoinCounts = Record<'live' | 'completed' | 'dead' | 'removed', number>;
+
+/** A batch whose end enqueues a final task. */
+export interface Join {
+  id: number;
+  state: 'open' | 'closed' | 'deleted';
+  waitsForDead: boolean;
+  finalTask: { queue: string; threadId: string | null; payload?: unknown };
+  /** Its counts and its final task, once it is closed. */
+  end: { counts: JoinCounts; taskId: number } | null;
+}
+
 /** An installation as one plain value. */
 export interface Installation {
   queues: Queue[];
@@ -129,6 +145,7 @@ export interface Installation {
   /** The held threads, each with the task whose death holds it (R22, R23). The list is replaced, never changed. */
   holds: readonly { thread: string; deadId: number | null }[];
   dedupKeys: DedupKey[];
+  joins: Join[];
   nextId: number;
   nextToken: number;
 }
@@ -161,6 +178,7 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     lastArrivals: [],
     holds: [],
     dedupKeys: [],
+    joins: [],
     nextId: firstId,
     nextToken: 1,
   };
@@ -177,6 +195,7 @@ export function copyInstallation(installation: Installation): Installation {
     })),
     lastArrivals: installation.lastArrivals.map((arrival) => ({ ...arrival })),
     dedupKeys: [...installation.dedupKeys],
+    joins: installation.joins.map((join) => ({ ...join })),
   };
 }
 
@@ -194,10 +213,16 @@ export function visibleTask(installation: Installation, id: number): Task | unde
   );
 }
 
-/** The time at which the retention of a task ends; null while it has not ended or is gone. */
+/** The join of a task, if that is open. */
+export function openJoinOf(installation: Installation, { joinId }: Task): Join | undefined {
+  return installation.joins.find(({ id, state }) => id === joinId && state === 'open');
+}
+
+/** The time at which the retention of a task ends; null while it has not ended, is gone, or is awaited (J3). */
 export function retentionEndMs(installation: Installation, task: Task): number | null {
   const { completedMs, deadMs } = queueNamed(installation, task.queue).retention;
   if (task.retainedFromMs === null || task.state === 'DELETED' || task.state === 'DISCARDED') return null;
+  if (task.state === 'DEAD' && openJoinOf(installation, task)?.waitsForDead === true) return null;
   return task.retainedFromMs + (task.state === 'COMPLETED' ? completedMs : deadMs);
 }
 

@@ -3,6 +3,7 @@ import type { Command, ItemResult } from './commands.js';
 import { deleteDead, restart, revert } from './dead-tasks.js';
 import { enqueue } from './enqueue.js';
 import type { Installation } from './installation.js';
+import { closeJoin, deleteJoin, openJoin } from './joins.js';
 import { dequeue, keepalive } from './leases.js';
 import { lapse, report } from './reports.js';
 
@@ -14,6 +15,12 @@ export function perform(installation: Installation, command: Command, nowMs: num
   switch (command.kind) {
     case 'enqueue':
       return enqueue(installation, command.tasks, nowMs);
+    case 'open-join':
+      return openJoin(installation, command, nowMs);
+    case 'close-join':
+      return closeJoin(installation, command, nowMs);
+    case 'delete-join':
+      return deleteJoin(installation, command.id);
     case 'dequeue':
       return dequeue(installation, command, nowMs);
     case 'complete':

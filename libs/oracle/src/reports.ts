@@ -36,7 +36,11 @@ export function report(
   }
   return applyItems(installation, items, nowMs, (item) => {
     const turn = turns.get(item);
-    if (turn !== undefined && turn !== 'conflict') passLease(turn.lease, turn.member, nowMs);
+    if (turn !== undefined && turn !== 'conflict') {
+      passLease(turn.lease, turn.member, nowMs);
+      const { member: task } = turn;
+      if (refusals.has(item) && task.lease !== null) extend(installation, { task, lease: task.lease }, nowMs);
+    }
     const code = refusals.get(item) ?? (turn === 'conflict' ? turn : undefined);
     if (code !== undefined) return { id: item.id, status: 'error', code };
     const held = proveLease(installation, item);
@@ -72,13 +76,18 @@ function applyItem(
       );
     case 'running':
       if (item.handBack === true) delete lease.reservation;
-      lease.expiresAtMs = expiry(
-        queueNamed(installation, task.queue),
-        lease.startedAtMs,
-        nowMs + lease.timeoutMs,
-      );
+      extend(installation, held, nowMs);
       return { leaseExpiresAtMs: lease.expiresAtMs, reservedIds: standingMembers(installation, held, nowMs) };
   }
+}
+
+/** A3, F3: a report that leaves a member running extends the lease as a keepalive does. */
+function extend(installation: Installation, { task, lease }: HeldTask, nowMs: number): void {
+  lease.expiresAtMs = expiry(
+    queueNamed(installation, task.queue),
+    lease.startedAtMs,
+    nowMs + lease.timeoutMs,
+  );
 }
 
 /** Makes a task ENQUEUED again. Its dequeue is not counted (R11). */
@@ -98,6 +107,7 @@ function complete(
 ): void {
   const { completedMs } = queueNamed(installation, task.queue).retention;
   task.state = completedMs === 0 ? 'DISCARDED' : 'COMPLETED';
+  task.countsAs = 'completed';
   task.endedAtMs = nowMs;
   task.retainedFromMs = nowMs;
   if (result !== undefined) task.result = result;

@@ -123,12 +123,21 @@ function reportItems(text: string): ReportItem[] {
  * `enqueue T,T,- at 5 attempts 3 key k type mail into r`, `dequeue 10 of mail,- ahead 5 from r`, `complete 1#1 2#2`, `fail 1#1 after 60000`,
  * `fail 1#1 for good`, `release 1#1 after 5`, `undo 1#1`, `keepalive 1#1`, `lapse`, `delete 1 2`,
  * `delete-dead 1 2`, `reschedule 1 to 5`, `restart 1 at 9`, `revert 3`, `prune`, `pause r`, `resume r`. A proof is `id#token`.
+ * `open-join T,- waiting`, `close-join` and `delete-join` are about one join, whose final task is in the thread `F`.
  */
 function parseCommand(text: string): Command {
   const [kind = '', argument = defaultQueue] = text.split(' ');
   switch (kind) {
     case 'enqueue':
       return { kind, tasks: newTasks(text) };
+    case 'open-join': {
+      const finalTask = { queue: defaultQueue, threadId: 'F' };
+      const join = { id: 1, waitsForDead: text.includes('waiting'), finalTask };
+      return { kind, tasks: newTasks(text.replace(kind, 'enqueue')), join };
+    }
+    case 'close-join':
+    case 'delete-join':
+      return { kind, id: 1 };
     case 'dequeue': {
       const max = Number(/^dequeue (\d+)/.exec(text)?.[1] ?? 1);
       const types = valueAfter(text, 'of')
