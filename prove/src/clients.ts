@@ -16,6 +16,7 @@ import {
   taskDetail,
   taskSummary,
   type AuditEntry,
+  type Join,
   type Operation,
   type OperationTask,
   type QueueCounts,
@@ -358,6 +359,12 @@ export class RecordingClient {
   }
 }
 
+/** The response to a batch with a join. */
+export const openedJoin = z.object({
+  tasks: z.array(task.pick({ id: true, enqueuedAt: true })),
+  join: z.object({ id: z.string() }),
+});
+
 const page = pageOf(taskSummary);
 const operationPage = pageOf(operation);
 const operationTaskPage = pageOf(operationTask);
@@ -434,6 +441,21 @@ export class ApiReader {
     return routes.enqueueBatch.responses[201].parse(body).tasks.map(({ id }) => id);
   }
 
+  /** Enqueues a batch with a join outside the recorded history. */
+  async openJoin(queue: string, batch: object): Promise<z.output<typeof openedJoin>> {
+    return openedJoin.parse(await this.send('POST', `/v1/queues/${queue}/tasks/batch`, batch));
+  }
+
+  /** Null if there is no such join. */
+  async join(id: number): Promise<Join | null> {
+    const body = await this.get(`/v1/joins/${id}`);
+    return body === null ? null : routes.getJoin.responses[200].parse(body);
+  }
+
+  async deleteJoin(id: number): Promise<void> {
+    await this.send('DELETE', `/v1/joins/${id}`);
+  }
+
   /** Begins the purge of a queue. */
   async purge(queue: string): Promise<Operation> {
     return operation.parse(await this.send('POST', `/v1/queues/${queue}/purge`, {}));
@@ -479,7 +501,7 @@ export class ApiReader {
       await pause(retryPauseMs);
       response = await this.fetchFromReplica(method, path, body);
     }
-    if (response.status === 404) return null;
+    if (response.status === 404 || response.status === 204) return null;
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
     return await response.json();
   }
@@ -489,7 +511,10 @@ export class ApiReader {
     if (url === null) throw new Error('No replica is running.');
     return await fetch(`${url}${path}`, {
       method,
-      headers: { ...this.installation.credentials, 'content-type': 'application/json' },
+      headers: {
+        ...this.installation.credentials,
+        ...(body !== undefined && { 'content-type': 'application/json' }),
+      },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
   }

@@ -573,6 +573,7 @@ const expectedFields = (model: Model, task: Task): Readonly<Record<string, strin
     result: task.state === 'COMPLETED' ? textOf(task.result) : '-',
     restartedFrom: String(task.restartedFrom ?? '-'),
     followsFrom: String(task.followsFrom ?? '-'),
+    joinId: String(task.joinId ?? '-'),
     restartedAs: successorOf(task, 'RESTARTED'),
     forwardedAs: successorOf(task, 'FORWARDED'),
     deadLetter:
@@ -591,6 +592,7 @@ const reportedFields = (detail: TaskDetail): Readonly<Record<string, string>> =>
     result: textOf(result),
     restartedFrom: detail.restartedFrom ?? '-',
     followsFrom: detail.followsFrom ?? '-',
+    joinId: detail.joinId ?? '-',
     restartedAs: detail.restartedAs ?? '-',
     forwardedAs: detail.forwardedAs ?? '-',
     deadLetter:

@@ -38,6 +38,7 @@ export interface Control {
     | 'hot-threads'
     | 'push'
     | 'pipelines'
+    | 'joins'
     | 'early-tasks'
     | 'snapshot';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
@@ -662,6 +663,22 @@ export const controls: readonly Control[] = [
     reason: /^F1: .* never came/,
     trouble: 'none',
     workload: 'pipelines',
+    needsMinutes: true,
+  },
+  {
+    name: 'a follow-up does not inherit the join',
+    layers: wrongApi('core/change/follow-ups.js', 'joinId: origin.joinId', 'joinId: null'),
+    reason: /^J1: .* ended early/,
+    trouble: 'none',
+    workload: 'joins',
+    needsMinutes: true,
+  },
+  {
+    name: 'a join does not wait for its dead tasks',
+    layers: wrongEngine('join.js', '(!waitsForDead || inDlq === 0)', 'true'),
+    reason: /^J3: .* did not wait for its dead tasks/,
+    trouble: 'none',
+    workload: 'joins',
     needsMinutes: true,
   },
   {

@@ -10,6 +10,7 @@ import { dequeueAndHangUp } from './faults.js';
 import type { Finding } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
 import { checkRows, type Installation } from './installation.js';
+import { JoinTraffic } from './join-traffic.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { leaveDeadEntries, underSnapshot } from './open-snapshot.js';
 import { PipelineTraffic } from './pipeline-traffic.js';
@@ -254,6 +255,7 @@ const runModified = async (
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));
       if (workload === 'pipelines') return await press(new PipelineTraffic(installation, new Random(seed)));
+      if (workload === 'joins') return await press(new JoinTraffic(installation, new Random(seed)));
       if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)

@@ -11,6 +11,7 @@ import {
   type Item,
   type SentTask,
 } from './history.js';
+import type { JoinRequest } from './join-comparison.js';
 import { dayMs, hourMs, minuteMs } from './time.js';
 
 /** The dead tasks that an operation covers. */
@@ -22,12 +23,14 @@ export interface OperationFilter {
   readonly ids?: readonly number[];
 }
 
-/** The action of a command: a call, new settings of a queue, a hold, an operation or its undo, or a step of the clock. */
+/** The action of a command: a call, new settings of a queue, a hold, a join, an operation or its undo, or a step of the clock. */
 export type Action =
   | { readonly kind: 'call'; readonly request: CallRequest }
   | { readonly kind: 'configure'; readonly queue: string; readonly change: Partial<Queue> }
   | { readonly kind: 'operate'; readonly action: 'restart' | 'delete'; readonly filter: OperationFilter }
   | { readonly kind: 'hold'; readonly queue: string; readonly threadId: string; readonly isHeld: boolean }
+  | { readonly kind: 'open-join'; readonly request: JoinRequest }
+  | { readonly kind: 'delete-join'; readonly choice: number }
   | { readonly kind: 'undo'; readonly choice: number }
   | { readonly kind: 'step-clock'; readonly byMs: number };
 
@@ -436,6 +439,32 @@ const usualCommands = [
   { weight: 1, arbitrary: configure },
 ];
 
+/** A join is in the first queue, which keeps it after its end. */
+const openJoin = fc
+  .record({
+    threads: fc.array(choice, { minLength: 1, maxLength: 2 }),
+    finalThread: choice,
+    waitsForDead: fc.boolean(),
+  })
+  .map(({ threads, finalThread, waitsForDead }): RandomCommand => ({
+    name: `open a join of ${threads.length}${waitsForDead ? ' that waits for dead tasks' : ''}`,
+    toAction: (world) => {
+      const taskIn = (thread: number) => ({ threadId: world.thread(thread), payload: newMarker() });
+      const request = {
+        queue: world.queue(0),
+        tasks: threads.map(taskIn),
+        finalTask: taskIn(finalThread),
+        waitsForDead,
+      };
+      return { kind: 'open-join', request };
+    },
+  }));
+
+const deleteJoin = choice.map((one): RandomCommand => ({
+  name: 'delete a join',
+  toAction: () => ({ kind: 'delete-join', choice: one }),
+}));
+
 /** Steps over the windows of deduplication, the leases, the backoffs and the retentions; and back. */
 const clockSteps = [-hourMs, -hourMs, minuteMs, 11 * minuteMs, 2 * hourMs, 25 * hourMs, 49 * hourMs];
 
@@ -602,7 +631,11 @@ const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbit
 };
 
 /** Random sequences of commands. */
-export const randomHistory = historyOf(...usualCommands);
+export const randomHistory = historyOf(
+  ...usualCommands,
+  { weight: 4, arbitrary: openJoin },
+  { weight: 1, arbitrary: deleteJoin },
+);
 
-/** The same, in between which the database's clock is stepped. */
+/** The same without joins, in between which the database's clock is stepped. */
 export const steppedHistory = historyOf(...usualCommands, { weight: 5, arbitrary: clockStep });

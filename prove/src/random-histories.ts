@@ -21,6 +21,7 @@ import {
 } from './comparison.js';
 import { countEntries, type Entry, type Finding, latenciesOf, nowMs, setClock } from './history.js';
 import type { Installation } from './installation.js';
+import { awaitClosings, deleteJoin, findJoinDifferences, openJoin } from './join-comparison.js';
 import {
   type Action,
   type OperationFilter,
@@ -212,14 +213,17 @@ class HistoryRun {
     if (!crosses && isCrossed(before, [fromMs, nowMs()])) return 'too-slow';
     if (differences.length > 0) return differences;
     if (crosses) await this.untilQuiet();
+    const quietMs = nowMs();
+    await awaitClosings(this.world, this.reader);
     const listedFromMs = nowMs();
     const listed = await this.list();
+    const ofJoins = await findJoinDifferences(this.world, this.reader);
     const arrived = this.adoptArrivals(listed);
     this.world.noteExpired();
     const span = [listedFromMs, nowMs()] as const;
-    if (isCrossed(this.boundaries(), span)) return 'too-slow';
+    if (isCrossed(this.boundaries(), [quietMs, span[1]])) return 'too-slow';
     await pause(settleMs);
-    return [...arrived, ...compareLists(this.world, listed, span)];
+    return [...arrived, ...ofJoins, ...compareLists(this.world, listed, span)];
   }
 
   private async perform(name: string, action: Action): Promise<readonly string[]> {
@@ -230,6 +234,14 @@ class HistoryRun {
         return await this.operate(name, action);
       case 'hold':
         return await this.hold(name, action);
+      case 'open-join':
+        this.log.push(`${name}: ${JSON.stringify(action.request)}`);
+        await openJoin(this.world, this.reader, action.request);
+        return [];
+      case 'delete-join':
+        this.log.push(name);
+        await deleteJoin(this.world, this.reader, action.choice);
+        return [];
       case 'undo':
         return await this.undo(action.choice);
       case 'step-clock':
@@ -476,6 +488,7 @@ class HistoryRun {
       for (const [index, other] of others.entries()) other.lease = leases[index] ?? null;
       this.log.push(`the lease of task ${task.id} lapsed at ${atMs}`);
     }
+    await awaitClosings(this.world, this.reader);
     this.adoptArrivals(await this.list());
     // Another lease may have expired while these were awaited.
     const hasExpired = this.world.model.tasks.some(

@@ -1,5 +1,6 @@
 import { injectAll } from './fault-stages.js';
 import { cutEitherSide, killedReplica } from './faults.js';
+import { JoinTraffic } from './join-traffic.js';
 import { PipelineTraffic } from './pipeline-traffic.js';
 import { Random } from './random.js';
 import type { Stage } from './stage.js';
@@ -8,11 +9,12 @@ const drainMs = 20_000;
 /** With this much time, the stage goes on until it has begun the full numbers, but not beyond `extensionMs`. */
 const fullSizeFromMs = 20_000;
 const extensionMs = 60_000;
-const fullSize = { pipelines: 1_000 };
+const fullSize = { pipelines: 1_000, joins: 100 };
 
 export const stepsStage: Stage = {
   name: 'steps',
-  description: 'Pipelines of follow-ups, while workers die, replicas are killed and COMMITs are cut.',
+  description:
+    'Pipelines of follow-ups and joins, while workers die, replicas are killed and COMMITs are cut.',
   weight: 2,
   minOperations: 300,
   async run(context) {
@@ -20,7 +22,8 @@ export const stepsStage: Stage = {
     const { deadlineMs } = context;
     const random = new Random(context.seed);
     const pipelines = new PipelineTraffic(installation, random.fork());
-    const workloads = [pipelines];
+    const joins = new JoinTraffic(installation, random.fork());
+    const workloads = [pipelines, joins];
     for (const [index, traffic] of workloads.entries()) {
       context.keep(`calls of traffic ${index + 1}`, traffic.rest.calls);
       await traffic.prepare();
@@ -30,7 +33,7 @@ export const stepsStage: Stage = {
     const wantsFullSize = deadlineMs - performance.now() >= fullSizeFromMs;
     const isTooSmall = (): boolean =>
       sum(({ rest }) => rest.calls.length) < stepsStage.minOperations ||
-      (wantsFullSize && pipelines.begun < fullSize.pipelines);
+      (wantsFullSize && (pipelines.begun < fullSize.pipelines || joins.joinIds.length < fullSize.joins));
     let isOver = false;
     const goesOn = (): boolean =>
       !isOver || performance.now() < deadlineMs + (isTooSmall() ? extensionMs : 0);
