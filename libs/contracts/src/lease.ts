@@ -371,7 +371,7 @@ export const leaseRoutes = {
     params: taskParams,
     query: noMembers,
     body: completeOne,
-    bodyBytes: limits.requestBodyBytes,
+    bodyBytes: limits.itemBodyBytes,
     responses: { 200: completeResult },
   }),
   failTask: route('POST', '/v1/tasks/:id/fail', {

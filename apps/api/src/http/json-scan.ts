@@ -40,7 +40,8 @@ export interface ItemSpan {
 
 /** The body, the list of a batch and its item: the levels around a payload. */
 const levelsAroundPayload = 3;
-const mostLevels = limits.payloadLevels + levelsAroundPayload;
+/** A completion has two more around the payload of a follow-up. The contract checks each payload exactly. */
+const mostLevels = limits.payloadLevels + levelsAroundPayload + 2;
 /** A value takes two bytes at least, so a payload within its limit has no more values than this. */
 const mostValues = limits.payloadBytes / 2 + 1_000;
 /** An exchange has two lists. */

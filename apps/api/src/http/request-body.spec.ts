@@ -98,9 +98,9 @@ describe('A number', () => {
 describe('The scan', () => {
   it('bounds the depth, with the path', () => {
     const nested = (levels: number) => `${'['.repeat(levels)}${']'.repeat(levels)}`;
-    expect(scanRefusalOf(nested(limits.payloadLevels + 3))).toBeNull();
-    expect(scanRefusalOf(nested(limits.payloadLevels + 4))).toMatch(
-      /^(\/0){103} Nesting may go 100 levels deep/,
+    expect(scanRefusalOf(nested(limits.payloadLevels + 5))).toBeNull();
+    expect(scanRefusalOf(nested(limits.payloadLevels + 6))).toMatch(
+      /^(\/0){105} Nesting may go 100 levels deep/,
     );
     expect(scanRefusalOf('['.repeat(1_000_000), 'one', 65_536)).toContain('Nesting may go 100 levels deep');
   });

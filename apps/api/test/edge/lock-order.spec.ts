@@ -3,6 +3,7 @@ import {
   dequeueRequest,
   exchangeRequest,
   newTask,
+  newTaskBatch,
   type NewTaskInput,
   operationRequest,
   queueConfiguration,
@@ -56,6 +57,8 @@ import { setUpStore } from '../support/bare-store.js';
 import { testAuditContext } from '../support/callers.js';
 import { expectConsistent } from '../support/consistency.js';
 import { until } from '../support/eventually.js';
+import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
+import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 
 type LockedTable = (typeof lockOrder)[number];
 
@@ -63,6 +66,7 @@ const isOrdered = (table: string): table is LockedTable => lockOrder.some((name)
 
 /** A plain INSERT into these tables adds rows that no other transaction can lock: see {@link lockOrder}. */
 const tablesOfNewRows = [
+  'joins',
   'operations',
   'schedules',
   'queues',
@@ -236,6 +240,8 @@ const connect = () => {
     schedules: new SchedulesService(database, cursors, new Redaction([])),
     scheduleRuns: new ScheduleRunsService(database, transactions, cursors),
     runSchedules: new RunSchedules(database, transactions, logger),
+    closeJoins: new CloseJoins(database, transactions, logger, metrics),
+    expireTasks: new ExpireTasks(database, transactions, logger, metrics),
     prune: new PruneFinished(database, transactions, notifier),
     queues: new QueuesService(database, new QueueCountsService(database), notifier, cursors),
     logs: new TaskLogsService(database, transactions),
@@ -493,6 +499,8 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         const outcomes = [...locked.tasks.values()].map((task) => failedOutcome(locked, task, failed));
         await changeTasks(transaction, locked, outcomes);
       });
+      await enqueue([{ threadId: 'b', expiresAt: '2001-01-01T00:00:00Z' }, { threadId: 'b' }], 'forwarding');
+      await service.expireTasks.run();
     },
     'threads',
     'tasks',
@@ -570,6 +578,36 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
     'queues',
     'threads',
     'counters',
+  ],
+  join: [
+    async () => {
+      const { tasks, join } = newTaskBatch.parse({
+        tasks: [
+          { payload: 1, threadId: 'a', dedupKey: 'first', ttlMs: 60_000 },
+          { payload: 1 },
+          { payload: 1 },
+        ],
+        join: { task: { payload: 1, threadId: 'b', queue: 'copies' }, waitForDead: true },
+      });
+      const batch = await service.enqueues.enqueueBatch('orders', { tasks, join, audit, idempotency: null });
+      const [, dead = '', cancelled = ''] = batch.tasks.map(({ id }) => id);
+      await doAndUndo({ action: 'cancel', filter: { ids: [cancelled] } });
+      const followUps = [
+        { payload: 1, threadId: 'c', dedupKey: 'next' },
+        { payload: 1, threadId: 'a' },
+      ];
+      const complete = (await dequeue(1)).map(({ id, leaseToken }) => ({ id, leaseToken, followUps }));
+      await service.exchanges.exchange('orders', exchangeRequest.parse({ complete }), claimantOf());
+      await failForGood(1);
+      await restart([dead]);
+      await service.settling.complete(await dequeue(10), audit);
+      await service.closeJoins.run();
+    },
+    'queues',
+    'joins',
+    'threads',
+    'counters',
+    'join_counts',
   ],
   prune: [
     async () => {

@@ -97,6 +97,13 @@ describe('Follow-ups', () => {
     expect(okOf(await here.complete([await here.takeOne(queue)])).promoted).toBe(late);
   });
 
+  it('take a payload of as many levels as an enqueue does', async () => {
+    const { queue, task } = await leased();
+    const payload: unknown = JSON.parse('['.repeat(limits.payloadLevels) + ']'.repeat(limits.payloadLevels));
+    await here.complete([task], { followUps: [{ payload }] });
+    expect((await here.takeOne(queue)).payload).toEqual(payload);
+  });
+
   it('wait in a held thread', async () => {
     const held = await here.makePair();
     await here.command(held.threadId, 'hold', { reason: 'a look' });

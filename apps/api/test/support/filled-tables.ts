@@ -80,6 +80,11 @@ const copies = [
   `INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at, expires_at)
    SELECT t.queue_id, t.id, 1, NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO task_tags (tag, task_id) SELECT CONCAT('order:', t.id % 5000), t.id FROM tasks t`,
+  `INSERT INTO joins (queue_id, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at, closed_at)
+   SELECT t.queue_id, IF(t.id % 2, 'open', 'closed'), 1, t.queue_id, '{}', '1', NOW(3), IF(t.id % 2, NULL, NOW(3)) FROM tasks t`,
+  'INSERT INTO join_counts SELECT t.id, 0, 1, 0, 0, 0, 0 FROM tasks t',
+  'INSERT INTO join_tasks SELECT t.id % 100, t.id FROM tasks t',
+  'INSERT INTO expiry_checks SELECT t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t',
   'INSERT INTO breakers (queue_id) SELECT t.id FROM tasks t',
   'INSERT INTO recent_attempts (queue_id) SELECT t.id FROM tasks t',
   // In front of the ready tasks: urgent ones that are not due, and parked ones.
@@ -115,6 +120,10 @@ const filledTables = [
   'schedules',
   'schedule_runs',
   'task_tags',
+  'joins',
+  'join_counts',
+  'join_tasks',
+  'expiry_checks',
   'breakers',
   'recent_attempts',
   'lanes',

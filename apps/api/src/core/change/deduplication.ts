@@ -141,7 +141,6 @@ const replaceWaiting = async (
       return { id, expiresAtMs: expiryOf(terms, scheduledAtMs, locked.nowMs) };
     })
     .filter(({ id, expiresAtMs }) => expiresAtMs !== locked.tasks.get(id)?.expiresAtMs);
-  if (expiries.length > 0) transaction.use('expiry');
   updateExpiries(transaction.sql, expiries);
   const moves = replaced
     .filter(({ task }) => task.dedupMode === 'debounce')

@@ -11,7 +11,7 @@ import type { TaskLocation } from '../../store/tasks.js';
 import { deleteThreads, lockOrCreateThreads, readThreads, type ThreadIdentity } from '../../store/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { requireNoConflict, toDedupRequest, windowMsOf } from './deduplication.js';
-import { threadIn } from './insert.js';
+import { hasOwnExpiry, threadIn } from './insert.js';
 import type { SettleItem } from './settle.js';
 
 /** A follow-up with its locked queue. */
@@ -60,6 +60,7 @@ export const lockFollowUpTargets = async (
   );
   const targeted = [...byItem.values()].flatMap((tasks) => (tasks instanceof SpoolError ? [] : tasks));
   if (targeted.length > 0) transaction.use('followUps');
+  if (targeted.some(({ task }) => hasOwnExpiry(task))) transaction.use('expiry');
   const known = await lockKeys(sql, targeted);
   await lockThreadsWith(sql, targeted, locations);
   return { byItem, known };
@@ -129,11 +130,9 @@ const lockThreadsWith = async (
   const threads = new Map<string, ThreadIdentity>();
   for (const { threadKey: key } of locations)
     if (key !== null) threads.set(key, { key, threadId: '', scopeQueueId: 0 });
-  const others = targeted
-    .flatMap(({ task, queue }) => threadIn(queue, task.threadId) ?? [])
-    .filter(({ key }) => !threads.has(key));
-  if (others.length === 0) return;
-  for (const thread of others) threads.set(thread.key, thread);
+  const targets = targeted.flatMap(({ task, queue }) => threadIn(queue, task.threadId) ?? []);
+  if (targets.every(({ key }) => threads.has(key))) return;
+  for (const thread of targets) threads.set(thread.key, thread);
   lockOrCreateThreads(sql, [...threads.values()]);
   const rows = await readThreads(sql, threads.keys());
   deleteThreads(

@@ -80,6 +80,10 @@ export const threadIn = (queue: QueueRecord, threadId: string | null = null): Th
   return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
 };
 
+/** Whether a task of a request has an expiry of its own. That of its queue has raised the schema floor already. */
+export const hasOwnExpiry = ({ expiresAt, ttlMs }: Pick<NewTask, 'expiresAt' | 'ttlMs'>): boolean =>
+  (expiresAt ?? ttlMs) !== undefined;
+
 /** The task of a request or a schedule, as it arrives in a queue. */
 export const arrivalOf = (
   queue: QueueRecord,
@@ -106,8 +110,6 @@ export const placeTasks = async <Given extends Arrival>(
   arrivals: readonly Given[],
 ): Promise<Placement<Given>> => {
   const { sql } = transaction;
-  if (arrivals.some(({ ttlMs, attributes }) => (ttlMs ?? attributes.expiresAtMs) !== null))
-    transaction.use('expiry');
   const [{ threads, currentMembers }, nowMs] = await Promise.all([
     lockThreadsOf(sql, arrivals),
     readClock(sql),

@@ -50,9 +50,9 @@ export const lockOrder = [
   'change_marks',
   'rate_buckets',
   'lanes',
+  'join_counts',
   'counters',
   'operation_counts',
-  'join_counts',
   'recent_attempts',
   'slow_queues',
 ] as const;

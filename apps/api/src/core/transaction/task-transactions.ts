@@ -74,9 +74,9 @@ export class TaskTransactions {
         const running = new TaskTransaction(sql, this.cache);
         const done = await work(running);
         if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
+        addToJoinCounts(sql, shard, running.joins);
         addToCounters(sql, shard, running.counters);
         addToOperationCounts(sql, shard, running.operationCounts);
-        addToJoinCounts(sql, shard, running.joins);
         return { transaction: running, result: done };
       }, purpose),
     );

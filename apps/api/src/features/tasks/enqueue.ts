@@ -3,6 +3,7 @@ import { phaseOf } from '@spool/thread-engine';
 import {
   type Arrival,
   arrivalOf,
+  hasOwnExpiry,
   insertPlaced,
   type PlacedTask,
   placeTasks,
@@ -73,8 +74,8 @@ export const enqueueIn = async (
   const locking = lockQueue(transaction, queueName, calls);
   const seen = (hasKeys ? undefined : transaction.cache.queueNamed(queueName)) ?? (await locking);
   const { join, audit } = at(calls, 0);
-  const joinId =
-    join === undefined ? null : await openJoin(transaction.sql, await locking, join, audit.caller);
+  const joinId = join === undefined ? null : await openJoin(transaction, await locking, join, audit.caller);
+  if (tasks.some(hasOwnExpiry)) transaction.use('expiry');
   const deduplicated = hasKeys ? await applyDedupKeys(transaction, seen, tasks) : allNew(tasks);
   if (joinId !== null) requireAllNew(deduplicated);
   const arrivals = deduplicated.fresh.map((task) => inJoin(arrivalOf(seen, task), joinId));

@@ -1,24 +1,25 @@
 import type { NewJoin } from '@spool/contracts';
 import type { Deduplicated } from '../../core/change/deduplication.js';
-import type { Sql } from '../../database/pipelined-session.js';
+import { hasOwnExpiry } from '../../core/change/insert.js';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { insertJoin } from '../../store/joins.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
 
 /** Creates the join of a batch whose queue is locked; returns its id. Throws `queue_not_found`, `forbidden`. */
 export const openJoin = async (
-  sql: Sql,
+  transaction: TaskTransaction,
   queue: QueueRecord,
   join: NewJoin,
   caller: Caller,
 ): Promise<string> => {
+  const { sql } = transaction;
   const { queue: name = queue.name, threadId = null } = join.task;
   const finalQueue = coversQueue(caller, name) ? await lockQueueShared(sql, name) : null;
   if (finalQueue === null) throw queueNotFound(name);
   if (threadId !== null && threadScopeOf(finalQueue) === 0) requireSharedThreads(caller);
-  requireReplicasWith(sql, 'joins');
+  transaction.use(hasOwnExpiry(join.task) ? 'expiry' : 'joins');
   return await insertJoin(sql, join, { queueId: queue.id, finalQueueId: finalQueue.id });
 };
 
