@@ -80,9 +80,13 @@ export const assertSerializable = (value: unknown, path: string): void => {
 /** The members of requests and responses that hold the application's own values. */
 const isDataName = (name: string): boolean => name === 'payload' || name === 'result' || name === 'progress';
 
-/** JSON writes these as null, which Spool reads as "none". That is the meaning of an infinite limit, but not of a delay. */
-const isLostTime = (name: string, value: unknown): boolean => {
-  if (name === 'delayMs' && typeof value === 'number') return !Number.isFinite(value);
+/**
+ * JSON writes these as null, which Spool reads as "none". That is the meaning of an infinite limit, but not of a delay.
+ * A task without `ttlMs` gets that of its queue.
+ */
+const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean => {
+  if ((name === 'delayMs' || (name === 'ttlMs' && isOfTask)) && typeof value === 'number')
+    return !Number.isFinite(value);
   if (name.endsWith('Ms')) return Number.isNaN(value);
   return name.endsWith('At') && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));
 };
@@ -97,7 +101,7 @@ export const assertSerializableBody = (body: unknown, needsPayload: boolean, pat
     const member = body[name];
     if (isDataName(name)) {
       if (member !== undefined || needsPayload) assertSerializable(member, `${path}/${name}`);
-    } else if (isLostTime(name, member)) {
+    } else if (isLostTime(name, member, 'payload' in body)) {
       throw new RangeError(`${path}/${name} cannot be ${String(member)}.`);
     } else if (isRecord(member)) {
       assertSerializableBody(member, needsPayload, `${path}/${name}`);

@@ -62,6 +62,23 @@ describe('A worker with follow-ups', () => {
     expect(await countIn(mail)).toBe(2);
   });
 
+  it('lets a task die if its key may not enqueue', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, [{ payload: 1 }]);
+    const { key } = await makeClient().apiKeys.create({
+      name: 'only-work',
+      scopes: ['work'],
+      queues: [queue],
+    });
+    const client = new SpoolClient({ url: spool.url, apiKey: key });
+    const { record } = startWorker(queue, (task) => task.followUp({ payload: 2 }), { client });
+    await untilSettled(record, 1);
+    expect([record.failed, record.settled]).toMatchObject([
+      [{ error: { code: 'forbidden' } }],
+      [{ outcome: 'dead' }],
+    ]);
+  });
+
   it('splits its requests, and stores no second set after a lost response', async () => {
     const [queue, mail] = [await here.makeQueue({ retention }), await here.makeQueue()];
     await here.enqueueBatch(queue, [{ payload: 1 }, { payload: 2 }]);

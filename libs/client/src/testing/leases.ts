@@ -23,6 +23,7 @@ import {
   decideRelease,
   decideReservation,
   decideReturn,
+  isExpiredAt,
   leaseExpiryMs,
   possiblyRunIds,
   rankOf,
@@ -45,7 +46,7 @@ const limitsOf = ({ queue, fields: { limitKey = null } }: TaskRecord): Map<strin
   return limitKey === null ? all : all.set(limitKey, perKey);
 };
 
-/** The tasks that a dequeue may claim, in their order (R2, R14, R20, L1 to L3). Each counts once it is leased. */
+/** The tasks that a dequeue may claim, in their order (R2, R14, R20, L1 to L3, E1). Each counts once it is leased. */
 export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRecord, void, undefined> {
   if (queue.pause !== null) return;
   const tasks = store.list(queue);
@@ -56,7 +57,7 @@ export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRec
   };
   const positions = tasks.flatMap((task) => {
     const { id, eligibleAtMs, fields } = task;
-    return eligibleAtMs === null || eligibleAtMs > store.nowMs
+    return eligibleAtMs === null || eligibleAtMs > store.nowMs || isExpiredAt(task, store.nowMs)
       ? []
       : { id, task, rank: rankOf(fields.priority, eligibleAtMs) };
   });
@@ -208,7 +209,7 @@ const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {
 };
 
 /** Routes a dead task (R6), and holds its thread if its queue says so (R23). */
-const die = (store: Store, task: TaskRecord) => {
+export const die = (store: Store, task: TaskRecord) => {
   const { nowMs } = store;
   const { id } = task;
   const { deadLetter, retention, onDeath } = task.queue.configuration;

@@ -3,6 +3,7 @@ import { duration, fromDigits } from '../durations.js';
 import { SpoolClient } from '../spool-client.js';
 import type { BodyOf } from '../transport.js';
 import { wholeNumber } from '../worker/options.js';
+import { expireTasks } from './expiry.js';
 import { batchHandlers, closeJoins } from './joins.js';
 import { lapse, leaseHandlers, readyTasks } from './leases.js';
 import { putQueue, queueHandlers, threadHandlers } from './queues.js';
@@ -78,7 +79,7 @@ export class MemorySpool {
       .map((task) => toDetail(store, task));
   }
 
-  /** Moves the clock by up to 400 days. Tasks become due, holds end, and leases lapse, also those of running handlers. */
+  /** Moves the clock by up to 400 days. Tasks become due or expire, holds end, and leases lapse, also those of running handlers. */
   advance(durationMs: number): void {
     const store = this.#store;
     const endMs = store.nowMs + wholeNumber('durationMs', durationMs, [0, limits.delayMs]);
@@ -119,7 +120,10 @@ export class MemorySpool {
 
   /** Does at once what the service does in the background. */
   #runJobs(): void {
+    expireTasks(this.#store);
     closeJoins(this.#store);
+    // A final task may arrive after its `expiresAt`.
+    expireTasks(this.#store);
   }
 
   #firstUnfinished(name: string | undefined): TaskRecord | undefined {
@@ -142,6 +146,13 @@ export class MemorySpool {
       const until = thread.hold?.until ?? null;
       return until === null ? [] : { atMs: Date.parse(until), expire: () => store.setHold(thread, null) };
     });
-    return [...leases, ...holds].sort((left, right) => left.atMs - right.atMs)[0];
+    const tasks = store
+      .list()
+      .flatMap(({ state, expiresAtMs: atMs }) =>
+        state === 'ENQUEUED' && atMs !== null && atMs > store.nowMs
+          ? { atMs, expire: () => expireTasks(store) }
+          : [],
+      );
+    return [...leases, ...holds, ...tasks].sort((left, right) => left.atMs - right.atMs)[0];
   }
 }

@@ -24,6 +24,8 @@ const supportedOptions: readonly (keyof QueueConfiguration)[] = [
   'ordering',
   'retryOrder',
   'onDeath',
+  'ttlMs',
+  'onExpiry',
   'limits',
   'lookahead',
   'threadScope',

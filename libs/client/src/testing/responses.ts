@@ -5,7 +5,16 @@ import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecor
 
 const parsed = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
 
-const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs, links }: TaskRecord) => ({
+const basicsOf = ({
+  id,
+  queue,
+  fields,
+  attempt,
+  scheduledAtMs,
+  enqueuedAtMs,
+  expiresAtMs,
+  links,
+}: TaskRecord) => ({
   id,
   queue: queue.name,
   threadId: fields.threadId ?? null,
@@ -20,11 +29,12 @@ const basicsOf = ({ id, queue, fields, attempt, scheduledAtMs, enqueuedAtMs, lin
   join: links.join,
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
+  expiresAt: expiresAtMs === null ? undefined : isoTime(expiresAtMs),
 });
 
 /** The last error of a task, without its stack. */
-export const lastErrorOf = ({ history }: TaskRecord) => {
-  const { type = null, message = '' } = history.at(-1)?.error ?? {};
+export const lastErrorOf = ({ history, expiryError }: TaskRecord) => {
+  const { type = null, message = '' } = expiryError ?? history.at(-1)?.error ?? {};
   return { type, message };
 };
 
@@ -42,7 +52,7 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
     reserved: reserver !== null && store.reservedIds(reserver.task).includes(task.id) ? true : undefined,
     possiblyRun: task.isPossiblyRun ? true : undefined,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
-    error: task.history.at(-1)?.error && lastErrorOf(task),
+    error: (task.expiryError ?? task.history.at(-1)?.error) && lastErrorOf(task),
     lease:
       lease === null
         ? undefined

@@ -4,6 +4,7 @@ import {
   type NewTask,
   type QueueConfiguration,
   type TaskAttempt,
+  type TaskError,
   type TaskLog,
   type TaskState,
   type TaskSummary,
@@ -82,6 +83,9 @@ export interface TaskRecord {
   state: TaskState;
   attempt: number;
   scheduledAtMs: number;
+  expiresAtMs: number | null;
+  /** The cause of a death by expiry, which is in no attempt. */
+  expiryError?: TaskError;
   /** Null while it runs, or waits in its thread. */
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;

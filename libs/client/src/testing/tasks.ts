@@ -11,6 +11,7 @@ import {
   decideReplacement,
   decideReturn,
   deduplicate,
+  expiryOf,
   scheduleArrival,
   scheduleRestart,
   scheduleRetryInFront,
@@ -26,6 +27,8 @@ const supportedFields: readonly (keyof NewTask)[] = [
   'threadId',
   'scheduledAt',
   'delayMs',
+  'expiresAt',
+  'ttlMs',
   'priority',
   'limitKey',
   'maxAttempts',
@@ -45,6 +48,16 @@ const validTraceparentOf = ({ traceparent }: NewTask): string | undefined =>
 
 const requestedAtMsOf = ({ scheduledAt, delayMs }: NewTask, nowMs: number): number | null =>
   scheduledAt ?? (delayMs === undefined ? null : nowMs + delayMs);
+
+const expiryMsOf = (
+  store: Store,
+  queue: QueueRecord,
+  fields: NewTask,
+  scheduledAtMs: number,
+): number | null => {
+  const { expiresAt: expiresAtMs = null, ttlMs = queue.configuration.ttlMs } = fields;
+  return expiryOf({ expiresAtMs, ttlMs }, scheduledAtMs, store.nowMs);
+};
 
 /** Adds a task (R4). The restart of the task whose death holds the thread goes in front, and ends the hold (R23). */
 export const insert = (
@@ -66,6 +79,7 @@ export const insert = (
     nowMs,
     lastArrivalMs: null,
   });
+  const isReturning = links.restartedFrom !== undefined || links.deadLetter !== undefined;
   const task: TaskRecord = {
     id: store.nextId(),
     queue,
@@ -76,6 +90,7 @@ export const insert = (
     attempt: 0,
     enqueuedAtMs: nowMs,
     scheduledAtMs,
+    expiresAtMs: isReturning ? null : expiryMsOf(store, queue, fields, scheduledAtMs),
     eligibleAtMs: null,
     lease: null,
     isPossiblyRun: false,
@@ -163,6 +178,7 @@ export const enqueue = (
   if (replaced !== null) {
     task.fields = { ...task.fields, payload: fields.payload };
     reschedule(store, task, replaced);
+    task.expiresAtMs = expiryMsOf(store, queue, fields, task.scheduledAtMs);
   }
   const expiresAtMs =
     Math.max(store.nowMs, isReplacing(fields) ? task.scheduledAtMs : 0) + windowMsOf(queue, fields);

@@ -1,5 +1,6 @@
 import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask } from '@spool/contracts';
 import type { WorkerEmitter } from './events.js';
+import { clockOffsetMsOf } from './expiry.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
 import { leaseEndAfterWaitMs, type CallTimes, type Leases } from './leases.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
@@ -68,10 +69,17 @@ export class Dequeues {
   take(tasks: readonly LeasedTask[], times: CallTimes, sentTimeoutMs: number): void {
     const { held, leases, reservations, events, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
-    if (tasks.length === 0) return;
+    const [first] = tasks;
+    if (first === undefined) return;
     // A service that has used the queue's timeout names it. Any other has used the timeout that was sent.
-    const timeoutMs = tasks[0]?.keepaliveTimeoutMs ?? sentTimeoutMs;
-    const grant = { endsAtMs: leaseEndAfterWaitMs(times, timeoutMs), timeoutMs, isTakenAtStop: isStopping() };
+    const timeoutMs = first.keepaliveTimeoutMs ?? sentTimeoutMs;
+    const now = { wallMs: Date.now(), monotonicMs: performance.now() };
+    const grant = {
+      endsAtMs: leaseEndAfterWaitMs(times, timeoutMs),
+      timeoutMs,
+      isTakenAtStop: isStopping(),
+      clockOffsetMs: clockOffsetMsOf(first, timeoutMs, times, now),
+    };
     const taken = tasks.map((task) =>
       task.reservation === undefined ? held.add(task, grant) : reservations.hold(task, grant, times.sentAtMs),
     );

@@ -8,7 +8,7 @@ const heldTask = (tasks = new HeldTasks()): HeldTask => {
   const ids = { id: '1', queue: 'orders', threadId: null, type: null, leaseToken: '7' };
   const times = { scheduledAt: at, enqueuedAt: at, leaseExpiresAt: at };
   const task = { ...ids, ...times, payload: null, attempt: 1, maxAttempts: 5, priority: 5 };
-  return tasks.add(task, { endsAtMs: 0, timeoutMs: 30_000 });
+  return tasks.add(task, { endsAtMs: 0, timeoutMs: 30_000, clockOffsetMs: 0 });
 };
 
 describe('A held task', () => {

@@ -16,6 +16,8 @@ export interface Grant {
   readonly timeoutMs: number;
   /** Whether it arrived during the stop, whose cancel may release the task before the worker does. */
   readonly isTakenAtStop?: boolean;
+  /** Spool's clock minus the worker's monotonic clock. */
+  readonly clockOffsetMs: number;
 }
 
 /** A lease with several members (`lookahead/reservation.ts`), as their runs see it. */
@@ -56,6 +58,7 @@ export class HeldTask {
   readonly takenAtMs = performance.now();
   readonly timeoutMs: number;
   readonly isTakenAtStop: boolean;
+  readonly clockOffsetMs: number;
   /** The duration of its run, once that has ended. */
   runMs = 0;
   readonly #byStage: TasksByStage;
@@ -80,6 +83,7 @@ export class HeldTask {
   ) {
     this.timeoutMs = grant.timeoutMs;
     this.isTakenAtStop = grant.isTakenAtStop ?? false;
+    this.clockOffsetMs = grant.clockOffsetMs;
     this.#leaseEndsAtMs = grant.endsAtMs;
     this.#byStage = byStage;
     byStage.waiting.add(this);

@@ -3,6 +3,7 @@ import type { InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
 import { errorOf, HandlerTimeoutError, NoHandlerError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
+import { hasExpiredWaiting } from './expiry.js';
 import { FollowUps } from './follow-ups.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
 import type { Reservations } from './lookahead/reservations.js';
@@ -110,7 +111,10 @@ export class Runs {
     return [...this.parts.held.in('waiting')].filter(({ task }) => !occupiedKeys.has(exclusionKeyOf(task)));
   }
 
-  /** Starts waiting tasks while there are free slots, but none whose exclusion key an abandoned run occupies. */
+  /**
+   * Starts waiting tasks while there are free slots, but none whose exclusion key an abandoned run occupies. A task that
+   * has expired while it waited is released, so that Spool expires it (E1).
+   */
   start(): void {
     const { held, reservations, settings, schedule } = this.parts;
     this.#sliceEndsAtMs = performance.now() + sliceMs;
@@ -123,6 +127,10 @@ export class Runs {
         continue;
       }
       if (this.#isTypeFull(next.task)) continue;
+      if (hasExpiredWaiting(next, performance.now())) {
+        next.release();
+        continue;
+      }
       free -= 1;
       next.start();
       reservations.open(next);

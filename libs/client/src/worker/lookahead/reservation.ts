@@ -98,6 +98,7 @@ export class Reservation implements SharedLease {
     const member = this.held.add(task, {
       endsAtMs: this.#last.leaseEndsAtMs,
       timeoutMs: this.#last.timeoutMs,
+      clockOffsetMs: this.#last.clockOffsetMs,
     });
     member.joinReservation(this);
     this.#begun.push(member);

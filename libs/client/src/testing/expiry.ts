@@ -1,0 +1,35 @@
+import { decideExpiry, isExpiredAt } from '@spool/thread-engine';
+import { die } from './leases.js';
+import { type Store, type TaskRecord } from './store.js';
+
+/** Ends a task that has expired, unless it must wait (E2 to E4). Returns whether it did. */
+const expire = (store: Store, task: TaskRecord): boolean => {
+  const { nowMs } = store;
+  const { configuration } = task.queue;
+  if (task.state !== 'ENQUEUED' || !isExpiredAt(task, nowMs)) return false;
+  const place = {
+    isRunning: false,
+    isListed: store.reserverOf(task) !== null,
+    isEligible: task.eligibleAtMs !== null,
+  };
+  const decision = decideExpiry(place, configuration);
+  if (decision === 'wait') return false;
+  if (decision === 'die') {
+    task.expiryError = {
+      type: 'EXPIRED',
+      message: `The task expired before its ${task.attempt === 0 ? 'first' : 'next'} attempt could start.`,
+    };
+    die(store, task);
+  } else {
+    const { retention } = configuration;
+    task.state = 'CANCELLED';
+    task.end = { atMs: nowMs, keptUntilMs: nowMs + (retention.cancelledMs ?? retention.deadMs) };
+    store.move(task, { kind: 'leaves', id: task.id });
+  }
+  return true;
+};
+
+/** The end of one task can make it the turn of another, so this repeats until none ends. */
+export const expireTasks = (store: Store): void => {
+  while (store.list().filter((task) => expire(store, task)).length > 0);
+};
