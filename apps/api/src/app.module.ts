@@ -54,6 +54,7 @@ import { CloseJoins } from './features/joins/close-joins.job.js';
 import { JoinsController } from './features/joins/joins.controller.js';
 import { JoinsService } from './features/joins/joins.service.js';
 import { PruneJoins } from './features/joins/prune-joins.job.js';
+import { RecountJoins } from './features/joins/recount-joins.job.js';
 import { DequeueService } from './features/leases/dequeue.service.js';
 import { ExchangeService } from './features/leases/exchange.service.js';
 import { ExpireLeases } from './features/leases/expire-leases.job.js';
@@ -266,6 +267,7 @@ const jobs = [
   ReconcileThreads,
   RecordStatistics,
   RecordWorkers,
+  RecountJoins,
   RunSchedules,
   StepOperations,
 ];

@@ -7,6 +7,12 @@ describe('The expiry of a task', () => {
     ['is none without terms', { expiresAtMs: null, ttlMs: null }, 500, null],
     ['is a given time, also a past one', { expiresAtMs: 0, ttlMs: 10 }, 500, 0],
     ['counts from a time in the future', { expiresAtMs: null, ttlMs: 10 }, 500, 510],
+    [
+      'ends with the year 9999',
+      { expiresAtMs: null, ttlMs: 60_000 },
+      Date.parse('9999-12-31T23:59:59Z'),
+      Date.parse('9999-12-31T23:59:59.999Z'),
+    ],
     ['counts from now for a time in the past', { expiresAtMs: null, ttlMs: 10 }, 5, 110],
   ])('%s', (_, terms, scheduledAtMs, expected) => {
     expect(expiryOf(terms, scheduledAtMs, 100)).toBe(expected);

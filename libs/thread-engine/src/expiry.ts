@@ -4,12 +4,16 @@ export interface ExpiryTerms {
   readonly ttlMs: number | null;
 }
 
+/** The end of the year 9999, which is the last time that a task can have. */
+const latestMs = 253_402_300_799_999;
+
 /** The time from which a task starts no more; null for none. A time to live counts from when the task is first due. */
 export const expiryOf = (
   { expiresAtMs, ttlMs }: ExpiryTerms,
   scheduledAtMs: number,
   nowMs: number,
-): number | null => expiresAtMs ?? (ttlMs === null ? null : Math.max(scheduledAtMs, nowMs) + ttlMs);
+): number | null =>
+  expiresAtMs ?? (ttlMs === null ? null : Math.min(latestMs, Math.max(scheduledAtMs, nowMs) + ttlMs));
 
 /** Whether a task may not start at a time (E1). */
 export const isExpiredAt = (

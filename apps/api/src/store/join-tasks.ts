@@ -17,14 +17,29 @@ export const insertJoinTasks = (
 
 const maxTasksOfSmallJoin = 5_000;
 
-/** The ids of all tasks of a join. Null without a join, and for one so large that another index may be narrower. */
+/** The ids of all tasks of a join. Null without a join, after its retention, and for one so large that another index may be narrower. */
 export const findTasksOfSmallJoin = async (
   sql: Sql,
   joinId: string | undefined,
 ): Promise<string[] | null> => {
   if (joinId === undefined) return null;
   const rows = await sql.rows<{ id: string }>(selectOfJoin, [BigInt(joinId), maxTasksOfSmallJoin + 1]);
-  return rows.length > maxTasksOfSmallJoin ? null : idsOf(rows);
+  return rows.length === 0 || rows.length > maxTasksOfSmallJoin ? null : idsOf(rows);
+};
+
+const countIn = (table: string): string => `(
+  SELECT COUNT(*) FROM join_tasks m FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = m.task_id
+  WHERE m.join_id = ? AND t.join_id = m.join_id)`;
+const selectMiscount = `
+  SELECT /* scan: the tasks of a join are counted to check its counts */
+    COALESCE(SUM(c.live), 0) - ${countIn('tasks')} AS live, COALESCE(SUM(c.in_dlq), 0) - ${countIn('dead_tasks')} AS in_dlq
+  FROM join_counts c WHERE c.join_id = ?`;
+
+/** By how much the counts of a join exceed its tasks. One statement reads both, as of one instant. */
+export const readMiscount = async (sql: Sql, joinId: string): Promise<{ live: number; inDlq: number }> => {
+  const id = BigInt(joinId);
+  const [row] = await sql.rows<{ live: string; in_dlq: string }>(selectMiscount, [id, id, id]);
+  return { live: Number(row?.live ?? 0), inDlq: Number(row?.in_dlq ?? 0) };
 };
 
 /** Deletes up to `limit` entries of a join; returns how many. */

@@ -37,6 +37,14 @@ describe('A claim before the job has run (E1)', () => {
     expect(idsOf(await store.take(1))).toEqual(ids.slice(3));
     expect(await store.take(5)).toEqual([]);
   });
+
+  it('takes only the first task behind many expired ones', async () => {
+    await store.enqueue(repeat(500));
+    await store.byHand('UPDATE tasks SET expiry = NOW(3)');
+    const ids = await store.enqueue(repeat(3));
+    expect(idsOf(await store.take(1))).toEqual(ids.slice(0, 1));
+    expect(idsOf(await store.take(5))).toEqual(ids.slice(1));
+  });
 });
 
 describe('The expiry of a new task', () => {

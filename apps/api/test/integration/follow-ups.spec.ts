@@ -97,6 +97,18 @@ describe('Follow-ups', () => {
     expect(okOf(await here.complete([await here.takeOne(queue)])).promoted).toBe(late);
   });
 
+  it('leave a result that is a list as it is', async () => {
+    const { task } = await leased();
+    const result = Array.from({ length: 1_001 }, (_, index) => `${index}`);
+    const followUps = repeat(2, { payload: 'x'.repeat(200_000) });
+    await spool.call('POST', `/v1/tasks/${task.id}/complete`, {
+      leaseToken: task.leaseToken,
+      result,
+      followUps,
+    });
+    expect((await here.task(task.id)).result).toEqual(result);
+  });
+
   it('take a payload of as many levels as an enqueue does', async () => {
     const { queue, task } = await leased();
     const payload: unknown = JSON.parse('['.repeat(limits.payloadLevels) + ']'.repeat(limits.payloadLevels));

@@ -2,11 +2,13 @@ import { describe, expect, it } from '@jest/globals';
 import { join as joinSchema, pageOf, routes } from '@spool/contracts';
 import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
 import { PruneJoins } from '../../src/features/joins/prune-joins.job.js';
+import { RecountJoins } from '../../src/features/joins/recount-joins.job.js';
 import { callerForQueues } from '../support/callers.js';
 import { eventually, sweepOnce } from '../support/eventually.js';
 import { OperationCalls } from '../support/operation-calls.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 import { freshName } from '../support/spool.js';
+import { withoutRecording } from '../support/statement-recorder.js';
 import { idsOf, okOf, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
@@ -129,6 +131,18 @@ describe('A join', () => {
       }),
     );
     expect(outcomes).not.toContain(false);
+  });
+
+  it('is recounted when another program has ended its task', async () => {
+    const { id, ids } = await makeJoin(2);
+    const untouched = await makeJoin(2);
+    await withoutRecording(spool.database).write((sql) =>
+      sql.change('UPDATE tasks SET join_id = NULL WHERE id IN (?)', [ids.map(BigInt)]),
+    );
+    const jobs = [spool, sibling].map(({ application }) => application.app.get(RecountJoins));
+    for (let run = 0; run < 2; run += 1) await Promise.all(jobs.map((job) => job.run()));
+    expect((await untilClosed(id)).counts).toEqual({ live: 0, completed: 0, dead: 0, removed: 2 });
+    expect(await afterLook(untouched.id)).toMatchObject({ state: 'open', counts: { live: 2 } });
   });
 
   it('that was deleted enqueues nothing, and its tasks go on', async () => {

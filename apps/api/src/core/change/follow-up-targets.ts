@@ -1,6 +1,7 @@
 /** Locks where follow-ups go, before their completions lock anything, and finds the items that are refused (F3). */
 import type { FollowUp, ItemRefusal } from '@spool/contracts';
 import { type DedupRequest, deduplicate, type KnownTask } from '@spool/thread-engine';
+import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { groupBy, indexBy } from '../../shared/collections.js';
@@ -43,9 +44,11 @@ export const lockFollowUpTargets = async (
   const { sql, cache } = transaction;
   const located = indexBy(locations, ({ id }) => id);
   const origins = items.flatMap((item) => {
-    const own = cache.queueOf(located.get(item.id)?.queueId ?? 0)?.name;
-    const tasks =
-      own === undefined ? [] : followUpsOf(item).map((task) => ({ task, name: task.queue ?? own }));
+    const queueId = located.get(item.id)?.queueId;
+    if (queueId === undefined) return [];
+    const own = cache.queueOf(queueId)?.name;
+    if (own === undefined) throw new TransactionConflict(`Queue ${queueId} has left the cache.`);
+    const tasks = followUpsOf(item).map((task) => ({ task, name: task.queue ?? own }));
     return tasks.length === 0 ? [] : { item, tasks };
   });
   const queues = await lockQueues(
@@ -148,11 +151,15 @@ export const refuseFollowUps = (
 ): Map<SettleItem, ItemRefusal> => {
   const taken = new Map(known);
   const refusals = new Map<SettleItem, ItemRefusal>();
+  const refusedBy = new Map<string, SettleItem['audit']>();
   for (const item of items) {
+    // An item behind a refused one of its lease stores nothing.
+    if (refusedBy.get(item.leaseToken) === item.audit) continue;
     const tasks = byItem.get(item) ?? [];
     const error = tasks instanceof SpoolError ? tasks : orRefusal(() => takeKeys(tasks, taken));
     if (error === null) continue;
     const detail = `${error.message} The task was not completed, and no follow-up was enqueued (F3).`;
+    refusedBy.set(item.leaseToken, item.audit);
     refusals.set(item, { id: item.id, status: 'error', code: error.code, detail });
   }
   return refusals;

@@ -35,6 +35,12 @@ const isHeldBy = (locked: LockedTasks, { id, leaseToken, audit }: SettleItem): b
   );
 };
 
+/** A second item of a task in one call decides nothing, and gets the code of its token. */
+const firstOfEachTask = (items: readonly SettleItem[]): SettleItem[] =>
+  [...groupBy(items, ({ audit }) => audit).values()].flatMap((ofCall) =>
+    [...groupBy(ofCall, ({ id }) => id).values()].flatMap((ofTask) => ofTask.slice(0, 1)),
+  );
+
 const conflictAfter = ({ id }: Item, refused: Item): ItemRefusal => ({
   id,
   status: 'error',
@@ -52,14 +58,12 @@ export const admitReports = (
   { items, running }: Omit<AdmittedReports, 'refusals'>,
 ): AdmittedReports => {
   const held = items.filter((item) => isHeldBy(locked, item));
-  const refused: ReadonlyMap<Item, ItemRefusal> = refuseFollowUps(targets, held);
+  const refused: ReadonlyMap<Item, ItemRefusal> = refuseFollowUps(targets, firstOfEachTask(held));
   const refusals = new Map<Item, ItemRefusal>();
   const named: NamedMember[] = [];
   for (const ofCall of groupBy<Item, unknown>([...held, ...running], ({ audit }) => audit).values())
     for (const report of groupBy(ofCall, ({ leaseToken }) => leaseToken).values()) {
-      // A second item of a task decides nothing, and gets the code of its token.
-      const isFirst = (item: Item): boolean => report.find(({ id }) => id === item.id) === item;
-      const place = report.findIndex((item) => refused.has(item) && isFirst(item));
+      const place = report.findIndex((item) => refused.has(item));
       const item = report[place];
       const refusal = item && refused.get(item);
       if (item === undefined || refusal === undefined) continue;

@@ -52,6 +52,8 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
   const dead = new Map<string, RestartableTask>();
   for (const [id, task] of await lockDead(sql, [...seen.keys()]))
     dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
+  // A caller may lock the threads before it restarts the tasks.
+  await keepJoinsOpen(sql, [...dead.values()]);
   return { dead, queues };
 };
 

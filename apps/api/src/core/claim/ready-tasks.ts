@@ -106,18 +106,18 @@ class ReadyLocks {
    * Locks the missing tasks behind a position with one packet, as far as they fit. Returns the last that it tried, null at
    * the end of the index or of the response.
    */
-  async lockAfter(after: ReadyPosition): Promise<ReadyEntry | null> {
+  async lockAfter(after: ReadyPosition, pageSize: number): Promise<ReadyEntry | null> {
     const { sql, queue, missing, bytesLeft, bookmark } = this;
     const [{ entries, tasks }, now] = await Promise.all([
-      lockStep(sql, { queueId: queue.id, after, entries: missing, bookmark }, bytesLeft),
+      lockStep(sql, { queueId: queue.id, after, entries: pageSize, bookmark }, bytesLeft),
       findQueueNow(sql, queue.name),
     ]);
     this.queueNow = now;
-    this.add(tasks);
+    this.add(tasks.length > missing ? tasks.sort(comparePositions).slice(0, missing) : tasks);
     const [first] = entries;
     if (first === undefined || sizeOf(first) > bytesLeft) return null;
     const tried = countWithin(entries, bytesLeft, sizeOf);
-    return tried === entries.length && tried < missing ? null : (entries[tried - 1] ?? null);
+    return tried === entries.length && tried < pageSize ? null : (entries[tried - 1] ?? null);
   }
 
   private add(tasks: readonly ReadyTask[]): void {
@@ -132,10 +132,19 @@ class ReadyLocks {
   }
 }
 
+/** Pages grow behind many expired tasks. A grown page can lock more tasks than it takes, so the first ones do not. */
+const emptyPagesBeforeGrowth = 6;
+const largestPage = 1_000;
+
 /** Reads the ready index page by page, to its end if need be, and locks what fits into a response. */
 const lockByPages = async (locks: ReadyLocks): Promise<LockedReady> => {
   let position: ReadyPosition | null = firstPosition;
-  while (position !== null && locks.missing > 0) position = await locks.lockAfter(position);
+  for (let emptyPages = 0; position !== null && locks.missing > 0;) {
+    const { missing } = locks;
+    const grown = emptyPages < emptyPagesBeforeGrowth ? 0 : Math.min(largestPage, 2 ** emptyPages);
+    position = await locks.lockAfter(position, Math.max(missing, grown));
+    emptyPages = locks.missing === missing ? emptyPages + 1 : 0;
+  }
   return await locks.result();
 };
 

@@ -21,7 +21,7 @@ export interface Restored {
 }
 
 /** Workers and producers may still hold ids and tokens that these tables issued after the backup. */
-const tablesWithHeldIds = ['tasks', 'leases'];
+const tablesWithHeldIds = ['tasks', 'leases', 'joins'];
 /** More than an installation issues, and 15 digits with the clock, which a spreadsheet keeps. */
 const idsPerMs = 100n;
 const marginAboveClock = 1_000_000_000_000n;

@@ -111,7 +111,7 @@ const decide = (locked: LockedTasks, task: LockedTask): Outcome | { id: string; 
   const decision = decideExpiry(state, queue.configuration);
   if (decision === 'wait') return { id, atMs: locked.nowMs + (isListed ? listedAgainMs : othersAgainMs) };
   if (decision === 'cancel') return { kind: 'deleted', id, isCancelled: true };
-  const message = `The task expired before its ${attempt === 0 ? 'first' : 'next'} attempt could start.`;
+  const message = `The task expired before its ${attempt === 0 && !task.isPossiblyRun ? 'first' : 'next'} attempt could start.`;
   const failure = { type: 'EXPIRED', message, stack: null, lapsed: false };
   return {
     kind: 'dead',
