@@ -108,12 +108,15 @@ describe('A follow-up', () => {
     expect(() => ended?.followUp({ payload: 1 })).toThrow('has ended');
   });
 
-  it('is refused beyond the size of a request', async () => {
+  it.each([
+    ['é'.repeat(125_000), '4063234 bytes'],
+    [Array.from({ length: 10_000 }, () => 0), '98304 JSON values'],
+  ])('is refused beyond the size of an item, case %#', async (payload, limit) => {
     await enqueue(1);
     await work((task) => {
-      for (const _ of numbers(70)) task.followUp({ payload: 'é'.repeat(125_000) });
+      for (const _ of numbers(17)) task.followUp({ payload });
     });
-    expect(failures.map(({ message }) => message)).toEqual([expect.stringContaining('15728640 bytes')]);
+    expect(failures.map(({ message }) => message)).toEqual([expect.stringContaining(limit)]);
   });
 
   it('is dropped after a timeout, a lost lease, and an exception that middleware catches', async () => {

@@ -184,13 +184,10 @@ export const taskDetail = z.object({
   ...task.shape,
   history: z.array(taskAttempt),
   holds: deathHold.optional(),
-  followUpIds: z
-    .array(taskId)
-    .optional()
-    .meta({
-      description:
-        'The tasks that its completion enqueued (F2), also in queues that the caller does not cover.',
-    }),
+  followUpIds: z.array(taskId).optional().meta({
+    description:
+      'The tasks that its completion enqueued (F2), also in queues that the caller does not cover.',
+  }),
   traceId: z.string().optional().meta({ description: 'The trace of its `traceparent`.' }),
   traceUrl: z
     .string()

@@ -98,6 +98,8 @@ const {
   inheritPriority: _inheritPriority,
   lookahead: _lookahead,
   push: _push,
+  ttlMs: _ttlMs,
+  onExpiry: _onExpiry,
   ...firstConfiguration
 } = queueConfiguration.parse({});
 

@@ -3,13 +3,20 @@ import { z } from 'zod';
 import { assertSerializableBody, isRecord } from '../json.js';
 import type { FollowUp } from '../tasks.js';
 
-/** Leaves room in a request for the result and the dequeue. */
-const maxBytes = limits.requestBodyBytes - 1024 * 1024;
+/** A completion is one item of a request. This leaves room in it for the result. */
+const maxBytes = limits.itemBodyBytes - 2 * limits.resultBytes;
+const maxValues = Math.floor((limits.payloadBytes - limits.resultBytes) / 2);
+
+const countValues = (value: unknown): number =>
+  typeof value === 'object' && value !== null
+    ? Object.values(value).reduce<number>((sum, one) => sum + countValues(one), 1)
+    : 1;
 
 /** A follow-up as it is sent. */
 export interface StoredFollowUp {
   readonly task: FollowUp;
   readonly bytes: number;
+  readonly values: number;
 }
 
 /** The copy is what is checked and sent, so no follow-up can spoil a request with other tasks. */
@@ -22,13 +29,14 @@ const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   const { error } = followUp.safeParse(task, { error: issueMessage });
   if (error !== undefined)
     throw new TypeError(`Spool would refuse this follow-up.\n${z.prettifyError(error)}`);
-  return { task, bytes: utf8Bytes(text) + 1 };
+  return { task, bytes: utf8Bytes(text) + 1, values: countValues(task) };
 };
 
 /** The follow-ups of one run, until its handler ends. */
 export class FollowUps {
   readonly #all: StoredFollowUp[] = [];
   #bytes = 0;
+  #values = 0;
   #isClosed = false;
 
   constructor(private readonly taskId: string) {}
@@ -51,13 +59,21 @@ export class FollowUps {
       throw new RangeError(
         `The follow-ups of a task have at most ${maxBytes} bytes: store their data elsewhere and send references.`,
       );
+    if (this.#values + stored.values > maxValues)
+      throw new RangeError(
+        `The follow-ups of a task have at most ${maxValues} JSON values: store their data elsewhere and send references.`,
+      );
     this.#all.push(stored);
+    this.#values += stored.values;
     this.#bytes += stored.bytes;
   }
 
   /** Drops all but the first `count`. */
   truncate(count: number): void {
-    for (const { bytes } of this.#all.splice(count)) this.#bytes -= bytes;
+    for (const { bytes, values } of this.#all.splice(count)) {
+      this.#bytes -= bytes;
+      this.#values -= values;
+    }
   }
 
   /** Takes no further follow-ups, and returns those that it has. */
