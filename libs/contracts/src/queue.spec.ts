@@ -26,6 +26,8 @@ describe('A queue’s configuration', () => {
       limits: {},
       inheritPriority: false,
       lookahead: 0,
+      ttlMs: null,
+      onExpiry: 'die',
       push: null,
       breaker: null,
       threadScope: 'installation',

@@ -165,6 +165,7 @@ export const schedule = z.object({
     tags: z.array(z.string()).optional(),
     maxAttempts: z.int().optional(),
     backoff: backoff.optional(),
+    ttlMs: z.int().optional(),
   }),
   specs: z.array(scheduleSpecOut),
   startAt: timestampOut.nullable(),

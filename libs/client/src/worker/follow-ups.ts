@@ -55,17 +55,17 @@ export class FollowUps {
       throw new RangeError(
         `A task has at most ${limits.followUps} follow-ups: let one of them enqueue the rest.`,
       );
-    if (this.#bytes + stored.bytes > maxBytes)
+    const [bytes, values] = [this.#bytes + stored.bytes, this.#values + stored.values];
+    if (bytes > maxBytes)
       throw new RangeError(
         `The follow-ups of a task have at most ${maxBytes} bytes: store their data elsewhere and send references.`,
       );
-    if (this.#values + stored.values > maxValues)
+    if (values > maxValues)
       throw new RangeError(
         `The follow-ups of a task have at most ${maxValues} JSON values: store their data elsewhere and send references.`,
       );
     this.#all.push(stored);
-    this.#values += stored.values;
-    this.#bytes += stored.bytes;
+    [this.#bytes, this.#values] = [bytes, values];
   }
 
   /** Drops all but the first `count`. */
