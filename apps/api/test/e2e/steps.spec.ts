@@ -95,3 +95,65 @@ describe('joins', () => {
     expect((await stage.client.joins.list({ queue })).items).toEqual([]);
   });
 });
+
+describe('expiry', () => {
+  it('is set in the form of a queue, and kept by a later change', async () => {
+    const queue = await tasks.makeQueue();
+    const page = await stage.open(`/queues/${queue}?edit=yes`);
+    const panel = page.getByRole('complementary');
+    await panel.getByText('Expiry', { exact: true }).click();
+    await panel.getByLabel('Time to live').fill('5 min');
+    await panel.getByLabel('An expired task').selectOption('cancel');
+    await panel.getByRole('button', { name: 'Save' }).click();
+    await expectShown(fact(page, 'Time to live').getByText('5 min'));
+
+    await stage.open(`/queues/${queue}?edit=yes`);
+    await panel.getByLabel('Attempts', { exact: true }).fill('2');
+    await panel.getByRole('button', { name: 'Save' }).click();
+    await expectShown(toast(page, `Changed ${queue}`));
+    expect(await stage.client.queues.get(queue)).toMatchObject({
+      maxAttempts: 2,
+      ttlMs: 300_000,
+      onExpiry: 'cancel',
+    });
+  });
+
+  it('is given to a new task in one of two forms', async () => {
+    const page = await stage.open(`/queues/${await tasks.makeQueue()}?enqueue=yes`);
+    const panel = page.getByRole('complementary');
+    const enqueue = () => panel.getByRole('button', { name: 'Enqueue', exact: true }).click();
+    await panel.getByLabel('Time to live').fill('1 h');
+    await panel.getByLabel('Expires at').fill('2999-01-02T03:04:05');
+    await enqueue();
+    await expectShown(panel.getByText('not both'));
+    await panel.getByLabel('Time to live').fill('');
+    await enqueue();
+    await toast(page, 'Enqueued task').getByRole('link').click();
+    await expectShown(fact(page, 'Expiry').getByText('2999-01-02 03:04:05'));
+  });
+
+  it('is kept by the form of a schedule', async () => {
+    const task = { payload: null, ttlMs: 90_000 };
+    await stage.client.schedules.put('prices', {
+      queue: await tasks.makeQueue(),
+      task,
+      specs: [{ cron: '@yearly' }],
+    });
+    const page = await stage.open('/schedules/prices?edit=yes');
+    await page.getByRole('complementary').getByLabel('Type', { exact: true }).fill('update');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(toast(page, 'Changed prices'));
+    expect((await stage.client.schedules.get('prices')).task).toMatchObject({ ...task, type: 'update' });
+  });
+
+  it('is the error of a task that expired after a failed attempt', async () => {
+    const queue = await tasks.makeQueue();
+    const [held, { id }] = await Promise.all([
+      tasks.takeOne(queue, { waitMs: 20_000 }),
+      tasks.enqueue(queue, { ttlMs: 3_000 }),
+    ]);
+    await tasks.fail([held], { error: { message: 'Busy.' }, retryAfterMs: 3_600_000 });
+    const page = await stage.open(`/tasks/${id}`);
+    await expectShown(page.getByRole('tabpanel').getByText('EXPIRED').first());
+  });
+});

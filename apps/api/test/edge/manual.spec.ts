@@ -74,6 +74,12 @@ const examples: Readonly<Record<string, Example>> = {
       [true, true, { payload: { version: 3 } }],
     ],
   },
+  'expiry.md': {
+    check: [
+      '[sent, state, typeof (await spool.tasks.get(fresh.id)).expiresAt]',
+      [['4711'], 'CANCELLED', 'string'],
+    ],
+  },
   'follow-ups.md': {
     check: [
       `[shipments, (await spool.tasks.list({ queue: 'checkout' })).items]`,

@@ -76,7 +76,7 @@ const tagsOf = (text: string): Cell => {
 };
 
 const jsonColumns = new Set(['payload', 'tags', 'backoff']);
-const numberColumns = new Set(['priority', 'maxAttempts', 'delayMs', 'dedupWindowMs']);
+const numberColumns = new Set(['priority', 'maxAttempts', 'delayMs', 'ttlMs', 'dedupWindowMs']);
 const wholeNumber = /^\d+(?:[.,]0+)?$/;
 const thousands = /^[1-9]\d{0,2}[.,]000$/;
 

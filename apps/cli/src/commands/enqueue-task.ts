@@ -128,7 +128,9 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   const own = Object.fromEntries(
     Object.entries(fields).filter(([name, member]) => !isUnset(name, member, defaults)),
   );
-  const given = { ...defaults, ...own };
+  // A task's own expiry replaces that of an option, in either form.
+  const expiry = 'ttlMs' in own || 'expiresAt' in own ? { ttlMs: undefined, expiresAt: undefined } : {};
+  const given = { ...defaults, ...expiry, ...own };
   const checked = newTask.safeParse(given, { error: issueMessage });
   if (!checked.success) {
     const [issue] = checked.error.issues;

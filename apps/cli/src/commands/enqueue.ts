@@ -31,6 +31,8 @@ interface EnqueueOptions {
   readonly type?: string;
   readonly delay?: number;
   readonly at?: string;
+  readonly ttl?: number;
+  readonly expiresAt?: string;
   readonly maxAttempts?: number;
   readonly priority?: number;
   readonly limitKey?: string;
@@ -61,6 +63,8 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
       type,
       delayMs: delay,
       scheduledAt: at,
+      ttlMs: options.ttl,
+      expiresAt: options.expiresAt,
       maxAttempts,
       priority,
       limitKey,
@@ -222,6 +226,12 @@ export const addEnqueue = (program: Command): void => {
     .option('--type <type>', 'the default type')
     .option('--delay <duration>', 'not before so long from now', durationArgument)
     .addOption(new Option('--at <time>', 'not before this time').argParser(timeArgument).conflicts('delay'))
+    .option('--ttl <duration>', 'expire so long after the task is due', durationArgument)
+    .addOption(
+      new Option('--expires-at <time>', 'do not start at or after this time')
+        .argParser(timeArgument)
+        .conflicts('ttl'),
+    )
     .option('--priority <number>', '0 (most urgent) to 9; 5 by default', wholeNumberArgument)
     .option('--limit-key <key>', 'the key whose limits apply')
     .option('--tag <tag>', 'a tag by which the tasks are found; can be repeated', repeatedArgument)

@@ -79,6 +79,10 @@ const withoutKeptSecret = (wanted: QueueConfiguration, present: Queue | undefine
     ? { ...wanted, push: { ...wanted.push, secret: undefined } }
     : wanted;
 
+/** A put gives a missing setting its default, and the service of an earlier release refuses these members. */
+const withoutDefaultExpiry = ({ ttlMs, onExpiry, ...others }: QueueConfiguration) =>
+  ttlMs === null && onExpiry === 'die' ? others : { ...others, ttlMs, onExpiry };
+
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
   /** The configuration of every queue after the file is applied. */
@@ -148,7 +152,7 @@ export class QueueApply {
       chainOf(name, this.result).filter((target) => this.result.has(target)),
     );
     const { warnings, unchangedSecrets } = await check.ask(describe, () =>
-      queues.check(name, { configuration: wanted, assumedQueues }),
+      queues.check(name, { configuration: withoutDefaultExpiry(wanted), assumedQueues }),
     );
     for (const warning of warnings) check.warn(describe([], warning));
     const settings = present === undefined ? [] : settingChanges(present, wanted, unchangedSecrets);
@@ -156,7 +160,7 @@ export class QueueApply {
     // The queue is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const run = () => queues.put(name, wanted, { condition });
+    const run = () => queues.put(name, withoutDefaultExpiry(wanted), { condition });
     return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
   }
 

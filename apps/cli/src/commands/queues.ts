@@ -143,6 +143,8 @@ interface QueueOptions {
   readonly keepDead?: number;
   readonly keepCancelled?: number;
   readonly dedupWindow?: number;
+  readonly ttl?: number | 'none';
+  readonly onExpiry?: string;
   readonly ordering?: string;
   readonly retryOrder?: string;
   readonly onDeath?: string;
@@ -159,6 +161,8 @@ interface QueueOptions {
 type Rate = NonNullable<QueueLimits['rate']>;
 
 const slotsArgument = (text: string): number | 'none' => (text === 'none' ? text : wholeNumberArgument(text));
+
+const ttlArgument = (text: string): number | 'none' => (text === 'none' ? text : durationArgument(text));
 
 const rateArgument = (text: string): Rate | 'none' => {
   if (text === 'none') return text;
@@ -191,6 +195,8 @@ const withQueueOptions = (command: Command): Command =>
     .option('--keep-dead <duration>', 'the retention of dead tasks', durationArgument)
     .option('--keep-cancelled <duration>', 'the retention of cancelled tasks', durationArgument)
     .option('--dedup-window <duration>', 'how long a dedup key counts', durationArgument)
+    .option('--ttl <duration>', 'the time to live of new tasks; none removes it', ttlArgument)
+    .addOption(new Option('--on-expiry <effect>', 'what an expired task does').choices(['die', 'cancel']))
     .addOption(new Option('--ordering <ordering>', 'the order of tasks').choices(['scheduled', 'fair']))
     .addOption(
       new Option('--retry-order <order>', 'whether a retry may be passed').choices(['compete', 'block']),
@@ -256,6 +262,8 @@ const configurationOf = (file: Settings, options: QueueOptions): QueuePatch => {
     deadLetter: merged(file['deadLetter'], definedSettings(deadLetter)),
     retention: merged(file['retention'], definedSettings(retention)),
     dedupWindowMs: options.dedupWindow,
+    ttlMs: options.ttl === 'none' ? null : options.ttl,
+    onExpiry: options.onExpiry,
     ordering: options.ordering,
     retryOrder: options.retryOrder,
     onDeath: options.onDeath,
@@ -388,6 +396,9 @@ const showQueue = async (
     ['keeps dead', formatDuration(queue.retention.deadMs)],
     ['keeps cancelled', formatDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)],
     ['dedup window', formatDuration(queue.dedupWindowMs)],
+    // An older service has neither setting.
+    ['time to live', typeof queue.ttlMs === 'number' ? formatDuration(queue.ttlMs) : 'none'],
+    ['on expiry', queue.onExpiry],
     ['ordering', queue.ordering],
     ['retry order', queue.retryOrder],
     ['on death', queue.onDeath],

@@ -45,6 +45,7 @@ const showSchedule = async ({ output }: CommandContext, schedule: Schedule): Pro
     ['thread', task.threadId],
     ['payload', JSON.stringify(task.payload)],
     ['attempts', task.maxAttempts],
+    ['time to live', task.ttlMs === undefined ? null : formatDuration(task.ttlMs)],
     ['priority', task.priority],
     ['limit key', task.limitKey],
     ['tags', task.tags?.join(', ')],

@@ -75,6 +75,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['refunded attempts', task.refundedAttempts],
     ['tags', task.tags?.join(', ')],
     ['scheduled', formatTime(task.scheduledAt)],
+    ['expiry', formatTime(task.expiresAt)],
     ['enqueued', formatTime(task.enqueuedAt)],
     ['finished', formatTime(task.finishedAt)],
     ['worker', lease?.workerId],

@@ -24,6 +24,7 @@ const printLeased = async (output: Output, task: LeasedTask): Promise<void> => {
     ['thread', task.threadId],
     ['attempt', `${task.attempt} of ${task.maxAttempts}`],
     ['leased until', formatTime(task.leaseExpiresAt)],
+    ['expiry', formatTime(task.expiresAt)],
     ['payload', escapedJson(task.payload)],
   ]);
 };

@@ -21,6 +21,7 @@ import { findPayloadIssue, priorityChoices } from '../../components/task-actions
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';
 import { formatCount, formatExactDuration } from '../../format.js';
+import { optionalDuration } from './queue-form-values.js';
 
 const payloadText = z.string().superRefine((text, context) => {
   const issue = findPayloadIssue(text);
@@ -44,24 +45,38 @@ const tagLines = z.string().transform((text, context) => {
   return data;
 });
 
+const timeToLive = optionalDuration.refine(
+  (ms) => ms === undefined || (ms >= 1 && ms <= limits.delayMs),
+  `From 1 ms to ${formatExactDuration(limits.delayMs)}.`,
+);
+
 /** A new task as texts of a form. */
-const enqueueForm = z.object({
-  payload: payloadText,
-  type: optional(taskType),
-  threadId: optional(threadId),
-  scheduledAt: optional(z.string().transform(timeOfField)),
-  maxAttempts: optional(attempts),
-  dedupKey: optional(dedupKey),
-  priority: priorityText,
-  limitKey: optional(limitKey),
-  tags: tagLines,
-});
+const enqueueForm = z
+  .object({
+    payload: payloadText,
+    type: optional(taskType),
+    threadId: optional(threadId),
+    scheduledAt: optional(z.string().transform(timeOfField)),
+    ttlMs: timeToLive,
+    expiresAt: optional(z.string().transform(timeOfField)),
+    maxAttempts: optional(attempts),
+    dedupKey: optional(dedupKey),
+    priority: priorityText,
+    limitKey: optional(limitKey),
+    tags: tagLines,
+  })
+  .refine(({ ttlMs, expiresAt }) => ttlMs === undefined || expiresAt === undefined, {
+    path: ['ttlMs'],
+    error: 'Give a time to live or a time of expiry, not both.',
+  });
 
 const defaultsOf = (copied: TaskDetail | undefined) => ({
   payload: JSON.stringify(copied?.payload ?? {}, null, 2),
   type: copied?.type ?? '',
   threadId: copied?.threadId ?? '',
   scheduledAt: '',
+  ttlMs: '',
+  expiresAt: '',
   maxAttempts: '',
   dedupKey: '',
   priority: String(copied?.priority ?? defaultPriority),
@@ -75,7 +90,10 @@ interface OptionFieldsProps extends Pick<ReturnType<typeof useEnqueueForm>, 'fie
   readonly queue: Queue;
 }
 
-const OptionFields = ({ queue: { maxAttempts, dedupWindowMs, threadScope }, field }: OptionFieldsProps) => (
+const OptionFields = ({
+  queue: { maxAttempts, dedupWindowMs, threadScope, ttlMs },
+  field,
+}: OptionFieldsProps) => (
   <SimpleGrid cols={2} spacing="sm">
     <TextInput label="Type" autoComplete="off" {...field('type')} />
     <TextInput
@@ -97,6 +115,20 @@ const OptionFields = ({ queue: { maxAttempts, dedupWindowMs, threadScope }, fiel
       placeholder={String(maxAttempts)}
       inputMode="numeric"
       {...field('maxAttempts')}
+    />
+    <TextInput
+      label="Time to live"
+      description="Once it is due, such as 5 min"
+      placeholder={ttlMs === null ? 'no limit' : formatExactDuration(ttlMs)}
+      autoComplete="off"
+      {...field('ttlMs')}
+    />
+    <TextInput
+      label="Expires at"
+      description={zoneName(useZone())}
+      type="datetime-local"
+      step={1}
+      {...field('expiresAt')}
     />
     <NativeSelect label="Priority" data={priorityChoices} {...field('priority')} />
     <TextInput label="Limit key" autoComplete="off" {...field('limitKey')} />

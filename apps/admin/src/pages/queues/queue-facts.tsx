@@ -53,6 +53,8 @@ export const Configuration = ({ queue }: QueueProps) => (
         'Dead tasks': <DeadLetterPolicy queue={queue} />,
         'Completed tasks': `kept ${formatExactDuration(queue.retention.completedMs)}`,
         'Cancelled tasks': `kept ${formatExactDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)}`,
+        'Time to live': queue.ttlMs === null ? 'no limit' : formatExactDuration(queue.ttlMs),
+        'An expired task': queue.onExpiry === 'die' ? 'dies' : 'is cancelled',
         'Dedup window': formatExactDuration(queue.dedupWindowMs),
         Order: queue.ordering === 'fair' ? 'fair: threads take turns' : 'earliest first',
         'Strict order': queue.retryOrder === 'block' && queue.onDeath === 'hold' ? 'on' : 'off',

@@ -193,6 +193,30 @@ const RetentionFold = () => {
   );
 };
 
+const expiryEffects = [
+  { value: 'die', label: 'dies' },
+  { value: 'cancel', label: 'is cancelled' },
+];
+
+const ExpiryFold = () => (
+  <FieldFold title="Expiry" names={['ttlMs', 'onExpiry']}>
+    <Fields>
+      <TextField
+        name="ttlMs"
+        label="Time to live"
+        description="Of new tasks, once they are due"
+        placeholder="no limit"
+      />
+      <ChoiceField
+        name="onExpiry"
+        label="An expired task"
+        description="Also with its own expiry"
+        data={expiryEffects}
+      />
+    </Fields>
+  </FieldFold>
+);
+
 const OrderFold = () => (
   <FieldFold
     title="Order and threads"
@@ -251,6 +275,7 @@ export const ConfigurationFields = () => (
     <div>
       <BackoffFold />
       <RetentionFold />
+      <ExpiryFold />
       <OrderFold />
       <FieldFold title="Limits" names={['limits']}>
         <LimitFields title="Limits of the queue" path="limits" />

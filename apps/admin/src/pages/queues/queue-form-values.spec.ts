@@ -19,6 +19,8 @@ describe('the form of a queue’s configuration', () => {
       deadLetter: { mode: 'forward', queue: 'morgue' },
       retention: { completedMs: 0 },
       maxRunMs: 3_600_000,
+      ttlMs: 90_500,
+      onExpiry: 'cancel',
       breaker: { failureRatio: 0.25, rampMs: 1_500, refundAttempts: false, errorTypes: ['HTTP_503', 'a, b'] },
       description: 'Hooks',
     });

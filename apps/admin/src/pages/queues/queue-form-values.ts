@@ -31,6 +31,7 @@ const flag = choice.transform((text) => text === 'true');
 
 /** A field that may be empty. */
 const optionalText = z.string().transform((text) => (text.trim() === '' ? undefined : text));
+export const optionalDuration = optionalText.pipe(duration.optional());
 const optionalNumber = optionalText.pipe(number.optional());
 
 const limit = z.object({
@@ -90,9 +91,11 @@ export const configurationForm = z
     retention: z.object({
       completedMs: duration,
       deadMs: duration,
-      cancelledMs: optionalText.pipe(duration.optional()),
+      cancelledMs: optionalDuration,
     }),
     dedupWindowMs: duration,
+    ttlMs: optionalDuration.transform((ms) => ms ?? null),
+    onExpiry: choice,
     ordering: choice,
     retryOrder: choice,
     onDeath: choice,
@@ -135,6 +138,8 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
         : formatExactDuration(configuration.retention.cancelledMs),
   },
   dedupWindowMs: formatExactDuration(configuration.dedupWindowMs),
+  ttlMs: configuration.ttlMs === null ? '' : formatExactDuration(configuration.ttlMs),
+  onExpiry: configuration.onExpiry,
   ordering: configuration.ordering,
   retryOrder: configuration.retryOrder,
   onDeath: configuration.onDeath,

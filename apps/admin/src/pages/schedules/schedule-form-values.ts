@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../components/task-actions.js';
 import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../format.js';
-import { duration, number } from '../queues/queue-form-values.js';
+import { duration, number, optionalDuration } from '../queues/queue-form-values.js';
 
 const orNone = z.string().transform((text) => (text === '' ? undefined : text));
 
@@ -76,6 +76,7 @@ export const scheduleForm = (stored: Schedule | undefined, zone: TimeZone) =>
         limitKey: orNone,
         tags: z.string().transform((text) => text.split('\n').filter((line) => line !== '')),
         maxAttempts: orNone.pipe(number.optional()),
+        ttlMs: optionalDuration,
       }),
       ...windowForm(stored, zone).shape,
       jitterMs: duration,
@@ -110,6 +111,7 @@ const taskValuesOf = (task: Schedule['task']): ScheduleValues['task'] => ({
   limitKey: task.limitKey ?? '',
   tags: task.tags?.join('\n') ?? '',
   maxAttempts: String(task.maxAttempts ?? ''),
+  ttlMs: task.ttlMs === undefined ? '' : formatExactDuration(task.ttlMs),
 });
 
 export const valuesOf = (schedule: Schedule, zone: TimeZone): ScheduleValues => ({

@@ -67,6 +67,12 @@ const MoreFields = ({ field, zone }: FieldsProps) => (
         {...field('task.maxAttempts')}
       />
       <TextInput label="Limit key" autoComplete="off" {...field('task.limitKey')} />
+      <TextInput
+        label="Time to live"
+        placeholder="As the queue has it"
+        autoComplete="off"
+        {...field('task.ttlMs')}
+      />
     </SimpleGrid>
     <Textarea label="Tags" description="One per line" autosize spellCheck={false} {...field('task.tags')} />
   </>

@@ -288,6 +288,7 @@ const Configuration = ({ schedule }: ScheduleProps) => {
             )),
           Type: task.type !== null && <UntrustedText text={task.type} />,
           Thread: task.threadId !== null && <ThreadLink threadId={task.threadId} />,
+          'Time to live': task.ttlMs !== undefined && formatExactDuration(task.ttlMs),
           Overlap: overlapWords[schedule.overlap],
           'Catch-up': `${catchUpWords[schedule.catchUp]}, within ${formatExactDuration(schedule.catchUpWindowMs)}`,
           Jitter: schedule.jitterMs > 0 && formatExactDuration(schedule.jitterMs),

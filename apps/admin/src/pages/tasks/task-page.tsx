@@ -57,10 +57,14 @@ const CopiedId = ({ label, text, children }: CopiedIdProps) => (
   </span>
 );
 
+/** Expiry ends a task outside any attempt, so its history has neither that error nor that time. */
+const hasExpired = ({ error, history }: TaskDetail): boolean =>
+  error?.type === 'EXPIRED' && history.at(-1)?.error?.message !== error.message;
+
 /** The facts of a task. */
 export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
   const { lease, restartedFrom, restartedAs, forwardedAs, deadLetter, traceId, traceUrl } = task;
-  const diedAt = task.state === 'DEAD' ? (task.history.at(-1)?.endedAt ?? null) : null;
+  const diedAt = task.state === 'DEAD' && !hasExpired(task) ? (task.history.at(-1)?.endedAt ?? null) : null;
   return (
     <Facts
       facts={{
@@ -78,6 +82,7 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Priority: task.priority,
         'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
         Scheduled: <PreciseTime at={task.scheduledAt} />,
+        Expiry: task.expiresAt !== undefined && <PreciseTime at={task.expiresAt} />,
         Enqueued: <PreciseTime at={task.enqueuedAt} />,
         Finished: task.finishedAt !== undefined && <PreciseTime at={task.finishedAt} />,
         Worker: lease !== undefined && <CopiedId label="worker" text={lease.workerId} />,
@@ -110,7 +115,9 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
 
 /** Returns the last error of a task. Only the history contains the stack. */
 export const lastErrorOf = (task: TaskDetail): TaskError | undefined =>
-  task.history.findLast((attempt) => attempt.error !== undefined)?.error ?? task.error;
+  hasExpired(task)
+    ? task.error
+    : (task.history.findLast((attempt) => attempt.error !== undefined)?.error ?? task.error);
 
 const attemptDuration = ({ startedAt, endedAt }: TaskAttempt): string =>
   endedAt === null ? '–' : formatPreciseDuration(Date.parse(endedAt) - Date.parse(startedAt));
