@@ -7,6 +7,8 @@ export interface NewTask {
   queue: string;
   threadId: string | null;
   scheduledAtMs?: number;
+  expiresAtMs?: number;
+  ttlMs?: number;
   maxAttempts?: number;
   backoff?: Backoff;
   type?: string | null;
@@ -74,7 +76,8 @@ export interface Dequeue {
  * A command to an installation. `lapse` ends the leases whose time has passed, `prune` deletes the tasks whose
  * retention has ended. `delete-dead` and `revert` are what operations do besides restarts: they delete tasks of the
  * DLQ, and undo restarts by their new ids. `report` is the settling part of an exchange. `close-join` enqueues the
- * final task of a join that is over, with the id that the service gave it.
+ * final task of a join that is over, with the id that the service gave it. `expire` removes the expired tasks, or
+ * those of them that it names.
  */
 export type Command =
   | { kind: 'enqueue'; tasks: readonly NewTask[] }
@@ -89,6 +92,7 @@ export type Command =
   | { kind: 'undo'; items: readonly LeaseProof[] }
   | { kind: 'keepalive'; items: readonly Extension[] }
   | { kind: 'lapse' }
+  | { kind: 'expire'; ids?: readonly number[] }
   | { kind: 'delete'; ids: readonly number[] }
   | { kind: 'reschedule'; id: number; scheduledAtMs: number }
   | { kind: 'delete-dead'; ids: readonly number[] }

@@ -65,6 +65,8 @@ export function admit(
   const thread = threadName(installation, item.queue, item.threadId);
   const scheduledAtMs = item.scheduledAtMs ?? timeOfArrival(installation, thread, nowMs);
   const { id = installation.nextId, maxAttempts = queue.maxAttempts, backoff = null } = item;
+  const { ttlMs = queue.ttlMs } = item;
+  const expiresAtMs = item.expiresAtMs ?? (ttlMs === null ? null : Math.max(nowMs, scheduledAtMs) + ttlMs);
   arrive(installation, {
     id,
     queue: item.queue,
@@ -76,6 +78,7 @@ export function admit(
     scheduledAtMs,
     maxAttempts,
     backoff,
+    ...(expiresAtMs !== null && { expiresAtMs }),
     ...links,
   });
   openWindow(installation, item, id, nowMs);

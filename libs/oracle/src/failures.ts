@@ -16,7 +16,7 @@ export function retryDelayMs(installation: Installation, task: Task): number {
 }
 
 /** R6: routes a dead task by its queue's dead-letter policy. Without a retention it is gone at once. */
-function die(installation: Installation, task: Task, nowMs: number): void {
+export function die(installation: Installation, task: Task, nowMs: number): void {
   const { deadLetter: policy, retention } = queueNamed(installation, task.queue);
   task.countsAs = 'dead';
   task.endedAtMs = nowMs;

@@ -21,6 +21,9 @@ export interface Queue {
   ordering: 'scheduled' | 'fair';
   retryOrder: 'compete' | 'block';
   onDeath: 'advance' | 'hold';
+  onExpiry: 'die' | 'cancel';
+  /** The default for its arrivals; null for none. */
+  ttlMs: number | null;
   threadScope: 'installation' | 'queue';
   /** The most tasks in progress (L1, L3). Rates leave the service a choice: `timing.ts` judges them. */
   limits: { maxInProgress?: number; perKey?: { maxInProgress: number } };
@@ -41,6 +44,7 @@ export type TaskState =
   | 'DEAD'
   | 'RESTARTED'
   | 'FORWARDED'
+  | 'CANCELLED'
   | 'DELETED'
   | 'DISCARDED';
 
@@ -79,6 +83,10 @@ export interface Task {
   scheduledAtMs: number;
   /** The time that orders its queue: `scheduledAtMs`, but in a fair queue not before it became eligible. */
   eligibleAtMs: number;
+  /** The time from which it starts no more (E1); undefined for none. */
+  expiresAtMs?: number;
+  /** Set if it died of expiry or was cancelled for it. */
+  hasExpired?: true;
   /** Set while it stays in front of its thread (R23, R24). */
   isPinned?: true;
   /** Set once a lease has lapsed that had it and other members (A6). */
@@ -165,6 +173,8 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     ordering: 'scheduled',
     retryOrder: 'compete',
     onDeath: 'advance',
+    onExpiry: 'die',
+    ttlMs: null,
     limits: {},
     inheritPriority: false,
     lookahead: 0,
@@ -243,6 +253,11 @@ export function isLive(task: Task): boolean {
   return task.state === 'ENQUEUED' || task.state === 'IN_PROGRESS';
 }
 
+/** Whether a task may not start at a time (E1). */
+export function isExpiredAt({ expiresAtMs = Infinity }: Task, atMs: number): boolean {
+  return expiresAtMs <= atMs;
+}
+
 /** The names of all threads with members (R10). */
 export function liveThreads(installation: Installation): string[] {
   const names = new Set<string>();
@@ -280,6 +295,7 @@ export function readyTasks(installation: Installation, queueName: string, nowMs:
     .filter(
       (task) => task.queue === queueName && task.eligibleAtMs <= nowMs && isEligible(installation, task),
     )
+    .filter((task) => !isExpiredAt(task, nowMs))
     .sort(
       (left, right) =>
         priorityOf(installation, left) - priorityOf(installation, right) || byEligibleTimeThenId(left, right),

@@ -2,6 +2,7 @@ import { deleteTasks, prune, reschedule, setPaused } from './administration.js';
 import type { Command, ItemResult } from './commands.js';
 import { deleteDead, restart, revert } from './dead-tasks.js';
 import { enqueue } from './enqueue.js';
+import { expire } from './expiry.js';
 import type { Installation } from './installation.js';
 import { closeJoin, deleteJoin, openJoin } from './joins.js';
 import { dequeue, keepalive } from './leases.js';
@@ -53,6 +54,8 @@ export function perform(installation: Installation, command: Command, nowMs: num
       return keepalive(installation, command.items, nowMs);
     case 'lapse':
       return lapse(installation, nowMs);
+    case 'expire':
+      return expire(installation, command.ids, nowMs);
     case 'delete':
       return deleteTasks(installation, command.ids, nowMs);
     case 'reschedule':

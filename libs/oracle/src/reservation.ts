@@ -1,5 +1,6 @@
 import {
   type Installation,
+  isExpiredAt,
   isLive,
   type Lease,
   membersOf,
@@ -9,6 +10,8 @@ import {
 } from './installation.js';
 
 const lastsMs = 1_000;
+/** A worker can start a member this long after the end of its reservation (A4). */
+const freshMs = 100;
 const membersPerResponse = 1_000;
 
 /** A task and its current lease. */
@@ -36,6 +39,7 @@ export function reserve(
     if (member.scheduledAtMs > lease.startedAtMs || member.attempt > 0 || member.isPossiblyRun) break;
     if (member.queue !== task.queue || member.limitKey !== task.limitKey) break;
     if (types !== undefined && !types.includes(member.type)) break;
+    if (isExpiredAt(member, lease.startedAtMs + lastsMs + freshMs)) break;
     ids.push(member.id);
   }
   if (ids.length > 0) lease.reservation = { ids, untilMs: lease.startedAtMs + lastsMs };
