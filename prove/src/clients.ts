@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import {
   auditEntry,
+  deadTask,
   dequeueResponse,
   enqueuedTask,
   exchangeResponse,
@@ -16,6 +17,7 @@ import {
   taskDetail,
   taskSummary,
   type AuditEntry,
+  type DeadTask,
   type Join,
   type Operation,
   type OperationTask,
@@ -100,13 +102,14 @@ const timeBody = (scheduledAtMs: number | undefined): object =>
   scheduledAtMs === undefined ? {} : { scheduledAt: isoTime(scheduledAtMs) };
 
 /** A key that is no marker belongs to several tasks: the model lets the key alone decide. */
-const sentBody = ({ marker, scheduledAtMs, isCompared, ...sent }: SentFollowUp): object => ({
+const sentBody = ({ marker, scheduledAtMs, expiresAtMs, isCompared, ...sent }: SentFollowUp): object => ({
   payload: marker,
   ...sent,
   ...(sent.dedupKey === undefined || sent.dedupKey === marker || isCompared === true
     ? {}
     : { dedupMatch: 'key' }),
   ...timeBody(scheduledAtMs),
+  ...(expiresAtMs === undefined ? {} : { expiresAt: isoTime(expiresAtMs) }),
 });
 
 /** The error type of a failed attempt whose item names none. */
@@ -382,6 +385,10 @@ export class ApiReader {
   /** All tasks of a queue, in one state or in any. */
   tasks(queue: string, state?: TaskSummary['state']): Promise<TaskSummary[]> {
     return this.all(page, '/v1/tasks', { queue, ...(state === undefined ? {} : { state }) });
+  }
+
+  deadTasks(queue: string): Promise<DeadTask[]> {
+    return this.all(pageOf(deadTask), '/v1/dead-tasks', { queue });
   }
 
   /** The entries of the audit log about a target, newest first. */

@@ -1,9 +1,10 @@
 import type { TaskDetail, TaskSummary } from '@spool/contracts';
-import type { ItemResult as ModelResult, LeaseProof } from '@spool/oracle/commands.js';
+import type { ItemResult as ModelResult, LeaseProof, NewTask } from '@spool/oracle/commands.js';
 import { retryDelayMs } from '@spool/oracle/failures.js';
 import {
   hasSlot,
   type Installation as Model,
+  isExpiredAt,
   newInstallation,
   phaseOf,
   type Queue,
@@ -47,6 +48,7 @@ const policies: readonly QueueSettings[] = [
   {
     name: 'fair',
     ordering: 'fair',
+    onExpiry: 'cancel',
     limits: { perKey: { maxInProgress: 1 } },
     lookahead: 2,
     maxAttempts: 2,
@@ -118,14 +120,16 @@ export class ModelWorld {
     return this.model.tasks.filter(({ id }) => !this.expired.has(id));
   }
 
-  /** Whether a task of the queue comes due soon and no lease ends until then, so that a dequeue must get it. */
+  /** Whether a task of the queue comes due soon and no lease ends and no task expires until then, so that a dequeue must get it. */
   isWorthWaiting(queue: string): boolean {
     const fromMs = nowMs();
-    const lapses = this.model.tasks.some(
-      ({ lease }) => lease !== null && lease.expiresAtMs < fromMs + longWaitMs,
+    const somethingEnds = this.model.tasks.some(
+      (task) =>
+        (task.lease?.expiresAtMs ?? Infinity) < fromMs + longWaitMs ||
+        (task.state === 'ENQUEUED' && isExpiredAt(task, fromMs + longWaitMs)),
     );
     return (
-      !lapses &&
+      !somethingEnds &&
       readyTasks(this.model, queue, fromMs).length === 0 &&
       readyTasks(this.model, queue, fromMs + soonMs).some((task) => hasSlot(this.model, task))
     );
@@ -194,20 +198,10 @@ const instantFrom = (model: Model, item: Item, result: ServiceResult | undefined
   return null;
 };
 
-const newTaskOf = (
-  queue: string,
-  { threadId, scheduledAtMs, maxAttempts, backoff, type, marker, dedupKey, priority, limitKey }: SentTask,
-) => ({
+const newTaskOf = (queue: string, { marker, ...sent }: SentTask): NewTask => ({
+  ...sent,
   queue,
-  threadId,
   payload: marker,
-  ...(scheduledAtMs === undefined ? {} : { scheduledAtMs }),
-  ...(maxAttempts === undefined ? {} : { maxAttempts }),
-  ...(backoff === undefined ? {} : { backoff }),
-  ...(type === undefined ? {} : { type }),
-  ...(dedupKey === undefined ? {} : { dedupKey }),
-  ...(priority === undefined ? {} : { priority }),
-  ...(limitKey === undefined ? {} : { limitKey }),
 });
 
 /** The items of a call. Each follow-up has its payload, and the id of the response if that id is new. */
@@ -574,6 +568,7 @@ const expectedFields = (model: Model, task: Task): Readonly<Record<string, strin
     restartedFrom: String(task.restartedFrom ?? '-'),
     followsFrom: String(task.followsFrom ?? '-'),
     joinId: String(task.joinId ?? '-'),
+    expiresAt: String(task.retainedFromMs === null ? (task.expiresAtMs ?? '-') : '-'),
     restartedAs: successorOf(task, 'RESTARTED'),
     forwardedAs: successorOf(task, 'FORWARDED'),
     deadLetter:
@@ -593,6 +588,11 @@ const reportedFields = (detail: TaskDetail): Readonly<Record<string, string>> =>
     restartedFrom: detail.restartedFrom ?? '-',
     followsFrom: detail.followsFrom ?? '-',
     joinId: detail.joinId ?? '-',
+    expiresAt: String(
+      (detail.state === 'ENQUEUED' || detail.state === 'IN_PROGRESS') && detail.expiresAt !== undefined
+        ? Date.parse(detail.expiresAt)
+        : '-',
+    ),
     restartedAs: detail.restartedAs ?? '-',
     forwardedAs: detail.forwardedAs ?? '-',
     deadLetter:

@@ -39,6 +39,7 @@ export interface Control {
     | 'push'
     | 'pipelines'
     | 'joins'
+    | 'expiry'
     | 'early-tasks'
     | 'snapshot';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
@@ -679,6 +680,38 @@ export const controls: readonly Control[] = [
     reason: /^J3: .* did not wait for its dead tasks/,
     trouble: 'none',
     workload: 'joins',
+    needsMinutes: true,
+  },
+  {
+    name: 'a claim ignores the expiry',
+    layers: [
+      {
+        name: 'the checks of the claim',
+        edits: [
+          api('store/expiry-checks.js', 't.expiry > NOW(3)', 'TRUE'),
+          api('core/claim/claim.js', '!isExpiredAt(task, queueNow.nowMs)', 'true'),
+        ],
+      },
+    ],
+    reason: /^E1: .* was dequeued/,
+    trouble: 'none',
+    workload: 'expiry',
+    needsMinutes: true,
+  },
+  {
+    name: 'a reservation takes a member that expires before it ends',
+    layers: wrongEngine('lookahead.js', 'nowMs + lastStartMs', 'nowMs'),
+    reason: /^E1: .* was reserved/,
+    trouble: 'none',
+    workload: 'expiry',
+    needsMinutes: true,
+  },
+  {
+    name: 'a member of a strict thread dies of expiry before its turn',
+    layers: wrongEngine('expiry.js', "onDeath === 'hold' && !isEligible", 'false'),
+    reason: /^E4: a strict thread skipped/,
+    trouble: 'none',
+    workload: 'expiry',
     needsMinutes: true,
   },
   {

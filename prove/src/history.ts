@@ -13,6 +13,8 @@ export interface SentTask {
   readonly type?: string;
   readonly scheduledAtMs?: number;
   readonly delayMs?: number;
+  readonly expiresAtMs?: number;
+  readonly ttlMs?: number;
   readonly maxAttempts?: number;
   readonly backoff?: Backoff;
   readonly dedupKey?: string;

@@ -6,6 +6,7 @@ import { createConnection } from 'mysql2/promise';
 import { RecordingClient } from './clients.js';
 import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
 import { earlyQueue, EarlyTasks } from './early-tasks.js';
+import { ExpiryTraffic } from './expiry-traffic.js';
 import { dequeueAndHangUp } from './faults.js';
 import type { Finding } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
@@ -256,6 +257,7 @@ const runModified = async (
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));
       if (workload === 'pipelines') return await press(new PipelineTraffic(installation, new Random(seed)));
       if (workload === 'joins') return await press(new JoinTraffic(installation, new Random(seed)));
+      if (workload === 'expiry') return await press(new ExpiryTraffic(installation, new Random(seed)));
       if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)

@@ -407,6 +407,7 @@ const change = fc.oneof(
   fc.record({
     limits: fc.constantFrom({}, { maxInProgress: 2 }, { maxInProgress: 3, perKey: { maxInProgress: 2 } }),
   }),
+  fc.record({ onExpiry: fc.constantFrom('die', 'cancel') }),
   fc.record({ lookahead: fc.constantFrom(0, 3) }),
   fc.record({ ordering: fc.constantFrom('scheduled', 'fair') }),
   fc.record({ deadLetter: fc.constantFrom<DeadLetter>({ mode: 'retain' }, { mode: 'discard' }) }),
@@ -438,6 +439,27 @@ const usualCommands = [
   { weight: 2, arbitrary: holdOrRelease },
   { weight: 1, arbitrary: configure },
 ];
+
+/** No time to live is so near the length of a reservation that the duration of a call makes a difference (E1). */
+const enqueueExpiring = fc
+  .record({
+    queue: choice,
+    tasks: fc.array(fc.record({ task: newTask, ttlMs: fc.constantFrom(null, 700, 700, dayMs) }), {
+      minLength: 1,
+      maxLength: 3,
+    }),
+  })
+  .map(({ queue, tasks }): RandomCommand => ({
+    name: `enqueue ${tasks.length} with an expiry`,
+    toAction: (world) =>
+      call({
+        queue: world.queue(queue),
+        sent: tasks.map(({ task, ttlMs }) => ({
+          ...sentTaskOf(world, task),
+          ...(ttlMs === null ? { expiresAtMs: Math.floor(nowMs()) - minuteMs } : { ttlMs }),
+        })),
+      }),
+  }));
 
 /** A join is in the first queue, which keeps it after its end. */
 const openJoin = fc
@@ -635,7 +657,8 @@ export const randomHistory = historyOf(
   ...usualCommands,
   { weight: 4, arbitrary: openJoin },
   { weight: 1, arbitrary: deleteJoin },
+  { weight: 3, arbitrary: enqueueExpiring },
 );
 
-/** The same without joins, in between which the database's clock is stepped. */
+/** The same without joins and expiry, in between which the database's clock is stepped. */
 export const steppedHistory = historyOf(...usualCommands, { weight: 5, arbitrary: clockStep });

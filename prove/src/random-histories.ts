@@ -1,8 +1,16 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OperationTask, TaskDetail, TaskSummary } from '@spool/contracts';
 import { threadName } from '@spool/oracle/enqueue.js';
+import { tasksToExpire } from '@spool/oracle/expiry.js';
 import { setHeld } from '@spool/oracle/holds.js';
-import { headOf, phaseOf, queueNamed, retentionEndMs, type Task } from '@spool/oracle/installation.js';
+import {
+  headOf,
+  isExpiredAt,
+  phaseOf,
+  queueNamed,
+  retentionEndMs,
+  type Task,
+} from '@spool/oracle/installation.js';
 import { perform } from '@spool/oracle/model.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
@@ -19,6 +27,7 @@ import {
   performOnModel,
   readFollowUpInstants,
 } from './comparison.js';
+import { awaitExpiries } from './expiry-comparison.js';
 import { countEntries, type Entry, type Finding, latenciesOf, nowMs, setClock } from './history.js';
 import type { Installation } from './installation.js';
 import { awaitClosings, deleteJoin, findJoinDifferences, openJoin } from './join-comparison.js';
@@ -62,7 +71,7 @@ const eventually = async (timeoutMs: number, condition: () => Promise<boolean>):
 };
 
 const isCovered = (task: Task, { queue, type, errorType, threadId, ids }: OperationFilter): boolean => {
-  const lastError = task.failures.at(-1)?.errorType ?? 'Error';
+  const lastError = task.hasExpired === true ? 'EXPIRED' : (task.failures.at(-1)?.errorType ?? 'Error');
   return (
     task.state === 'DEAD' &&
     (queue === undefined || task.queue === queue) &&
@@ -82,7 +91,7 @@ class HistoryRun {
   private readonly log: string[] = [];
   /** By task, because a forwarded task has a wrong id until its own is known. */
   private readonly confirmed = new WeakSet<Task>();
-  /** Set when a task joined a fair queue at the lapse of a reservation, whose instant nothing records. */
+  /** Set when jobs of the service raced, or a task joined a fair queue at an instant that nothing records. */
   private isOrderUnknown = false;
 
   constructor(
@@ -138,7 +147,7 @@ class HistoryRun {
       ...(await this.findOperationDifferences()),
       ...(await this.findCountDifferences()),
     ];
-    if (isCrossed(before, [fromMs, nowMs()])) return { kind: 'too-slow' };
+    if (this.isOrderUnknown || isCrossed(before, [fromMs, nowMs()])) return { kind: 'too-slow' };
     return differences.length === 0 ? { kind: 'agreed' } : { kind: 'different', log: this.log, differences };
   }
 
@@ -203,6 +212,7 @@ class HistoryRun {
     const action = toAction(this.world);
     const isLong = action.kind === 'operate' || action.kind === 'undo';
     await this.untilQuiet(isLong ? operationGuardMs : guardMs, action);
+    if (this.isOrderUnknown) return 'too-slow';
     const fromMs = nowMs();
     const before = this.boundaries(action);
     const differences = await this.perform(name, action);
@@ -214,7 +224,7 @@ class HistoryRun {
     if (differences.length > 0) return differences;
     if (crosses) await this.untilQuiet();
     const quietMs = nowMs();
-    await awaitClosings(this.world, this.reader);
+    await this.awaitJobs(quietMs);
     const listedFromMs = nowMs();
     const listed = await this.list();
     const ofJoins = await findJoinDifferences(this.world, this.reader);
@@ -261,6 +271,11 @@ class HistoryRun {
     this.log.push(`${name} of ${queueName}: ${JSON.stringify(change)}`);
     const queue = this.world.model.queues.find((one) => one.name === queueName);
     if (queue === undefined) return [];
+    // E4: an expired task that waits for its turn follows new settings only within a minute.
+    const waiting = this.world.model.tasks.filter(
+      (task) => task.queue === queueName && task.state === 'ENQUEUED',
+    );
+    if (waiting.some((task) => isExpiredAt(task, nowMs()))) return [];
     Object.assign(queue, change);
     const { name: _name, paused: _paused, ...configuration } = queue;
     await this.reader.putQueue(queueName, configuration);
@@ -447,10 +462,14 @@ class HistoryRun {
     const { model } = this.world;
     const namesMember =
       action?.kind === 'call' && action.request.items.some(({ verb }) => verb === 'running');
-    const ofTasks = model.tasks.flatMap(({ state, eligibleAtMs, scheduledAtMs, lease }) => {
+    const ofTasks = model.tasks.flatMap(({ state, eligibleAtMs, scheduledAtMs, expiresAtMs = 0, lease }) => {
       if (lease !== null)
-        return [lease.expiresAtMs, ...(namesMember && lease.reservation ? [lease.reservation.untilMs] : [])];
-      return state === 'ENQUEUED' ? [eligibleAtMs, scheduledAtMs] : [];
+        return [
+          lease.expiresAtMs,
+          expiresAtMs,
+          ...(namesMember && lease.reservation ? [lease.reservation.untilMs] : []),
+        ];
+      return state === 'ENQUEUED' ? [eligibleAtMs, scheduledAtMs, expiresAtMs] : [];
     });
     const { sent = [], items = [] } = action?.kind === 'call' ? action.request : {};
     const followUps = items.flatMap((item) => (item.verb === 'complete' ? (item.followUps ?? []) : []));
@@ -471,7 +490,25 @@ class HistoryRun {
     const lapsing = this.world.model.tasks.filter(
       ({ lease }) => lease !== null && lease.expiresAtMs < nowMs(),
     );
+    const isExpiring = tasksToExpire(this.world.model, nowMs()).length > 0;
+    // Two jobs of the service do these, in either order.
+    if (isExpiring && lapsing.length > 0) this.isOrderUnknown = true;
     if (lapsing.length > 0) await this.performLapses(lapsing);
+    else if (isExpiring) await this.performExpiries(forMs, action);
+  }
+
+  private async performExpiries(forMs: number, action?: Action): Promise<void> {
+    const fromMs = nowMs();
+    await this.awaitJobs(fromMs);
+    this.adoptArrivals(await this.list());
+    if (isCrossed(this.boundaries(), [fromMs, nowMs()])) this.isOrderUnknown = true;
+    await this.untilQuiet(forMs, action);
+  }
+
+  /** Waits for what the service does by itself: it removes expired tasks, and closes joins. */
+  private async awaitJobs(atMs: number): Promise<void> {
+    if (!(await awaitExpiries(this.world, this.reader, atMs))) this.isOrderUnknown = true;
+    await awaitClosings(this.world, this.reader);
   }
 
   private async performLapses(lapsing: readonly Task[]): Promise<void> {
@@ -488,7 +525,7 @@ class HistoryRun {
       for (const [index, other] of others.entries()) other.lease = leases[index] ?? null;
       this.log.push(`the lease of task ${task.id} lapsed at ${atMs}`);
     }
-    await awaitClosings(this.world, this.reader);
+    await this.awaitJobs(nowMs());
     this.adoptArrivals(await this.list());
     // Another lease may have expired while these were awaited.
     const hasExpired = this.world.model.tasks.some(

@@ -1,3 +1,4 @@
+import { ExpiryTraffic } from './expiry-traffic.js';
 import { injectAll } from './fault-stages.js';
 import { cutEitherSide, killedReplica } from './faults.js';
 import { JoinTraffic } from './join-traffic.js';
@@ -14,7 +15,7 @@ const fullSize = { pipelines: 1_000, joins: 100 };
 export const stepsStage: Stage = {
   name: 'steps',
   description:
-    'Pipelines of follow-ups and joins, while workers die, replicas are killed and COMMITs are cut.',
+    'Pipelines of follow-ups, joins and tasks that expire, while workers die, replicas are killed and COMMITs are cut.',
   weight: 2,
   minOperations: 300,
   async run(context) {
@@ -23,7 +24,7 @@ export const stepsStage: Stage = {
     const random = new Random(context.seed);
     const pipelines = new PipelineTraffic(installation, random.fork());
     const joins = new JoinTraffic(installation, random.fork());
-    const workloads = [pipelines, joins];
+    const workloads = [pipelines, joins, new ExpiryTraffic(installation, random.fork())];
     for (const [index, traffic] of workloads.entries()) {
       context.keep(`calls of traffic ${index + 1}`, traffic.rest.calls);
       await traffic.prepare();

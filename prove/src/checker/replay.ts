@@ -257,7 +257,9 @@ export const findRestartDisorder = (
   const dead = restarts.flatMap(({ id, newId }) => {
     const task = model.tasks.find((one) => one.id === id && one.state === 'DEAD');
     if (task === undefined || task.thread === null || hasDoubtfulPast(model, task, isExpired)) return [];
-    return [{ task, newId, token: firstTokenOf(model, task) ?? 0 }];
+    // A task that expired before its first run has no token to compare.
+    const token = firstTokenOf(model, task);
+    return token === null && task.hasExpired === true ? [] : [{ task, newId, token: token ?? 0 }];
   });
   for (const first of dead)
     for (const later of dead)
