@@ -64,6 +64,7 @@ export const plan: readonly PlannedWorkload[] = [
     rounds: { short: 2, full: 5 },
     size: { short: 0.1, full: 1 },
   },
+  { workload: 'W20', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.2, full: 1 } },
   { workload: 'W17', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
   { workload: 'W18', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
   { workload: 'W19', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },

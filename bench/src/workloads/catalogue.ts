@@ -3,6 +3,7 @@ import { openOrdinarySide, openSide, openSpool, type SideName } from '../sides/c
 import type { Endpoint, Side } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
+import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
 import { threadMemory } from './memory.js';
 import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
@@ -66,6 +67,7 @@ export const workloads = {
   W17: onSpool(snapshotInThreads, 'Under an open snapshot'),
   W18: onSpool(snapshotWithoutThreads, 'Under an open snapshot'),
   W19: onSpool(snapshotInOneThread, 'Under an open snapshot'),
+  W20: onSpool(largeJoin, 'Batches and a single thread'),
 };
 
 /** The name of a workload. */
