@@ -112,11 +112,13 @@ class HistoryRun {
     return [...model.tasks.flatMap(({ id, state }) => (state === 'DISCARDED' ? [id] : [])), ...deleted];
   }
 
-  /** The tasks with a lease, which may lapse and discard them later, and those that are kept for a short time. */
+  /** The tasks that a lapse or an expiry may discard later, and those that are kept for a short time. */
   get possiblyDiscardedIds(): number[] {
     const { model } = this.world;
     return model.tasks.flatMap((task) =>
-      task.lease !== null || retentionEndMs(model, task) !== null ? [task.id] : [],
+      task.lease !== null || task.expiresAtMs !== undefined || retentionEndMs(model, task) !== null
+        ? [task.id]
+        : [],
     );
   }
 
