@@ -6,9 +6,9 @@ import { dayMs, hourMs } from '../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from './alert-channels.js';
 import { type BlockedJoin, readBlockedJoins } from './blocked-joins.js';
 import { type BlockingRetry, readBlockingRetries } from './blocking-retries.js';
+import { readDeadErrors } from './dead-tasks.js';
 import { readSketches, type Sketches } from './duration-sketches.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './error-groups.js';
-import { readLatestErrors } from './failed-attempts.js';
 import { type FailingWork, readFailingWork } from './failing-tasks.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from './long-leases.js';
@@ -265,7 +265,7 @@ const readQueueFacts = async (
     sql,
     numbers.filter(({ tasks }) => tasks.dead > 0).map(({ id }) => id),
   );
-  const deadErrors = await readLatestErrors(
+  const deadErrors = await readDeadErrors(
     sql,
     [...dead.values()].flatMap(({ newest_id: id }) => (id === null ? [] : String(id))),
   );

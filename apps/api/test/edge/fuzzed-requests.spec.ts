@@ -51,6 +51,9 @@ beforeAll(async () => {
     return cursor;
   };
   await makeListFixtures(new TaskCalls(spool.call));
+  const joined = { tasks: [{ payload: null, delayMs: 3_600_000 }], join: { task: { payload: null } } };
+  for (let count = 0; count < 3; count += 1)
+    await spool.call('POST', '/v1/queues/orders/tasks/batch', joined);
   await makeOperator(spool);
   // The sample keeps the address of a channel, since this installation allows none.
   const settings = {

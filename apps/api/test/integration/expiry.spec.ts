@@ -3,6 +3,7 @@ import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 import { setUpStore } from '../support/bare-store.js';
 import { eventually } from '../support/eventually.js';
 import { makeDead, OperationCalls } from '../support/operation-calls.js';
+import { problemReadsOf } from '../support/problem-reads.js';
 import { freshName } from '../support/spool.js';
 import { withoutRecording } from '../support/statement-recorder.js';
 import { hourMs, idsOf, noBackoff, okOf, repeat, setUpReplicas } from '../support/task-calls.js';
@@ -22,6 +23,9 @@ const expire = async (ids: readonly string[]): Promise<void> => {
   });
   await sweep();
 };
+
+/** The job of the other replica may still look at the thread, and a claim does not wait for its locks. */
+const takeNext = (queue: string) => here.takeOne(queue, { waitMs: 10_000 });
 
 const statesOf = (ids: readonly string[]) => Promise.all(ids.map(async (id) => (await here.task(id)).state));
 
@@ -71,6 +75,13 @@ describe('The expiry of a new task', () => {
     });
   });
 
+  it('is the error that the problem of its death names', async () => {
+    const queue = await here.makeQueue();
+    await expire([(await here.enqueue(queue, inAnHour)).id]);
+    const problems = await problemReadsOf(spool).problemsOf(queue);
+    expect(problems.find(({ kind }) => kind === 'dead-tasks')?.message).toContain('EXPIRED');
+  });
+
   it('is given to the tasks of a schedule and to follow-ups', async () => {
     const [queue, name] = [await here.makeQueue(), freshName('schedule')];
     await spool.call('PUT', `/v1/schedules/${name}`, {
@@ -106,7 +117,7 @@ describe('An expired task', () => {
     await here.command(threadId, 'hold', { reason: 'a look' });
     await expire(ids.slice(1, 3));
     await here.command(threadId, 'release');
-    expect((await here.takeOne(queue)).id).toBe(ids[3]);
+    expect((await takeNext(queue)).id).toBe(ids[3]);
     expect(await statesOf(ids)).toEqual(['DEAD', 'DEAD', 'DEAD', 'IN_PROGRESS']);
   });
 
@@ -161,7 +172,7 @@ describe('An expired task', () => {
     expect(await statesOf(ids)).toEqual(['COMPLETED', 'DEAD', 'ENQUEUED']);
     expect((await here.thread(threadId))?.hold).toMatchObject({ deadTaskId: ids[1] });
     await here.restart({ ids: ids.slice(1, 2) });
-    await here.complete([await here.takeOne(queue)]);
+    await here.complete([await takeNext(queue)]);
     await sweep();
     expect(await statesOf(ids.slice(2))).toEqual(['DEAD']);
   });
@@ -189,7 +200,7 @@ describe('An expired task', () => {
     const [queue, threadId] = [await here.makeQueue(), freshName('thread')];
     const ids = idsOf(await here.enqueueBatch(queue, repeat(3, { threadId, ...inAnHour })));
     await expire(ids.slice(0, 1));
-    await here.fail([await here.takeOne(queue)], { retryable: false });
+    await here.fail([await takeNext(queue)], { retryable: false });
     await expire(ids.slice(2));
     const restarted = await here.restart({ ids: ids.toReversed() });
     const newIds = restarted.map((result) => Number(okOf([result]).newId));
