@@ -687,6 +687,11 @@ export class MemoryStore {
       case 'revert':
       case 'prune':
         throw new Error(`The engine decides nothing about ${command.kind}.`);
+      case 'open-join':
+      case 'close-join':
+      case 'delete-join':
+      case 'expire':
+        throw new Error(`The prover compares ${command.kind} with the oracle, through the service.`);
       case 'pause':
       case 'resume': {
         const paused = command.kind === 'pause';
