@@ -119,6 +119,32 @@ describe('A follow-up', () => {
     expect(failures.map(({ message }) => message)).toEqual([expect.stringContaining(limit)]);
   });
 
+  it('is dropped with its completion when a stop cuts its handler short', async () => {
+    await enqueue(1);
+    let begin = (): void => undefined;
+    const begun = new Promise<void>((resolve) => (begin = resolve));
+    const handlers = (task: WorkerTask) => {
+      task.followUp({ queue: 'mail', payload: 1 });
+      begin();
+      return untilAborted(task);
+    };
+    const worker = new Worker({ client: memory.client, queue: 'orders', handlers });
+    await worker.start();
+    await begun;
+    await worker.stop({ graceMs: 0 });
+    expect(await memory.client.tasks.list({})).toMatchObject({ items: [{ state: 'ENQUEUED', attempt: 0 }] });
+  });
+
+  it('fails its task when middleware returns before the handler', async () => {
+    await enqueue(1);
+    const handlers = (task: WorkerTask) => {
+      task.followUp({ queue: 'mail', payload: 1 });
+      return new Promise(() => undefined);
+    };
+    await work(handlers, { onRun: (_task, run) => Promise.race([run(), Promise.resolve('fallback')]) });
+    expect([failures[0]?.message, mails()]).toEqual([expect.stringContaining('Middleware returned'), []]);
+  });
+
   it('is dropped after a timeout, a lost lease, and an exception that middleware catches', async () => {
     await memory.client.tasks.enqueueBatch(
       'orders',

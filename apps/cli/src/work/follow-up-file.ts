@@ -10,7 +10,7 @@ import { parseTaskText } from '../input/task-text.js';
 /** A command without follow-ups must also run where no temporary folder is writable. */
 const makeFolder = (): string | undefined => {
   try {
-    return mkdtempSync(path.join(tmpdir(), 'spool-task-'));
+    return mkdtempSync(path.resolve(tmpdir(), 'spool-task-'));
   } catch {
     return undefined;
   }
@@ -43,6 +43,10 @@ export class FollowUpFile {
   }
 
   remove(): void {
-    if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+    try {
+      if (this.#folder !== undefined) rmSync(this.#folder, { recursive: true, force: true });
+    } catch {
+      // A folder that stays behind must not make a command run again.
+    }
   }
 }

@@ -173,14 +173,18 @@ export class Runs {
     const log = new RunLog(held, this.parts);
     const followUps = new FollowUps(held.task.id);
     const task = workerTaskOf(held, onProgress, settings.logger, { log, followUps });
+    let openHandlers = 0;
     const handle = async () => {
       const { count } = followUps;
+      openHandlers += 1;
       try {
         return await handler.handle(task);
       } catch (error) {
         // Middleware may catch the exception, and complete the task.
         followUps.truncate(count);
         throw error;
+      } finally {
+        openHandlers -= 1;
       }
     };
     const run = async () => await settings.onRun(task, handle);
@@ -188,10 +192,14 @@ export class Runs {
     if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
     const added = followUps.close();
+    const areIncomplete = openHandlers > 0;
     const lastLines = log.close();
     if (lastLines !== null) await lastLines;
     if (ending.kind === 'abandoned') this.#keepSlot(held, running);
-    return ending.kind === 'returned' && added.length > 0 ? { ...ending, followUps: added } : ending;
+    if (ending.kind !== 'returned' || added.length === 0) return ending;
+    if (!areIncomplete) return { ...ending, followUps: added };
+    const thrown = new Error('Middleware returned before the handler, whose follow-ups may be incomplete.');
+    return { kind: 'threw', thrown };
   }
 
   #isTypeFull({ type }: LeasedTask): boolean {

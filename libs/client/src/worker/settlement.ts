@@ -61,12 +61,13 @@ const decidesRetry = (ending: RunEnding): boolean =>
 
 /**
  * The settlement of a run, whose cancellation has a reason or null. Null if the lease is lost. A result counts even
- * when the handler returned it after the cancellation, but the follow-ups of a run that has timed out may be incomplete.
+ * when the handler returned it after the cancellation, but the follow-ups of a cancelled run may be incomplete.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;
   if (ending.kind === 'returned') {
     const { value, followUps } = ending;
+    if (followUps !== undefined && reason instanceof WorkerStoppedError) return release;
     return followUps !== undefined && reason instanceof HandlerTimeoutError
       ? fail(reason)
       : complete(value, followUps);
