@@ -25,9 +25,9 @@ const refusedOrders: ReadonlySet<number> = new Set(
 
 let isRepaired = false;
 
-/** The receiver fails at random, and refuses some orders until it is repaired. */
+/** The receiver fails at random. It refuses some orders until it is repaired, and those have too few attempts for bad luck. */
 const statusOf = (order: number): number => {
-  if (refusedOrders.has(order) && !isRepaired) return 422;
+  if (refusedOrders.has(order)) return isRepaired ? 204 : 422;
   return Math.random() * failsOneIn < 1 ? 503 : 204;
 };
 
@@ -75,7 +75,8 @@ const listDead = async (client: SpoolClient, run: string): Promise<string[]> => 
 const restart = async (client: SpoolClient, ids: string[]): Promise<string> => {
   const { results } = await client.deadTasks.restart({ ids });
   const [first] = results;
-  if (first?.status !== 'ok') throw new Error('A dead order could not be restarted.');
+  if (first?.status !== 'ok' || results.some(({ status }) => status !== 'ok'))
+    throw new Error('A dead order could not be restarted.');
   const { enqueuedAt } = await client.tasks.get(first.newId);
   return enqueuedAt;
 };
@@ -99,6 +100,10 @@ const deliverAll = async (client: SpoolClient, url: string, receiver: Receiver):
   isRepaired = true;
   await untilIdle(client, queue, dead.length === 0 ? '' : await restart(client, dead));
   await Promise.all(workers.map((worker) => worker.stop()));
+  for (const id of await listDead(client, run)) {
+    const { history } = await client.tasks.get(id);
+    print(`Task ${id} died again: ${history.map(({ error }) => error?.message).join(' ')}`);
+  }
   return checkDeliveries(receiver.deliveries, { orders: orderCount, refusedOrders, deadListed: dead.length });
 };
 
