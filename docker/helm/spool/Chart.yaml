@@ -2,5 +2,5 @@ apiVersion: v2
 name: spool
 description: A task queue for work that must not overlap, on your MySQL or MariaDB.
 type: application
-version: 0.2.0
-appVersion: '0.2.0'
+version: 0.3.0
+appVersion: '0.3.0'
