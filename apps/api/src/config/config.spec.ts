@@ -42,7 +42,7 @@ describe('The settings', () => {
   });
 
   it.each(['javascript:open("{traceId}")', 'https://traces.example/'])('refuse the trace URL %s', (url) => {
-    expect(problemOf({ SPOOL_TRACE_URL: url })).toContain('an http or https URL with {traceId}');
+    expect(problemOf({ SPOOL_TRACE_URL: url })).toContain('an http or https URL that contains {traceId}');
   });
 
   it('are read from the environment', () => {
@@ -114,7 +114,7 @@ describe('The settings', () => {
       [{ ...provider, SPOOL_OIDC_ROLES: 'owners=root' }, 'SPOOL_OIDC_ROLES must be group=role'],
       [
         { ...provider, SPOOL_OIDC_SCOPES: 'profile' },
-        'SPOOL_OIDC_SCOPES must be scopes separated by spaces, openid among them',
+        'SPOOL_OIDC_SCOPES must be a list of scopes that includes openid',
       ],
       [{ SPOOL_OIDC_ROLES: 'owners=admin' }, 'SPOOL_OIDC_ROLES needs SPOOL_OIDC_ISSUER'],
       [{ SPOOL_LOCAL_SIGN_IN: 'off' }, 'SPOOL_LOCAL_SIGN_IN must be on without SPOOL_OIDC_ISSUER'],
@@ -245,7 +245,7 @@ describe('The roles of groups', () => {
   });
 });
 
-describe('A variable that is no setting', () => {
+describe('A variable that is not a setting', () => {
   it.each([
     ['SPOOL_LOGLEVEL', 'SPOOL_LOG_LEVEL'],
     ['SPOOL_DRAIN_DELAY', 'SPOOL_DRAIN_DELAY_MS'],
@@ -253,7 +253,7 @@ describe('A variable that is no setting', () => {
     ['SPOOL_DATABASE_POOLSIZE', 'SPOOL_DATABASE_POOL_SIZE'],
   ])('is reported with the nearest setting: %s, %s', (given, meant) => {
     expect(unknownSettings({ [given]: 'x' })).toEqual([
-      `${given} is no setting and has no effect; the nearest is ${meant}.`,
+      `${given} is not a setting of Spool and has no effect. The most similar setting is ${meant}.`,
     ]);
   });
 

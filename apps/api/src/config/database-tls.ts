@@ -58,7 +58,7 @@ const checkCiphers = ({ ciphers }: TlsRequest): void => {
   try {
     if (ciphers !== undefined) createSecureContext({ ciphers });
   } catch {
-    throw new DatabaseUrlError('names no cipher that Node.js knows');
+    throw new DatabaseUrlError('lists no TLS cipher that Node.js supports');
   }
 };
 
@@ -79,14 +79,14 @@ export const databaseTlsOf = (url: DatabaseUrl, settings: TlsSettings = noSettin
   if (mode === 'verify-identity' && isIP(url.host) !== 0)
     throw new DatabaseUrlError(
       databaseTls === mode
-        ? 'must name the host of the certificate, not an address, with SPOOL_DATABASE_TLS verify-identity'
-        : 'must name the host of the certificate, not an address, or have ssl-mode=VERIFY_CA as its strictest parameter',
+        ? 'must name the host of the certificate, not an IP address, because SPOOL_DATABASE_TLS is verify-identity'
+        : 'must name the host of the certificate, not an IP address, because one of its parameters asks to verify the host name. To connect by IP address, replace that parameter with ssl-mode=VERIFY_CA',
     );
   checkCiphers(request);
   return {
     ...request,
     mode,
-    ca: ca ?? readPem('a file of authorities', request.ca, parseCertificate),
+    ca: ca ?? readPem('a file of CA certificates', request.ca, parseCertificate),
     ...(cert === null || key === null ? clientCertificateOf(request) : { cert, key }),
   };
 };

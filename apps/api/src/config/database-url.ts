@@ -68,7 +68,9 @@ export const describeParameter = ({ name, value }: UrlParameter): string =>
 const addressOf = (written: string): { host: string; port: number } => {
   const address = written.replace(/^tcp\((.*)\)$/, '$1');
   if (address.includes(','))
-    throw new DatabaseUrlError('must name one host: put a proxy in front of several');
+    throw new DatabaseUrlError(
+      'must name one host. To use several database servers, put a proxy in front of them',
+    );
   const match = /^(?:\[(.+)\]|([^\s:#()<>[\]]*))(?::([^:]*))?$/.exec(address);
   const [, bracketed, name = '', digits = ''] = match ?? [];
   const host = decode(bracketed ?? name);
@@ -93,7 +95,7 @@ const partsOf = (text: string) => {
   const isCut = path === null ? query?.includes('@') : /@.*\//.test(path);
   if (isCut === true || parameters.some(({ name }) => name.includes('@')))
     throw new DatabaseUrlError(
-      'has an @ after a / or ?: in a password write / as %2F and ? as %3F, or give it in SPOOL_DATABASE_PASSWORD',
+      'has an @ after a / or a ?, so its password probably contains one of these characters. In the password, write / as %2F and ? as %3F, or put the password in SPOOL_DATABASE_PASSWORD',
     );
   if (path === null || !/^[^/]+$/.test(path))
     throw new DatabaseUrlError(`must name one database after the host, as in ${form}`);
@@ -128,7 +130,9 @@ export const parseDatabaseUrl = (text: string, givenPassword: string | null = nu
   };
   const ignoredParameters = [...unused].filter(({ key }) => !aboutTls.test(key));
   if (ignoredParameters.some(hidesTls))
-    throw new DatabaseUrlError('must separate its parameters with &: one about TLS is inside another');
+    throw new DatabaseUrlError(
+      'must separate its parameters with &. A TLS parameter is part of the value of another parameter',
+    );
   return {
     host: host === '' || isPath ? 'localhost' : host,
     port,

@@ -30,7 +30,8 @@ export const readSecretFiles = (
   for (const name of secretNames) {
     const file = variables[`${name}_FILE`] ?? '';
     if (file === '') continue;
-    if ((variables[name] ?? '') !== '') issues.push(`${name} and ${name}_FILE are both set: keep one`);
+    if ((variables[name] ?? '') !== '')
+      issues.push(`${name} and ${name}_FILE are both set: remove one of them`);
     try {
       secrets[name] = readSecret(file);
       if (secrets[name] === '') issues.push(`${name}_FILE names the empty file ${file}`);

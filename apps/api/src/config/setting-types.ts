@@ -60,7 +60,7 @@ export const pemFile = (kind: string, parse: (content: string) => unknown) =>
       }
     })
     .refine((content) => doesNotThrow(() => parse(content)), `must be ${kind}`)
-    .meta({ range: 'a PEM file' });
+    .meta({ range: 'the path of a PEM file' });
 
 const doesNotThrow = (work: () => unknown): boolean => {
   try {
@@ -134,7 +134,7 @@ export const groupRoles = z
     else if (roles.size < entries.length) context.addIssue('must not name a group twice');
     return roles;
   })
-  .meta({ range: 'group=role, separated by semicolons' });
+  .meta({ range: 'pairs of the form `group=role`, separated by semicolons' });
 
 /** A file may have one key per line. */
 export const encryptionKeys = z
@@ -142,6 +142,8 @@ export const encryptionKeys = z
   .transform((value) => value.split(/[\s,]+/).filter((entry) => entry !== ''))
   .refine(
     (entries) => entries.length > 0 && entries.every(isKeyEntry),
-    'must be keys of 32 bytes in base64 or hex, separated by commas; `openssl rand -base64 32` makes one',
+    'must be keys of 32 bytes in base64 or hex, separated by commas; `openssl rand -base64 32` generates a key',
   )
-  .meta({ range: 'keys of 32 bytes in base64 or hex, or `none`, separated by commas' });
+  .meta({
+    range: 'a comma-separated list; each entry is a key of 32 bytes in base64 or hex, or the word `none`',
+  });

@@ -15,7 +15,7 @@ export const settingsTable = (): string => {
     ];
   });
   const head = [
-    ['variable', 'meaning', 'default', 'range'],
+    ['variable', 'meaning', 'default', 'allowed values'],
     ['---', '---', '---', '---'],
   ];
   return [...head, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');

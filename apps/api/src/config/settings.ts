@@ -26,146 +26,195 @@ import { readTlsParameters, strictest, type TlsMode } from './tls-parameters.js'
 /** Every setting of the service: one environment variable each. `npm run docs:settings` writes them to docs/reference/settings.md. */
 export const environmentSchema = z
   .object({
-    PORT: wholeNumber(1, 65_535).default(3_000).describe('Port of the REST API and the console'),
+    PORT: wholeNumber(1, 65_535)
+      .default(3_000)
+      .describe('The port on which Spool serves the REST API and the console.'),
     HOST: text('a host name or address')
       .default('127.0.0.1')
-      .describe('Address to listen on; `0.0.0.0` for all'),
+      .describe(
+        'The address on which Spool listens. Use `0.0.0.0` to accept connections from other machines.',
+      ),
     DATABASE_URL: z
       .string('is required: mysql://user:password@host:port/name')
       .meta({ range: '`mysql://user:password@host:port/name`' })
-      .describe('[The database](../running/connecting.md). Without it, `npm start` provides a private one'),
-    SPOOL_DATABASE_PASSWORD: optional(text('a text')).describe(
-      'Password of the database, without encoding; it applies when `DATABASE_URL` has none',
+      .describe(
+        'The URL of [the database](../running/connecting.md). If you do not set it, `npm start` and `spool server` start a private database on this machine.',
+      ),
+    SPOOL_DATABASE_PASSWORD: optional(text('any text')).describe(
+      'The password of the database user, without URL encoding. Spool uses this password only if `DATABASE_URL` has no password before the host.',
     ),
     SPOOL_DATA_DIR: text('a folder')
       .default('.data')
-      .describe('Folder of the private database and of `first-credentials.json`'),
+      .describe(
+        'The folder in which Spool stores the private database and the file `first-credentials.json`.',
+      ),
     SPOOL_PUBLIC_URL: optional(
       text('an http or https address without a path, such as https://spool.example', isOrigin),
-    ).describe('Address under which browsers reach Spool, behind a proxy'),
+    ).describe('The address at which browsers reach Spool. Set it when Spool runs behind a proxy.'),
     SPOOL_TRUSTED_PROXIES: optional(
       list('a comma-separated list of addresses and networks, such as 10.0.0.0/8', isAddressRange),
-    ).describe('Proxies whose `X-Forwarded-*` headers are trusted'),
+    ).describe(
+      'The addresses of your reverse proxies. Spool trusts the `X-Forwarded-*` headers only in requests from these addresses.',
+    ),
     SPOOL_CORS_ORIGINS: optional(
       list(
         'a comma-separated list of origins, such as https://shop.example, or `*`',
         (entry) => entry === '*' || isOrigin(entry),
       ),
-    ).describe('Origins whose pages may call the API with a key'),
+    ).describe('The web origins whose pages may call the API from a browser with an API key (CORS).'),
     SPOOL_PUSH_ALLOW: optional(hostList).describe(
-      'What pushes and alerts may reach; loopback with the private database',
+      'The hosts and networks to which Spool may send pushed tasks and alerts. By default Spool may send to no host. With the private database, the default allows the loopback addresses.',
     ),
     SPOOL_PUSH_PROXY: optional(
       text(
         'an address such as http://user:password@proxy.example:3128',
         (value) => isHttpUrl(value) && parseUrl(value)?.pathname === '/',
       ),
-    ).describe('The proxy for pushes, and for alerts to Slack and webhooks'),
-    SPOOL_PUSH_NO_PROXY: optional(hostList).describe('What is reached without that proxy'),
+    ).describe('The HTTP proxy through which Spool sends pushed tasks, Slack alerts and webhook alerts.'),
+    SPOOL_PUSH_NO_PROXY: optional(hostList).describe(
+      'The hosts and networks to which Spool connects directly, bypassing `SPOOL_PUSH_PROXY`.',
+    ),
     SPOOL_ENCRYPTION_KEY: optional(encryptionKeys).describe(
-      '[Encrypts the stored secrets](../running/encryption.md) of pushes and alert channels with the first key',
+      'The keys that [encrypt the stored secrets](../running/encryption.md) of push queues and alert channels. Spool encrypts with the first key, and can decrypt with any of the keys.',
     ),
     SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
       .default('on')
-      .describe('Whether `/openapi.json` can be read without credentials'),
+      .describe('Whether anyone can read `/openapi.json` without credentials.'),
     SPOOL_ADMIN_PASSWORD: optional(
       text('8 to 1000 characters', ({ length }) => length >= 8 && length <= 1_000),
-    ).describe('First start: the password of the operator `admin`, instead of a random one'),
+    ).describe(
+      'The password that the operator `admin` gets at the first start of Spool. If you do not set it, Spool generates a random password.',
+    ),
     SPOOL_API_KEY: optional(
       text(
-        'spool_<id>_<secret>, with an id of 1 to 32 characters a-z and 0-9 and a secret of 32 to 128 of A-Z, a-z, 0-9, - and _',
+        'spool_<id>_<secret>, where the id has 1 to 32 characters (a-z, 0-9) and the secret has 32 to 128 characters (A-Z, a-z, 0-9, - and _)',
         (value) => parseApiKey(value) !== null,
-      ).meta({ range: '`spool_<id>_<secret>`, a secret of 32 to 128 characters' }),
-    ).describe('First start: the first API key, instead of a random one'),
+      ).meta({ range: '`spool_<id>_<secret>`, where the secret has 32 to 128 characters' }),
+    ).describe(
+      'The API key that Spool creates at its first start. If you do not set it, Spool generates a random key.',
+    ),
     SPOOL_LOCAL_SIGN_IN: oneOf('on', 'off')
       .default('on')
-      .describe('Whether operators may sign in with a password that Spool stores'),
+      .describe(
+        'Whether operators may sign in with a password that Spool stores. Turn it off to allow only OpenID Connect.',
+      ),
     SPOOL_OIDC_ISSUER: optional(
       text('an https address, such as https://login.example/realm', isIssuer),
-    ).describe('Issuer of the OpenID Connect provider'),
-    SPOOL_OIDC_CLIENT_ID: optional(text('a text')).describe('Client ID of Spool at the provider'),
-    SPOOL_OIDC_CLIENT_SECRET: optional(text('a text')).describe('Client secret of Spool at the provider'),
-    SPOOL_OIDC_ROLES: optional(groupRoles).describe(
-      'Role of the members of each group; other operators cannot sign in',
+    ).describe('The issuer URL of your OpenID Connect provider, for single sign-on.'),
+    SPOOL_OIDC_CLIENT_ID: optional(text('any text')).describe(
+      'The client ID under which Spool is registered at the OpenID Connect provider.',
     ),
-    SPOOL_OIDC_GROUPS_CLAIM: text('a name, or a path with dots')
+    SPOOL_OIDC_CLIENT_SECRET: optional(text('any text')).describe(
+      'The client secret that the OpenID Connect provider issued for Spool.',
+    ),
+    SPOOL_OIDC_ROLES: optional(groupRoles).describe(
+      'Maps groups of the OpenID Connect provider to roles in Spool, as in `on-call=operator;owners=admin`. A user who is in none of these groups cannot sign in through the provider.',
+    ),
+    SPOOL_OIDC_GROUPS_CLAIM: text('the name of a claim, or a path with dots to a nested claim')
       .default('groups')
-      .describe('Claim that lists the groups of an operator'),
-    SPOOL_OIDC_SCOPES: text('scopes separated by spaces, openid among them', (value) =>
+      .describe('The OpenID Connect claim that lists the groups of a user.'),
+    SPOOL_OIDC_SCOPES: text('a list of scopes that includes openid, separated by spaces', (value) =>
       value.split(' ').includes('openid'),
     )
       .default('openid profile email')
-      .describe('Scopes that Spool requests from the provider'),
+      .describe('The scopes that Spool requests from the OpenID Connect provider.'),
     SPOOL_OIDC_NAME: text('1 to 50 characters', ({ length }) => length <= 50)
       .default('OpenID Connect')
-      .describe('Name of the provider on the sign-in page'),
+      .describe('The name that the sign-in page shows for the OpenID Connect provider.'),
     SPOOL_OIDC_SIGN_OUT: oneOf('on', 'off')
       .default('on')
-      .describe('Whether a sign-out also leads to the sign-out of the provider'),
+      .describe(
+        'Whether signing out of Spool also sends the operator to the sign-out page of the OpenID Connect provider.',
+      ),
     SPOOL_DATABASE_TLS: oneOf('off', 'required', 'verify-ca', 'verify-identity')
       .default('off')
-      .describe('Encryption of connections to the database; a stricter mode in `DATABASE_URL` wins'),
+      .describe(
+        'The TLS mode of the connections to the database. If `DATABASE_URL` asks for a stricter mode, Spool uses the stricter mode.',
+      ),
     SPOOL_DATABASE_TLS_CA: optional(
       pemFile('a file of certificates in PEM', (pem) => new X509Certificate(pem)),
     ).describe(
-      'Authorities that issue the certificate of the database; by default those that Node.js trusts',
+      'The CA certificates with which Spool verifies the certificate of the database. By default Spool uses the CAs that Node.js trusts.',
     ),
     SPOOL_DATABASE_TLS_CERT: optional(
       pemFile('a file of certificates in PEM', (pem) => new X509Certificate(pem)),
-    ).describe('Client certificate of Spool for the database'),
+    ).describe('The client certificate that Spool presents to the database.'),
     SPOOL_DATABASE_TLS_KEY: optional(
       pemFile('a file with a private key in PEM, without a passphrase', createPrivateKey),
-    ).describe('Private key of that certificate, without a passphrase'),
+    ).describe('The private key of the client certificate. The key must not have a passphrase.'),
     SPOOL_DATABASE_POOL_SIZE: wholeNumber(2, 1_000)
       .default(10)
-      .describe('Database connections of a replica; three more serve credentials, health and keepalives'),
+      .describe(
+        'The size of the main pool of database connections in each replica. A replica has a second pool of three connections for checks of credentials, health checks and keepalives.',
+      ),
     SPOOL_DATABASE_WAIT_MS: wholeNumber(0, 3_600_000, 'ms')
       .default(60_000)
-      .describe('How long a start waits for the database to respond'),
+      .describe('How long a starting replica waits for the database to respond before the replica gives up.'),
     SPOOL_MIGRATIONS: oneOf('auto', 'manual')
       .default('auto')
-      .describe('Whether a start runs missing migrations or refuses to start without them (`manual`)'),
+      .describe(
+        'With `auto`, a starting replica runs any missing database migrations. With `manual`, a replica refuses to start while a migration is missing.',
+      ),
     SPOOL_CONSOLE_DIR: optional(text('a folder')).describe(
-      'Folder of the built console, instead of the one beside the API',
+      'The folder from which Spool serves the files of the web console. By default Spool serves the console that comes with it.',
     ),
     SPOOL_LOG_LEVEL: oneOf('fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent')
       .default('info')
-      .describe('Least important log line to write; `debug` has a line for each request'),
+      .describe(
+        'The lowest level of message that Spool logs. At `debug`, Spool logs a line for each request.',
+      ),
     SPOOL_DRAIN_DELAY_MS: wholeNumber(0, 300_000, 'ms')
       .default(0)
       .describe(
-        'How long a stopping replica still serves while readiness is 503, so that load balancers remove it',
+        'How long a replica keeps serving requests after it is told to stop. During this time `/health/ready` returns 503, so that load balancers stop sending traffic to the replica.',
       ),
     SPOOL_SHUTDOWN_TIMEOUT_MS: wholeNumber(100, 600_000, 'ms')
       .default(15_000)
-      .describe('How long a stop may take after that before it is forced'),
+      .describe(
+        'How long a replica may take to shut down after the drain delay. When this time is over, the process exits even if work is unfinished.',
+      ),
     SPOOL_REDACTED_PATHS: optional(
       list(
         'a comma-separated list of paths such as /card/number, /items/*/iban and /**/password',
         isRedactionPath,
       ).meta({ range: 'a comma-separated list of paths, such as /card/number' }),
-    ).describe('Parts of payloads, results and progress that only workers see'),
+    ).describe(
+      'The fields of payloads, results and progress that Spool [shows as `[redacted]`](../running/security.md#redaction). Workers and push endpoints still get the whole payload.',
+    ),
     SPOOL_REQUESTS_PER_CALLER: wholeNumber(0, 1_000_000)
       .default(0)
-      .describe('Requests per second that a replica accepts from one API key or operator; 0 for no limit'),
+      .describe(
+        'How many requests per second each replica accepts from one API key or operator. 0 means no limit.',
+      ),
     SPOOL_REQUESTS_PER_ADDRESS: wholeNumber(0, 1_000_000)
       .default(0)
-      .describe('Requests per second that a replica accepts from one address; 0 for no limit'),
+      .describe(
+        'How many requests per second each replica accepts from one client IP address. 0 means no limit.',
+      ),
     SPOOL_AUDIT_RETENTION_DAYS: wholeNumber(1, 3_650, 'days')
       .default(400)
-      .describe('Retention of the audit log'),
+      .describe('How many days Spool keeps the entries of the audit log.'),
     SPOOL_SLOW_REQUEST_MS: wholeNumber(1, 600_000, 'ms')
       .default(2_000)
-      .describe('The log warns of a response that takes this long, except of calls that wait'),
+      .describe(
+        'Spool logs a warning when a response takes at least this long. Calls that are meant to wait, such as long polls, cause no warning.',
+      ),
     SPOOL_TRACE_URL: optional(
-      text('an http or https URL with {traceId}', (value) => isHttpUrl(value) && value.includes('{traceId}')),
-    ).describe('The page of a trace, to which the console links a task'),
+      text(
+        'an http or https URL that contains {traceId}',
+        (value) => isHttpUrl(value) && value.includes('{traceId}'),
+      ),
+    ).describe(
+      'The URL of a trace in your tracing tool, with `{traceId}` as a placeholder. The console uses this URL to link a task to its trace.',
+    ),
     SPOOL_METRICS_QUEUES: wholeNumber(1, 5_000)
       .default(200)
-      .describe('Queues with metrics of their own, the oldest first; the others share one series'),
+      .describe(
+        'How many queues get their own series in the metrics. If you have more queues, the newest queues are reported together as `queue="(other)"`.',
+      ),
     SPOOL_EXPIRE_LEASES_INTERVAL_MS: wholeNumber(10, 60_000, 'ms')
       .default(250)
-      .describe('Interval of the job that expires lapsed leases (R7)'),
+      .describe('How often each replica looks for [expired leases](guarantees.md#r7-lapse).'),
   })
   // Runs even when a setting has an issue of its own, so that one message names every issue. An absent setting is null
   // here; a wrong one is not.
@@ -195,15 +244,21 @@ const checkSignIn = (given: Environment, addIssue: AddIssue): void => {
   const client = ['SPOOL_OIDC_CLIENT_ID', 'SPOOL_OIDC_CLIENT_SECRET', 'SPOOL_OIDC_ROLES'] as const;
   if (issuer === null) {
     for (const variable of client)
-      if (given[variable] !== null) addIssue(variable, 'needs SPOOL_OIDC_ISSUER');
+      if (given[variable] !== null) addIssue(variable, 'needs SPOOL_OIDC_ISSUER, which is not set');
     if (given.SPOOL_LOCAL_SIGN_IN === 'off')
-      addIssue('SPOOL_LOCAL_SIGN_IN', 'must be on without SPOOL_OIDC_ISSUER');
+      addIssue(
+        'SPOOL_LOCAL_SIGN_IN',
+        'must be on without SPOOL_OIDC_ISSUER, because nobody could sign in otherwise',
+      );
     return;
   }
   for (const variable of [...client, 'SPOOL_PUBLIC_URL'] as const)
     if (given[variable] === null) addIssue(variable, 'is required with SPOOL_OIDC_ISSUER');
   if (publicUrl !== null && !isSecureOrigin(publicUrl))
-    addIssue('SPOOL_PUBLIC_URL', 'must be an https address with SPOOL_OIDC_ISSUER, except on this machine');
+    addIssue(
+      'SPOOL_PUBLIC_URL',
+      'must be an https address when SPOOL_OIDC_ISSUER is set, unless its host is localhost or a loopback address',
+    );
 };
 
 /** Returns the mode of TLS that the URL asks for; null when the URL is missing or wrong. */

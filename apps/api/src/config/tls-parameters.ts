@@ -149,7 +149,7 @@ const readers = new Map<string, Reader>(
 );
 
 const advice =
-  'write ssl-mode=REQUIRED, VERIFY_CA or VERIFY_IDENTITY, and ssl-ca, ssl-cert and ssl-key for files';
+  'Set ssl-mode to REQUIRED, VERIFY_CA or VERIFY_IDENTITY, and give the paths of files in ssl-ca, ssl-cert and ssl-key';
 
 /** Combines the parameters about TLS; the strictest mode wins. Throws {@link DatabaseUrlError} for an unknown one. */
 export const readTlsParameters = (parameters: readonly UrlParameter[]): TlsRequest => {
@@ -161,7 +161,7 @@ export const readTlsParameters = (parameters: readonly UrlParameter[]): TlsReque
     if (request !== undefined) return request;
     const what =
       reader === undefined ? 'which Spool does not support' : 'whose value Spool does not understand';
-    throw new DatabaseUrlError(`has ${describeParameter(parameter)} about TLS, ${what}: ${advice}`);
+    throw new DatabaseUrlError(`has ${describeParameter(parameter)} about TLS, ${what}. ${advice}`);
   });
   const modes = requests.flatMap(({ mode }) => mode ?? []);
   // Whoever names only a version or a cipher expects TLS too.

@@ -31,5 +31,8 @@ export const unknownSettings = (variables: Variables): string[] => {
       .toSorted((left, right) => left.letters - right.letters)[0]?.setting;
   return Object.keys(variables)
     .filter((name) => name.startsWith('SPOOL_') && !known.includes(name) && !foreignVariables.test(name))
-    .map((name) => `${name} is no setting and has no effect; the nearest is ${nearest(name)}.`);
+    .map(
+      (name) =>
+        `${name} is not a setting of Spool and has no effect. The most similar setting is ${nearest(name)}.`,
+    );
 };
