@@ -1,6 +1,6 @@
 /**
  * `npm run test:servers`: the servers that the README names. It checks that MySQL is refused where it is too old, and
- * runs the integration tests on the oldest and the newest MySQL, on the installed MariaDB and on OceanBase.
+ * runs the integration tests on three versions of MySQL, on the installed MariaDB and on OceanBase.
  *
  * `--short` checks one refusal, and runs the short form of the tests on OceanBase.
  */
@@ -18,7 +18,8 @@ import { checkRefusal } from './refusal.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const refusedVersions = ['8.0.19', '8.0.20'];
-const testedVersions = ['8.0.21', '9.6.0'];
+/** The oldest, the series that Compose ships, and the newest. */
+const testedVersions = ['8.0.21', '8.4.2', '9.6.0'];
 
 const stop = listenForStop();
 const { signal } = stop;

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: spool
-description: A task queue for work that must not overlap, on your MySQL or MariaDB.
+description: A task queue for work that must not overlap, on your MySQL, MariaDB or OceanBase.
 type: application
 version: 0.3.0
 appVersion: '0.3.0'
