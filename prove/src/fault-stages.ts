@@ -337,7 +337,7 @@ export const fullDiskStage: Stage = {
     const disk = SmallDisk.mount(diskMegabytes);
     if (disk === null) return skipped('mounting a small disk requires root');
     const fault: Fault = {
-      name: 'a full disk for 4 s',
+      name: "the database's disk is full for 4 s",
       durationMs: fullMs + 1_000,
       inject: async () => {
         disk.fill();

@@ -46,7 +46,7 @@ export const dequeueAndHangUp = async (
 };
 
 const hangUps = (calls: number, durationMs: number): Fault => ({
-  name: `${calls} clients that hang up on a dequeue`,
+  name: `${calls} clients disconnect during a dequeue`,
   durationMs,
   inject: async (context) => {
     for (let number = 0; number < calls; number += 1) {
@@ -86,7 +86,7 @@ const slowDown = async ({ network }: FaultContext, throughput: Throughput, durat
 
 /** COMMITs that take effect without a response, and COMMITs that do not, in turn. */
 export const cutEitherSide: Fault<FaultTarget> = {
-  name: '20 COMMITs cut before the server gets them or after its OK',
+  name: '20 connections break just before or after a COMMIT',
   durationMs: 2_000,
   inject: (context) => cutCommits(context, ['after', 'before']),
 };
@@ -94,17 +94,17 @@ export const cutEitherSide: Fault<FaultTarget> = {
 /** Faults between the service and its database. */
 export const networkFaults: readonly Fault[] = [
   {
-    name: 'every packet 40 ms late',
+    name: 'every packet to and from the database is 40 ms late',
     durationMs: 4_000,
     inject: (context) => slowDown(context, { delayMs: 40, pieceBytes: Number.POSITIVE_INFINITY }, 4_000),
   },
   {
-    name: 'packets of 200 bytes, each 2 ms late',
+    name: 'database traffic arrives in packets of 200 bytes, each 2 ms late',
     durationMs: 4_000,
     inject: (context) => slowDown(context, { delayMs: 2, pieceBytes: 200 }, 4_000),
   },
   {
-    name: 'every connection reset',
+    name: 'every database connection is reset',
     durationMs: 1_500,
     inject: async ({ network }) => {
       for (let time = 0; time < 5; time += 1) {
@@ -114,7 +114,7 @@ export const networkFaults: readonly Fault[] = [
     },
   },
   {
-    name: 'every connection half closed',
+    name: 'every database connection is half closed',
     durationMs: 1_000,
     inject: async ({ network }) => {
       network.halfClose();
@@ -122,17 +122,17 @@ export const networkFaults: readonly Fault[] = [
     },
   },
   {
-    name: '20 COMMITs cut before the server gets them',
+    name: '20 connections break before the database receives a COMMIT',
     durationMs: 2_000,
     inject: (context) => cutCommits(context, ['before']),
   },
   {
-    name: '20 COMMITs cut between the OK and the service',
+    name: '20 connections break before Spool receives the response to a COMMIT',
     durationMs: 2_000,
     inject: (context) => cutCommits(context, ['after']),
   },
   {
-    name: 'a COMMIT cut, and the database unreachable for that replica for 3 s',
+    name: 'a connection breaks at a COMMIT, and that replica cannot reconnect for 3 s',
     durationMs: 4_000,
     inject: async ({ installation }) => {
       installation.proxyOf(0).arm({ atStatement: 'COMMIT', side: 'after', keepsRefusing: true });
@@ -141,7 +141,7 @@ export const networkFaults: readonly Fault[] = [
     },
   },
   {
-    name: 'silence for 12 s, then all held data arrives',
+    name: 'the network to the database stalls for 12 s, and then delivers all data',
     durationMs: 13_000,
     inject: async ({ network }) => {
       network.freeze();
@@ -150,7 +150,7 @@ export const networkFaults: readonly Fault[] = [
     },
   },
   {
-    name: 'open connections silent for 9 s, new ones work',
+    name: 'open database connections stall for 9 s, while new connections work',
     durationMs: 10_000,
     inject: async ({ network }) => {
       network.freezeOpen();
@@ -205,12 +205,12 @@ export const replicaFaults: readonly Fault[] = [
     },
   },
   {
-    name: 'a replica stalled for 3 s (SIGSTOP)',
+    name: 'a replica is frozen for 3 s (SIGSTOP)',
     durationMs: 4_000,
     inject: ({ installation }) => stall((name) => installation.signalReplica(1, name), 3_000),
   },
   {
-    name: 'a replica stalled for 25 s, until its leases and locks have expired',
+    name: 'a replica is frozen for 25 s, until its leases and locks have expired',
     durationMs: stalledMs + 1_000,
     inject: ({ installation }) => stall((name) => installation.signalReplica(2, name), stalledMs),
   },
@@ -257,12 +257,12 @@ const openAllConnections = async ({ server }: FaultContext): Promise<Connection[
 export const databaseFaults: readonly Fault[] = [
   killedDatabase,
   {
-    name: 'the database stalled for 12 s (SIGSTOP)',
+    name: 'the database is frozen for 12 s (SIGSTOP)',
     durationMs: 13_000,
     inject: ({ server }) => stall((name) => server.signal(name), 12_000),
   },
   {
-    name: 'SIGKILL of everything',
+    name: 'SIGKILL of the database and every replica',
     durationMs: 8_000,
     inject: async ({ server, installation }) => {
       const { indexes } = installation;
@@ -272,7 +272,7 @@ export const databaseFaults: readonly Fault[] = [
     },
   },
   {
-    name: 'every connection lost, and none left (max_connections)',
+    name: 'all connections are lost, and the database refuses new ones (max_connections)',
     durationMs: 5_000,
     inject: (context) =>
       withGlobalVariable(context, ['max_connections', 60, 300], async () => {
@@ -283,7 +283,7 @@ export const databaseFaults: readonly Fault[] = [
       }),
   },
   {
-    name: 'the database read-only for 3 s',
+    name: 'the database is read-only for 3 s',
     durationMs: 4_000,
     inject: (context) => withGlobalVariable(context, ['read_only', 1, 0], () => pause(3_000)),
   },
@@ -321,12 +321,12 @@ const moveWriter = async ({ cluster }: ClusterContext): Promise<void> => {
 /** Faults of a cluster. */
 export const clusterFaults: readonly Fault<ClusterContext>[] = [
   {
-    name: 'SIGKILL of the writer',
+    name: 'SIGKILL of the Galera node that takes the writes',
     durationMs: 22_000,
     inject: (context) => killWriter(context, () => Promise.resolve()),
   },
   {
-    name: 'SIGKILL of the writer after COMMITs without a response',
+    name: 'SIGKILL of the writing Galera node, while COMMITs wait for their responses',
     durationMs: 22_000,
     inject: (context) =>
       killWriter(context, async () => {
@@ -337,7 +337,7 @@ export const clusterFaults: readonly Fault<ClusterContext>[] = [
       }),
   },
   {
-    name: 'the writer stalled for 12 s (SIGSTOP) and evicted by the others',
+    name: 'the writing Galera node is frozen for 12 s, and the other nodes evict it',
     durationMs: 22_000,
     inject: async ({ cluster }) => {
       const writer = await cluster.writer();
@@ -348,7 +348,7 @@ export const clusterFaults: readonly Fault<ClusterContext>[] = [
     },
   },
   {
-    name: `${moves} moves to another node while the writer lives`,
+    name: `the proxy moves the writes to another Galera node ${moves} times`,
     durationMs: 20_000,
     inject: async (context) => {
       for (let move = 0; move < moves; move += 1) {

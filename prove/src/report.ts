@@ -74,16 +74,28 @@ const table = (header: readonly string[], rows: readonly (readonly string[])[]):
 
 const violations: readonly { readonly name: string; readonly matches: (finding: Finding) => boolean }[] = [
   {
-    name: 'tasks lost after an acknowledgement, or duplicated (R13)',
+    name: 'accepted tasks that were lost or duplicated (R13)',
     matches: ({ rule, text }) => rule === 'R13' || (rule === 'audit' && /nowhere|Both/.test(text)),
   },
-  { name: 'two members of a thread in progress (R1)', matches: ({ rule }) => rule === 'R1' || rule === 'A1' },
-  { name: 'stale tokens accepted, or tokens that decrease (R12)', matches: ({ rule }) => rule === 'R12' },
-  { name: 'threads whose responses no order explains', matches: ({ rule }) => rule === 'order' },
-  { name: 'responses that differ from the oracle', matches: ({ rule }) => rule === 'model' },
-  { name: 'tasks that cannot be dequeued', matches: ({ rule }) => rule === 'stuck' },
   {
-    name: 'repairs by the reconciliation, and second leases refused by the key',
+    name: 'two tasks of one thread in progress at once (R1)',
+    matches: ({ rule }) => rule === 'R1' || rule === 'A1',
+  },
+  {
+    name: 'old lease tokens that were accepted, or tokens that decreased (R12)',
+    matches: ({ rule }) => rule === 'R12',
+  },
+  {
+    name: 'threads whose responses fit no possible order of the calls',
+    matches: ({ rule }) => rule === 'order',
+  },
+  { name: 'responses that differ from the model of the guarantees', matches: ({ rule }) => rule === 'model' },
+  {
+    name: 'tasks that were stuck, so that no worker could dequeue them',
+    matches: ({ rule }) => rule === 'stuck',
+  },
+  {
+    name: 'rows that Spool had to repair, or second leases that the database had to refuse',
     matches: ({ rule }) => rule === 'repaired' || rule === 'refused',
   },
   { name: 'inconsistencies found by the consistency check', matches: ({ rule }) => rule === 'audit' },
@@ -98,7 +110,7 @@ const violationsTable = ({ findings, counts }: RunTotals): string =>
     ['violation', 'count'],
     violations.map(({ name, matches }) => [name, number(findings.filter(matches).length)]),
   ) +
-  `\n\nThe run had ${number(counts.tasks)} tasks in ${number(counts.threads)} threads and free tasks; ${number(counts.undecided)} of these could not be decided.`;
+  `\n\nThe run had ${number(counts.tasks)} tasks in ${number(counts.threads)} histories. The checker could not decide ${number(counts.undecided)} of the histories.`;
 
 const verdictText = ({ stage, result }: StageRun): string => {
   const verdict = verdictOf(stage, result);
@@ -171,7 +183,7 @@ const outagesTable = (totals: RunTotals): string =>
 
 const longestOutagesTable = (totals: RunTotals): string =>
   table(
-    ['fault', 'longest time without a response, ms', 'without progress of a thread, ms'],
+    ['fault', 'longest time without any response, ms', 'longest time in which no thread advanced, ms'],
     byFault(totals).map(([fault, outages]) => [
       fault,
       number(Math.max(...outages.map(({ unavailableMs }) => unavailableMs))),
@@ -180,7 +192,7 @@ const longestOutagesTable = (totals: RunTotals): string =>
   );
 
 const detectedText = ({ controls }: RunTotals): string =>
-  `${controls.filter(({ isDetected }) => isDetected).length} of ${controls.length} deliberate bugs were detected, each for its own reason.`;
+  `${controls.filter(({ isDetected }) => isDetected).length} of ${controls.length} deliberate bugs were detected, each by the check that should find it.`;
 
 const controlsTable = ({ controls }: RunTotals): string =>
   table(

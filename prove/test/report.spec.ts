@@ -35,7 +35,7 @@ describe('The report', () => {
     const counts = { tasks: 700, operations: 1_200, threads: 40, undecided: 1 };
     const text = renderDetails([stageRun({ counts }), stageRun({ counts })], environment);
     expect(text).toContain(
-      'The run had 1,400 tasks in 80 threads and free tasks; 2 of these could not be decided.',
+      'The run had 1,400 tasks in 80 histories. The checker could not decide 2 of the histories.',
     );
     expect(text).toContain('| traffic | mariadb 10.11.19 | 7 | 60 | 1,200 | 0 | 0 | 0 | held |');
     expect(text).toContain('deadlock 6.');
@@ -47,9 +47,9 @@ describe('The report', () => {
       { rule: 'audit', text: 'Accepted, and nowhere to be found: task 5.' },
     ];
     const text = renderDetails([stageRun({ findings })], environment);
-    expect(text).toContain('| two members of a thread in progress (R1) | 1 |');
-    expect(text).toContain('| tasks lost after an acknowledgement, or duplicated (R13) | 1 |');
-    expect(text).toContain('| stale tokens accepted, or tokens that decrease (R12) | 0 |');
+    expect(text).toContain('| two tasks of one thread in progress at once (R1) | 1 |');
+    expect(text).toContain('| accepted tasks that were lost or duplicated (R13) | 1 |');
+    expect(text).toContain('| old lease tokens that were accepted, or tokens that decreased (R12) | 0 |');
     expect(text).toContain('**broken**, 2 findings');
   });
 
@@ -88,7 +88,7 @@ describe('The summary', () => {
   it('names only the stages that did not hold', () => {
     const broken = { ...stageRun({ findings: [{ rule: 'R1', text: 'two at once' }] }), seed: 8 };
     const text = renderSummary([stageRun({}), broken], environment);
-    expect(text).toContain('| two members of a thread in progress (R1) | 1 |');
+    expect(text).toContain('| two tasks of one thread in progress at once (R1) | 1 |');
     expect(text).toContain('1 of 2 stages held.');
     expect(text.match(/^\| traffic .*/gm)).toEqual([
       '| traffic | mariadb 10.11.19 | 8 | 60 | 100 | 0 | 0 | 0 | **broken**, 1 findings |',
