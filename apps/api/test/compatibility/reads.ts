@@ -31,6 +31,7 @@ export const pathsToRead = ({ paths }: OpenApi, tables: Tables, states: readonly
     tasks: ['tasks', 'dead_tasks', 'finished_tasks'].flatMap((table) => column(table, 'id')),
     queues,
     operations: column('operations', 'id'),
+    joins: column('joins', 'id'),
     operators: column('operators', 'id'),
     schedules: column('schedules', 'name'),
     'alert-channels': column('alert_channels', 'name'),

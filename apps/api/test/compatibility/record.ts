@@ -88,6 +88,11 @@ const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
     return written;
   });
   await database.query('ROLLBACK');
+  // A replica reports a slow queue only after very many tasks under a snapshot. This report is too old to count.
+  if ('slow_queues' in (await database.readTables()))
+    await database.query(`
+      INSERT INTO slow_queues (queue_id, slow_since, seen_at, read_ms)
+      SELECT MIN(id), NOW(3) - INTERVAL 2 HOUR, NOW(3) - INTERVAL 1 HOUR, 20 FROM queues`);
   return secrets;
 };
 

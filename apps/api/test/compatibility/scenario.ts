@@ -60,6 +60,7 @@ export class Scenario {
       await this.writeRetriedDeaths();
       await this.writePushAndAlerts();
     }
+    if (this.operations.has('getJoin')) await this.writeSteps();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
 
@@ -253,6 +254,25 @@ export class Scenario {
     await this.post('/v1/alert-silences', { durationMs: 100 * hourMs, reason: text });
     for (const [type, channel] of Object.entries(channels))
       await this.put(`/v1/alert-channels/${type}`, { type, queues: ['none-*'], ...channel });
+  }
+
+  /** A join that has ended, an open join that has grown by a follow-up, and a task that expires in four days. */
+  private async writeSteps(): Promise<void> {
+    for (const queue of ['steps', 'summaries']) await this.putQueue(queue);
+    const completeInJoin = async (name: string, followUps: readonly object[]): Promise<string> => {
+      const join = { name, task: { queue: 'summaries', type: name, payload: { text } }, waitForDead: true };
+      const batch = { tasks: [{ threadId: name, payload: 1 }], join };
+      const created = await this.post<{ join: { id: string } }>('/v1/queues/steps/tasks/batch', batch);
+      const request = { workerId: 'steps' };
+      const { tasks } = await this.post<{ tasks: LeasedTask[] }>('/v1/queues/steps/dequeue', request);
+      for (const { id, leaseToken } of tasks)
+        await this.post(`/v1/tasks/${id}/complete`, { leaseToken, followUps });
+      return created.join.id;
+    };
+    const ended = await completeInJoin('ended', []);
+    await this.untilRead<{ state: string }>(`/v1/joins/${ended}`, ({ state }) => state === 'closed');
+    await completeInJoin('grown', [{ payload: 2 }]);
+    await this.enqueue('steps', { threadId: 'expiring', ttlMs: 96 * hourMs });
   }
 
   private async writeSchedules(): Promise<void> {

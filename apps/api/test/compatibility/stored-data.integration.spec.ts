@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { SchedulerRegistry } from '@nestjs/schedule';
-import type { LeasedTask, Page, TaskDetail } from '@spool/contracts';
+import type { Join, LeasedTask, Page, TaskDetail } from '@spool/contracts';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { readConfig } from '../../src/config/config.js';
@@ -205,6 +205,18 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
       expect(Number(id)).toBeGreaterThan(highest('id', 'tasks', 'dead_tasks', 'finished_tasks'));
       expect(Number(leaseToken)).toBeGreaterThan(highest('token', 'leases'));
     }
+  });
+
+  it('enqueues the final task of each join that was open, once', async () => {
+    await runJobs();
+    const open = rowsOf('joins')
+      .map((row) => stored.reads[`/v1/joins/${String(row['id'])}`] as Join)
+      .filter(({ state }) => state === 'open');
+    const finalTasks = await dequeueAll();
+    expect(finalTasks.filter(({ queue }) => queue === 'summaries').map(({ type }) => type)).toEqual(
+      open.map(({ name: joinName }) => joinName),
+    );
+    await complete(finalTasks);
   });
 
   it('runs each schedule at the times that the release announced, and stays consistent', async () => {
