@@ -23,7 +23,7 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
   log(message: string, level?: LogLevel): void;
   /**
    * Adds a task that Spool enqueues if and only if it accepts the completion of this run (F1). Throws a TypeError for an
-   * invalid task, a RangeError beyond 1,000 tasks or 15 MiB, and an Error after the handler has ended.
+   * invalid task, a RangeError beyond 1,000 tasks or 4 MB, and an Error after the handler has ended.
    */
   followUp(this: void, task: FollowUp): void;
 }
