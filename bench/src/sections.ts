@@ -1,18 +1,20 @@
 /** The sections of docs/performance.md in their order, each with the text above its tables. */
 export const sections = {
   'Ordinary calls':
-    'Each product is used as its README shows it: a caller enqueues one task and waits for the response, and the ' +
-    "product's own worker runs the tasks. Callers that can repeat safely use `idempotencyKeys` with Spool, and a " +
-    "job id with a peer. Spool's client merges concurrent enqueues; plain REST sends one request per task.",
+    'These workloads use each product as its README shows. A caller enqueues one task and waits for the response, ' +
+    "and the product's own worker runs the tasks. In the rows with idempotency keys, Spool's client has " +
+    "`idempotencyKeys` turned on, and a peer gets a job id with each task. Spool's client merges concurrent " +
+    'enqueues into batches. The rows for plain REST send one request per task.',
   'Batches and a single thread':
-    'Tasks are enqueued 500 at a time, and then drained. Spool drains batches with four workers at concurrency 250. ' +
-    'In a single thread, no task runs beside another.',
+    'These workloads first enqueue all tasks, 500 per call, and then drain the queue. Spool drains with four ' +
+    'workers at concurrency 250. A single thread is the slowest case, because each task waits for the task before it.',
   'Under an open snapshot':
-    'A dump or a long query keeps a snapshot open, and InnoDB cannot purge deleted index entries meanwhile. A step ' +
-    'is one enqueue, dequeue and complete, and its time is the mean. The rate of batches covers both their enqueue ' +
-    'and their drain.',
+    'A backup or a long query keeps a snapshot of the database open. InnoDB cannot purge deleted index entries ' +
+    'during that time, which slows down reads. A step is one enqueue, one dequeue and one completion, and the table ' +
+    'shows the mean time of a step. The rate of batches includes both the enqueue and the drain.',
   'Latency, backlogs, failures and push':
-    'Latency is measured at half of the peak rate, from the response to an enqueue until a worker has the task.',
+    'Latency is the time from the response to an enqueue until a worker has the task. The benchmark measures ' +
+    'latency at half of the peak rate.',
 };
 
 /** The heading of a section. */

@@ -119,9 +119,9 @@ export const largeJoin: Workload<SpoolSide> = {
         without,
         within,
         ratioReading('in a join ÷ without', within, without),
-        { metric: 'from the last item to the final task', unit: 'ms', value: closingMs },
-        { metric: 'peak of the service without a join', unit: 'MB', value: plain.peakMb },
-        { metric: 'peak of the service with a join', unit: 'MB', value: joined.peakMb },
+        { metric: 'from the last completion until the final task runs', unit: 'ms', value: closingMs },
+        { metric: 'peak memory of the service without a join', unit: 'MB', value: plain.peakMb },
+        { metric: 'peak memory of the service with a join', unit: 'MB', value: joined.peakMb },
       ]),
       violations: [warm, plain, joined].flatMap(({ violations }) => violations),
     };

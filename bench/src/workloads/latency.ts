@@ -148,12 +148,16 @@ export const mixed: Workload<SpoolSide> = {
     const commitsMs = await probe.stop();
     return {
       readings: sized(secondsText(seconds), [
-        { metric: 'peak', unit: 'tasks/s', value: peak.perSecond },
-        { metric: 'to the worker, p50', unit: 'ms', value: quantile(delays.delaysMs, 0.5) },
-        { metric: 'to the worker, p99', unit: 'ms', value: quantile(delays.delaysMs, 0.99) },
-        { metric: 'one commit meanwhile, p50', unit: 'ms', value: quantile(commitsMs, 0.5) },
-        ...memoryReading('API memory before', memoryBefore),
-        ...memoryReading('API memory after', side.api.memoryMb()),
+        { metric: 'peak rate', unit: 'tasks/s', value: peak.perSecond },
+        { metric: 'latency, p50', unit: 'ms', value: quantile(delays.delaysMs, 0.5) },
+        { metric: 'latency, p99', unit: 'ms', value: quantile(delays.delaysMs, 0.99) },
+        {
+          metric: 'time of a database commit under that load, p50',
+          unit: 'ms',
+          value: quantile(commitsMs, 0.5),
+        },
+        ...memoryReading('memory of the service before', memoryBefore),
+        ...memoryReading('memory of the service after', side.api.memoryMb()),
       ]),
       violations: [...peak.violations, ...delays.violations],
     };
@@ -175,7 +179,7 @@ export const hour: Workload<SpoolSide> = {
       const { delaysMs, violations } = await measureDelays(phase, hourTasksPerSecond);
       const readings = [
         ...processorTime(delaysMs.length),
-        ...memoryReading('API memory', side.api.memoryMb()),
+        ...memoryReading('memory of the service', side.api.memoryMb()),
       ];
       parts[`part ${part}`] = { readings: sized(secondsText(phase.seconds), readings), violations };
     }

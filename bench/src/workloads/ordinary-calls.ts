@@ -55,7 +55,7 @@ const measureCalls = async (
     await parts.enqueue('enqueued by one caller', nextTasks(loneCount), 1, add),
     await parts.enqueue(`enqueued by ${callers} callers`, nextTasks(count), callers, add),
     await parts.enqueue(
-      `enqueued by ${callers} callers that can repeat safely`,
+      `enqueued by ${callers} callers with idempotency keys`,
       nextTasks(count),
       callers,
       (task) => side.addRepeatably(task),

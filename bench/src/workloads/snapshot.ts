@@ -94,7 +94,7 @@ const snapshotWorkload = (title: string, shape: Shape): Workload<SpoolSide> => (
       return await measure('under the snapshot');
     });
     const steps = `${stepCount.toLocaleString('en')} steps`;
-    const later = `after ${tasksText(passed)} passed`;
+    const later = `after ${tasksText(passed)} ran`;
     return {
       readings: [
         ...sized(steps, [before.step]),

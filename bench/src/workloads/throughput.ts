@@ -246,7 +246,7 @@ export const lapses: Workload<SpoolSide> = {
     return {
       readings: [
         {
-          metric: 'until the last is swept',
+          metric: 'until Spool has ended the last lease',
           unit: 'ms',
           value: Date.now() - lapsesAtMs,
           size: tasksText(count),
