@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
@@ -15,6 +15,16 @@ describe('A file of settings', () => {
 
   it.each(['B: 2', 'B=pass#word', 'B="open', 'B="x"y', 'B'])('is refused at the line %j', (line) => {
     expect(() => parseSettings(`A=1\n${line}\nC=3\n`)).toThrow('Line 2 is not NAME=value');
+  });
+
+  it('is read as docs/reference/settings.md shows it', () => {
+    const page = readFileSync(new URL('../../docs/reference/settings.md', import.meta.url), 'utf8');
+    const [, example = ''] = /^```ini\n(.*?)^```$/ms.exec(page) ?? [];
+    expect(parseSettings(example)).toEqual({
+      PORT: '8080',
+      DATABASE_URL: 'mysql://spool@db.example/spool',
+      SPOOL_DATABASE_PASSWORD: 'correct #horse',
+    });
   });
 });
 
