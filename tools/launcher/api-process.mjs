@@ -110,7 +110,7 @@ function describe(error, host, port) {
       return `This user may not use port ${port} on ${host}. Choose another port, such as PORT=3000`;
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
-      return `HOST=${host} is not an address of this machine. 127.0.0.1 serves this machine only, 0.0.0.0 all others too.`;
+      return `HOST=${host} is not an address of this machine. Use 127.0.0.1 to serve only this machine, or 0.0.0.0 to serve other machines too.`;
     default:
       return `Cannot listen on ${host}:${port}: ${error.message}`;
   }

@@ -40,9 +40,12 @@ export async function openInstallation(installation, options) {
       writeFileSync(path.join(dataDirectory, '.gitignore'), '*\n');
     accessSync(dataDirectory, constants.W_OK);
   } catch (cause) {
-    throw new Error(`Spool cannot write to its data folder; SPOOL_DATA_DIR names another. ${String(cause)}`, {
-      cause,
-    });
+    throw new Error(
+      `Spool cannot write to its data folder; set SPOOL_DATA_DIR to use another folder. ${String(cause)}`,
+      {
+        cause,
+      },
+    );
   }
   const { url, release } = await usePrivateDatabase(dataDirectory, options);
   return { environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8,::1', ...environment, DATABASE_URL: url }, release };

@@ -34,7 +34,7 @@ const printSchema = ({ applied, missing, newer, isTooNew }: Schema): void => {
     print(
       newer.length === 0
         ? 'The schema is current.'
-        : 'The schema is newer, and this version may serve with it.',
+        : 'The schema is newer than this version, but this version can run on it.',
     );
 };
 
@@ -51,7 +51,9 @@ const readRevertible = async (sql: Sql): Promise<string> => {
   const { applied, newer } = await readSchema(sql);
   const newest = applied.at(-1);
   if (newer.length > 0)
-    throw new ConfigError(`First revert, with the version that introduced it: ${newer.join(', ')}.`);
+    throw new ConfigError(
+      `A newer version of Spool added these migrations. Use that version to revert them first: ${newer.join(', ')}.`,
+    );
   if (newest === undefined || applied.length <= irreversibleMigrations)
     throw new ConfigError(
       'The first migrations are not reverted, since their tables hold all data: drop the database instead.',

@@ -15,14 +15,14 @@ export const durationArgument = (text: string): number => valueOf(durationText.s
 
 /** Parses a whole number. */
 export const wholeNumberArgument = (text: string): number => {
-  if (!/^[0-9]{1,15}$/.test(text)) throw new InvalidArgumentError('It is a whole number.');
+  if (!/^[0-9]{1,15}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
   return Number(text);
 };
 
 /** Parses a number. */
 export const numberArgument = (text: string): number => {
   const value = Number(text);
-  if (text.trim() === '' || !Number.isFinite(value)) throw new InvalidArgumentError('It is a number.');
+  if (text.trim() === '' || !Number.isFinite(value)) throw new InvalidArgumentError('It must be a number.');
   return value;
 };
 
@@ -33,7 +33,7 @@ export const timeArgument = (text: string): string => {
   if (length === undefined) return new Date(valueOf(timestampIn.safeParse(text))).toISOString();
   const ms = durationArgument(length);
   const time = new Date(Date.now() + (sign === '-' ? -ms : ms));
-  if (Number.isNaN(time.getTime())) throw new InvalidArgumentError('A time lies between 1970 and 9999.');
+  if (Number.isNaN(time.getTime())) throw new InvalidArgumentError('The time must be between 1970 and 9999.');
   return time.toISOString();
 };
 
@@ -62,7 +62,7 @@ export const subcommand = (parent: Command, usage: string, description: string):
 const refuseUnknownCommand = ({ parent, args: [unknown] }: Command): void => {
   if (parent === null || unknown === undefined) return;
   const known = parent.commands.map((command) => command.name()).join(', ');
-  parent.error(`error: unknown command '${unknown}' of spool ${parent.name()}; it has ${known}`);
+  parent.error(`error: unknown command '${unknown}' of spool ${parent.name()}; its commands are ${known}`);
 };
 
 /** Adds a command that prints a list. The command `list` is the default of its group. */
@@ -71,9 +71,14 @@ export const listCommand = (parent: Command, usage: string, description: string)
   const command = parent
     .command(usage, { isDefault })
     .description(description)
-    .option('-n, --limit <number>', 'how many', wholeNumberArgument, limits.defaultListItems)
-    .option('--all', 'the whole list')
-    .option('--cursor <cursor>', 'continue where a list ended');
+    .option(
+      '-n, --limit <number>',
+      'the max number of items to list',
+      wholeNumberArgument,
+      limits.defaultListItems,
+    )
+    .option('--all', 'list all items')
+    .option('--cursor <cursor>', 'continue a list from the cursor that it printed');
   return isDefault ? command.allowExcessArguments().hook('preAction', refuseUnknownCommand) : command;
 };
 
@@ -109,7 +114,7 @@ async function* whileRead<Item>(
   const describe = (): string =>
     cursor === null
       ? 'The list is incomplete.'
-      : `Listed: ${formatCounted(count, 'item')}. Go on with --cursor ${cursor}`;
+      : `Listed: ${formatCounted(count, 'item')}. Continue with --cursor ${cursor}`;
   output.terminal.ending.describe = describe;
   try {
     for await (const page of pages) {
@@ -167,5 +172,5 @@ export const printList = async <Item>(
   }
   if (output.isLost) return;
   if (count === 0) output.note(nextCursor === null ? 'There are none.' : 'None were found so far.');
-  if (nextCursor !== null) output.note(`There are more: --all, or --cursor ${nextCursor}`);
+  if (nextCursor !== null) output.note(`There are more: use --all, or --cursor ${nextCursor}`);
 };

@@ -67,7 +67,7 @@ export const readProfiles = async (terminal: Terminal): Promise<Profile[]> => {
     throw usageError(`${messageOf(error)}\nCorrect or delete this file of profiles.`);
   });
   if (Array.isArray(parsed) && parsed.every(isProfile)) return parsed;
-  throw usageError(`${file} is no list of objects with "name" and "url": correct or delete it.`);
+  throw usageError(`${file} is not a list of objects with "name" and "url": correct or delete it.`);
 };
 
 /** Replaces the user's profiles, whole or not at all. */
@@ -129,7 +129,7 @@ const withoutSlash = (url: string): string => url.replace(/\/+$/, '');
 const checkKey = (text: string, origin: string): string => {
   const key = text.trim();
   if (/^[!-~]*$/.test(key)) return key;
-  throw usageError(`${origin} has more than an API key: it takes the key alone, on one line.`);
+  throw usageError(`${origin} must contain only the API key, on one line.`);
 };
 
 /** Reads the API key of a file. Throws a usage error if the file has anything else. */
@@ -154,7 +154,7 @@ const readFirstCredentials = async (environment: NodeJS.ProcessEnv): Promise<Cre
 export const checkUrl = (url: string): string => {
   const parsed = URL.canParse(url) ? new URL(url) : null;
   if (parsed === null || !/^https?:$/.test(parsed.protocol))
-    throw usageError(`"${url}" is no address of Spool: give one such as ${defaultUrl}.`);
+    throw usageError(`"${url}" is not an http or https URL: give an address such as ${defaultUrl}.`);
   return withoutSlash(url);
 };
 
@@ -253,7 +253,7 @@ export const withContext =
         : '';
       if (error instanceof SpoolConnectionError)
         throw new CommandError(
-          `Spool cannot be reached at ${url}${reasonOf(error)}. Does it run there?${effect}`,
+          `Spool cannot be reached at ${url}${reasonOf(error)}. Is it running at that address?${effect}`,
           exitCodes.unreachable,
         );
       throw isUnknown && error instanceof SpoolTimeoutError ? endedEarly(error, effect.trim()) : error;

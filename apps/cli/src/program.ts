@@ -68,10 +68,10 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     .version(version, given.includes('-V') ? '-V, --version' : '--version')
     .option(
       '--url <url>',
-      'the address of Spool (default: that of the server of this folder, or http://127.0.0.1:3000)',
+      'the address of Spool (default: the server that was started in this folder, or http://127.0.0.1:3000)',
     )
     .option('--api-key-file <file>', 'a file with the API key')
-    .option('--profile <profile>', 'the address and the key of a profile')
+    .option('--profile <profile>', 'use the address and the key of this profile')
     .option('--env-file <file>', 'a file with settings (default: spool.env, if there is one)')
     .option('--json', 'JSON for scripts instead of tables')
     .configureHelp({ showGlobalOptions: true })

@@ -4,7 +4,7 @@ export const shown = (value: unknown): string =>
 /** Returns a duration that may be 0, a fraction or Infinity. Throws a RangeError for anything else. */
 export const duration = (name: string, value: unknown): number => {
   if (typeof value === 'number' && value >= 0) return value;
-  throw new RangeError(`"${name}" is a number of milliseconds from 0 to Infinity, not ${shown(value)}.`);
+  throw new RangeError(`"${name}" must be a number of milliseconds from 0 to Infinity, not ${shown(value)}.`);
 };
 
 /** Timers take digits for their number, and programs pass variables of the environment as they are. */
@@ -15,7 +15,9 @@ export const fromDigits = <Value>(value: Value): Value | number =>
 export const positiveDuration = (name: string, value: unknown): number => {
   const durationMs = fromDigits(value);
   if (typeof durationMs === 'number' && durationMs > 0) return durationMs;
-  throw new RangeError(`"${name}" is a number of milliseconds above 0, or Infinity, not ${shown(value)}.`);
+  throw new RangeError(
+    `"${name}" must be a number of milliseconds above 0, or Infinity, not ${shown(value)}.`,
+  );
 };
 
 /** `setTimeout` fires at once for a longer delay. */

@@ -99,7 +99,7 @@ export class SpoolTimeoutError extends Error {
     super(
       taskId === null
         ? `No response within ${timeoutMs} ms.`
-        : `No end of task ${taskId} was seen within ${timeoutMs} ms. Wait for it again; do not enqueue it again.`,
+        : `Task ${taskId} was not seen to end within ${timeoutMs} ms. Wait for it again; do not enqueue it again.`,
     );
   }
 }
@@ -117,7 +117,7 @@ export class NotSerializableError extends TypeError {
     readonly path: string,
     reason: string,
   ) {
-    super(`${path} has no JSON text. It ${reason}.`);
+    super(`${path} cannot be sent as JSON. It ${reason}.`);
   }
 }
 

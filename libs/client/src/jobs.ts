@@ -239,7 +239,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     if (!isDefined && queue !== undefined) return undefined;
     if (!isDefined)
       throw new RangeError(
-        `No job has the type "${type}": define it, or name the "queue" of the task. Defined are: ${Object.keys(this.definitions).join(', ')}.`,
+        `No job has the type "${type}": define it, or name the "queue" of the task. The defined types are: ${Object.keys(this.definitions).join(', ')}.`,
       );
     const parsed = this.#definitionOf(type).payload['~standard'].validate(asStored(payload, 'payload'));
     const check = (result: StandardSchemaV1.Result<unknown>) => void valueIn(result, type, 'payload');
@@ -258,7 +258,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     const definition = Object.hasOwn(this.definitions, type) ? this.definitions[type] : undefined;
     if (definition !== undefined) return definition;
     throw new RangeError(
-      `No job has the type "${type}". Defined are: ${Object.keys(this.definitions).join(', ')}.`,
+      `No job has the type "${type}". The defined types are: ${Object.keys(this.definitions).join(', ')}.`,
     );
   }
 

@@ -89,7 +89,8 @@ export class Tasks {
     options?: CallOptions,
   ): Promise<{ tasks: EnqueuedTask[]; join: { id: string } }> {
     // Spool would take the batch, and no final task would ever come.
-    if (!isRecord(join)) throw new TypeError('Pass the join third: enqueueJoin(queue, tasks, { task }).');
+    if (!isRecord(join))
+      throw new TypeError('Pass the join as the third argument: enqueueJoin(queue, tasks, { task }).');
     const request = { params: { queue }, body: { tasks, join } };
     const response = await this.transport.call(
       routes.enqueueBatch,

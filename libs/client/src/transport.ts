@@ -154,7 +154,8 @@ const fillPath = (path: string, parameters: PathParameters): string =>
   path.replaceAll(/:([A-Za-z]+)/g, (_, name: string) => {
     const value = parameters[name];
     if (value === undefined || value === '') throw new TypeError(`"${name}" is missing from ${path}.`);
-    if (isDotSegment(value)) throw new TypeError(`"${name}" cannot be "${value}": no URL path can carry it.`);
+    if (isDotSegment(value))
+      throw new TypeError(`"${name}" cannot be "${value}": that value is not possible in a URL path.`);
     return encodeURIComponent(value);
   });
 
@@ -184,7 +185,7 @@ const sentBodyOf = (route: Route, id: Asked['id'], body: unknown): SentBody => (
 const assertWithinLimit = (route: Route, body: string): void => {
   const maxBytes = bodyBytesOf(route);
   if (utf8Bytes(body, maxBytes) <= maxBytes) return;
-  const detail = `The body of this call may have ${maxBytes} bytes: send less at once, or a reference to data stored elsewhere.`;
+  const detail = `The body of this call may have at most ${maxBytes} bytes: send less at once, or a reference to data stored elsewhere.`;
   throw localProblem('payload_too_large', 'Payload Too Large', detail);
 };
 

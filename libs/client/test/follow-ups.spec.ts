@@ -96,7 +96,7 @@ describe('A follow-up', () => {
       ended = task;
       const add = (next: unknown) => () => task.followUp(next as never);
       expect(add({ payload: new Map() })).toThrow(NotSerializableError);
-      expect(add({ type: 'ship' })).toThrow('/payload has no JSON text');
+      expect(add({ type: 'ship' })).toThrow('/payload cannot be sent as JSON');
       expect(add([{ payload: 1 }])).toThrow('is one task');
       expect(add({ payload: 1, priority: 10 })).toThrow('priority');
       expect(add({ payload: 1, delayMs: Number.NaN })).toThrow(RangeError);

@@ -38,7 +38,7 @@ describe('A typed job', () => {
     const orders = jobs.queue(spool.client, 'orders');
     await expect(orders.enqueue('ship', { on: 1 })).rejects.toThrow('The payload of "ship" is invalid: on: ');
     await expect(orders.enqueueBatch([{ type: 'toString', payload: 1 }])).rejects.toThrow(
-      'Defined are: ship, note.',
+      'The defined types are: ship, note.',
     );
     await expect(orders.enqueue('note', new Date())).rejects.toBeInstanceOf(JobValidationError);
     expect(spool.tasks()).toEqual([]);

@@ -110,7 +110,7 @@ describe('A worker on a queue with lookahead', () => {
 
   it.each([-1, 251, 1.5])('refuses the option %p', (lookahead) => {
     expect(() => startWorker(recording(), { lookahead })).toThrow(
-      '"lookahead" is a whole number from 0 to 250',
+      '"lookahead" must be a whole number from 0 to 250',
     );
   });
 

@@ -100,7 +100,7 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     const { graceMs = 0 } = options;
     if (typeof graceMs !== 'number' || !(graceMs >= 0))
       throw new RangeError(
-        `"graceMs" is a number of milliseconds from 0 to Infinity, not the ${typeof graceMs} ${graceMs}.`,
+        `"graceMs" must be a number of milliseconds from 0 to Infinity, not the ${typeof graceMs} ${graceMs}.`,
       );
   }
 

@@ -39,13 +39,13 @@ const offersNoTls = (error: unknown): boolean =>
 const tlsAdviceOn = (error: Error): string | null => {
   const code: unknown = Reflect.get(error, 'code');
   if (offersNoTls(error))
-    return 'It offers no TLS: give it a certificate, or set SPOOL_DATABASE_TLS=off and ask for none in DATABASE_URL.';
+    return 'It offers no TLS: give it a certificate, or set SPOOL_DATABASE_TLS=off and remove the TLS options from DATABASE_URL.';
   if (/insecure transport/i.test(error.message))
-    return 'It takes encrypted connections alone: set SPOOL_DATABASE_TLS.';
+    return 'It accepts only encrypted connections: set SPOOL_DATABASE_TLS.';
   // A connection that is lost during the handshake has the same code; that is temporary.
   if (code !== 'HANDSHAKE_SSL_ERROR' || !/certificate/i.test(error.message)) return null;
   if (/altnames|does not match/i.test(error.message))
-    return 'Its certificate is for another name: write that name in DATABASE_URL, or ask for no more than verify-ca there and in SPOOL_DATABASE_TLS.';
+    return 'Its certificate is for another name: write that name in DATABASE_URL, or lower the TLS mode to verify-ca in both DATABASE_URL and SPOOL_DATABASE_TLS.';
   return 'SPOOL_DATABASE_TLS_CA must hold the authority that signed the certificate of the database.';
 };
 

@@ -71,7 +71,7 @@ class UnknownOutcome extends SpoolError {
   constructor(cause: unknown) {
     super(
       'unavailable',
-      'The database was lost in the moment of the commit: this may have taken effect. Look before you send it again.',
+      'The connection to the database was lost during the commit: this may have taken effect. Check before you send it again.',
       { retryAfterSeconds: 1, cause },
     );
   }
@@ -86,7 +86,7 @@ export const mayBeOneCallersFault = (error: unknown): boolean =>
 
 const unavailableDetails: Readonly<Record<DatabaseErrorKind, string>> = {
   deadlock: 'Other transactions kept colliding with this one: try again shortly.',
-  'lock-timeout': 'Another transaction holds what this one needs: try again shortly.',
+  'lock-timeout': 'Another transaction holds a lock that this request needs: try again shortly.',
   interrupted: 'The database keeps ending the statement: try again shortly.',
   'connection-lost': 'The connection to the database keeps breaking: try again shortly.',
   unreachable: 'The database cannot be reached: try again shortly.',
@@ -101,7 +101,7 @@ const unavailableDetails: Readonly<Record<DatabaseErrorKind, string>> = {
 const refusedByDatabase = (error: unknown): SpoolError =>
   new SpoolError(
     'internal_error',
-    `${adviceOn(error)}. Nothing took effect, and it does not help to repeat this before that is changed.`,
+    `${adviceOn(error)}. Nothing took effect, and a retry will fail until the cause is fixed.`,
     { cause: error },
   );
 

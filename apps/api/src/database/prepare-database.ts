@@ -82,7 +82,7 @@ export interface Preparation {
 const requireCompatible = ({ newer, isTooNew }: Schema): void => {
   if (!isTooNew) return;
   throw new ConfigError(
-    `The database has a schema that this version cannot serve with (${newer.join(', ')}): start a newer version.`,
+    `The database has a schema that is too new for this version (${newer.join(', ')}): start a newer version.`,
   );
 };
 

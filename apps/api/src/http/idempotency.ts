@@ -32,7 +32,7 @@ export const readIdempotency = (
   const key = headers['idempotency-key'];
   if (key === undefined) return null;
   if (typeof key !== 'string' || !idempotencyKeyForm.test(key)) {
-    const message = `An Idempotency-Key has 1 to ${limits.idempotencyKeyCharacters} characters of printable ASCII, such as a UUID.`;
+    const message = `An Idempotency-Key must have 1 to ${limits.idempotencyKeyCharacters} characters of printable ASCII, such as a UUID.`;
     throw validationFailed([{ path: '/headers/idempotency-key', message }]);
   }
   const credentials = headers.authorization ?? readSessionToken(headers.cookie) ?? '';
@@ -47,7 +47,7 @@ export const readIdempotency = (
 export const keyReused = (): SpoolError =>
   new SpoolError(
     'idempotency_key_reused',
-    'A request with this Idempotency-Key took effect, with another address, body or secret: send a new key for a new request.',
+    'This Idempotency-Key was already used for a request with a different URL, body or secret: send a new key for a new request.',
   );
 
 /**

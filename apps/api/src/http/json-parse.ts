@@ -56,7 +56,7 @@ const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void 
     const issues = error.extras.errors ?? [];
     throw validationFailed(issues.map((issue) => ({ ...issue, path: `${path}${issue.path}` })));
   }
-  throw invalidBody('A member is here twice: send each member once.', path);
+  throw invalidBody('A field appears twice: send each field once.', path);
 };
 
 /** The members of a task that hold any JSON value. */

@@ -222,13 +222,13 @@ export class JsonScan {
     this.item = null;
     this.items.push(item);
     if (item.end - item.start <= limits.itemBodyBytes) return;
-    const message = `An item of a batch may have ${limits.itemBodyBytes / 1_048_576} MiB: store its data elsewhere and send a reference.`;
+    const message = `An item of a batch may have at most ${limits.itemBodyBytes / 1_048_576} MiB: store its data elsewhere and send a reference.`;
     throw payloadTooLarge([{ path: item.path, message }]);
   }
 
   private open(isArray: boolean): void {
     if (this.depth >= mostLevels) {
-      const message = `Nesting may go ${limits.payloadLevels} levels deep: flatten the value.`;
+      const message = `A value may be nested at most ${limits.payloadLevels} levels deep: flatten the value.`;
       throw validationFailed([{ path: this.path(), message }]);
     }
     const level = (this.levels[this.depth] ??= {
@@ -260,7 +260,7 @@ export class JsonScan {
     if (this.purpose !== 'duplicates') return;
     const key = this.keyOf(level);
     if (level.keys.has(key)) {
-      const message = `"${key.slice(0, shownKeyCharacters)}" is here twice: send each member once.`;
+      const message = `"${key.slice(0, shownKeyCharacters)}" appears twice: send each field once.`;
       throw validationFailed([{ path: this.path(), message }]);
     }
     level.keys.add(key);

@@ -32,17 +32,19 @@ const integer = { type: 'integer' };
 const requestHeaders = {
   'X-Request-Id': {
     schema: text,
-    description: 'Kept as the id of the request, if it is a plain one of up to 64 characters.',
+    description:
+      'Spool uses this value as the id of the request, if the value is plain text of up to 64 characters.',
   },
   'Spool-Dequeue-Id': { schema: text, description: 'A random id by which the call can be cancelled.' },
   'Idempotency-Key': {
     schema: { ...text, pattern: idempotencyKeyForm.source },
-    description: 'For 24 hours, a repetition with this key has no effect and gets the first response.',
+    description: 'For 24 hours, a repeated request with this key has no effect and gets the first response.',
   },
   'If-Match': { schema: text, description: 'Writes only if the resource has this `ETag`.' },
   'If-None-Match': {
     schema: text,
-    description: 'A read with the present `ETag` gets 304. A write with `*` only creates.',
+    description:
+      'A read with the current `ETag` gets 304. A write with `*` succeeds only if the resource does not exist yet.',
   },
   traceparent: {
     schema: text,
@@ -57,7 +59,7 @@ const responseHeaders = {
     description: 'The version of a queue’s or a schedule’s configuration, else a hash of the body.',
   },
   Location: { schema: text, description: 'The path of the created resource.' },
-  'Retry-After': { schema: integer, description: 'The seconds to wait before a repetition.' },
+  'Retry-After': { schema: integer, description: 'The seconds to wait before a retry.' },
   'RateLimit-Limit': { schema: integer, description: 'The requests per second, where a limit is set.' },
   'RateLimit-Remaining': { schema: integer, description: 'The requests that may be sent at once.' },
   'RateLimit-Reset': { schema: integer, description: 'The seconds until the whole allowance is back.' },
@@ -263,7 +265,7 @@ const openApiDocument = (): Section => {
     info: {
       title: 'Spool',
       version: '1',
-      description: 'A task queue whose threads keep related work in single file.',
+      description: 'A task queue that runs related tasks one at a time.',
       contact: { name: 'The operators of this installation' },
       license: { name: 'MIT', identifier: 'MIT' },
     },

@@ -100,7 +100,7 @@ const strayMark = (place: Pointer) =>
   validationFailed([
     {
       path: pointerText(place),
-      message: `"${redactionMark}" stands for a value that is hidden, but none is hidden here: send the value itself.`,
+      message: `"${redactionMark}" stands for a value that is hidden, but the stored data has no hidden value at this place: send the real value.`,
     },
   ]);
 

@@ -100,9 +100,11 @@ describe('The scan', () => {
     const nested = (levels: number) => `${'['.repeat(levels)}${']'.repeat(levels)}`;
     expect(scanRefusalOf(nested(limits.payloadLevels + 5))).toBeNull();
     expect(scanRefusalOf(nested(limits.payloadLevels + 6))).toMatch(
-      /^(\/0){105} Nesting may go 100 levels deep/,
+      /^(\/0){105} A value may be nested at most 100 levels deep/,
     );
-    expect(scanRefusalOf('['.repeat(1_000_000), 'one', 65_536)).toContain('Nesting may go 100 levels deep');
+    expect(scanRefusalOf('['.repeat(1_000_000), 'one', 65_536)).toContain(
+      'A value may be nested at most 100 levels deep',
+    );
   });
 
   it('bounds the number of values of one body, and of each item of a batch', () => {
@@ -132,7 +134,9 @@ describe('The scan', () => {
     const lists = ['a', 'b', 'c'].map((name) => `"${name}":${list(1_000)}`).join(',');
     expect(scanRefusalOf(`{${lists}}`, 'batch', 65_536)).toBe('/c This must have at most 1000 items.');
     const large = JSON.stringify({ items: [1, 'x'.repeat(limits.itemBodyBytes)] });
-    expect(scanRefusalOf(large, 'batch', 65_536)).toMatch(/^\/items\/1 An item of a batch may have 4 MiB/);
+    expect(scanRefusalOf(large, 'batch', 65_536)).toMatch(
+      /^\/items\/1 An item of a batch may have at most 4 MiB/,
+    );
   });
 
   it('finds the items of a batch with their members, however the bytes arrive', () => {
@@ -209,7 +213,7 @@ describe('A member that is there twice', () => {
     ['{"a":1,"\\u0061":2}', '/a'],
     ['{"__proto__":1,"__proto__":2}', '/__proto__'],
   ])('is refused with its path: %s', async (text, path) => {
-    expect(await refusalOf(text)).toMatch(`${path} "${path.split('/').at(-1)}" is here twice`);
+    expect(await refusalOf(text)).toMatch(`${path} "${path.split('/').at(-1)}" appears twice`);
   });
 
   it('is no member of another object, and no text', async () => {
@@ -233,7 +237,7 @@ describe('A large batch', () => {
 
   it.each([
     ['{"a":tru}', '/items/1 The body is not valid JSON'],
-    ['{"a":1,"a":2}', '/items/1/a "a" is here twice'],
+    ['{"a":1,"a":2}', '/items/1/a "a" appears twice'],
     ['1 2', '/items/1 The body is not valid JSON'],
     ['', 'The body is not valid JSON'],
     ['1]', 'The body is not valid JSON'],
@@ -244,7 +248,7 @@ describe('A large batch', () => {
 
   it('is refused for two lists of one name', async () => {
     const text = `{"items":[${JSON.stringify(filler)}],"items":[1]}`;
-    expect(await refusalOf(text, 'batch')).toContain('/items "items" is here twice');
+    expect(await refusalOf(text, 'batch')).toContain('/items "items" appears twice');
   });
 
   it('lets other work run between its items', async () => {

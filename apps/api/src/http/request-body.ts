@@ -12,8 +12,8 @@ const tooLarge = (mostBytes: number): SpoolError =>
   new SpoolError(
     'payload_too_large',
     mostBytes < mebibyte
-      ? `The body of this request may have ${mostBytes / 1024} KiB.`
-      : `The body of this request may have ${mostBytes / mebibyte} MiB${mostBytes === limits.requestBodyBytes ? ': send smaller batches' : ''}.`,
+      ? `The body of this request may have at most ${mostBytes / 1024} KiB.`
+      : `The body of this request may have at most ${mostBytes / mebibyte} MiB${mostBytes === limits.requestBodyBytes ? ': send smaller batches' : ''}.`,
   );
 
 /** The minimum rate at which a body must arrive, except for its last part. */

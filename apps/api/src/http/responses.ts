@@ -66,7 +66,7 @@ export const checkPrecondition = (precondition: Precondition, { noun, version }:
     case 'versions': {
       if (version !== null && precondition.tags.includes(entityTagOf(version))) return;
       const found = version === null ? `the ${noun} does not exist` : `it has version ${version}`;
-      throw new SpoolError('precondition_failed', `If-Match does not hold: ${found}.`);
+      throw new SpoolError('precondition_failed', `The If-Match condition failed: ${found}.`);
     }
   }
 };

@@ -78,12 +78,12 @@ export const checkHead = ({ headers, rawHeaders, httpVersion, url = '' }: Incomi
   checkQuery(url);
   if (headers.host === undefined && httpVersion !== '1.0') refuseHeader('Send one Host header.');
   if (headers.expect !== undefined && headers.expect.toLowerCase() !== '100-continue')
-    refuseHeader('The service meets no expectation but "100-continue": leave the Expect header out.');
+    refuseHeader('Spool supports only "Expect: 100-continue": leave the Expect header out.');
   const seen = new Set<string>();
   for (let index = 0; index < rawHeaders.length; index += 2) {
     const name = rawHeaders[index]?.toLowerCase() ?? '';
     if (!singleHeaders.has(name)) continue;
-    if (seen.has(name)) refuseHeader(`The header ${name} is here twice: send it once.`);
+    if (seen.has(name)) refuseHeader(`The header ${name} appears twice: send it once.`);
     seen.add(name);
   }
 };

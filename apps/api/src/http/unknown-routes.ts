@@ -103,7 +103,7 @@ export class UnknownRoutes {
     }
     await this.access.authenticate(request);
     if (methods.length === 0) throw new SpoolError('not_found', 'There is no such route.');
-    throw new SpoolError('method_not_allowed', `This path has ${methods.join(', ')}.`, {
+    throw new SpoolError('method_not_allowed', `This path supports only ${methods.join(', ')}.`, {
       allowedMethods: methods,
     });
   }

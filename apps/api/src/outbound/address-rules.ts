@@ -91,5 +91,5 @@ export const refusalOf = (rules: AddressRules, { host, address: text, port }: De
   if (!isListedHost(rules, host)) return notAllowed(named);
   return address.range() === 'unicast'
     ? null
-    : `${named} is not a public address. A name in SPOOL_PUSH_ALLOW allows only those: add its network.`;
+    : `${named} is not a public address. A name in SPOOL_PUSH_ALLOW allows only public addresses: add the network of this address to that setting.`;
 };

@@ -115,7 +115,7 @@ export const authorize = (route: Route, caller: Caller, params: unknown): void =
   const queue = queueOf(params);
   if (queue === undefined || coversQueue(caller, queue)) return;
   if (route.method !== 'PUT') throw queueNotFound(queue);
-  throw new SpoolError('forbidden', 'You do not cover queues of that name.');
+  throw new SpoolError('forbidden', 'You have no access to a queue with this name.');
 };
 
 /**

@@ -52,7 +52,7 @@ export const payloadTooLarge = (issues: readonly RequestIssue[]): SpoolError =>
 export const queueNotFound = (name: string): SpoolError =>
   new SpoolError(
     'queue_not_found',
-    `There is no queue "${name}", or this caller does not cover it. PUT /v1/queues/${name} makes one.`,
+    `There is no queue "${name}", or you have no access to it. To create it, use PUT /v1/queues/${name}.`,
   );
 
 /** No task has this id: it never existed, was deleted, or its retention ended. */
@@ -61,7 +61,7 @@ export const taskNotFound = (id: string): SpoolError =>
 
 /** The thread has no member that the caller may read (R10). */
 export const threadNotFound = (threadId: string): SpoolError =>
-  new SpoolError('thread_not_found', `Thread "${threadId}" has no member, so it does not exist.`);
+  new SpoolError('thread_not_found', `Thread "${threadId}" has no live tasks, so it does not exist.`);
 
 /** The database cannot be reached or is too busy; the caller may try again. */
 export const unavailable = (detail: string, cause?: unknown): SpoolError =>

@@ -94,7 +94,10 @@ describe('Signing in at the identity provider', () => {
     await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: false });
 
     await expectEnded(signedIn);
-    await expectRejected(await begin(), 'You are known at Example Login as ann, but are barred here.');
+    await expectRejected(
+      await begin(),
+      'You are known at Example Login as ann, but your account is disabled in Spool.',
+    );
     await spool.call('PATCH', `/v1/operators/${ann?.id}`, { enabled: true });
   });
 

@@ -106,7 +106,9 @@ describe('spool apply', () => {
   busy: { threadScope: queue }`;
     expect((await apply(wrong, '--yes')).lines).toEqual([
       expect.stringMatching(/^line 3: queue lost: deadLetter.queue: There is no queue "nosuch"/),
-      expect.stringMatching(/^line 4: queue loop: deadLetter.queue: Forwarding to "loop" would lead back/),
+      expect.stringMatching(
+        /^line 4: queue loop: deadLetter.queue: Forwarding to "loop" would create a cycle/,
+      ),
       expect.stringMatching(/^line 5: queue busy: threadScope: /),
       'spool: Nothing was changed.',
     ]);
@@ -175,9 +177,9 @@ describe('The check of spool apply', () => {
       code: 4,
       lines: [
         expect.stringContaining('queue team-a: push: Only an admin of every queue'),
-        expect.stringContaining('queue alien: The key does not cover it'),
+        expect.stringContaining('queue alien: The API key has no access to this queue'),
         expect.stringContaining('schedule team-a: queue: This key may not use threads'),
-        expect.stringContaining('cannot delete queue team-dlq. A queue that you do not cover forwards'),
+        expect.stringContaining('cannot delete queue team-dlq. A queue that you have no access to forwards'),
         'spool: Nothing was changed.',
       ],
     });

@@ -134,7 +134,7 @@ describe('The command line half-way', () => {
     expect(await stalled.runWith(given, { secondSignal: second.signal }, '1\n2\n3\n4\n')).toMatchObject({
       code: 130,
       stderr: expect.stringMatching(
-        /Go on with --skip 2\.\nspool: It is unknown whether lines 3 to 4 took effect/,
+        /Continue with --skip 2\.\nspool: It is unknown whether lines 3 to 4 took effect/,
       ),
     });
   });
@@ -144,7 +144,7 @@ describe('The command line half-way', () => {
     const { code, stderr } = await cli.runWith(['tasks', '-q', queue, '--all'], {
       signal: AbortSignal.abort(),
     });
-    const [, cursor = ''] = /Listed: 200 items\. Go on with --cursor (\S+)/.exec(stderr) ?? [];
+    const [, cursor = ''] = /Listed: 200 items\. Continue with --cursor (\S+)/.exec(stderr) ?? [];
     expect(code).toBe(130);
     expect((await cli.json('tasks', '-q', queue, '--cursor', cursor))['items']).toHaveLength(1);
   });
@@ -174,7 +174,9 @@ describe('The command line half-way', () => {
     );
     expect(await failing.run(['schedules', 'apply', file, '--yes'])).toMatchObject({
       code: 3,
-      stderr: expect.stringContaining('Applied: 1 of 2 changes. That of schedule two may be applied.'),
+      stderr: expect.stringContaining(
+        'Applied: 1 of 2 changes. The change of schedule two may have been applied.',
+      ),
     });
     expect((await cli.run(['schedules', 'apply', file, '--yes'])).stdout).toBe('1 change applied.\n');
   });

@@ -67,7 +67,7 @@ describe('spool enqueue', () => {
     });
     expect(await cli.run([...enqueue, '--thread-from', 'order'])).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('goes with --rows'),
+      stderr: expect.stringContaining('needs --rows'),
     });
     expect(await cli.run([...enqueue, '--rows', '--thread-from', 'order', '--type', 'bill'])).toMatchObject({
       code: 0,
@@ -82,7 +82,7 @@ describe('spool enqueue', () => {
     const queue = await tasks.makeQueue();
     const enqueue = ['enqueue', queue, '--file', await fileWith(`1\n${'{\n'.repeat(11)}2\n`)];
     const { stderr } = await cli.run(enqueue);
-    expect([stderr.match(/no JSON/g)?.length, stderr]).toEqual([
+    expect([stderr.match(/not valid JSON/g)?.length, stderr]).toEqual([
       10,
       expect.stringContaining('Bad: 11 lines.'),
     ]);

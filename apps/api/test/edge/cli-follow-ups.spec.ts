@@ -72,7 +72,7 @@ describe('The command line: follow-ups', () => {
   });
 
   it.each([
-    ['an invalid line', write('{"payload":'), /Line 2 of the follow-ups: It is no JSON/],
+    ['an invalid line', write('{"payload":'), /Line 2 of the follow-ups: It is not valid JSON/],
     ['an unknown queue', write('{"payload":1,"queue":"unknown"}'), /unknown/],
     ['1,001 lines', `for _ in $(seq 1000); do ${write('{"payload":1}')}; done`, /Line 1001 .*1,?000/],
   ])('lets the task die without follow-ups after %s', async (_name, script, message) => {

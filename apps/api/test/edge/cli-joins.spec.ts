@@ -57,7 +57,7 @@ describe('The command line: joins', () => {
     ['1,001 tasks in a dry run', [...withJoin, '--dry-run'], '1\n'.repeat(1_001), 2, 'at most 1,000 tasks'],
     ['a dry run', [...withJoin, '--dry-run'], '1\n', 0, ''],
     ['--keep-going', [...withJoin, '--keep-going'], '1\n', 2, 'cannot be used with'],
-    ['a name without a join', ['--join-name', 'March'], '1\n', 2, 'go with --join'],
+    ['a name without a join', ['--join-name', 'March'], '1\n', 2, 'need --join'],
     ['a final task with a dedup key', ['--join', '{"payload":1,"dedupKey":"a"}'], '1\n', 2, 'dedupKey'],
     [
       'an unknown final queue',

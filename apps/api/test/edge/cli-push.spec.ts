@@ -64,13 +64,13 @@ describe('spool queues push', () => {
 
   it.each([
     [[], '', 'does not push yet: give its address with --to'],
-    [['--header', 'Bearer s3cret'], '', '--header: A header is a name, a colon and the value.'],
+    [['--header', 'Bearer s3cret'], '', '--header: Write a header as its name, a colon and its value.'],
     [['--header-file', '-'], 'A: 1\nA: s3cret', 'standard input: line 2: "A" is given twice.'],
     [['--header-file', '-'], '\n', 'standard input is empty.'],
     [['--header-file', '-'], 's3cret'.repeat(22_000), 'larger than 128 KiB'],
-    [['--to-file', '-'], 'a\ns3cret', 'line 2: It takes the address alone'],
+    [['--to-file', '-'], 'a\ns3cret', 'line 2: The file must contain only the address'],
     [['--to-file', '-', '--header-file', '-'], '', 'Only one of'],
-    [['--secret-file', '-'], 'a\ns3cret', 'line 2: It takes the secret alone'],
+    [['--secret-file', '-'], 'a\ns3cret', 'line 2: The file must contain only the secret'],
     [['--remove-header', 'X-None'], '', 'has no header "X-None"'],
   ])('refuses %j (%#) without repeating a secret', async (options, input, message) => {
     const { code, stderr } = await push(['set', await tasks.makeQueue(), ...options], input);
@@ -90,7 +90,7 @@ describe('spool queues push', () => {
     expect(rotated).toEqual({
       code: 0,
       stdout: `${secret}\n`,
-      stderr: expect.stringContaining('signs too until'),
+      stderr: expect.stringContaining('also signs with the previous secret until'),
     });
     expect(rotated.stdout).not.toBe(first.stdout);
     expect(await cli.json('queues', 'push', 'remove', queue, '--yes')).toMatchObject({ push: null });

@@ -238,7 +238,7 @@ describe('The command line: enqueue', () => {
       code: 2,
       stdout: '',
       stderr: expect.stringMatching(
-        /^spool: argument 1: It is no JSON: .*\nspool: Nothing was accepted\.\n$/,
+        /^spool: argument 1: It is not valid JSON: .*\nspool: Nothing was accepted\.\n$/,
       ),
     });
   });
@@ -267,19 +267,21 @@ describe('The command line: enqueue', () => {
     expect(checked).toMatchObject({
       code: 2,
       stdout: 'Good: 29 tasks; nothing was sent.\n',
-      stderr: expect.stringMatching(/bad\.ndjson: line 15: It is no JSON: .*\nspool: Bad: 1 line\.\n$/),
+      stderr: expect.stringMatching(
+        /bad\.ndjson: line 15: It is not valid JSON: .*\nspool: Bad: 1 line\.\n$/,
+      ),
     });
 
     expect(await cli.run(['enqueue', 'bad', '--file', file, '--batch', '10'])).toMatchObject({
       code: 2,
       stderr: expect.stringMatching(
-        /^spool: .*bad\.ndjson: line 15: It is no JSON: .*\nspool: Nothing was accepted\.\n$/,
+        /^spool: .*bad\.ndjson: line 15: It is not valid JSON: .*\nspool: Nothing was accepted\.\n$/,
       ),
     });
     const ended = await cli.run(['enqueue', 'bad', '--batch', '10'], await readFile(file, 'utf8'));
     expect(ended).toMatchObject({ code: 2, stdout: '' });
     expect(ended.stderr).toMatch(
-      /^spool: line 15: It is no JSON: .*\nspool: Accepted: 14 tasks, lines 1 to 14\. Go on with --skip 14\.\n$/,
+      /^spool: line 15: It is not valid JSON: .*\nspool: Accepted: 14 tasks, lines 1 to 14\. Continue with --skip 14\.\n$/,
     );
     await writeFile(file, `skipped\n${lines(2, 30)}`);
     expect(await cli.run(['enqueue', 'bad', '--file', file, '--skip', '14'])).toMatchObject({ code: 0 });
@@ -293,13 +295,13 @@ describe('The command line: enqueue', () => {
       code: 2,
       stdout: expect.stringMatching(/^Enqueued 5 tasks in going/),
       stderr: expect.stringMatching(
-        /^line 4: It is no JSON: .*\nspool: 1 of them are bad and were left out\.\n$/,
+        /^line 4: It is not valid JSON: .*\nspool: Invalid tasks that were left out: 1\.\n$/,
       ),
     });
     const { stderr } = await cli.run(['enqueue', 'going', '--keep-going', '--json'], 'nonsense\n');
     const [issue = '', summary = ''] = stderr.split('\n');
-    expect(JSON.parse(issue).error.message).toMatch(/^line 1: It is no JSON: /);
-    expect(JSON.parse(summary).error.message).toBe('1 of them are bad and were left out.');
+    expect(JSON.parse(issue).error.message).toMatch(/^line 1: It is not valid JSON: /);
+    expect(JSON.parse(summary).error.message).toBe('Invalid tasks that were left out: 1.');
     expect(await payloadsIn('going')).toEqual(numbers(1, 5));
   });
 
@@ -412,7 +414,9 @@ describe('The command line: enqueue', () => {
     run.signal('SIGINT');
     const { code, stderr } = await run.ended();
     expect(code).toBe(130);
-    expect(JSON.parse(stderr).error.message).toBe('Accepted: 10 tasks, lines 1 to 10. Go on with --skip 10.');
+    expect(JSON.parse(stderr).error.message).toBe(
+      'Accepted: 10 tasks, lines 1 to 10. Continue with --skip 10.',
+    );
     expect(await payloadsIn('interrupted')).toEqual(numbers(1, 10));
   });
 
@@ -444,7 +448,7 @@ describe('The command line: enqueue', () => {
     const { code, stderr } = await run.ended();
     expect(code).toBe(3);
     expect(JSON.parse(stderr).error.message.split('\n').slice(-2)).toEqual([
-      'Accepted: 10 tasks, lines 1 to 10. Go on with --skip 10.',
+      'Accepted: 10 tasks, lines 1 to 10. Continue with --skip 10.',
       expect.stringMatching(/^It is unknown whether lines 11 to 20 took effect: check before /),
     ]);
     expect(await payloadsIn('away')).toEqual(numbers(1, 10));

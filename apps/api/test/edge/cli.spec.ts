@@ -58,7 +58,7 @@ describe('The command line: address and credentials', () => {
     await writeFile(file, `# the shop\n${spool.apiKey}\n`);
     expect(await cli.run(given)).toMatchObject({
       code: 2,
-      stderr: `spool: ${file} has more than an API key: it takes the key alone, on one line.\n`,
+      stderr: `spool: ${file} must contain only the API key, on one line.\n`,
     });
   });
 
@@ -81,7 +81,7 @@ describe('The command line: address and credentials', () => {
 
   it('has an exit code for no response', async () => {
     const nowhere = `http://127.0.0.1:${await findFreePort()}`;
-    const message = `Spool cannot be reached at ${nowhere}. Does it run there?`;
+    const message = `Spool cannot be reached at ${nowhere}. Is it running at that address?`;
     const given = ['--url', nowhere, 'queues'];
     expect(await Promise.all([cli.run(given), cli.run(['--json', ...given])])).toEqual([
       { code: 3, stdout: '', stderr: `spool: ${message}\n` },
@@ -259,7 +259,7 @@ describe('The command line: administration', () => {
     const made = await cli.json<CreatedApiKey>(...making);
     const old = commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: made.key });
     const { stdout, stderr } = await cli.run(['keys', 'rotate', made.id, '--overlap', '0']);
-    expect(stderr).toBe('The key is shown this once:\n');
+    expect(stderr).toBe('The key is shown only once:\n');
     const rotated = commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: stdout.trim() });
     expect(await rotated.run(['queues'])).toMatchObject({ code: 0 });
     expect(await old.run(['queues'])).toMatchObject({ code: 4 });
@@ -269,7 +269,7 @@ describe('The command line: administration', () => {
     const file = path.join(folder(), 'password');
     await writeFile(file, 'a long password of mine\n');
     const random = await cli.run(['operators', 'create', 'berta']);
-    expect(random).toMatchObject({ code: 0, stderr: 'The password is shown this once:\n' });
+    expect(random).toMatchObject({ code: 0, stderr: 'The password is shown only once:\n' });
     const berta = { username: 'berta', password: random.stdout.trim() };
     expect(await spool.callAnonymously('POST', '/v1/session', berta)).toMatchObject({ status: 200 });
 

@@ -131,7 +131,7 @@ describe('The text of a payload', () => {
     ['1e400', '/payload', 'too large'],
     ['12345678901234567890', '/payload', 'would lose digits'],
     ['[[0.1000000000000000055]]', '/payload/0/0', 'more digits'],
-    ['{"a":{"b":1,"b":2}}', '/payload/a/b', 'is here twice'],
+    ['{"a":{"b":1,"b":2}}', '/payload/a/b', 'appears twice'],
   ])('%s is refused with its path, because it would change', async (payload, path, message) => {
     expect(await enqueue(payload)).toEqual({ path, message: expect.stringContaining(message) });
   });

@@ -82,7 +82,10 @@ describe('A request body', () => {
     const atLimit = await spool.call<Problem>('POST', path, bodyOf(most));
     expect([atLimit.status, atLimit.body.code]).toEqual([400, 'validation_failed']);
     const above = await spool.call<Problem>('POST', path, bodyOf(most + 1));
-    expect([above.status, above.body.detail]).toEqual([413, `The body of this request may have ${shown}.`]);
+    expect([above.status, above.body.detail]).toEqual([
+      413,
+      `The body of this request may have at most ${shown}.`,
+    ]);
     const chunk = `100000\r\n${'x'.repeat(0x100000)}\r\n`;
     const head = `POST ${path} HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${spool.apiKey}\r\ncontent-type: application/json\r\ntransfer-encoding: chunked\r\nconnection: close\r\n\r\n"`;
     const chunks = chunk.repeat(Math.ceil(most / 0x100000) + 1);

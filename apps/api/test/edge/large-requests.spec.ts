@@ -72,7 +72,10 @@ describe('A replica with a small heap', () => {
     const queue = await tasks.makeQueue();
     const path = `/v1/queues/${queue}/tasks`;
     const large = await tasks.call<Problem>('POST', path, `{"payload":${emptyObjects(5_000_000)}}`);
-    expect([large.status, large.body.detail]).toEqual([413, 'The body of this request may have 2 MiB.']);
+    expect([large.status, large.body.detail]).toEqual([
+      413,
+      'The body of this request may have at most 2 MiB.',
+    ]);
     const many = await tasks.call<Problem>('POST', path, `{"payload":${emptyObjects(300_000)}}`);
     expect([many.status, many.body.errors?.[0]?.path]).toEqual([413, '/payload']);
     const batch = `{"tasks":[{"payload":${emptyObjects(300_000)}}]}`;

@@ -123,9 +123,9 @@ describe('A right password', () => {
     expect((await Promise.all(rights)).map(({ status }) => status)).toEqual([200, 200, 200, 200, 200]);
     const answers = await Promise.all(guesses);
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([401, 429]));
-    expect(answers.some(({ body }) => body.detail.includes('sign-ins of this address wait already'))).toBe(
-      true,
-    );
+    expect(
+      answers.some(({ body }) => body.detail.includes('sign-ins from this address are already waiting')),
+    ).toBe(true);
   });
 });
 
@@ -162,7 +162,7 @@ describe('An anonymous caller', () => {
       expect([status, body.code, body.detail]).toEqual([
         413,
         'payload_too_large',
-        'The body of this request may have 64 KiB.',
+        'The body of this request may have at most 64 KiB.',
       ]);
     },
   );

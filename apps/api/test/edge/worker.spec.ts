@@ -441,7 +441,7 @@ describe('A stop', () => {
     });
     void worker.start();
     await Promise.all([worker.stop(), worker.stop()]);
-    expect(() => worker.start()).toThrow('make a new one');
+    expect(() => worker.start()).toThrow('create a new one');
   });
 });
 

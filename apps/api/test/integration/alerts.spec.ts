@@ -239,7 +239,9 @@ describe('A channel that fails', () => {
         url: 'https://spool.example/',
       });
       expect(deliveries.at(-1)?.headers['webhook-id']).not.toBe(deliveries[0]?.headers['webhook-id']);
-      expect((await client().alerts.getChannel(name)).error).toMatch(new RegExp(`short form.* ${status}`));
+      expect((await client().alerts.getChannel(name)).error).toMatch(
+        new RegExp(`shortened form.* ${status}`),
+      );
       isFussy = false;
       await here.deleteDead(ids);
       await runOnThree();
@@ -386,7 +388,9 @@ describe('The settings', () => {
     await runOnThree();
     expect(await client().alerts.testChannel(name)).toEqual({ delivered: true, error: null });
     expect([deliveries.length, await client().alerts.channelSecret(name)]).toEqual([2, secret]);
-    await expect(client().alerts.putChannel(name, { type: 'slack' })).rejects.toThrow('no address to keep');
+    await expect(client().alerts.putChannel(name, { type: 'slack' })).rejects.toThrow(
+      'change its type, send a "url"',
+    );
   });
 
   it('keep the limits of channels and silences among concurrent calls', async () => {
@@ -421,7 +425,7 @@ it('The command line manages channels and silences', async () => {
   expect((await cli.run(['alerts', 'rotate', 'pager'])).code).toBe(2);
   expect(await cli.run(['alerts', 'rotate', 'pager', '--yes'])).toEqual({
     ...(await cli.run(['alerts', 'secret', 'pager'])),
-    stderr: expect.stringContaining('signs too until'),
+    stderr: expect.stringContaining('also signs with the previous secret until'),
   });
   expect((await cli.run(['alerts', 'test', 'pager'])).code).toBe(0);
   close();

@@ -108,7 +108,7 @@ describe('A backup taken under load', () => {
     ];
     for (const content of damaged)
       await expect(restore({ url }, await fileWith(content))).rejects.toThrow(
-        'complete file of spool backup',
+        'is not a complete backup from spool backup',
       );
     const newer = gzipSync(text.replace('"migrations":[', '"migrations":["Later9999999999999",'));
     await expect(restore({ url }, await fileWith(newer))).rejects.toThrow('with a newer version');

@@ -150,7 +150,7 @@ describe('A database that requires TLS', () => {
 
   it('rejects a start without TLS, with an error that names the setting', async () => {
     // MySQL names the reason; MariaDB only denies access.
-    const advice = /takes encrypted connections alone|asks for TLS \(SPOOL_DATABASE_TLS\)/;
+    const advice = /accepts only encrypted connections|asks for TLS \(SPOOL_DATABASE_TLS\)/;
     await expect(tryToServe({}, cipherOf)).rejects.toThrow(advice);
     expect((await runProgram('check', [], urlFor('root'))).code).toBe(2);
   });

@@ -275,7 +275,7 @@ const refusals: readonly Refusal[] = [
       `RENAME TABLE ${name}.tasks TO ${name}.tasks_elsewhere, ${name}.transaction_marks TO ${name}.marks_elsewhere`,
     remedy: (name) =>
       `RENAME TABLE ${name}.tasks_elsewhere TO ${name}.tasks, ${name}.marks_elsewhere TO ${name}.transaction_marks`,
-    problem: { status: 500, detail: /error 1146\): its schema .+ does not help to repeat/, retryAfter: null },
+    problem: { status: 500, detail: /error 1146\): its schema .+ a retry will fail/, retryAfter: null },
     readiness: /error 1146/,
   },
   {

@@ -67,6 +67,6 @@ it('an operation covers a million dead tasks within the timeout, rejects one mor
   await fillDlq(spool.database, 'busy', cancelled.done + 1 + limits.operationTasks - most);
   const { status, body } = await spool.call<Problem>('POST', '/v1/operations', { ...order, filter: {} });
   expect([status, body.errors?.[0]?.path]).toEqual([400, '/filter']);
-  expect(body.detail).toContain('more than 1,000,000 dead tasks: narrow the filter');
+  expect(body.detail).toContain('more than 1,000,000 dead tasks: narrow it by queue');
   await expectConsistent(spool);
 });

@@ -294,7 +294,7 @@ export const setUpReplicas = () => {
 };
 
 const mostTries = 20;
-const lockConflictText = 'Another transaction holds what this one needs';
+const lockConflictText = 'Another transaction holds a lock that this request needs';
 
 const isLockConflict = ({ status, body }: ApiResponse<unknown>): boolean =>
   status === 503 &&

@@ -43,13 +43,15 @@ interface NewKeyOptions {
 }
 
 const addKeyCreation = (keys: Command): void => {
-  subcommand(keys, 'create <name>', 'Create an API key; it is shown once')
+  subcommand(keys, 'create <name>', 'Create an API key, and print it once')
     .addOption(
-      new Option('--scope <scopes...>', 'its permissions').choices(permission.options).makeOptionMandatory(),
+      new Option('--scope <scopes...>', 'the permissions of the key')
+        .choices(permission.options)
+        .makeOptionMandatory(),
     )
-    .option('--queue <patterns...>', 'its queues; * stands for any characters (default: all)')
-    .option('--expires <time>', 'when it ends', timeArgument)
-    .option('--no-shared-threads', 'its tasks may not be members of threads that span queues')
+    .option('--queue <patterns...>', 'limit it to these queues; * matches any characters (default: all)')
+    .option('--expires <time>', 'the time at which the key expires', timeArgument)
+    .option('--no-shared-threads', 'forbid the key to use threads that span queues')
     .addHelpText(
       'after',
       "\nExample:\n  spool keys create shop --scope enqueue read --queue 'shop-*' --expires +90d",
@@ -59,7 +61,7 @@ const addKeyCreation = (keys: Command): void => {
         const { scope, queue, expires, sharedThreads } = options;
         const key = { name, scopes: scope, queues: queue, expiresAt: expires, sharesThreads: sharedThreads };
         const created = await client.apiKeys.create(key);
-        output.note('The key is shown this once:');
+        output.note('The key is shown only once:');
         await output.secret(
           created,
           created.key,
@@ -81,13 +83,13 @@ export const addKeys = (program: Command): void => {
   subcommand(
     keys,
     'rotate <id>',
-    'Give an API key a new secret; it is shown once, and the old one works for a while',
+    'Give an API key a new secret, and print it once; the old secret stays valid for the time of --overlap',
   )
     .option('--overlap <duration>', 'how long the old secret works; 0 ends it at once', durationArgument)
     .action(
       withContext(async ({ client, output }, id: string, { overlap }: { readonly overlap?: number }) => {
         const rotated = await client.apiKeys.rotate(id, { overlapMs: overlap });
-        output.note('The key is shown this once:');
+        output.note('The key is shown only once:');
         await output.secret(
           rotated,
           rotated.key,
@@ -95,8 +97,8 @@ export const addKeys = (program: Command): void => {
         );
       }),
     );
-  subcommand(keys, 'revoke <id>', 'Revoke an API key; it ends within a second on every replica')
-    .option('-y, --yes', 'do not ask')
+  subcommand(keys, 'revoke <id>', 'Revoke an API key; every replica refuses the key within a second')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
         await output.confirm(`Revoke the key ${id}? Its calls are refused from then on.`, options);
@@ -126,12 +128,13 @@ interface OperatorOptions {
 const withOperatorOptions = (command: Command): Command =>
   command
     .addOption(
-      new Option('--role <role>', 'viewer reads, operator also intervenes, admin may do everything').choices(
-        role.options,
-      ),
+      new Option(
+        '--role <role>',
+        'a viewer may read, an operator may also intervene, an admin may do everything',
+      ).choices(role.options),
     )
-    .option('--queues <patterns...>', 'its queues; * stands for any characters')
-    .option('--password-file <file>', 'a file with its password');
+    .option('--queues <patterns...>', 'limit the operator to these queues; * matches any characters')
+    .option('--password-file <file>', 'a file that contains the password');
 
 /** The changes that the options name. A password is read from a file: other users can see arguments. */
 const changesOf = async ({ role: newRole, queues, passwordFile }: OperatorOptions) => {
@@ -164,7 +167,7 @@ const addOperatorChanges = (operators: Command): void => {
         const created = await client.operators.create(operator);
         const { password } = created;
         if (password === undefined) return await output.result(created, `${username} may sign in.`);
-        output.note('The password is shown this once:');
+        output.note('The password is shown only once:');
         await output.secret(
           created,
           password,
@@ -182,8 +185,8 @@ const addOperatorChanges = (operators: Command): void => {
     }),
   );
   for (const [name, enabled, description] of [
-    ['disable', false, 'Disable an operator; its sessions end'],
-    ['enable', true, 'Enable an operator again'],
+    ['disable', false, 'Disable an operator, and sign the operator out'],
+    ['enable', true, 'Allow a disabled operator to sign in again'],
   ] as const) {
     operators
       .command(`${name} <name>`)
@@ -207,8 +210,8 @@ export const addOperators = (program: Command): void => {
     ),
   );
   addOperatorChanges(operators);
-  subcommand(operators, 'delete <name>', 'Delete an operator; its sessions end')
-    .option('-y, --yes', 'do not ask')
+  subcommand(operators, 'delete <name>', 'Delete an operator, and sign the operator out')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, username: string, options: ConfirmOptions) => {
         const { id } = await findByName(context, username);
@@ -240,7 +243,7 @@ interface AuditOptions extends PagingOptions {
 /** `spool audit` */
 export const addAudit = (program: Command): void => {
   listCommand(program, 'audit', 'List the audit log, newest first; --json includes the changes of each entry')
-    .option('--actor <actor>', 'by operator:NAME, key:ID or system')
+    .option('--actor <actor>', 'only entries of this actor: operator:NAME, key:ID or system')
     .addOption(new Option('--action <action>', 'with this action').choices(auditAction.options))
     .option('--target <target>', 'with this target, such as queue:orders or task:4812')
     .option('--from <time>', 'at this time or later', timeArgument)

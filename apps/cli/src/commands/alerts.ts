@@ -61,7 +61,9 @@ const setChannel = async ({ client, output }: CommandContext, name: string, opti
   const { address, addressFile } = options;
   const url = addressFile === undefined ? address : (await readTextFile(addressFile)).trim();
   if (type === undefined || (url === undefined && type !== stored?.type))
-    throw usageError('A new channel, or one of another type, needs --type, and --address or --address-file.');
+    throw usageError(
+      'To create a channel or change its type, give --type and either --address or --address-file.',
+    );
   const mail = type === 'email' ? stored : undefined;
   const channel = await client.alerts.putChannel(name, {
     type,
@@ -76,7 +78,7 @@ const setChannel = async ({ client, output }: CommandContext, name: string, opti
 
 const testChannel = async ({ client, output }: CommandContext, name: string): Promise<void> => {
   const delivery = await client.alerts.testChannel(name);
-  if (delivery.error === null) return await output.result(delivery, `${name} took the test message.`);
+  if (delivery.error === null) return await output.result(delivery, `${name} accepted the test message.`);
   if (!output.isJson) throw new CommandError(`${name} fails: ${delivery.error}`, exitCodes.refused);
   await output.document(delivery);
   throw new ReportedError(exitCodes.refused);
@@ -88,7 +90,10 @@ const rotateSecret = async (
   options: ConfirmOptions,
 ): Promise<void> => {
   const { client, output } = context;
-  await output.confirm(`Rotate the secret of ${name}? Its receiver needs the new one within a day.`, options);
+  await output.confirm(
+    `Rotate the secret of ${name}? The receiver must switch to the new secret within a day.`,
+    options,
+  );
   await printSigningSecret(
     context,
     `spool alerts secret ${name}`,
@@ -99,32 +104,39 @@ const rotateSecret = async (
 const addChannelCommands = (alerts: Command): void => {
   alerts
     .command('list', { isDefault: true })
-    .description('List the channels, without their addresses')
+    .description('List the alert channels, without their addresses')
     .action(
       withContext(async (context) =>
         printAll(context, channelColumns, await context.client.alerts.listChannels()),
       ),
     );
-  subcommand(alerts, 'set <channel>', 'Create a channel, or change the given settings')
-    .addOption(new Option('--type <type>', 'how it is reached').choices(alertChannelType.options))
+  subcommand(alerts, 'set <channel>', 'Create an alert channel, or change some of its settings')
+    .addOption(new Option('--type <type>', 'the type of the channel').choices(alertChannelType.options))
     .addOption(
-      new Option('--address <url>', 'http or https; for e-mail smtp or smtps').conflicts('addressFile'),
+      new Option('--address <url>', 'an http or https URL; for e-mail, an smtp or smtps URL').conflicts(
+        'addressFile',
+      ),
     )
     .option('--address-file <file>', 'a file with the address, which keeps it out of the shell’s history')
     .addOption(
-      new Option('--min-severity <severity>', 'the least that it is told of (default: warning)').choices(
-        healthProblemSeverity.options,
-      ),
+      new Option(
+        '--min-severity <severity>',
+        'the lowest severity that the channel receives (default: warning)',
+      ).choices(healthProblemSeverity.options),
     )
-    .option('--queue <patterns...>', 'its queues; * stands for any characters (default: all)')
+    .option('--queue <patterns...>', 'limit it to these queues; * matches any characters (default: all)')
     .option('--from <address>', 'the sender of an e-mail')
     .option('--to <addresses...>', 'the recipients of an e-mail')
     .addHelpText('after', '\nExample:\n  spool alerts set on-call --type slack --address-file slack-url.txt')
     .action(withContext(setChannel));
-  subcommand(alerts, 'test <channel>', 'Send a test message; exits with 1 if the channel fails').action(
+  subcommand(alerts, 'test <channel>', 'Send a test alert; exit with 1 if the delivery fails').action(
     withContext(testChannel),
   );
-  subcommand(alerts, 'secret <channel>', 'Print the secret that signs the messages of a webhook').action(
+  subcommand(
+    alerts,
+    'secret <channel>',
+    'Print the secret that signs the alerts of a webhook channel',
+  ).action(
     withContext(async ({ client, output }, name: string) => {
       const result = await client.alerts.channelSecret(name);
       await output.result(result, result.secret);
@@ -133,12 +145,12 @@ const addChannelCommands = (alerts: Command): void => {
   subcommand(
     alerts,
     'rotate <channel>',
-    'Print a new secret of a webhook; the present one signs too for a day',
+    'Replace the signing secret of a webhook channel; Spool signs with both secrets for a day',
   )
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(withContext(rotateSecret));
-  subcommand(alerts, 'delete <channel>', 'Delete a channel')
-    .option('-y, --yes', 'do not ask')
+  subcommand(alerts, 'delete <channel>', 'Delete an alert channel')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
         await output.confirm(`Delete the channel ${name}?`, options);
@@ -156,11 +168,13 @@ interface SilenceOptions {
 }
 
 const addSilenceCommands = (alerts: Command): void => {
-  subcommand(alerts, 'silence', 'Hold back alerts for a time')
-    .requiredOption('--for <duration>', 'how long', durationArgument)
-    .option('-q, --queue <pattern>', 'only of these queues; * stands for any characters')
-    .addOption(new Option('--kind <kind>', 'only of this kind of problem').choices(healthProblemKind.options))
-    .option('--reason <text>', 'why')
+  subcommand(alerts, 'silence', 'Send no alerts about new problems for a time')
+    .requiredOption('--for <duration>', 'how long the silence lasts', durationArgument)
+    .option('-q, --queue <pattern>', 'silence only these queues; * matches any characters')
+    .addOption(
+      new Option('--kind <kind>', 'silence only this kind of problem').choices(healthProblemKind.options),
+    )
+    .option('--reason <text>', 'the reason for the silence')
     .addHelpText('after', '\nExample:\n  spool alerts silence --queue orders --kind dead-tasks --for 2h')
     .action(
       withContext(async ({ client, output }, { for: durationMs, queue, kind, reason }: SilenceOptions) => {
@@ -168,12 +182,12 @@ const addSilenceCommands = (alerts: Command): void => {
         await output.result(silence, `Silence ${silence.id} lasts until ${formatTime(silence.until)}.`);
       }),
     );
-  subcommand(alerts, 'silences', 'List the silences in force').action(
+  subcommand(alerts, 'silences', 'List the active alert silences').action(
     withContext(async (context) =>
       printAll(context, silenceColumns, await context.client.alerts.listSilences()),
     ),
   );
-  subcommand(alerts, 'unsilence <id>', 'End a silence').action(
+  subcommand(alerts, 'unsilence <id>', 'End an alert silence early').action(
     withContext(async ({ client, output }, id: string) => {
       await client.alerts.deleteSilence(id);
       await output.result({ id, deleted: true }, `Silence ${id} has ended.`);

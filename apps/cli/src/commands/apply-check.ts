@@ -52,12 +52,12 @@ export class ApplyCheck {
     if (error.code === 'queue_not_found')
       return {
         ...nothingFound,
-        issues: [{ code: 'forbidden', path: '', message: 'The key does not cover it.' }],
+        issues: [{ code: 'forbidden', path: '', message: 'The API key has no access to this queue.' }],
       };
     if (error.status !== 404) throw error;
     this.#canCheck = false;
     this.warn(
-      'This Spool is too old to check changes before they are made. It may refuse one midway, and each secret counts as a change.',
+      'This Spool is too old to check changes before they are made. It may refuse a change after others were applied, and every secret in the file counts as a change.',
     );
     return nothingFound;
   }

@@ -54,7 +54,7 @@ describe('A file of queues and schedules', () => {
     ['{ env: MISSING }', 'MISSING is not set'],
     ['{ env: EMPTY }', 'EMPTY is not set, or empty'],
     ['{ env: $TOKEN }', 'without "$"'],
-    ['{ file: a }', 'This is a text, { env: NAME }'],
+    ['{ file: a }', 'This must be a string, { env: NAME }'],
   ])('refuses the header %s', (written, issue) => {
     expect(withHeader(written).issues).toEqual([expect.stringContaining(issue)]);
   });
@@ -65,7 +65,9 @@ describe('A file of queues and schedules', () => {
       expect(withHeader(Key)).toMatchObject({
         settings: { push: { headers: { Key } } },
         warnings: [
-          expect.stringMatching(/^f: line 6: queue q: push.headers.Key: A variable .* \{ env: TOKEN \}/),
+          expect.stringMatching(
+            /^f: line 6: queue q: push.headers.Key: Variables in a string .* \{ env: TOKEN \}/,
+          ),
         ],
       });
     },
@@ -73,7 +75,7 @@ describe('A file of queues and schedules', () => {
 
   it('warns of a variable in a payload', () => {
     expect(withTask("{ payload: { to: '${MAIL}' } }").warnings).toEqual([
-      expect.stringContaining('task.payload: A variable'),
+      expect.stringContaining('task.payload: Variables in a string'),
     ]);
   });
 });

@@ -45,7 +45,7 @@ export class ApplyFile {
     throw fileError(
       file,
       lineOf([wrong ?? 'schedules']),
-      `The file has ${expected}, with a configuration for each name. Other members begin with "x-".${hint}`,
+      `The file must have ${expected}, with a configuration for each name. Other top-level keys must begin with "x-".${hint}`,
     );
   }
 

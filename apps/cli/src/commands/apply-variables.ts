@@ -15,10 +15,10 @@ export const findVariableWarning = (value: unknown, path: Path): string | null =
   const name = path.join('.');
   if (typeof value === 'string' && secretSetting.test(name))
     return variableInSecret.test(value)
-      ? "A variable in a text is not replaced: the text is stored and sent as it is. To read the environment, write { env: TOKEN }, or { env: TOKEN, prefix: 'Bearer ' }."
+      ? "Variables in a string are not replaced: the string is stored and sent as it is. To read the environment, write { env: TOKEN }, or { env: TOKEN, prefix: 'Bearer ' }."
       : null;
   return (typeof value === 'string' || name === 'task.payload') && hasVariable(value)
-    ? 'A variable in a text is not replaced: the text is stored as it is.'
+    ? 'Variables in a string are not replaced: the string is stored as it is.'
     : null;
 };
 
@@ -31,9 +31,9 @@ export const readSecret = (
   if (!isObject(value) || !secretSetting.test(path.join('.'))) return null;
   const { env: name, prefix = '', ...others } = value;
   if (typeof name !== 'string' || typeof prefix !== 'string' || Object.keys(others).length > 0)
-    return { issue: "This is a text, { env: NAME }, or { env: NAME, prefix: 'Bearer ' }." };
+    return { issue: "This must be a string, { env: NAME }, or { env: NAME, prefix: 'Bearer ' }." };
   if (!/^[A-Za-z_]\w*$/.test(name))
-    return { issue: '"env" is the name of a variable, without "$" or braces.' };
+    return { issue: '"env" must be the name of a variable, without "$" or braces.' };
   const secret = Object.hasOwn(environment, name) ? (environment[name] ?? '').trim() : '';
   return secret === ''
     ? { issue: `The environment variable ${name} is not set, or empty.` }

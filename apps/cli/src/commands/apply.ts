@@ -47,10 +47,10 @@ const runSteps = async (context: CommandContext, steps: readonly Step[]): Promis
   const all = formatCounted(steps.length, 'change');
   for (const [index, { kind, name, run }] of steps.entries()) {
     const describe = (state: string): string =>
-      `Applied: ${index} of ${all}. That of ${kind} ${name} ${state}. Apply the file again to go on.`;
-    ending.describe = () => describe('may be applied');
+      `Applied: ${index} of ${all}. The change of ${kind} ${name} ${state}. Apply the file again to continue.`;
+    ending.describe = () => describe('may have been applied');
     await whenAllowed(context, run).catch((error: unknown) => {
-      const state = isOutcomeUnknown(error) ? 'may be applied' : 'is not applied';
+      const state = isOutcomeUnknown(error) ? 'may have been applied' : 'was not applied';
       throw endedEarly(error === signal.reason ? null : error, describe(state));
     });
   }
@@ -101,7 +101,7 @@ const scheduleExample = [
 const withOptions = (command: Command, example: readonly string[]): Command =>
   command
     .option('--dry-run', 'show the differences, and change nothing')
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addHelpText('after', ['\nExample of a file, with the settings of the REST API:', ...example].join('\n'));
 
 /** `spool apply` */
@@ -109,8 +109,11 @@ export const addApply = (program: Command): void => {
   const command = subcommand(
     program,
     'apply <file>',
-    'Create and change queues and schedules as a YAML file has them',
-  ).option('--prune', 'delete the schedules and the empty queues that a section of the file lacks');
+    'Create and change queues and schedules to match a YAML file',
+  ).option(
+    '--prune',
+    'delete the schedules and empty queues that are missing from their section of the file',
+  );
   withOptions(command, ['  queues:', '    reports: { maxAttempts: 3 }', ...scheduleExample]).action(
     withContext(applying(['queues', 'schedules'])),
   );
@@ -121,7 +124,10 @@ export const addScheduleApply = (schedules: Command): void => {
   const command = subcommand(
     schedules,
     'apply <file>',
-    'Create and change schedules as a YAML file has them',
-  ).option('--prune', 'delete the schedules that are not in the file, of every queue that the key covers');
+    'Create and change schedules to match a YAML file',
+  ).option(
+    '--prune',
+    'delete the schedules that are not in the file, in every queue that the API key may access',
+  );
   withOptions(command, scheduleExample).action(withContext(applying(['schedules'])));
 };

@@ -110,7 +110,7 @@ const rejoined = (words: readonly string[]): string[] =>
 /** Adds `spool completion`, and the hidden command that its scripts call with the words up to the cursor. */
 export const addCompletion = (program: Program): void => {
   const { ending } = program.terminal;
-  subcommand(program, 'completion', 'Print the script that completes commands, options and queue names')
+  subcommand(program, 'completion', 'Print a shell script that completes commands, options and queue names')
     .addArgument(new Argument('[shell]', 'the shell').choices(Object.keys(scripts)).default('bash'))
     .addHelpText('after', help)
     .action((shell: keyof typeof scripts) => ending.write(`${scripts[shell]}\n`));

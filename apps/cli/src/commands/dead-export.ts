@@ -64,7 +64,7 @@ export const exportDeadTasks = async (
   const file = options.output === '-' ? undefined : options.output;
   const format = options.format ?? (/\.csv$/i.test(file ?? '') ? 'csv' : 'jsonl');
   if (output.isJson && file === undefined && format === 'csv')
-    throw usageError('--json does not go with CSV on standard output: name a file with --output.');
+    throw usageError('--json cannot be combined with CSV on standard output: name a file with --output.');
   const counter = new TaskCounter(format);
   const bar = new ProgressBar(output.terminal.stderr);
   const parts = async function* (): AsyncGenerator<string> {

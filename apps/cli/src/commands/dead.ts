@@ -37,14 +37,14 @@ type OperationOptions = DeadFilterOptions & RunOptions;
 
 const withDeadFilter = (command: Command): Command =>
   command
-    .option('-q, --queue <queue>', 'of this queue')
-    .option('--thread <id>', 'of this thread')
-    .option('--type <type>', 'of this type')
-    .option('--tag <tag>', 'with this tag')
-    .option('--error-type <type>', 'with this error type')
-    .option('--group <group>', 'of this error group: spool dead groups')
-    .option('--from <time>', 'that died at this time or later', timeArgument)
-    .option('--to <time>', 'that died before this time', timeArgument);
+    .option('-q, --queue <queue>', 'only in this queue')
+    .option('--thread <id>', 'only in this thread')
+    .option('--type <type>', 'only tasks of this type')
+    .option('--tag <tag>', 'only tasks with this tag')
+    .option('--error-type <type>', 'only tasks with this error type')
+    .option('--group <group>', 'only in this error group (see spool dead groups)')
+    .option('--from <time>', 'only tasks that died at this time or later', timeArgument)
+    .option('--to <time>', 'only tasks that died before this time', timeArgument);
 
 const withOperationOptions = (command: Command): Command =>
   withRunOptions(withDeadFilter(command).option('--all', 'all dead tasks, without a filter'));
@@ -84,15 +84,15 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
 ];
 
 const addReadCommands = (dead: Command): void => {
-  withDeadFilter(listCommand(dead, 'list', 'List dead tasks, newest death first')).action(
+  withDeadFilter(listCommand(dead, 'list', 'List dead tasks, starting with the task that died last')).action(
     withContext((context, options: PagingOptions & DeadFilterOptions) =>
       printList(context, deadColumns, options, (paging) =>
         context.client.deadTasks.list({ ...filterOf(options), ...paging }),
       ),
     ),
   );
-  listCommand(dead, 'groups', 'List the error groups of dead tasks, largest group first')
-    .option('-q, --queue <queue>', 'of this queue')
+  listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
+    .option('-q, --queue <queue>', 'only in this queue')
     .action(
       withContext((context, options: PagingOptions & { readonly queue?: string }) =>
         printList(context, groupColumns, options, (paging) =>
@@ -107,8 +107,8 @@ const addReadCommands = (dead: Command): void => {
 
 const addGroupCommands = (dead: Command): void => {
   for (const [name, status, description] of [
-    ['resolve', 'resolved', 'Resolve an error group; it regresses when a task dies in it'],
-    ['reopen', 'open', 'Reopen an error group'],
+    ['resolve', 'resolved', 'Mark an error group as resolved, until another task dies with the same error'],
+    ['reopen', 'open', 'Mark a resolved error group as open again'],
   ] as const) {
     dead
       .command(`${name} <group>`)
@@ -129,9 +129,9 @@ interface RestartOptions extends OperationOptions {
 }
 
 const addRestart = (dead: Command): void => {
-  const description = 'Restart dead tasks as new arrivals: up to 1,000 ids, or all that match a filter';
+  const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
   withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
-    .option('--at <time>', 'with ids: not before this time', timeArgument)
+    .option('--at <time>', 'with ids: do not run the tasks before this time', timeArgument)
     .option('--payload <json>', 'with one id: the new payload', jsonArgument)
     .addHelpText(
       'after',
@@ -141,7 +141,9 @@ const addRestart = (dead: Command): void => {
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
         const { at: scheduledAt, payload } = options;
         if (ids.length === 0 && (scheduledAt !== undefined || payload !== undefined))
-          context.output.warning('--at and --payload go with ids, and have no effect with a filter.');
+          context.output.warning(
+            '--at and --payload apply only to tasks given by id, and have no effect with a filter.',
+          );
         if (ids.length === 0)
           return await runOperation(context, { action: 'restart', filter: filterOf(options) }, options);
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
@@ -176,7 +178,7 @@ const addDelete = (dead: Command): void => {
     subcommand(
       dead,
       'delete [ids...]',
-      'Delete dead tasks for good: up to 1,000 ids, or all that match a filter',
+      'Delete dead tasks permanently: up to 1,000 by id, or all that match a filter',
     ),
   ).action(
     withContext(async (context, ids: readonly string[], options: OperationOptions) => {
@@ -193,11 +195,14 @@ const addDelete = (dead: Command): void => {
 };
 
 const addExport = (dead: Command): void => {
-  const description = 'Export dead tasks with payloads and attempts, oldest death first';
+  const description = 'Export dead tasks with their payloads and attempts, as JSON Lines or CSV';
   withDeadFilter(subcommand(dead, 'export [ids...]', description))
-    .option('-o, --output <file>', 'write this file, and not to standard output')
+    .option('-o, --output <file>', 'write to this file instead of standard output')
     .addOption(
-      new Option('--format <format>', 'csv for a file *.csv, else jsonl').choices(exportFormat.options),
+      new Option(
+        '--format <format>',
+        'the format; by default csv if the file name ends with .csv, otherwise jsonl',
+      ).choices(exportFormat.options),
     )
     .addHelpText(
       'after',

@@ -46,9 +46,9 @@ describe('CSV as the input of whole tasks', () => {
       'These columns are ignored: Notes.',
       { threadId: 'a', payload: 1 },
       expect.stringMatching(/^4: column threadId: A spreadsheet has rounded/),
-      expect.stringMatching(/^5: column payload: It is empty/),
-      expect.stringMatching(/^6: column payload: It is no JSON/),
-      expect.stringMatching(/^7: It has more cells/),
+      expect.stringMatching(/^5: column payload: The cell is empty/),
+      expect.stringMatching(/^6: column payload: It is not valid JSON/),
+      expect.stringMatching(/^7: The row has more cells/),
       expect.stringMatching(/^8: column threadId: It is not UTF-8/),
     ]);
   });
@@ -81,7 +81,9 @@ describe('CSV as the input of whole tasks', () => {
     'is an export with the column %s, and says what that leaves out',
     async (mark) => {
       expect(await read(`${mark},payload,scheduledAt\n1,1,2031-05-06T07:00:00Z`)).toEqual([
-        expect.stringContaining(`ignored: ${mark}, scheduledAt. The column ${mark} makes the file an export`),
+        expect.stringContaining(
+          `ignored: ${mark}, scheduledAt. The column ${mark} marks the file as an export`,
+        ),
         { payload: 1 },
       ]);
     },
@@ -97,9 +99,9 @@ describe('CSV as the input of whole tasks', () => {
   it.each([
     ...['{a:1}', "'a'", 'a: 1}', '007', '"1,5"', 'TRUE', 'None', '#NAME?'].map((payload) => [
       `payload,type\n${payload},t`,
-      'payload: It is no JSON',
+      'payload: It is not valid JSON',
     ]),
-    ['payload,diedAt\nhello,', 'payload: It is no JSON'],
+    ['payload,diedAt\nhello,', 'payload: It is not valid JSON'],
     ['payload,tags\n1,a;b', 'one tag or several'],
     ['payload,delayMs\n1,5.000', 'decimals or thousands'],
     ['payload,scheduledAt\n1,05/06/2031', 'ISO 8601'],
@@ -108,13 +110,13 @@ describe('CSV as the input of whole tasks', () => {
   });
 
   it('is refused with a column twice, and where it breaks off', async () => {
-    await expect(read('payload,payload\n1,2\n')).rejects.toThrow('here twice');
+    await expect(read('payload,payload\n1,2\n')).rejects.toThrow('appears twice');
     await expect(read('payload,history\n1,"[]')).rejects.toThrow('may be incomplete');
   });
 
   it('is not mistaken for JSON Lines behind a bad line', async () => {
     expect(await read('oops\n{"payload":["a","payload","b"]}\n')).toEqual([
-      expect.stringMatching(/^1: It is no JSON/),
+      expect.stringMatching(/^1: It is not valid JSON/),
       { payload: ['a', 'payload', 'b'] },
     ]);
   });

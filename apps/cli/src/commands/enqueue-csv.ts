@@ -44,7 +44,7 @@ const columnsOf = ({ line, cells }: CsvRow, warn: Warn): Columns => {
     const key = keys.includes(keyOf(name)) ? keyOf(name) : shortNames[name];
     if (key === undefined || !keys.includes(key)) continue;
     if (keys.indexOf(key) !== keys.lastIndexOf(key))
-      throw new InputError(line, `The column ${name} is here twice: remove one.`);
+      throw new InputError(line, `The column ${name} appears twice: remove one.`);
     places.set(name, keys.indexOf(key));
   }
   const isOfSpool = keys.includes('diedat');
@@ -52,7 +52,9 @@ const columnsOf = ({ line, cells }: CsvRow, warn: Warn): Columns => {
   const known = new Set(['', ...(isOfSpool ? exportColumns : []).map(keyOf)]);
   const ignored = cells.filter((cell, place) => !read.has(place) && !known.has(keyOf(cell)));
   const hasMember = ignored.some((cell) => taskMembers.some((name) => keyOf(name) === keyOf(cell)));
-  const reason = hasMember ? ` The column ${mark} makes the file an export, whose tasks start anew.` : '';
+  const reason = hasMember
+    ? ` The column ${mark} marks the file as an export, and exported tasks do not keep their times and attempts.`
+    : '';
   if (ignored.length > 0) warn(`These columns are ignored: ${ignored.join(', ')}.${reason}`);
   return { places, isOfSpool, queue: keys.indexOf('queue'), history: keys.indexOf('history') };
 };
@@ -86,13 +88,18 @@ const valueOf = (name: string, cell: string, columns: Columns): Cell => {
   // JSON has no marks within: an apostrophe there belongs to a string.
   const unmarked = jsonColumns.has(name) && !cell.startsWith("'") ? cell : unmarkText(cell);
   const text = unmarked === cell ? cell.trim() : unmarked;
-  if (text === '') return name === 'payload' ? { issue: 'It is empty; null is a value.' } : { value: null };
+  if (text === '')
+    return name === 'payload'
+      ? { issue: 'The cell is empty: write null for a task without a payload.' }
+      : { value: null };
   if (name === 'payload') return payloadOf(text, columns);
   if (name === 'tags') return tagsOf(text);
   if (name === 'backoff') return parseJson(text);
   if (name === 'awaited' && /^(?:true|false)$/i.test(text)) return { value: text.toLowerCase() === 'true' };
   if (name.endsWith('Ms') && thousands.test(text))
-    return { issue: `${text} may have decimals or thousands: write digits only.` };
+    return {
+      issue: `${text} is ambiguous, because the separator may mark decimals or thousands: write digits only.`,
+    };
   if (numberColumns.has(name) && wholeNumber.test(text)) return { value: Number.parseInt(text, 10) };
   return { value: name === 'redacted' ? text.toLowerCase() !== 'no' : text };
 };

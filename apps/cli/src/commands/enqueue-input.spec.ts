@@ -74,9 +74,9 @@ describe('The elements of an array', () => {
     ['[1] 2', 'not one JSON array'],
     ['[1][2]', 'not one JSON array'],
     ['', 'not one JSON array'],
-    ['[1,\n2}', 'A } in line 2 closes nothing'],
-    ['[1, 2', 'does not end'],
-    ['["a', 'does not end'],
+    ['[1,\n2}', 'A } in line 2 has no matching {'],
+    ['[1, 2', 'has no closing bracket'],
+    ['["a', 'has no closing bracket'],
   ])('are refused from %s', async (content, message) => {
     await expect(texts(content, 3)).rejects.toThrow(message);
   });

@@ -114,7 +114,7 @@ class ArraySplitter {
   /** Throws unless the array has ended. */
   end(): void {
     if (!this.#hasStarted) throw this.#notAnArray();
-    if (this.#depth !== 0) throw new InputError(this.number, 'The array does not end.');
+    if (this.#depth !== 0) throw new InputError(this.number, 'The array has no closing bracket.');
   }
 
   #endsElement(character: string): boolean {
@@ -137,7 +137,7 @@ class ArraySplitter {
       this.#hasStarted = true;
     }
     if (this.#depth === 1 && character === '}')
-      throw new InputError(this.number, `A } in line ${this.#line} closes nothing.`);
+      throw new InputError(this.number, `A } in line ${this.#line} has no matching {.`);
     if (character === '"') this.#isInString = true;
     else if (character === '[' || character === '{') this.#depth += 1;
     else if (character === ']' || character === '}') this.#depth -= 1;

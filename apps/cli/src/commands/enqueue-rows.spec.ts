@@ -37,8 +37,8 @@ describe('The rows of CSV as payloads', () => {
   });
 
   it.each([
-    ['a,b\n1\n', '2: It has fewer cells'],
-    ['Orders\na;b\n', '2: It has more cells'],
+    ['a,b\n1\n', '2: The row has fewer cells'],
+    ['Orders\na;b\n', '2: The row has more cells'],
     ['Orders,\na,b\n', '2: Column 2 has no name'],
     ['Ann,12.5\n', 'looks like data'],
   ])('are not misread from %j', async (text, issue) => {
@@ -46,7 +46,7 @@ describe('The rows of CSV as payloads', () => {
   });
 
   it('are refused with a wrong header, or as JSON', async () => {
-    await expect(read('a,a\n1,2')).rejects.toThrow('here twice');
+    await expect(read('a,a\n1,2')).rejects.toThrow('appears twice');
     await expect(read('a,b\n1,2', 'c')).rejects.toThrow('The columns are: a, b.');
     await expect(read('{"a":1,"b":2}')).rejects.toThrow('leave --rows out');
   });

@@ -49,7 +49,7 @@ const namesOf = ({ line, cells }: CsvRow): string[] => {
   const seen = new Set<string>();
   for (const name of names) {
     if (name !== '' && seen.has(name))
-      throw new InputError(line, `The column ${name} is here twice: rename one.`);
+      throw new InputError(line, `The column ${name} appears twice: rename one.`);
     seen.add(name);
   }
   return names;
@@ -79,14 +79,17 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, warn: (messa
     if (unnamed !== -1)
       return invalidRow(
         row,
-        `Column ${unnamed + 1} has no name in line ${header.line}: give it one, or remove a title above the header.`,
+        `Column ${unnamed + 1} has no name in line ${header.line}: give it a name, or remove a title above the header.`,
       );
-    if (cells.length < width) return invalidRow(row, `It has fewer cells than the ${width} of the header.`);
+    if (cells.length < width)
+      return invalidRow(row, `The row has fewer cells than the header, which has ${width}.`);
     const threadId = (cells[thread] ?? '').trim();
     const issue = findTextIssue(cells.join()) ?? findRoundingIssue(threadId);
     if (issue !== null) return invalidRow(row, issue);
     if (thread !== -1 && threadId === '' && !hasWarned) {
-      warn(`Line ${line} has no ${names[thread]}. Such a row gets the thread of --thread, or none.`);
+      warn(
+        `Line ${line} has no ${names[thread]}. Such a row gets the thread of --thread, or no thread without that option.`,
+      );
       hasWarned = true;
     }
     const payload = Object.fromEntries(

@@ -119,7 +119,7 @@ export class BulkEnqueue {
       );
       const conflict = error.detail.replace(/: send another key.*/, '');
       this.context.output.warning(
-        `${conflict}. That task stays as it is, and so does any other whose ${this.input.noun} has changed.`,
+        `${conflict}. The stored task is not updated, and neither is any other task whose ${this.input.noun} has changed.`,
       );
       return response;
     }
@@ -166,7 +166,7 @@ export class BulkEnqueue {
   #describeAccepted(last: number): string {
     if (this.accepted === 0) return 'Nothing was accepted.';
     const range = this.#describeRange(this.options.skip + 1, last);
-    return `Accepted: ${formatCounted(this.accepted, 'task')}, ${range}. Go on with --skip ${last}.`;
+    return `Accepted: ${formatCounted(this.accepted, 'task')}, ${range}. Continue with --skip ${last}.`;
   }
 
   #describeRange(first: number, last: number): string {

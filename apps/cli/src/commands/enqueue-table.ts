@@ -86,7 +86,7 @@ export async function* readTable(
     } else if (row.cells.slice(header.width).some((cell) => cell.trim() !== ''))
       yield invalidRow(
         row,
-        `It has more cells than the ${header.width} of the header in line ${header.line}: put a cell with a delimiter in quotes, or remove a title above the header.`,
+        `The row has more cells than the header in line ${header.line}, which has ${header.width}: quote any cell that contains a delimiter, or remove a title above the header.`,
       );
     else if (!(isHeader(row) && textOf(row) === header.text)) yield header.read(row);
   }

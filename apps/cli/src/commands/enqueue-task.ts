@@ -58,11 +58,11 @@ const withAdvice = (issue: string, line: string, { isWholeTask }: ItemFormat): s
   if (line.startsWith('[') && !line.endsWith(']'))
     return `${issue} For one JSON array over several lines, use --array.`;
   if (line === '{') return `${issue} Put each value on one line, for example with jq -c.`;
-  if (csvLine.test(line) && issue.startsWith('It is no JSON:'))
+  if (csvLine.test(line) && issue.startsWith('It is not valid JSON:'))
     return isWholeTask
-      ? 'It looks like CSV without a column "payload". Name a column so, or use --rows in place of --tasks to make each row a payload.'
+      ? 'It looks like CSV without a column "payload". Add that column, or use --rows in place of --tasks to make each row a payload.'
       : 'It looks like CSV, not JSON. Use --tasks for a file with a column "payload", or --rows to make each row a payload.';
-  return line.includes('\r') ? `${issue} Lines end with LF or CR LF, not with CR alone.` : issue;
+  return line.includes('\r') ? `${issue} Lines must end with LF or CR LF, not with CR alone.` : issue;
 };
 
 /** Null is the same as no member, and leaves it to the option. For a thread, a type and a limit key it means none. */
@@ -109,7 +109,7 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   const { value } = parsed;
   if (format.isWholeTask && !isObject(value))
     return refuse(
-      `It is no task: an object with a payload. Leave --tasks out if it is a payload.${Array.isArray(value) && line === undefined ? ' For an array of tasks, add --array.' : ''}`,
+      `A task must be an object with a "payload". If the input has only payloads, leave --tasks out.${Array.isArray(value) && line === undefined ? ' For an array of tasks, add --array.' : ''}`,
     );
   const whole = format.isWholeTask && isObject(value) ? value : { payload: value };
   const isExportedLine = 'diedAt' in whole;
@@ -135,7 +135,7 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   if (!checked.success) {
     const [issue] = checked.error.issues;
     const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
-    return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is no task.'}`);
+    return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is not a valid task.'}`);
   }
   // The schema has validated it. The service takes a null that is left as a member that is not set.
   const task = given as NewTask;

@@ -64,7 +64,7 @@ export class EnqueueWarnings {
     if (noun === 'line' && Array.isArray(payload)) this.#arrayLine = number;
     if (isWholeTask(payload))
       this.warn(
-        `The payload of ${noun} ${number} looks like a whole task. To use its members as the payload, the thread and so on, add --tasks.`,
+        `The payload of ${noun} ${number} looks like a whole task. To read the payload, the thread and the other options from its fields, add --tasks.`,
         'tasks',
       );
   }
@@ -77,7 +77,7 @@ export class EnqueueWarnings {
     const run = firstRunOf(task);
     if (run === null || run.ms >= this.#latestRunOf(run.threadId)) return;
     this.warn(
-      `Thread ${run.threadId} does not keep its order: the task of ${this.reading.noun} ${task.number} first ran before one of an earlier batch, and now comes after it. Other threads may do so too. A new export has each thread in order.`,
+      `Thread ${run.threadId} does not keep its order: the task of ${this.reading.noun} ${task.number} originally ran before a task of an earlier batch, but is enqueued after that task. Other threads may be affected too. A new export has each thread in order.`,
       'order',
     );
   }
@@ -100,7 +100,7 @@ export class EnqueueWarnings {
     if (other === 'queue') return;
     const shares = other === null ? 'may share' : 'shares';
     this.warn(
-      `These tasks come from queue ${source}, and ${queue} ${shares} its threads. Until they end, they would hold back the tasks of the same threads in ${source}. To keep them apart, use a queue with threadScope "queue".`,
+      `These tasks come from queue ${source}, and ${queue} ${shares} its threads. Until these tasks end, they would delay the tasks of the same threads in ${source}. To keep them apart, use a queue with threadScope "queue".`,
       'threads',
     );
   }

@@ -53,7 +53,7 @@ interface EnqueueOptions {
 const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFormat => {
   const { thread, type, delay, at, maxAttempts, priority, limitKey, dedupKey, dedupPrefix } = options;
   if (dedupKey !== undefined && payloads.length !== 1)
-    throw usageError('--dedup-key goes with one payload: give many a --dedup-prefix.');
+    throw usageError('--dedup-key needs exactly one payload as an argument. Otherwise, use --dedup-prefix.');
   return {
     isWholeTask: options.tasks === true || options.rows === true,
     dedupPrefix: dedupPrefix ?? null,
@@ -79,15 +79,15 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
 /** Throws a usage error for options that do not go together. */
 const checkOptions = (payloads: readonly string[], options: EnqueueOptions): void => {
   if (options.batch < 1 || options.batch > limits.batchItems)
-    throw usageError(`--batch is 1 to ${limits.batchItems}.`);
+    throw usageError(`--batch must be from 1 to ${limits.batchItems}.`);
   if (payloads.length > 0 && options.file !== undefined)
     throw usageError('Give payloads or --file, not both.');
   if (payloads.length > 0 && options.rows === true)
     throw usageError('--rows reads --file or standard input, not payloads.');
   if (options.threadFrom !== undefined && options.rows !== true)
-    throw usageError('--thread-from goes with --rows.');
+    throw usageError('--thread-from needs --rows.');
   if ((options.joinName ?? options.waitForDead) !== undefined && options.join === undefined)
-    throw usageError('--join-name and --wait-for-dead go with --join.');
+    throw usageError('--join-name and --wait-for-dead need --join.');
 };
 
 const itemsOf = (
@@ -110,7 +110,7 @@ const printSummary = async (
     const shown = ids.length === accepted && accepted > 0 ? `: ${ids.join(', ')}` : '';
     await output.line(`Enqueued ${formatCounted(accepted, 'task')} in ${queue}${existing}${shown}.`);
   }
-  if (invalid > 0) throw new CommandError(`${invalid} of them are bad and were left out.`, exitCodes.usage);
+  if (invalid > 0) throw new CommandError(`Invalid tasks that were left out: ${invalid}.`, exitCodes.usage);
 };
 
 const dryRun = async (context: CommandContext, pass: Pass, join?: JoinBatch): Promise<void> => {
@@ -201,49 +201,58 @@ Examples:
   spool enqueue orders --rows --thread-from customer --file orders.csv
   spool enqueue invoices --file march.ndjson --join '{"queue":"mail","payload":{"month":3}}'
 
-A file is checked whole before anything is sent; a pipe is sent up to its first invalid line.
-After a failure, --skip continues behind the last accepted line.`;
+The whole file is checked before anything is sent; a pipe is sent up to its first invalid line.
+After a failure, --skip continues after the last accepted line.`;
 
 /** `spool enqueue …` */
 export const addEnqueue = (program: Command): void => {
   subcommand(
     program,
     'enqueue <queue> [payloads...]',
-    'Enqueue JSON payloads: arguments, or the lines of a file or of standard input',
+    'Enqueue tasks from arguments, a file or standard input',
   )
     .option('-f, --file <file>', 'read this file; - for standard input')
-    .option('--tasks', 'each is a whole task as in the REST API or in an export, and not only a payload')
-    .option('--allow-redacted', 'enqueue exported payloads although values of them are hidden')
+    .option('--tasks', 'the input has whole tasks, as in the REST API or an export, instead of payloads')
+    .option('--allow-redacted', 'enqueue exported payloads even if they contain redacted values')
     .option('--array', 'the input is one JSON array, not lines')
     .addOption(
-      new Option('--rows', 'the input is CSV, and each row is a payload with a text per column').conflicts([
-        'tasks',
-        'array',
-      ]),
+      new Option(
+        '--rows',
+        'the input is CSV, and each row becomes a payload with one string per column',
+      ).conflicts(['tasks', 'array']),
     )
-    .option('--thread-from <column>', 'with --rows: the column that has the thread')
-    .option('--thread <id>', 'the default thread')
-    .option('--type <type>', 'the default type')
-    .option('--delay <duration>', 'not before so long from now', durationArgument)
-    .addOption(new Option('--at <time>', 'not before this time').argParser(timeArgument).conflicts('delay'))
-    .option('--ttl <duration>', 'expire so long after the task is due', durationArgument)
+    .option('--thread-from <column>', 'with --rows: the column that contains the thread id')
+    .option('--thread <id>', 'the thread of tasks that do not set their own')
+    .option('--type <type>', 'the type of tasks that do not set their own')
+    .option('--delay <duration>', 'wait this long before a task may run', durationArgument)
     .addOption(
-      new Option('--expires-at <time>', 'do not start at or after this time')
+      new Option('--at <time>', 'do not run a task before this time')
+        .argParser(timeArgument)
+        .conflicts('delay'),
+    )
+    .option('--ttl <duration>', 'a task expires this long after it is due', durationArgument)
+    .addOption(
+      new Option('--expires-at <time>', 'a task expires at this time')
         .argParser(timeArgument)
         .conflicts('ttl'),
     )
     .option('--priority <number>', '0 (most urgent) to 9; 5 by default', wholeNumberArgument)
-    .option('--limit-key <key>', 'the key whose limits apply')
-    .option('--tag <tag>', 'a tag by which the tasks are found; can be repeated', repeatedArgument)
-    .option('--max-attempts <number>', 'instead of the queue’s', wholeNumberArgument)
+    .option('--limit-key <key>', 'the key under which the per-key limits of the queue count a task')
+    .option('--tag <tag>', 'a tag to search for the tasks by; can be repeated', repeatedArgument)
+    .option(
+      '--max-attempts <number>',
+      'the max number of attempts, instead of the setting of the queue',
+      wholeNumberArgument,
+    )
     .option('--dedup-key <key>', 'the dedup key of one payload: a second enqueue returns the first task')
     .option('--dedup-mode <mode>', 'replace or debounce: a second enqueue changes the waiting task')
     .addOption(
-      new Option('--dedup-match <match>', 'whether a known key needs the same task, or is enough').choices(
-        dedupMatch.options,
-      ),
+      new Option(
+        '--dedup-match <match>',
+        'whether a duplicate must have the same content, or only the same dedup key',
+      ).choices(dedupMatch.options),
     )
-    .option('--dedup-prefix <text>', 'the prefix of dedup keys, which end with the number of the line')
+    .option('--dedup-prefix <text>', 'give each task a dedup key: this text followed by the line number')
     .addOption(
       new Option('--join <json>', 'a final task, which is enqueued when all these tasks have ended')
         .argParser((text) => taskArgument(finalTask, text))
@@ -251,8 +260,8 @@ export const addEnqueue = (program: Command): void => {
     )
     .option('--join-name <name>', 'with --join: the name of the join')
     .option('--wait-for-dead', 'with --join: a dead task keeps the join open')
-    .option('--batch <number>', 'tasks per call', wholeNumberArgument, limits.batchItems)
-    .option('--skip <number>', 'skip so many lines', wholeNumberArgument, 0)
+    .option('--batch <number>', 'the max number of tasks per request', wholeNumberArgument, limits.batchItems)
+    .option('--skip <number>', 'skip this many lines at the start of the input', wholeNumberArgument, 0)
     .option('--keep-going', 'report invalid lines and enqueue the others')
     .option('--dry-run', 'validate everything and send nothing')
     .addHelpText('after', examples)

@@ -81,10 +81,11 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
   const schedules = (
     await readAll((paging) => whenAllowed(context, () => client.schedules.list(paging)))
   ).filter(({ queue }) => names.length === 0 || names.includes(queue));
-  const elsewhere = 'They are kept when you apply the file here. Elsewhere, write the values themselves.';
+  const elsewhere =
+    'This installation keeps the stored values when you apply the file. For another installation, write the real values.';
   for (const { name } of queues.filter(({ push }) => isObject(push)))
     output.warning(
-      `The push of queue ${name} has secrets, which are written as ${hiddenValue}. ${elsewhere}`,
+      `The push configuration of queue ${name} has secrets, which are written as ${hiddenValue}. ${elsewhere}`,
     );
   for (const { name } of schedules.filter(({ task }) => hasRedactedValue(task.payload)))
     output.warning(`The payload of schedule ${name} has redacted values. ${elsewhere}`);

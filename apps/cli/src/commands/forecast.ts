@@ -56,7 +56,11 @@ const detailsOf = ({ taskIds, complete, threads, queues }: Forecast): [string, s
 
 /** `spool next` and `spool forecast` */
 export const addForecast = (program: Command): void => {
-  subcommand(program, 'next <queue>', 'List what a queue hands out next, and why the rest waits').action(
+  subcommand(
+    program,
+    'next <queue>',
+    'List the tasks that a queue hands out next, and why the other tasks wait',
+  ).action(
     withContext(async (context, queue: string) => {
       const next = await context.client.queues.next(queue);
       if (context.output.isJson) return await context.output.document(next);
@@ -66,7 +70,7 @@ export const addForecast = (program: Command): void => {
       );
     }),
   );
-  subcommand(program, 'forecast', 'Show what a change would do, and do nothing')
+  subcommand(program, 'forecast', 'Show what a change would do, without making the change')
     .addArgument(new Argument('<action>', 'the change').choices(forecastAction.options))
     .argument('[ids...]', 'the tasks')
     .option('-q, --queue <queue>', 'the tasks of this queue, or its limits')

@@ -16,7 +16,7 @@ export const addWorkers = (program: Command): void => {
   listCommand(
     program,
     'workers',
-    'List the workers that dequeued in the last five minutes or hold tasks',
+    'List the workers that have tasks or asked for tasks in the last five minutes',
   ).action(
     withContext((context, options: PagingOptions) =>
       printList(context, workerColumns, options, (paging) => context.client.workers.list(paging)),
@@ -34,7 +34,7 @@ const problemColumns: readonly Column<HealthProblem>[] = [
 
 /** `spool problems` */
 export const addProblems = (program: Command): void => {
-  subcommand(program, 'problems', 'List what needs an operator, the most urgent first')
+  subcommand(program, 'problems', 'List the problems that need an operator, most urgent first')
     .option('--queue <queue>', 'only in this queue')
     .action(
       withContext(async ({ client, output }, options: { readonly queue?: string }) => {
@@ -45,14 +45,17 @@ export const addProblems = (program: Command): void => {
         else if (failingChannels.length === 0) output.note('There are none.');
         for (const { message } of failingChannels) await output.line(escapeText(message));
         if (more > 0) output.note(`${more} further problems are not listed.`);
-        if (!complete) output.note('Only the oldest leases and the latest errors were looked at.');
+        if (!complete)
+          output.note(
+            'The list may be incomplete: Spool checked only the oldest leases and the latest errors.',
+          );
       }),
     );
 };
 
 /** `spool health` */
 export const addHealth = (program: Command): void => {
-  subcommand(program, 'health', 'Print whether Spool is ready; exits with 3 if it is not').action(
+  subcommand(program, 'health', 'Print whether Spool is ready; exit with 3 if it is not').action(
     withContext(async ({ client, output, url }) => {
       const { status, checks } = await client.health.ready();
       await output.result({ url, status, checks }, `Spool at ${url} is ready.`);

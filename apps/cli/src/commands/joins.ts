@@ -48,7 +48,7 @@ interface JoinListOptions extends PagingOptions {
 export const addJoins = (program: Command): void => {
   const joins = program.command('joins').alias('join').description('List, show and delete joins');
   listCommand(joins, 'list', 'List joins, newest first')
-    .option('-q, --queue <queue>', 'whose batch went to this queue')
+    .option('-q, --queue <queue>', 'only joins whose batch was enqueued in this queue')
     .addOption(new Option('-s, --state <state>', 'in this state').choices(['open', 'closed']))
     .addHelpText('after', '\nExample:\n  spool joins --state open')
     .action(
@@ -61,11 +61,15 @@ export const addJoins = (program: Command): void => {
   subcommand(joins, 'show <id>', 'Show a join with its counts and its final task').action(
     withContext(showJoin),
   );
-  subcommand(joins, 'delete <id>', 'Delete an open join: its final task never comes, and its tasks stay')
-    .option('-y, --yes', 'do not ask')
+  subcommand(
+    joins,
+    'delete <id>',
+    'Delete an open join; its tasks stay, but its final task is never enqueued',
+  )
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
-        await output.confirm(`Delete join ${id}, so that its final task never comes?`, options);
+        await output.confirm(`Delete join ${id}, so that its final task is never enqueued?`, options);
         await client.joins.delete(id);
         await output.result({ join: id, deleted: true }, `Join ${id} is deleted.`);
       }),

@@ -183,7 +183,7 @@ interface OperationTaskListOptions extends PagingOptions {
 }
 
 const addReadCommands = (operations: Command): void => {
-  listCommand(operations, 'list', 'List operations, newest first')
+  listCommand(operations, 'list', 'List bulk operations, newest first')
     .option('-q, --queue <queue>', 'on this queue')
     .addOption(new Option('--action <action>', 'with this action').choices(operationAction.options))
     .addOption(new Option('-s, --state <state>', 'in this state').choices(operationState.options))
@@ -195,7 +195,7 @@ const addReadCommands = (operations: Command): void => {
         );
       }),
     );
-  listCommand(operations, 'tasks <id>', 'List the tasks of an operation with their outcomes')
+  listCommand(operations, 'tasks <id>', 'List the tasks of a bulk operation with their outcomes')
     .addOption(new Option('--outcome <outcome>', 'with this outcome').choices(operationOutcome.options))
     .action(
       withContext((context, id: string, options: OperationTaskListOptions) =>
@@ -204,13 +204,13 @@ const addReadCommands = (operations: Command): void => {
         ),
       ),
     );
-  subcommand(operations, 'show <id>', 'Show an operation, its progress and its failures').action(
+  subcommand(operations, 'show <id>', 'Show a bulk operation, its progress and its failures').action(
     withContext(async (context, id: string) =>
       showOperation(context, await context.client.operations.get(id)),
     ),
   );
-  subcommand(operations, 'follow <id>', 'Show the progress of an operation until it has ended')
-    .option('--verify', 'until every restarted task has completed or failed again')
+  subcommand(operations, 'follow <id>', 'Show the progress of a bulk operation until it has ended')
+    .option('--verify', 'wait until every restarted task has completed or failed again')
     .action(
       withContext(async (context, id: string, options: FollowOptions) =>
         printOutcome(context, await followOperation(context, id, options)),
@@ -219,26 +219,30 @@ const addReadCommands = (operations: Command): void => {
 };
 
 const addControlCommands = (operations: Command): void => {
-  subcommand(operations, 'pause <id>', 'Pause an operation').action(
+  subcommand(operations, 'pause <id>', 'Pause a bulk operation').action(
     withContext(async ({ client, output }, id: string) =>
       output.result(await client.operations.pause(id), `Operation ${id} is paused.`),
     ),
   );
-  subcommand(operations, 'resume <id>', 'Resume an operation, also past its canary').action(
+  subcommand(
+    operations,
+    'resume <id>',
+    'Resume a paused bulk operation, even if its trial run (canary) failed',
+  ).action(
     withContext(async ({ client, output }, id: string) =>
       output.result(await client.operations.resume(id), `Operation ${id} is resumed.`),
     ),
   );
-  subcommand(operations, 'cancel <id>', 'Cancel an operation; processed tasks stay processed')
-    .option('-y, --yes', 'do not ask')
+  subcommand(operations, 'cancel <id>', 'Cancel a bulk operation, and keep the changes that it has made')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
-        await output.confirm(`Cancel operation ${id}? Processed tasks stay processed.`, options);
+        await output.confirm(`Cancel operation ${id}? The changes that it has made are kept.`, options);
         await output.result(await client.operations.cancel(id), `Operation ${id} is cancelled.`);
       }),
     );
-  subcommand(operations, 'undo <id>', 'Cancel an operation and revert what it did, as far as possible')
-    .option('-y, --yes', 'do not ask')
+  subcommand(operations, 'undo <id>', 'Cancel a bulk operation and revert what it did, as far as possible')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, id: string, options: ConfirmOptions) => {
         const question = `Cancel operation ${id} and revert what it did, as far as possible?`;
@@ -273,17 +277,21 @@ export interface RunOptions extends ConfirmOptions, FollowOptions {
 /** Adds the options that every operation has. */
 export const withRunOptions = (command: Command): Command =>
   command
-    .option('--rate <number>', 'at most so many a second', wholeNumberArgument)
+    .option('--rate <number>', 'change at most this many tasks or threads per second', wholeNumberArgument)
     .option('--reason <text>', 'the reason, which everybody can read')
     .option('--dry-run', 'print what would be done, and do nothing')
-    .option('--no-wait', 'do not follow the operation')
-    .option('-y, --yes', 'do not ask');
+    .option('--no-wait', 'exit when the operation has started, without waiting for its end')
+    .option('-y, --yes', 'do not ask for confirmation');
 
 /** Adds the options of an operation that runs dead tasks again. */
 export const withVerifyOptions = (command: Command): Command =>
   command
-    .option('--canary <number>', 'so many first; the others if all of these passed', wholeNumberArgument)
-    .option('--verify', 'follow until every restarted task has completed or failed again');
+    .option(
+      '--canary <number>',
+      'restart this many tasks first, and the rest only if all of those complete',
+      wholeNumberArgument,
+    )
+    .option('--verify', 'wait until every restarted task has completed or failed again');
 
 /** Warns of a restart or a retry that passes a dead task of its thread. */
 export const warnOfEarlierDead = (
@@ -342,16 +350,20 @@ export const runOperation = async (
 /** The options of filters, by their names in the REST API. */
 const filterOptions = {
   ids: new Option('--ids <ids...>', 'only these tasks, 1,000 at most'),
-  queue: new Option('-q, --queue <queue>', 'of this queue'),
-  threadId: new Option('--thread <id>', 'of this thread'),
-  type: new Option('--type <type>', 'of this type'),
-  tag: new Option('--tag <tag>', 'with this tag'),
+  queue: new Option('-q, --queue <queue>', 'only in this queue'),
+  threadId: new Option('--thread <id>', 'only in this thread'),
+  type: new Option('--type <type>', 'only tasks of this type'),
+  tag: new Option('--tag <tag>', 'only tasks with this tag'),
   phase: new Option('--phase <phase>', 'in this phase').choices(taskPhase.options),
-  priority: new Option('--priority <number>', 'of this priority').argParser(wholeNumberArgument),
-  limitKey: new Option('--limit-key <key>', 'of this limit key'),
-  group: new Option('--group <group>', 'of this error group: spool dead groups'),
-  from: new Option('--from <time>', 'in their state since this time or later').argParser(timeArgument),
-  to: new Option('--to <time>', 'in their state since before this time').argParser(timeArgument),
+  priority: new Option('--priority <number>', 'only tasks with this priority').argParser(wholeNumberArgument),
+  limitKey: new Option('--limit-key <key>', 'only tasks with this limit key'),
+  group: new Option('--group <group>', 'only in this error group (see spool dead groups)'),
+  from: new Option('--from <time>', 'only those that entered their state at this time or later').argParser(
+    timeArgument,
+  ),
+  to: new Option('--to <time>', 'only those that entered their state before this time').argParser(
+    timeArgument,
+  ),
 };
 
 /** The options of the values that actions set, by their names in the REST API. */
@@ -361,7 +373,9 @@ const parameterOptions = {
     .argParser(wholeNumberArgument)
     .makeOptionMandatory(),
   toQueue: new Option('--to-queue <queue>', 'the new queue').makeOptionMandatory(),
-  until: new Option('--until <time>', 'when the holds end by themselves').argParser(timeArgument),
+  until: new Option('--until <time>', 'the time at which the holds end automatically').argParser(
+    timeArgument,
+  ),
 };
 
 /** The given values of options, by their names in the REST API. The service validates them. */
@@ -389,32 +403,36 @@ const addAction = (bulk: Command, action: OperationAction, description: string):
 
 /** `spool bulk …` */
 export const addBulk = (program: Command): void => {
-  const bulk = subcommand(
-    program,
-    'bulk',
-    'Change all live tasks or threads that match a filter',
-  ).addHelpText(
+  const bulk = subcommand(program, 'bulk', 'Change all tasks or threads that match a filter').addHelpText(
     'after',
     '\nExamples:\n  spool bulk cancel --queue mail --type newsletter\n  spool bulk move --queue mail --to-queue mail-slow --rate 200',
   );
   addAction(bulk, 'cancel', 'Cancel ENQUEUED tasks; they can be restored');
-  addAction(bulk, 'restore', 'Return cancelled tasks to their places');
-  addAction(bulk, 'purge', 'Delete ENQUEUED tasks for good');
-  addAction(bulk, 'reschedule', 'Give ENQUEUED tasks another time');
-  addAction(bulk, 'retry-now', 'Make failed tasks due, in the order in which they first ran');
+  addAction(bulk, 'restore', 'Put cancelled tasks back in their queues, in their old positions');
+  addAction(bulk, 'purge', 'Delete ENQUEUED tasks permanently');
+  addAction(bulk, 'reschedule', 'Change the scheduled time of ENQUEUED tasks');
+  addAction(
+    bulk,
+    'retry-now',
+    'End the backoff of failed tasks, so that they are retried now, in the order in which they first ran',
+  );
   addAction(bulk, 'prioritize', 'Give ENQUEUED tasks another priority');
   addAction(bulk, 'move', 'Move ENQUEUED tasks to another queue; threads keep their order');
-  addAction(bulk, 'hold', 'Hold the threads of the live tasks that match; needs --reason');
-  addAction(bulk, 'release', 'Release held threads, except those that a death holds');
-  addAction(bulk, 'retry', 'Run the dead tasks that hold threads again, in front');
-  addAction(bulk, 'skip', 'Release threads that a death holds; the dead tasks stay in the DLQ');
-  addAction(bulk, 'drop', 'Release threads that a death holds, and delete the dead tasks for good');
+  addAction(bulk, 'hold', 'Hold the threads of the tasks that match the filter; needs --reason');
+  addAction(bulk, 'release', 'Release held threads, except threads that are held because a task died');
+  addAction(bulk, 'retry', 'Release threads that are held because a task died, and run the dead tasks first');
+  addAction(bulk, 'skip', 'Release threads that are held because a task died, and keep the dead tasks');
+  addAction(bulk, 'drop', 'Release threads that are held because a task died, and delete the dead tasks');
 };
 
 /** `spool queues purge` */
 export const addPurge = (queues: Command): void => {
   withRunOptions(
-    subcommand(queues, 'purge <queue>', 'Delete the ENQUEUED tasks of a queue for good; later arrivals stay'),
+    subcommand(
+      queues,
+      'purge <queue>',
+      'Delete the ENQUEUED tasks of a queue permanently; tasks that arrive later stay',
+    ),
   ).action(
     withContext((context, queue: string, options: RunOptions) =>
       runOperation(context, { action: 'purge', filter: { queue } }, options),

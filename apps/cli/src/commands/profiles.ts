@@ -58,7 +58,11 @@ export const addProfiles = (program: Program): void => {
     );
     await print();
   };
-  const profiles = subcommand(program, 'profiles', 'Name installations, for --profile').alias('profile');
+  const profiles = subcommand(
+    program,
+    'profiles',
+    'Store the addresses and keys of installations, for --profile',
+  ).alias('profile');
   profiles.command('list', { isDefault: true }).description('List the profiles').action(print);
   subcommand(profiles, 'set <profile>', 'Store --url and --api-key-file under a name').action(changing(set));
   subcommand(profiles, 'use <profile>', 'Make a profile the default').action(changing(use));

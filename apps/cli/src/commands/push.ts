@@ -66,7 +66,7 @@ const readValue = async (
 ): Promise<string | undefined> => {
   if (file === undefined) return undefined;
   const [first, second] = await readLines(context, file);
-  if (second !== undefined) throw second.refuse(`It takes the ${what} alone, on one line.`);
+  if (second !== undefined) throw second.refuse(`The file must contain only the ${what}, on one line.`);
   return first?.text;
 };
 
@@ -79,7 +79,7 @@ const readHeaders = async (context: CommandContext, { header = [], headerFile }:
   const headers = new Map<string, string>();
   for (const { text, refuse } of lines) {
     const colon = text.indexOf(':');
-    if (colon === -1) throw refuse('A header is a name, a colon and the value.');
+    if (colon === -1) throw refuse('Write a header as its name, a colon and its value.');
     const name = text.slice(0, colon).trim();
     if (headers.has(name)) throw refuse(`"${name}" is given twice.`);
     headers.set(name, text.slice(colon + 1).trim());
@@ -144,20 +144,24 @@ Examples:
   echo "Authorization: Bearer $TOKEN" | spool queues push set orders --header-file -`;
 
 const addSetCommand = (push: Command): void => {
-  subcommand(push, 'set <queue>', 'Make a queue push, or change how it does')
-    .option('--to <url>', 'where tasks are posted')
+  subcommand(push, 'set <queue>', 'Turn on push delivery for a queue, or change its push settings')
+    .option('--to <url>', 'the URL to which Spool posts tasks')
     .addOption(
       new Option('--to-file <file>', 'a file with that address; - is standard input').conflicts('to'),
     )
     .option('--secret-file <file>', 'a file with the signing secret; - is standard input')
-    .option('--timeout <duration>', 'the time for a request and its response', durationArgument)
+    .option('--timeout <duration>', 'how long Spool waits for the response to a request', durationArgument)
     .option(
       '--grace <duration>',
-      'how long a thread waits for a handler that may still run',
+      'after a request without a response, how long the thread waits in case the handler still runs',
       durationArgument,
     )
-    .option('--concurrency <number>', 'the requests at once, per replica', wholeNumberArgument)
-    .option('--header <header>', 'such as "X-Shop: 7"; can be repeated', repeatedArgument)
+    .option(
+      '--concurrency <number>',
+      'the max number of concurrent requests per replica',
+      wholeNumberArgument,
+    )
+    .option('--header <header>', 'a header to send, such as "X-Shop: 7"; can be repeated', repeatedArgument)
     .option('--header-file <file>', 'a file with one header per line; - is standard input')
     .option('--remove-header <name>', 'remove a header; can be repeated', repeatedArgument)
     .addHelpText('after', setExamples)
@@ -172,24 +176,28 @@ export const printSigningSecret = async (
 ): Promise<void> => {
   await output.secret(found, found.secret, `Read it with: ${command}`);
   if (found.previousUntil !== null)
-    output.note(`The secret before it signs too until ${formatTime(found.previousUntil)}.`);
+    output.note(`Spool also signs with the previous secret until ${formatTime(found.previousUntil)}.`);
 };
 
 const printSecret = (context: CommandContext, name: string, found: PushSecret): Promise<void> =>
   printSigningSecret(context, `spool queues push secret ${name}`, found);
 
 const addSecretCommands = (push: Command): void => {
-  subcommand(push, 'secret <queue>', 'Print the secret that signs the requests').action(
+  subcommand(push, 'secret <queue>', 'Print the secret that signs push requests').action(
     withContext(async (context, name: string) =>
       printSecret(context, name, await context.client.queues.pushSecret(name)),
     ),
   );
-  subcommand(push, 'rotate <queue>', 'Print a new secret; the present one signs too for a day')
-    .option('-y, --yes', 'do not ask')
+  subcommand(
+    push,
+    'rotate <queue>',
+    'Replace the signing secret of a push queue; Spool signs with both secrets for a day',
+  )
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, name: string, options: ConfirmOptions) => {
         await context.output.confirm(
-          `Rotate the secret of ${name}? Its receiver needs the new one within a day.`,
+          `Rotate the secret of ${name}? The receiver must switch to the new secret within a day.`,
           options,
         );
         await printSecret(context, name, await context.client.queues.rotatePushSecret(name));
@@ -221,14 +229,17 @@ export const addPush = (queues: Command): void => {
   const push = subcommand(queues, 'push', 'Deliver the tasks of a queue as HTTP requests');
   addSetCommand(push);
   addSecretCommands(push);
-  subcommand(push, 'test <queue>', 'Send a test request; exits with 1 unless the response is 2xx')
+  subcommand(push, 'test <queue>', 'Send a test push request; exit with 1 unless the response is 2xx')
     .option('--payload <json>', 'the payload of its task', jsonArgument)
     .action(withContext(testPush));
-  subcommand(push, 'remove <queue>', 'Stop pushing; the tasks wait for a worker')
-    .option('-y, --yes', 'do not ask')
+  subcommand(push, 'remove <queue>', 'Turn off push delivery; the tasks then wait for a worker')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
-        await output.confirm(`Remove the push of ${name}, with its headers and its secret?`, options);
+        await output.confirm(
+          `Turn off push delivery for ${name}, and delete its headers and its secret?`,
+          options,
+        );
         await output.result(await client.queues.patch(name, { push: null }), `${name} does not push.`);
       }),
     );

@@ -61,7 +61,7 @@ const describeBreaker = ({ breaker }: Queue): string => {
   if (breaker === null) return 'none';
   const { failureRatio, minAttempts, windowMs, errorTypes, probeEveryMs, rampMs, refundAttempts } = breaker;
   return [
-    `opens when ${failureRatio} of ${minAttempts} or more attempts in ${formatDuration(windowMs)} fail`,
+    `opens at a failure ratio of ${failureRatio} among ${minAttempts} or more attempts in ${formatDuration(windowMs)}`,
     ...(errorTypes.length === 0 ? [] : [`counts ${errorTypes.join(', ')}`]),
     `probes every ${formatDuration(probeEveryMs)}`,
     rampMs === 0 ? 'no ramp' : `ramps up for ${formatDuration(rampMs)}`,
@@ -81,12 +81,20 @@ const breakerSettingsOf = (options: BreakerOptions) => ({
 
 const addBreakerSetCommand = (breaker: Command): void => {
   subcommand(breaker, 'set <queue>', 'Give a queue a breaker, or change its settings')
-    .option('--min-attempts <number>', 'the fewest attempts in the window that open it', wholeNumberArgument)
-    .option('--failure-ratio <number>', 'the part of them that must fail, such as 0.5', numberArgument)
-    .option('--window <duration>', 'how long an attempt counts', durationArgument)
+    .option(
+      '--min-attempts <number>',
+      'the min number of attempts in the window before the breaker can open',
+      wholeNumberArgument,
+    )
+    .option(
+      '--failure-ratio <number>',
+      'the share of attempts that must fail to open the breaker, such as 0.5',
+      numberArgument,
+    )
+    .option('--window <duration>', 'the period in which attempts are counted', durationArgument)
     .option('--probe-every <duration>', 'the time between probes', durationArgument)
     .option('--ramp <duration>', 'the time from one task in progress to full speed', durationArgument)
-    .option('--refund', 'refund the attempts that fail while it is open')
+    .option('--refund', 'do not count attempts that fail while the breaker is open')
     .option('--no-refund', 'count every attempt')
     .option('--error-type <type>', 'only this error type is a failure; can be repeated', repeatedArgument)
     .option('--any-error-type', 'every error type is a failure')
@@ -100,8 +108,8 @@ const addBreakerSetCommand = (breaker: Command): void => {
 };
 
 const breakerCommands = [
-  ['open', 'Open a breaker until a probe completes'],
-  ['close', 'Close a breaker without a probe'],
+  ['open', 'Open a breaker; the queue then runs only probe tasks until a probe completes'],
+  ['close', 'Close a breaker without waiting for a probe task to complete'],
 ] as const;
 
 /** `spool queues breaker …` */
@@ -168,52 +176,84 @@ const rateArgument = (text: string): Rate | 'none' => {
   if (text === 'none') return text;
   const [, tasks, window, burst = '0'] = /^(\d+)\/(\w+)(?:\+(\d+))?$/.exec(text) ?? [];
   if (window === undefined)
-    throw new InvalidArgumentError('A rate is such as 100/1m, or 100/1m+20 with a burst.');
+    throw new InvalidArgumentError('Write a rate like 100/1m, or like 100/1m+20 to allow a burst.');
   return { tasks: Number(tasks), perMs: durationArgument(window), burst: Number(burst) };
 };
 
 const withQueueOptions = (command: Command): Command =>
   command
-    .option('--config <file>', 'a JSON file with settings as in the REST API; other options precede it')
-    .option('--max-attempts <number>', 'the attempts of a task', wholeNumberArgument)
-    .addOption(new Option('--backoff <type>', 'the growth of the delay').choices(['fixed', 'exponential']))
-    .option('--backoff-initial <duration>', 'the first delay', durationArgument)
+    .option(
+      '--config <file>',
+      'a JSON file with settings as in the REST API; other options override the file',
+    )
+    .option('--max-attempts <number>', 'the max number of attempts of a task', wholeNumberArgument)
+    .addOption(
+      new Option('--backoff <type>', 'how the delay between retries grows').choices(['fixed', 'exponential']),
+    )
+    .option('--backoff-initial <duration>', 'the delay before the first retry', durationArgument)
     .option('--backoff-factor <number>', 'the factor of an exponential delay', numberArgument)
     .option('--backoff-max <duration>', 'the longest delay', durationArgument)
     .option('--backoff-jitter <number>', 'the random part of the delay, 0 to 1', numberArgument)
     .option('--keepalive-timeout <duration>', 'how long a lease lasts without a keepalive', durationArgument)
     .option(
       '--max-run <duration>',
-      'the longest lease, with its keepalives; 0 for no bound',
+      'the max duration of an attempt, even with keepalives; 0 for no limit',
       durationArgument,
     )
     .addOption(
-      new Option('--dead-letter <mode>', 'the dead-letter policy').choices(['retain', 'forward', 'discard']),
+      new Option('--dead-letter <mode>', 'what happens to dead tasks').choices([
+        'retain',
+        'forward',
+        'discard',
+      ]),
     )
-    .option('--forward-to <queue>', 'with --dead-letter forward: the queue')
+    .option('--forward-to <queue>', 'with --dead-letter forward: the queue that receives dead tasks')
     .option('--keep-completed <duration>', 'the retention of completed tasks', durationArgument)
     .option('--keep-dead <duration>', 'the retention of dead tasks', durationArgument)
     .option('--keep-cancelled <duration>', 'the retention of cancelled tasks', durationArgument)
-    .option('--dedup-window <duration>', 'how long a dedup key counts', durationArgument)
+    .option('--dedup-window <duration>', 'how long Spool remembers a dedup key', durationArgument)
     .option('--ttl <duration>', 'the time to live of new tasks; none removes it', ttlArgument)
-    .addOption(new Option('--on-expiry <effect>', 'what an expired task does').choices(['die', 'cancel']))
+    .addOption(
+      new Option('--on-expiry <effect>', 'what happens to an expired task').choices(['die', 'cancel']),
+    )
     .addOption(new Option('--ordering <ordering>', 'the order of tasks').choices(['scheduled', 'fair']))
     .addOption(
-      new Option('--retry-order <order>', 'whether a retry may be passed').choices(['compete', 'block']),
+      new Option(
+        '--retry-order <order>',
+        'whether later tasks of a thread may run before a retry (compete) or must wait (block)',
+      ).choices(['compete', 'block']),
     )
     .addOption(
-      new Option('--on-death <effect>', 'what a death does to its thread').choices(['advance', 'hold']),
+      new Option(
+        '--on-death <effect>',
+        'whether a thread continues (advance) or stops (hold) when a task dies',
+      ).choices(['advance', 'hold']),
     )
     .addOption(
-      new Option('--thread-scope <scope>', 'the scope of thread ids').choices(['installation', 'queue']),
+      new Option(
+        '--thread-scope <scope>',
+        'whether threads span all queues (installation) or only this queue',
+      ).choices(['installation', 'queue']),
     )
-    .option('--inherit-priority', 'a head takes the most urgent priority of its thread')
-    .option('--no-inherit-priority', 'a head keeps its own priority')
-    .option('--lookahead <number>', 'the members that a lease reserves behind its task', wholeNumberArgument)
-    .option('--max-in-progress <number>', 'the tasks that run at once; none removes the limit', slotsArgument)
-    .option('--rate <rate>', 'such as 100/1m, or 100/1m+20 with a burst; none removes it', rateArgument)
-    .option('--key-max-in-progress <number>', 'as --max-in-progress, for each limit key', slotsArgument)
-    .option('--key-rate <rate>', 'as --rate, for each limit key', rateArgument)
+    .option('--inherit-priority', 'the next task of a thread gets the most urgent priority in the thread')
+    .option('--no-inherit-priority', 'the next task of a thread keeps its own priority')
+    .option(
+      '--lookahead <number>',
+      'how many further tasks of a thread a worker may reserve',
+      wholeNumberArgument,
+    )
+    .option(
+      '--max-in-progress <number>',
+      'the max number of tasks in progress; none removes the limit',
+      slotsArgument,
+    )
+    .option(
+      '--rate <rate>',
+      'the max rate of task starts, such as 100/1m, or 100/1m+20 with a burst; none removes it',
+      rateArgument,
+    )
+    .option('--key-max-in-progress <number>', 'like --max-in-progress, but for each limit key', slotsArgument)
+    .option('--key-rate <rate>', 'like --rate, but for each limit key', rateArgument)
     .option('--description <text>', 'the purpose of the queue');
 
 type Settings = Record<string, unknown>;
@@ -291,7 +331,7 @@ const configure = async (
   const { config: file } = options;
   if (file === undefined) return await send(configurationOf({}, options));
   const { value: written, lineOf } = await readJsonFile(file);
-  if (!isObject(written)) throw usageError(`${file} is no JSON object.`);
+  if (!isObject(written)) throw usageError(`${file} must contain a JSON object.`);
   const settings = readMembers(written, wholeNumbersAsText);
   const configuration = configurationOf(settings, options);
   return await send(configuration).catch((error: unknown) => {
@@ -415,14 +455,14 @@ const showQueue = async (
 };
 
 const addReadCommands = (queues: Command): void => {
-  listCommand(queues, 'list', 'List queues with their counts').action(
+  listCommand(queues, 'list', 'List the queues with their task counts').action(
     withContext((context, options: PagingOptions) =>
       printList(context, queueColumns(context.output.columns), options, (paging) =>
         context.client.queues.list(paging),
       ),
     ),
   );
-  subcommand(queues, 'show <queue>', 'Show a queue: its counts and its configuration').action(
+  subcommand(queues, 'show <queue>', 'Show the task counts and the configuration of a queue').action(
     withContext(async (context, name: string) =>
       showQueue(context, await context.client.queues.get(name), await readRecentErrors(context, name)),
     ),
@@ -469,8 +509,8 @@ const addControlCommands = (queues: Command): void => {
       output.result(await client.queues.resume(name), `${name} is resumed.`),
     ),
   );
-  subcommand(queues, 'delete <queue>', 'Delete a queue without live and dead tasks')
-    .option('-y, --yes', 'do not ask')
+  subcommand(queues, 'delete <queue>', 'Delete a queue that has no waiting, running or dead tasks')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
         await output.confirm(`Delete the queue ${name} and its configuration?`, options);

@@ -41,20 +41,20 @@ export class ScheduleApply {
     const present = this.#present.get(name);
     if (isNoteIgnored(settings, present))
       this.#warn(schedule, 'note', [
-        'It is not stored: a note is the reason of a pause. Use a comment, or add paused: true.',
+        'Spool stores a note only as the reason for a pause. Use a YAML comment, or add paused: true.',
       ]);
     const queue = this.queues.get(settings.queue);
     if (queue === undefined)
       this.check.issues.push(
         describe(
           ['queue'],
-          `There is no queue "${settings.queue}", or the key does not cover it. Create it: spool queues create ${settings.queue}`,
+          `There is no queue "${settings.queue}", or the API key has no access to it. Create it: spool queues create ${settings.queue}`,
         ),
       );
     // A Spool that redacts nothing would store the mark.
     if (present === undefined && hasRedactedValue(settings.task.payload)) {
       this.check.issues.push(
-        describe(['task', 'payload'], '"[redacted]" stands for a hidden value: write the value itself.'),
+        describe(['task', 'payload'], '"[redacted]" stands for a hidden value: write the real value.'),
       );
       return schedule;
     }

@@ -86,7 +86,7 @@ describe('A file of schedules', () => {
   it.each([
     [`${file}    jiterMs: 5\n`, 'file.yaml: line 9: schedule nightly-report: jiterMs: '],
     ['schedules: [', 'file.yaml: line 1: '],
-    ['nightly: {}', 'file.yaml: line 1: The file has "schedules"'],
+    ['nightly: {}', 'file.yaml: line 1: The file must have "schedules"'],
     ['schedules: { a/b: {} }', 'file.yaml: line 1: schedule a/b: A schedule name has'],
     [
       'schedules: { a: { queue: q, specs: [{ everyMs: 10 }], task: { payload: 1 } } }',

@@ -66,7 +66,7 @@ const previewSpec = (cron: string, { timeZone }: PreviewOptions): CronSpec => ({
 
 const addReadCommands = (schedules: Command): void => {
   listCommand(schedules, 'list', 'List schedules by name')
-    .option('-q, --queue <queue>', 'of this queue')
+    .option('-q, --queue <queue>', 'only in this queue')
     .action(
       withContext((context, options: PagingOptions & { readonly queue?: string }) =>
         printList(context, scheduleColumns, options, (paging) =>
@@ -79,12 +79,16 @@ const addReadCommands = (schedules: Command): void => {
       showSchedule(context, await context.client.schedules.get(name)),
     ),
   );
-  listCommand(schedules, 'runs <schedule>', 'List the runs of a schedule, newest first').action(
+  listCommand(
+    schedules,
+    'runs <schedule>',
+    'List the times at which a schedule was due and what happened, newest first',
+  ).action(
     withContext((context, name: string, options: PagingOptions) =>
       printList(context, runColumns, options, (paging) => context.client.schedules.listRuns(name, paging)),
     ),
   );
-  subcommand(schedules, 'preview <cron>', 'Print the next times of a cron expression')
+  subcommand(schedules, 'preview <cron>', 'Print the next times at which a cron expression is due')
     .option('--time-zone <zone>', 'an IANA time zone (default: UTC)')
     .addHelpText('after', "\nExample:\n  spool schedules preview '30 2 * * *' --time-zone Europe/Berlin")
     .action(
@@ -134,7 +138,11 @@ const addControlCommands = (schedules: Command): void => {
         output.result(await client.schedules.pause(name, options), `${name} is paused.`),
       ),
     );
-  subcommand(schedules, 'resume <schedule>', 'Resume a schedule from its next time on').action(
+  subcommand(
+    schedules,
+    'resume <schedule>',
+    'Resume a schedule, starting with the next time that it is due',
+  ).action(
     withContext(async ({ client, output }, name: string) => {
       const schedule = await client.schedules.resume(name);
       await output.result(schedule, `${name} is resumed; its next time is ${formatTime(schedule.nextAt)}.`);
@@ -146,15 +154,23 @@ const addControlCommands = (schedules: Command): void => {
       await output.result(run, `Enqueued task ${run.taskId}.`);
     }),
   );
-  subcommand(schedules, 'backfill <schedule>', 'Enqueue the tasks of past times that have none')
+  subcommand(
+    schedules,
+    'backfill <schedule>',
+    'Enqueue the tasks that a schedule did not enqueue in a past period',
+  )
     .option('--from <time>', 'the first time', timeArgument)
     .option('--to <time>', 'the end, which is not included', timeArgument)
     .option('--dry-run', 'show the times, and enqueue nothing')
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .addHelpText('after', '\nExample:\n  spool schedules backfill nightly-report --from -3d --to now')
     .action(withContext(backfill));
-  subcommand(schedules, 'delete <schedule>', 'Delete a schedule and its runs; its tasks stay')
-    .option('-y, --yes', 'do not ask')
+  subcommand(
+    schedules,
+    'delete <schedule>',
+    'Delete a schedule and its history; the tasks that it enqueued stay',
+  )
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
         await output.confirm(`Delete the schedule ${name} and its runs?`, options);

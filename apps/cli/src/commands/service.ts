@@ -16,7 +16,7 @@ const serviceFile = (file: string): URL => {
   const root = new URL('../../', packageRoot);
   if (existsSync(new URL('apps/api/dist/main.js', root))) return new URL(file, root);
   throw usageError(
-    'This command needs the service: run it from the package spool, the image or a built clone.',
+    'This command needs the server, which @spool/cli does not include. Run it from the package spool, the Docker image or a built clone.',
   );
 };
 
@@ -56,15 +56,18 @@ export const addService = (program: Program): void => {
   subcommand(
     program,
     'server',
-    'Serve REST and the console, with a private database unless DATABASE_URL is set',
+    'Run the REST API and the console, with a private database unless DATABASE_URL is set',
   ).action(() => serve(environmentOf(options(), terminal)));
   subcommand(program, 'check', 'Check the consistency of every row of the database')
-    .addHelpText('after', '\nExits with 0 without inconsistencies, 1 with some, 2 if it could not check.')
+    .addHelpText(
+      'after',
+      '\nExits with 0 if the database is consistent, with 1 if it is not, and with 2 if the check could not run.',
+    )
     .action(() => maintain('check', ...(options().json === true ? ['--json'] : [])));
   subcommand(
     program,
     'backup <file>',
-    'Write the whole database to a new file, also while Spool runs',
+    'Write the whole database to a new file; Spool may keep running',
   ).action((file: string) => maintain('backup', file));
   subcommand(program, 'restore <file>', 'Load a backup into an empty database').action((file: string) =>
     maintain('restore', file),
@@ -72,15 +75,15 @@ export const addService = (program: Program): void => {
   subcommand(
     program,
     'migrate <step>',
-    'Migrate the schema up, revert its newest migration, or print its status',
+    'Apply the missing migrations (up), revert the newest migration (down), or list the state of the schema (status)',
   )
     .usage('up | down | status [options]')
     .option('--dry-run', 'print the steps without running them')
-    .option('-y, --yes', 'down: do not ask')
+    .option('-y, --yes', 'with down: do not ask for confirmation')
     .action(async (step: string, given: MigrateOptions) => {
       if (step === 'down' && given.dryRun !== true)
         await new Output(terminal, false).confirm(
-          'Revert the newest migration, with the data of its tables and columns?',
+          'Revert the newest migration, and delete the data in the tables and columns that it added?',
           given,
         );
       await maintain('migrate', step, ...(given.dryRun === true ? ['--dry-run'] : []));
@@ -88,7 +91,7 @@ export const addService = (program: Program): void => {
   subcommand(
     program,
     'reset-admin [username]',
-    'Make an operator (default: admin) an administrator with a new password',
+    'Give an operator a new password and the admin role; the default username is admin',
   ).action((username: string | undefined) => maintain('reset-admin', username ?? 'admin'));
   subcommand(program, 'demo', 'Deliver 5,000 webhooks in order through a running Spool, and check the result')
     .option('--outage', 'show the breaker during an outage instead')

@@ -148,9 +148,13 @@ const follow = async (
 
 /** `spool tail` */
 export const addTail = (program: Command): void => {
-  subcommand(program, 'tail [queue]', 'Follow every death, and all changes of the newest 200 tasks')
-    .option('--thread <id>', 'in this thread')
-    .option('--type <type>', 'to tasks of this type')
+  subcommand(
+    program,
+    'tail [queue]',
+    'Print live events: every task that dies, and every change of the newest 200 tasks',
+  )
+    .option('--thread <id>', 'only in this thread')
+    .option('--type <type>', 'only tasks of this type')
     .addOption(new Option('--only <kinds...>', 'only these changes').choices(tailEventKinds))
     .addHelpText(
       'after',

@@ -135,7 +135,7 @@ const describeCause = (cause: Cause): string => {
     case 'behind_in_thread':
       return `It waits behind task ${taskId ?? ''} of its thread.`;
     case 'blocking_retry':
-      return `Task ${taskId ?? ''} waits for its own retry, and nobody passes it.`;
+      return `Task ${taskId ?? ''} waits for its retry, and no later task of the thread may run first.`;
     case 'thread_held':
       return `Its thread is held: ${cause.reason ?? ''}.`;
     case 'in_progress':
@@ -145,7 +145,7 @@ const describeCause = (cause: Cause): string => {
     case 'in_progress_limit':
       return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ')}.`;
     case 'rate_limit':
-      return `${limited} ${withTime('is at its rate until', until)}.`;
+      return `${limited} ${withTime('has reached its rate limit until', until)}.`;
     case 'breaker_open':
       return `The breaker of ${queue ?? ''} ${withTime('is open since', cause.since)}${withTime(', next probe at', until)}.`;
     case 'breaker_ramp':
@@ -202,16 +202,16 @@ interface TaskListOptions extends PagingOptions {
 
 const addListCommand = (tasks: Command): void => {
   listCommand(tasks, 'list', 'List tasks, newest first')
-    .option('-q, --queue <queue>', 'of this queue')
+    .option('-q, --queue <queue>', 'only in this queue')
     .addOption(new Option('-s, --state <state>', 'in this state').choices(taskState.options))
     .addOption(new Option('--phase <phase>', 'ENQUEUED and in this phase').choices(taskPhase.options))
-    .option('--thread <id>', 'of this thread')
-    .option('--type <type>', 'of this type')
-    .option('--tag <tag>', 'with this tag')
-    .option('--join <id>', 'of this join')
-    .option('--worker <id>', 'in progress at this worker')
-    .option('--priority <number>', 'of this priority')
-    .option('--limit-key <key>', 'of this limit key')
+    .option('--thread <id>', 'only in this thread')
+    .option('--type <type>', 'only tasks of this type')
+    .option('--tag <tag>', 'only tasks with this tag')
+    .option('--join <id>', 'only tasks of this join')
+    .option('--worker <id>', 'only tasks that this worker is running')
+    .option('--priority <number>', 'only tasks with this priority')
+    .option('--limit-key <key>', 'only tasks with this limit key')
     .option('--from <time>', 'enqueued at this time or later', timeArgument)
     .option('--to <time>', 'enqueued before this time', timeArgument)
     .addHelpText('after', '\nExample:\n  spool tasks --queue orders --state ENQUEUED --from -1h')
@@ -268,13 +268,17 @@ const addReadCommands = (tasks: Command): void => {
   subcommand(tasks, 'logs <id>', 'Print the lines that workers logged for a task').action(
     withContext(printLog),
   );
-  subcommand(tasks, 'wait <id>', 'Wait for the end of a task and show it; exit with 1 unless it completed')
+  subcommand(
+    tasks,
+    'wait <id>',
+    'Wait until a task has ended, and show the task; exit with 1 unless it completed',
+  )
     .option('--timeout <duration>', 'exit with 3 after this time', durationArgument)
     .action(withContext(waitForTask));
   subcommand(
     tasks,
     'explain <id>',
-    'Explain why a task is not running, from the nearest cause to the root cause',
+    'Explain why a task is not running, from the direct cause to the root cause',
   ).action(
     withContext(async ({ client, output }, id: string) => {
       const explanation = await client.tasks.explain(id);
@@ -298,7 +302,7 @@ interface TakeBackOptions extends ConfirmOptions {
 
 const addChangeCommands = (tasks: Command): void => {
   subcommand(tasks, 'reschedule <id>', 'Reschedule an ENQUEUED task')
-    .argument('<time>', 'ISO 8601, now, or from now, such as +10m', timeArgument)
+    .argument('<time>', 'a time in ISO 8601, now, or a relative time such as +10m', timeArgument)
     .action(
       withContext(async ({ client, output }, id: string, time: string) => {
         const task = await client.tasks.reschedule(id, time);
@@ -316,11 +320,11 @@ const addChangeCommands = (tasks: Command): void => {
 };
 
 const addRemovalCommands = (tasks: Command): void => {
-  subcommand(tasks, 'take-back <ids...>', 'Take tasks back from their workers, 1,000 at most')
+  subcommand(tasks, 'take-back <ids...>', 'Take up to 1,000 running tasks back from their workers')
     .option('--keep-attempt', 'do not count the attempts')
     .option('--reason <text>', 'the reason, for the audit log')
     .option('--dry-run', 'print what would happen, and change nothing')
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, ids: readonly string[], options: TakeBackOptions) => {
         const { keepAttempt = false, dryRun = false, reason } = options;
@@ -337,9 +341,9 @@ const addRemovalCommands = (tasks: Command): void => {
   subcommand(
     tasks,
     'delete <ids...>',
-    'Delete tasks in any state, 1,000 at most; the next of their threads are promoted',
+    'Delete up to 1,000 tasks in any state; their threads continue with the next task',
   )
-    .option('-y, --yes', 'do not ask')
+    .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, ids: readonly string[], options: ConfirmOptions) => {
         await context.output.confirm(`Delete ${formatCounted(ids.length, 'task')} for good?`, options);

@@ -72,12 +72,12 @@ const describeForecast = (forecast: FailureForecast): string =>
   forecast.outcome === 'dead' ? 'it dies' : `attempt ${forecast.attempt}, due ${formatTime(forecast.at)}`;
 
 const withScopeOption = (command: Command): Command =>
-  command.option('-q, --queue <queue>', 'the queue of the thread, for queues with their own threads');
+  command.option('-q, --queue <queue>', 'the queue of the thread, if that queue has threadScope "queue"');
 
 const addListCommands = (threads: Command): void => {
   listCommand(threads, 'list', 'List threads')
-    .option('-q, --queue <queue>', 'with members in this queue')
-    .option('--prefix <text>', 'with this prefix')
+    .option('-q, --queue <queue>', 'only threads with tasks in this queue')
+    .option('--prefix <text>', 'only threads whose id starts with this text')
     .addOption(new Option('--sort <order>', 'the order').choices(['oldest', 'size']).default('oldest'))
     .action(
       withContext((context, options: ThreadListOptions) => {
@@ -87,14 +87,18 @@ const addListCommands = (threads: Command): void => {
         );
       }),
     );
-  withScopeOption(listCommand(threads, 'members <id>', 'List a thread’s members, in running order')).action(
+  withScopeOption(
+    listCommand(threads, 'members <id>', 'List the tasks of a thread, in the order in which they will run'),
+  ).action(
     withContext((context, id: string, options: PagingOptions & ScopeOptions) =>
       printList(context, memberColumns, options, (paging) =>
         context.client.threads.members(id, { queue: options.queue, ...paging }),
       ),
     ),
   );
-  withScopeOption(listCommand(threads, 'history <id>', 'List a thread’s runs, newest first')).action(
+  withScopeOption(
+    listCommand(threads, 'history <id>', 'List the attempts that ran in a thread, newest first'),
+  ).action(
     withContext((context, id: string, options: PagingOptions & ScopeOptions) =>
       printList(context, runColumns, options, (paging) =>
         context.client.threads.history(id, { queue: options.queue, ...paging }),
@@ -110,8 +114,8 @@ interface HoldOptions extends ScopeOptions {
 
 const addHoldCommands = (threads: Command): void => {
   listCommand(threads, 'held', 'List held threads')
-    .option('-q, --queue <queue>', 'of this queue')
-    .option('--group <group>', 'held by a death of this error group')
+    .option('-q, --queue <queue>', 'only in this queue')
+    .option('--group <group>', 'only threads that are held because a task of this error group died')
     .action(
       withContext((context, options: PagingOptions & ScopeOptions & { readonly group?: string }) =>
         printList(context, holdColumns, options, (paging) =>
@@ -119,9 +123,15 @@ const addHoldCommands = (threads: Command): void => {
         ),
       ),
     );
-  withScopeOption(subcommand(threads, 'hold <id>', 'Hold a thread; its running task continues'))
+  withScopeOption(
+    subcommand(
+      threads,
+      'hold <id>',
+      'Hold a thread, so that no further task starts; a running task continues',
+    ),
+  )
     .requiredOption('--reason <text>', 'the reason, which everybody can read')
-    .option('--until <time>', 'when the hold ends by itself, such as +1h', timeArgument)
+    .option('--until <time>', 'the time at which the hold ends automatically, such as +1h', timeArgument)
     .action(
       withContext(async ({ client, output }, id: string, options: HoldOptions) => {
         const held = await client.threads.hold(id, options);
@@ -133,11 +143,18 @@ const addHoldCommands = (threads: Command): void => {
       output.result(await client.threads.release(id, options), `${id} is released.`),
     ),
   );
-  withScopeOption(subcommand(threads, 'resolve <id>', 'Decide about the dead task that holds a thread'))
+  withScopeOption(
+    subcommand(
+      threads,
+      'resolve <id>',
+      'Release a thread that is held because a task died: retry, skip or drop the dead task',
+    ),
+  )
     .addArgument(
-      new Argument('<action>', 'run it again in front, leave it in the DLQ, or delete it').choices(
-        resolution.options,
-      ),
+      new Argument(
+        '<action>',
+        'retry runs the dead task first, skip leaves it in the DLQ, drop deletes it',
+      ).choices(resolution.options),
     )
     .action(
       withContext(async ({ client, output }, id: string, action: Resolution, options: ScopeOptions) => {
@@ -158,7 +175,9 @@ export const addThreads = (program: Command): void => {
     .description('List, show, hold and release threads');
   addListCommands(threads);
   addHoldCommands(threads);
-  withScopeOption(subcommand(threads, 'show <id>', 'Show a thread: its running member, and its head')).action(
+  withScopeOption(
+    subcommand(threads, 'show <id>', 'Show a thread with its running task and its next task'),
+  ).action(
     withContext(async ({ client, output }, id: string, { queue }: ScopeOptions) => {
       const thread = await client.threads.get(id, { queue });
       if (output.isJson) return await output.document(thread);

@@ -41,7 +41,7 @@ const take = async (
       if (error !== signal.reason) throw error;
       throw endedEarly(
         null,
-        `Interrupted. A task that was taken just then is listed by spool tasks --worker ${workerId}`,
+        `Interrupted. A task may have been taken at that moment. To check, run spool tasks --worker ${workerId}`,
       );
     });
   const [task] = tasks;
@@ -62,7 +62,7 @@ const withDequeueOptions = (command: Command): Command =>
 
 /** People need longer than programs, and send no keepalives meanwhile. */
 const leaseOption = (): Option =>
-  new Option('--lease <duration>', 'the time to settle it')
+  new Option('--lease <duration>', 'how long you have to complete, fail or release the task')
     .argParser(durationArgument)
     .default(600_000, '10m');
 
@@ -125,18 +125,24 @@ export const addWork = (program: Program): void => {
   withDequeueOptions(work.command('run <queue>', { isDefault: true }))
     .description('Run a shell command for each task, until Ctrl-C')
     .requiredOption('--exec <command>', 'the shell command')
-    .option('--concurrency <number>', 'commands at once', wholeNumberArgument, 1)
-    .option('--lookahead <number>', 'max members to reserve behind a task; 0 for none', wholeNumberArgument)
+    .option('--concurrency <number>', 'the max number of commands that run at once', wholeNumberArgument, 1)
+    .option(
+      '--lookahead <number>',
+      'the max number of further tasks of a thread to reserve; 0 for none',
+      wholeNumberArgument,
+    )
     .option('--timeout <duration>', 'end a command after this time', durationArgument)
     .addOption(new Option('--once', 'stop after one task').conflicts('concurrency'))
     .option('--until-empty', 'stop when no task is ready')
     .addHelpText('after', runHelp)
     .action(withContext(runWorker));
-  withDequeueOptions(subcommand(work, 'take <queue>', 'Take one task; exit with 1 if none is ready'))
-    .option('--wait <duration>', 'wait for one, up to 30s', durationArgument)
+  withDequeueOptions(
+    subcommand(work, 'take <queue>', 'Dequeue one task to work on by hand; exit with 1 if no task is ready'),
+  )
+    .option('--wait <duration>', 'wait this long for a task, up to 30s', durationArgument)
     .addOption(leaseOption())
     .action(withContext(take));
-  subcommand(work, 'complete <id> <token>', 'Complete a task')
+  subcommand(work, 'complete <id> <token>', 'Complete a task that you took')
     .option('--result <json>', 'its result', jsonArgument)
     .option('--follow-up <json>', 'a task to enqueue with the completion; can be repeated', followUpArgument)
     .addHelpText(
@@ -144,11 +150,15 @@ export const addWork = (program: Program): void => {
       `\nExample:\n  spool work complete 7 12 --follow-up '{"queue":"mail","payload":{"order":1}}'`,
     )
     .action(complete);
-  subcommand(work, 'fail <id> <token>', 'Fail an attempt')
+  subcommand(work, 'fail <id> <token>', 'Fail the attempt of a task that you took')
     .option('--message <text>', 'the error', 'Failed by hand.')
-    .option('--no-retry', 'let the task die')
+    .option('--no-retry', 'make the task dead, even if it has attempts left')
     .action(fail);
-  subcommand(work, 'release <id> <token>', 'Hand a task back; the attempt is not counted')
-    .option('--delay <duration>', 'until it is ready again', durationArgument)
+  subcommand(
+    work,
+    'release <id> <token>',
+    'Return a task that you took to its queue, without using up an attempt',
+  )
+    .option('--delay <duration>', 'how long the task waits before it is ready again', durationArgument)
     .action(release);
 };

@@ -15,10 +15,10 @@ describe('A JSON text', () => {
     ['9007199254740993', 1, 'digits'],
     ['1e-400', 1, 'too close to 0'],
     ['1e400', 1, 'too large'],
-    ['{"id":{},\n"\\u0069d"\n:2}', 2, 'here twice'],
-    ['{\n"a": tru,\n"b": 1\n}', 2, 'no JSON'],
-    ['{\n"a": 1\n"b": 1\n}', 3, 'no JSON'],
-    ['{\n"a":\n\n', 2, 'no JSON'],
+    ['{"id":{},\n"\\u0069d"\n:2}', 2, 'appears twice'],
+    ['{\n"a": tru,\n"b": 1\n}', 2, 'not valid JSON'],
+    ['{\n"a": 1\n"b": 1\n}', 3, 'not valid JSON'],
+    ['{\n"a":\n\n', 2, 'not valid JSON'],
   ])('such as %j is refused in line %i', (text, line, issue) => {
     expect(parseJson(text)).toEqual({ line, issue: expect.stringContaining(issue) });
   });

@@ -19,7 +19,7 @@ const findLoss = (text: string): ParsedJson | null => {
     else if (number !== undefined) issue = findNumberTextIssue(number);
     else if (colon !== undefined) {
       const key: unknown = JSON.parse(string);
-      if (objects.at(-1)?.has(key) === true) issue = 'This member is here twice: send each member once.';
+      if (objects.at(-1)?.has(key) === true) issue = 'This field appears twice: send each field once.';
       objects.at(-1)?.add(key);
     }
     if (issue !== null)
@@ -80,12 +80,12 @@ export const parseJson = (text: string): ParsedJson => {
     const comment = findJsonComment(text);
     if (comment !== null)
       return {
-        issue: 'It is no JSON, which has no comments: remove the comment.',
+        issue: 'JSON does not allow comments: remove the comment.',
         line: lineAt(text, comment),
       };
     const message = messageOf(error);
     return {
-      issue: `It is no JSON: ${message.replaceAll(/\s+/g, ' ')}.`,
+      issue: `It is not valid JSON: ${message.replaceAll(/\s+/g, ' ')}.`,
       line: lineAt(text, offsetOf(text, message)),
     };
   }

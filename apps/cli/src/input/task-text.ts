@@ -16,7 +16,7 @@ export const parseTaskText = <Schema extends z.ZodType>(
   if (textIssue !== null) return { issue: textIssue };
   const parsed = parseJson(text);
   if ('issue' in parsed) return parsed;
-  if (!isObject(parsed.value)) return { issue: 'It is no task: write an object such as {"payload":1}.' };
+  if (!isObject(parsed.value)) return { issue: 'It is not a task: write an object such as {"payload":1}.' };
   const task = readMembers(parsed.value, wholeNumbersAsText);
   const [issue] = schema.safeParse(task, { error: issueMessage }).error?.issues ?? [];
   if (issue === undefined) return { task: task as z.input<Schema> };

@@ -28,14 +28,14 @@ describe('A YAML text', () => {
     ['code: 0x1F', 'Quote it'],
     ['size: .inf', 'Quote it'],
     ['price: 123456789.123456789', 'more digits'],
-    ['first: 2', 'here twice'],
+    ['first: 2', 'appears twice'],
     ['b: *typo', 'no anchor &typo'],
     ['cron: */5 * * * *', 'Put the cron expression in quotes'],
     ['cron: @daily', 'Put the cron expression in quotes'],
     ['b: !Ref queue', 'Remove the tag'],
     ['b: !!binary aGk=', 'Remove the tag'],
-    ['// the queues\nb: 1', 'comment of another language'],
-    ['```yaml\nb: 1', 'fence of Markdown'],
+    ['// the queues\nb: 1', 'YAML comments begin with #'],
+    ['```yaml\nb: 1', 'Markdown code fence'],
     ['b:\u00a01\nc: 2', 'no-break space'],
     ['---\nb: 1', 'second document'],
   ])('with %j is refused with its line and the remedy', (text, issue) => {
@@ -47,7 +47,7 @@ describe('A YAML text', () => {
   it.each(['\n// note\n{"a":1}', '{"a":\n1 // note\n}', '{"url":"http://a",\n/* note */ "b":1}'])(
     'that is JSON with a comment, such as %j, is refused',
     (text) => {
-      expect(() => parseYaml(text, 'f')).toThrow(/^f: line 2: This is a comment/);
+      expect(() => parseYaml(text, 'f')).toThrow(/^f: line 2: YAML comments begin with #/);
     },
   );
 

@@ -36,8 +36,8 @@ const unquotedCron = /\bcron:\s+[^\s'"]/;
 const quoteCron = "Put the cron expression in quotes, such as cron: '*/5 * * * *'.";
 
 const syntaxIssueOf = ({ code, message }: YAMLError): string => {
-  if (code === 'DUPLICATE_KEY') return 'This key is here twice: write each key once.';
-  if (code === 'NON_STRING_KEY') return 'This key is no text. Quote a value that begins with "{{".';
+  if (code === 'DUPLICATE_KEY') return 'This key appears twice: write each key once.';
+  if (code === 'NON_STRING_KEY') return 'This key is not a string. Quote a value that begins with "{{".';
   if (code === 'TAG_RESOLVE_FAILED') return `${message}. Remove the tag, or quote the value.`;
   return `${message.replace(/\.$/, '')}.`;
 };
@@ -61,7 +61,7 @@ const offsetOf = (document: Document, path: readonly PropertyKey[]): number => {
 const isEmpty = ({ contents, errors }: Document): boolean =>
   errors.length === 0 && (contents === null || (isScalar(contents) && contents.source === ''));
 
-const commentIssue = 'This is a comment of another language: remove it, or begin it with # as in YAML.';
+const commentIssue = 'YAML comments begin with #: change or remove this comment.';
 const commentLine = /^[ \t]*\/[/*]/;
 
 export interface ParsedYaml extends ParsedFile {
@@ -78,7 +78,7 @@ export const parseYaml = (written: string, file: string): ParsedYaml => {
   const refuseSyntax = (offset: number | undefined, issue: string): never => {
     const line = text.split('\n')[lineAt(text, offset ?? 0) - 1] ?? '';
     if (commentLine.test(line)) return refuse(offset, commentIssue);
-    if (line.startsWith('```')) return refuse(offset, 'This is a fence of Markdown: remove it.');
+    if (line.startsWith('```')) return refuse(offset, 'This is a Markdown code fence: remove it.');
     if (line.includes('\u00a0'))
       return refuse(offset, `${issue} The line has a no-break space: type a plain one.`);
     return refuse(offset, unquotedCron.test(line) ? `${issue} ${quoteCron}` : issue);

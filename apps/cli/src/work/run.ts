@@ -92,7 +92,7 @@ class WorkRun {
 
   #makeWorker(): Worker {
     const { type: types, concurrency, lookahead, timeout, worker, untilEmpty } = this.options;
-    if (timeout === 0) throw usageError('--timeout is longer than 0. Leave it out for no limit.');
+    if (timeout === 0) throw usageError('--timeout must be longer than 0. Leave it out for no limit.');
     const { handle } = this.#commands;
     try {
       return new Worker({
@@ -184,7 +184,7 @@ class WorkRun {
       if (error instanceof SpoolProblem && error.code === 'forbidden') {
         this.#mayList = false;
         this.context.output.warning(
-          `Without the scope read, --until-empty ends when no task has come for ${quietMs / 1_000} s, also if a limit holds tasks back.`,
+          `Without the scope read, --until-empty stops after ${quietMs / 1_000} s without a task, even if tasks are waiting for a limit.`,
         );
       } else if (!this.#end.signal.aborted && errorReportOf(error)?.exitCode !== exitCodes.unreachable)
         throw error;
@@ -212,8 +212,10 @@ class WorkRun {
     return [
       `Settled: ${formatCounted(this.#settled, 'task')}.`,
       ...(this.#released === 0 ? [] : [`Released: ${formatCounted(this.#released, 'task')}.`]),
-      ...(open.length === 0 ? [] : [`Not settled, so that their leases lapse: ${open.join(', ')}.`]),
-      'Run the command again to go on.',
+      ...(open.length === 0
+        ? []
+        : [`These tasks were not settled, so their leases will lapse: ${open.join(', ')}.`]),
+      'Run the command again to continue.',
     ].join(' ');
   }
 }

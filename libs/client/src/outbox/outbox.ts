@@ -59,7 +59,7 @@ export class Outbox<Transaction> {
    */
   async enqueue<Payload>(transaction: Transaction, queue: string, task: NewTask<Payload>): Promise<void> {
     if (!isRecord(transaction))
-      throw new TypeError('Pass the transaction first: enqueue(transaction, queue, task).');
+      throw new TypeError('Pass the transaction as the first argument: enqueue(transaction, queue, task).');
     if ((task.dedupMode ?? 'keep') !== 'keep')
       throw new TypeError(
         'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
@@ -171,7 +171,8 @@ export class OutboxRelay {
 
   /** Relays until {@link stop}, through outages of Spool and of the database. Throws an Error after a stop. */
   start(): void {
-    if (this.#stopping.signal.aborted) throw new Error('This relay was stopped: make a new one.');
+    if (this.#stopping.signal.aborted)
+      throw new Error('This relay was stopped and cannot start again: create a new one.');
     this.#running ??= this.#run();
   }
 

@@ -48,7 +48,7 @@ export class OutboxTable<Transaction> {
     private readonly name: string,
   ) {
     if (!/^[a-z_][a-z0-9_]{0,49}$/.test(name))
-      throw new RangeError(`"table" has 1 to 50 characters of a-z, 0-9 and underscore, not "${name}".`);
+      throw new RangeError(`"table" must have 1 to 50 characters of a-z, 0-9 and underscore, not "${name}".`);
   }
 
   /** One statement: the index is a constraint, which both dialects declare within the table. */

@@ -176,7 +176,9 @@ const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'lea
   if (check.kind === 'current' && lease !== null) return { task, lease };
   if (check.kind !== 'already_settled')
     throw new Refusal('lease_lost', 'This lease no longer holds the task.');
-  throw new Refusal(check.kind, 'This token has settled the task before.', { outcome: check.outcome });
+  throw new Refusal(check.kind, 'The task was already settled with this lease token.', {
+    outcome: check.outcome,
+  });
 };
 
 const complete = (store: Store, item: CompleteItem): CompleteResult => {

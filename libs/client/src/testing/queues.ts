@@ -115,7 +115,7 @@ const holdThread = (
   { reason, until = null }: HoldRequest,
 ): HoldResult => {
   if (until !== null && until <= store.nowMs)
-    throw new Refusal('validation_failed', '"until" has passed: send a later time, or none.');
+    throw new Refusal('validation_failed', '"until" is in the past: send a later time, or leave it out.');
   const heldAt = thread.hold?.heldAt ?? isoTime(store.nowMs);
   if (thread.hold?.deadTaskId === undefined)
     store.setHold(thread, {
@@ -139,7 +139,7 @@ const resolveThread = (
 ): HoldResult => {
   const id = thread.hold?.deadTaskId;
   if (id === undefined || id !== (deadTaskId ?? id))
-    throw new Refusal('conflict', `No such death holds thread "${thread.threadId}".`);
+    throw new Refusal('conflict', `Thread "${thread.threadId}" is not held by such a dead task.`);
   const isDead = store.find(id)?.state === 'DEAD';
   if (action === 'drop' && isDead) store.delete(store.task(id));
   if (action !== 'retry') return releaseThread(store, thread);

@@ -62,7 +62,7 @@ export const decideReports = (
       if (refusal !== undefined) throw refusal;
       const lease = leases.get(item);
       if (lease !== undefined && stopped.has(lease))
-        throw new Refusal('conflict', 'The follow-ups of an earlier member were refused.');
+        throw new Refusal('conflict', 'The follow-ups of an earlier task of the thread were refused.');
       const task = store.task(item.id);
       if (lease !== undefined && task.state === 'ENQUEUED' && task.attempt === 0) advance(store, task, lease);
       try {

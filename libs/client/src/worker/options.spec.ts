@@ -94,8 +94,8 @@ describe('The types that a worker asks for', () => {
   });
 
   it('are types that a task can have, and not none', () => {
-    expect(() => typesOf({})).toThrow('"handlers" has at least one handler.');
-    expect(() => typesOf({ '': mail })).toThrow('No task has the type ""');
+    expect(() => typesOf({})).toThrow('"handlers" must have at least one handler.');
+    expect(() => typesOf({ '': mail })).toThrow('"" is not a valid task type');
     expect(() => typesOf({ ['x'.repeat(101)]: mail })).toThrow(/"type" has at most 100 characters/);
   });
 });

@@ -139,7 +139,7 @@ const maxTasks = 10_000;
 /** Returns the value of an option. Throws a RangeError unless it is a whole number within the bounds. */
 export const wholeNumber = (name: string, value: number, [min, max]: readonly [number, number]): number => {
   if (Number.isInteger(value) && value >= min && value <= max) return value;
-  throw new RangeError(`"${name}" is a whole number from ${min} to ${max}, not ${shown(value)}.`);
+  throw new RangeError(`"${name}" must be a whole number from ${min} to ${max}, not ${shown(value)}.`);
 };
 
 /** `timeoutMs`, `middleware` and `logger` of a worker are not those of its client. */
@@ -171,10 +171,11 @@ const typesOf = (handlers: Handlers): readonly string[] | null => {
   const types = Object.keys(handlers);
   for (const type of types) {
     const issue = taskType.safeParse(type).error?.issues[0]?.message;
-    if (issue !== undefined) throw new RangeError(`No task has the type ${JSON.stringify(type)}: ${issue}`);
+    if (issue !== undefined)
+      throw new RangeError(`${JSON.stringify(type)} is not a valid task type: ${issue}`);
   }
   if (types.includes('*')) return null;
-  if (types.length === 0) throw new RangeError('"handlers" has at least one handler.');
+  if (types.length === 0) throw new RangeError('"handlers" must have at least one handler.');
   return types.length > limits.dequeueTypes ? null : types;
 };
 
@@ -183,7 +184,8 @@ const concurrencyByTypeOf = (handlers: Handlers): Map<string, number> => {
   if (typeof handlers === 'function') return byType;
   for (const [type, handler] of Object.entries(handlers)) {
     if (typeof handler === 'function' || handler.concurrency === undefined) continue;
-    if (type === '*') throw new RangeError('"*" has no concurrency of its own: set that of the worker.');
+    if (type === '*')
+      throw new RangeError('"*" cannot have its own concurrency: set the concurrency of the worker instead.');
     byType.set(type, wholeNumber(`concurrency of ${type}`, handler.concurrency, [1, maxTasks]));
   }
   return byType;

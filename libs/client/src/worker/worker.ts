@@ -131,7 +131,8 @@ export class Worker {
    * the start, the worker reports the error and tries again. A second call waits for the same start. Throws an Error after {@link stop}.
    */
   start(): Promise<void> {
-    if (this.#stopping !== null) throw new Error('This worker was stopped: make a new one.');
+    if (this.#stopping !== null)
+      throw new Error('This worker was stopped and cannot start again: create a new one.');
     if (this.#isStarted) return this.#startup.ended;
     this.#isStarted = true;
     this.#inContext = captureContext();

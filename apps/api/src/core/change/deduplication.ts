@@ -97,7 +97,7 @@ const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
   if (isReplacing(task))
     throw new SpoolError(
       'conflict',
-      `"dedupMode" needs a window: set "dedupWindowMs" of the queue ${name} above 0, or that of the task.`,
+      `"dedupMode" needs a window: set "dedupWindowMs" above 0, on the queue ${name} or on the task.`,
     );
   return { ...task, dedupKey: undefined };
 };

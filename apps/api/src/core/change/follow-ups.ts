@@ -45,7 +45,7 @@ const conflictAfter = ({ id }: Item, refused: Item): ItemRefusal => ({
   id,
   status: 'error',
   code: 'conflict',
-  detail: `The follow-ups of task ${refused.id}, which is before this one, were refused. Nothing was changed for this task (F3).`,
+  detail: `The follow-ups of task ${refused.id}, which runs before this task, were refused. Nothing was changed for this task (F3).`,
 });
 
 /**

@@ -123,9 +123,9 @@ const isRefusedWith = (decision: Refused, { ids, goneIds }: LeaseLine, id: strin
 
 const reasonOf = (decision: Refused): string => {
   if (decision.kind === 'running_is_gone')
-    return `The running task ${decision.id} has left this lease: report again without it when its handler has returned.`;
+    return `The running task ${decision.id} no longer belongs to this lease: when its handler has returned, send the report again without that task.`;
   return decision.expectedId === null
-    ? `Task ${decision.id} is out of order: nothing follows a failure, a release or the running task.`
+    ? `Task ${decision.id} is out of order: a report cannot list a task after a failed, released or running task.`
     : `Task ${decision.id} is out of order: report task ${decision.expectedId} first.`;
 };
 

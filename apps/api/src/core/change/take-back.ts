@@ -31,7 +31,7 @@ interface TakenTask {
 const refusalDetails = {
   task_not_found: 'There is no such task: it never existed, was deleted, or its retention ended.',
   task_not_in_progress: 'No worker holds this task, so there is nothing to take back.',
-  lease_lost: 'The lease that is meant has ended: read the task again to see its present lease.',
+  lease_lost: 'The lease that you named has ended: read the task again to see its current lease.',
 } as const;
 
 const refuse = (id: string, code: keyof typeof refusalDetails): ItemRefusal => ({

@@ -75,7 +75,7 @@ type FailedCheck = Exclude<TokenCheck, { kind: 'current' }>;
 const details: Readonly<Record<FailedCheck['kind'], string>> = {
   task_not_found: 'There is no such task: it never existed, was deleted, or its retention ended.',
   lease_lost: 'This lease no longer holds the task: it lapsed, was released, or belongs to another dequeue.',
-  already_settled: 'This token has settled the task before.',
+  already_settled: 'The task was already settled with this lease token.',
 };
 
 /** The refusal of a token that is not current. */

@@ -18,7 +18,7 @@ export class RefusedLeases {
   ) {
     this.refusals = metrics.counter({
       name: 'spool_refused_leases_total',
-      help: 'Dequeues whose lease the database refused, since another holds it. Each is a fault, or outside hands.',
+      help: 'Dequeues that the database refused because a lease already existed. Each means a bug, or a change to the database from outside Spool.',
     });
   }
 

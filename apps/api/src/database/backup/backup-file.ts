@@ -64,7 +64,7 @@ async function* textLinesOf(file: string): AsyncGenerator<string> {
 export async function* readBackupFile(file: string): AsyncGenerator<BackupLine> {
   let hasEnded = false;
   for await (const text of textLinesOf(file)) {
-    if (hasEnded) throw new Error('It goes on after its end.');
+    if (hasEnded) throw new Error('It has data after its last line.');
     hasEnded = text === lastLine;
     if (hasEnded) continue;
     const parsed = line.safeParse(JSON.parse(text));
@@ -80,11 +80,11 @@ export const verifyBackupFile = async (file: string): Promise<BackupHead> => {
     let first: BackupLine | undefined;
     for await (const value of readBackupFile(file)) first ??= value;
     if (first !== undefined && 'format' in first) return first;
-    throw new Error('Its head is missing.');
+    throw new Error('Its header is missing.');
   } catch (cause) {
     // The message of a syntax error quotes the text, which may be a secret.
     const reason =
       cause instanceof Error && !(cause instanceof SyntaxError) ? cause.message : 'It is not JSON.';
-    throw new Error(`${file} cannot be read as a complete file of spool backup. ${reason}`, { cause });
+    throw new Error(`${file} is not a complete backup from spool backup. ${reason}`, { cause });
   }
 };

@@ -81,8 +81,8 @@ export class ApiKeysService {
       if (previousEndsAtMs !== null && overlapMs !== 0)
         throw new SpoolError(
           'conflict',
-          `This key has two secrets until ${isoTime(previousEndsAtMs)}: rotate it after that, ` +
-            'or with "overlapMs" 0, which ends both now.',
+          `This key has two secrets until ${isoTime(previousEndsAtMs)}: rotate it after that time, ` +
+            'or with "overlapMs" 0, which invalidates both secrets at once.',
         );
       await storeNewSecret(sql, id, { secretHash: hashSecret(secret), overlapMs });
       const rotated = await readAgain(sql, id);

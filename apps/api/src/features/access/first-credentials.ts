@@ -187,7 +187,8 @@ const adminRights = { role: 'admin', queuePatterns: ['*'] } as const;
 
 const requireUsername = (username: string): void => {
   const [issue] = usernameSchema.safeParse(username).error?.issues ?? [];
-  if (issue !== undefined) throw new ConfigError(`This is no name for an operator: ${issue.message}`);
+  if (issue !== undefined)
+    throw new ConfigError(`This is not a valid name for an operator: ${issue.message}`);
 };
 
 const makeAdministrator = async (sql: Sql, username: string, passwordHash: string): Promise<string> => {

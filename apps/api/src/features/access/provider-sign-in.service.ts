@@ -102,7 +102,8 @@ export class ProviderSignInService {
     if (operator?.isEnabled === true) return operator;
     await this.database.write((sql) => refuse(sql, identity, client));
     const subject = `You are known at ${this.provider.name ?? 'the provider'} as ${identity.name}, but`;
-    const reason = operator === null ? reasonsWithoutRole[identity.groupsClaim] : 'are barred here.';
+    const reason =
+      operator === null ? reasonsWithoutRole[identity.groupsClaim] : 'your account is disabled in Spool.';
     throw new SpoolError('forbidden', `${subject} ${reason}`);
   }
 }

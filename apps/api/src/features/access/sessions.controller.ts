@@ -42,7 +42,7 @@ const requireSecureTransport = (request: FastifyRequest): void => {
   if (isSecureOrigin(`${request.protocol}://${request.host}`)) return;
   throw new SpoolError(
     'forbidden',
-    'Passwords are not taken over plain HTTP beyond this machine: put a proxy with HTTPS in front, ' +
+    'Spool accepts passwords over plain HTTP only from its own machine: put a proxy with HTTPS in front, ' +
       'set SPOOL_PUBLIC_URL to its https address and SPOOL_TRUSTED_PROXIES to the address it connects from.',
   );
 };

@@ -48,11 +48,11 @@ export class FairSemaphore {
     if (queue.length >= this.limits.waitingOfAddress)
       throw new SpoolError(
         'rate_limited',
-        `${queue.length} sign-ins of this address wait already: try again shortly.`,
+        `${queue.length} sign-ins from this address are already waiting: try again shortly.`,
         { retryAfterSeconds: 1 },
       );
     if (this.waiting >= this.limits.waiting)
-      throw unavailable('Too many sign in at this moment: try again shortly.');
+      throw unavailable('Too many people are signing in at this moment: try again shortly.');
     this.waiting += 1;
     this.queues.set(address, queue);
     await new Promise<void>((resolve) => queue.push(resolve));

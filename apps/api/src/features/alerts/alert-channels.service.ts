@@ -55,7 +55,10 @@ const targetOf = (name: string) => ({ type: 'alert-channel', id: name }) as cons
 
 const webhook = (channel: ChannelRecord): ChannelRecord => {
   if (channel.settings.type === 'webhook') return channel;
-  throw new SpoolError('conflict', `Only a webhook signs its messages, and "${channel.name}" is none.`);
+  throw new SpoolError(
+    'conflict',
+    `Only a webhook signs its messages, and "${channel.name}" is not a webhook.`,
+  );
 };
 
 const toSecretResponse = ({ secret, previous }: SigningSecrets): AlertChannelSecret => ({
@@ -65,13 +68,16 @@ const toSecretResponse = ({ secret, previous }: SigningSecrets): AlertChannelSec
 
 const withKeptUrl = (stored: ChannelRecord | null, { type }: AlertChannelConfiguration): ChannelRecord => {
   if (stored?.settings.type === type) return stored;
-  const message = 'A new channel, or one of another type, has no address to keep: give its "url".';
+  const message = 'To create a channel or change its type, send a "url".';
   throw validationFailed([{ path: '/url', message }]);
 };
 
 const requireRoom = async (sql: Sql): Promise<void> => {
   if ((await listChannels(sql)).length >= limits.alertChannels)
-    throw new SpoolError('conflict', `There are at most ${limits.alertChannels} channels: delete one first.`);
+    throw new SpoolError(
+      'conflict',
+      `You can have at most ${limits.alertChannels} channels: delete one first.`,
+    );
 };
 
 /** Manages the channels of alerts. Every method throws `forbidden` unless the caller covers every queue. */

@@ -45,7 +45,7 @@ export class AlertSilencesService {
       if ((await listSilences(sql)).length >= limits.alertSilences)
         throw new SpoolError(
           'conflict',
-          `There are at most ${limits.alertSilences} silences: end one first.`,
+          `You can have at most ${limits.alertSilences} silences: end one first.`,
         );
       const untilMs = (await readClock(sql)) + durationMs;
       const silence = { queue, kind, untilMs, reason, createdBy: audit.caller.name };

@@ -93,7 +93,7 @@ const explain = (error: unknown, url: URL): string => {
   if (/certificate/i.test(error.message))
     return `The mail server’s certificate is not trusted; NODE_EXTRA_CA_CERTS adds an authority: ${error.message}`;
   return code === 'ETLS'
-    ? `TLS failed; an smtp address with ?tls=off does without it: ${error.message}`
+    ? `TLS failed; to send without TLS, add ?tls=off to an smtp address: ${error.message}`
     : error.message;
 };
 

@@ -33,7 +33,10 @@ export const sendOrShorten = async (
     if (blame === undefined || (blame === 'possible' && earlierAttempts < attemptsBeforeDoubt)) break;
     const shorter = await send(`${id}_${place + 1}`, form);
     if (shorter.delivered)
-      return { delivered: true, error: `It got only a short form of its last message. ${whole.error}` };
+      return {
+        delivered: true,
+        error: `The channel accepted only a shortened form of the last message. ${whole.error}`,
+      };
     ({ blame } = shorter);
   }
   return whole;

@@ -56,7 +56,11 @@ export class DequeueService {
     const isKnown = performance.now() - startedAtMs < authenticatedForMs || (await isStillKnown());
     if (isKnown && !disconnected.aborted) return tasks;
     await undoClaim(this.transactions, tasks);
-    if (!isKnown) throw new SpoolError('unauthenticated', 'These credentials ended while the call waited.');
+    if (!isKnown)
+      throw new SpoolError(
+        'unauthenticated',
+        'The API key or session became invalid while the call was waiting.',
+      );
     return [];
   }
 

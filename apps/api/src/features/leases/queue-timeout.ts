@@ -5,6 +5,7 @@ import { validationFailed } from '../../shared/spool-error.js';
 /** Whether a call asks for its queue's keepalive timeout in place of its own. Throws `validation_failed`. */
 export const asksForQueueTimeout = ({ [keepaliveTimeoutHeader]: value }: IncomingHttpHeaders): boolean => {
   if (value === undefined || value === 'queue') return value !== undefined;
-  const message = 'The only value is "queue". Send a number as "keepaliveTimeoutMs" in the body.';
+  const message =
+    'This header accepts only "queue". To set a duration, send it as "keepaliveTimeoutMs" in the body.';
   throw validationFailed([{ path: `/headers/${keepaliveTimeoutHeader}`, message }]);
 };

@@ -29,7 +29,7 @@ export class InstallationCache {
     metrics.gauge(
       {
         name: 'spool_database_reachable',
-        help: 'Whether this replica could read the database for its metrics, lastly: 1 or 0.',
+        help: 'Whether the last read of the database for these metrics succeeded: 1 or 0.',
       },
       () => [{ labels: {}, value: this.isReachable ? 1 : 0 }],
     );

@@ -18,7 +18,7 @@ export const findBlockedJoins: Check = ({ blockedJoins, queues }) => {
       taskId: null,
       message:
         `Join ${id}${name === null ? '' : ` (${name})`} of ${queue} waits only for ${counted(inDlq, 'dead task')}. ` +
-        'Its final task comes when each dead task has been restarted and completed, or deleted.',
+        'Its final task is enqueued when each dead task has been restarted and completed, or deleted.',
       numbers: { deadTasks: inDlq },
     };
   });

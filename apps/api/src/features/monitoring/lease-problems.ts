@@ -76,7 +76,7 @@ export const findSilentWorkers: Check = (facts) =>
         subject: { type: 'worker', id: lease.workerId, scope: null },
         taskId: lease.taskId,
         message:
-          `Worker ${lease.workerId} holds ${counted(ofWorker.length, 'task')} of ${name} and was last heard ` +
+          `Worker ${lease.workerId} holds ${counted(ofWorker.length, 'task')} of ${name} and was last heard from ` +
           `${inWords(silentMs)} ago${waiting === 0 ? '' : `: ${counted(waiting, 'task waits', 'tasks wait')} for it`}.`,
         numbers: { leases: ofWorker.length, waiting, lastHeardAgeMs: silentMs },
       },

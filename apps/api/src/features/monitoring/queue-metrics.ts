@@ -76,11 +76,13 @@ export const installationMetrics = (
     ),
     gauge(
       'spool_queue_held_thread_age_seconds',
-      'For how long the longest-running task that others of its thread wait behind has run; 0 for none.',
+      'The longest time that a running task has run, among tasks that block others of their thread; 0 if there is none.',
       (queues) => Math.max(...queues.map(({ heldThreadMs }) => heldThreadMs)) / 1_000,
     ),
-    gauge('spool_queue_thread_holds', 'Threads that an operator or a death holds.', (queues) =>
-      sum(queues.map(({ holds }) => holds.threads)),
+    gauge(
+      'spool_queue_thread_holds',
+      'Threads that are held, by an operator or because a task died.',
+      (queues) => sum(queues.map(({ holds }) => holds.threads)),
     ),
     gauge(
       'spool_queue_workers',
@@ -160,7 +162,7 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
       series.flatMap(({ queue, stats }) => histogramSamples(queue, stats, measured)),
     );
   return [
-    counter('spool_tasks_enqueued_total', 'Tasks taken in.', ({ counts }) => counts.enqueued),
+    counter('spool_tasks_enqueued_total', 'Tasks that were enqueued.', ({ counts }) => counts.enqueued),
     counter('spool_tasks_dequeued_total', 'Tasks given to workers.', ({ wait }) =>
       wait.reduce((sum, count) => sum + count, 0),
     ),
@@ -188,9 +190,9 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
     ),
     histogram(
       'spool_task_wait_seconds',
-      'Time from when a task was due (for a retry, from the end of its backoff) to a worker’s hands.',
+      'Time from when a task was due (for a retry, from the end of its backoff) until a worker got it.',
       'wait',
     ),
-    histogram('spool_task_run_seconds', 'Time that an attempt was in a worker’s hands.', 'run'),
+    histogram('spool_task_run_seconds', 'Time that a worker spent on an attempt.', 'run'),
   ].join('\n');
 };

@@ -104,8 +104,8 @@ const drainText = (queue: QueueFacts): string => {
   const { drainMs } = waitNumbers(queue);
   const backlog = counted(backlogOf(queue), 'task waits', 'tasks wait');
   return drainMs === undefined
-    ? `${backlog}, and none has ended.`
-    : `${backlog}. At this rate that takes ${inWords(drainMs)}.`;
+    ? `${backlog}, and no task has ended recently.`
+    : `${backlog}. At this rate, the backlog takes ${inWords(drainMs)}.`;
 };
 
 export const findFallingBehind: Check = ({ queues, nowMs }) =>
@@ -115,7 +115,7 @@ export const findFallingBehind: Check = ({ queues, nowMs }) =>
       severity: waitSeverity(queue),
       since: sinceOf(queue, nowMs, Math.max(queue.oldestReadyAgeMs, flowMinutes * minuteMs)),
       message:
-        `${queue.name} falls behind: ${formatCount(queue.flow.enqueued)} tasks were enqueued and ${formatCount(queue.flow.finished)} ended ` +
+        `${queue.name} is falling behind: ${formatCount(queue.flow.enqueued)} tasks were enqueued and ${formatCount(queue.flow.finished)} ended ` +
         `in ${counted(Math.round(minutesOf(queue)), 'minute', 'minutes')}. ${drainText(queue)}`,
       numbers: waitNumbers(queue),
     }),
@@ -139,7 +139,7 @@ export const findLongWaits: Check = ({ queues, nowMs }) =>
       kind: 'long-wait',
       severity: waitSeverity(queue),
       since: sinceOf(queue, nowMs, waitOf(queue)),
-      message: `Tasks of ${queue.name} wait long: ${waitText(queue)}. ${drainText(queue)}`,
+      message: `Tasks of ${queue.name} are waiting a long time: ${waitText(queue)}. ${drainText(queue)}`,
       numbers: waitNumbers(queue),
     }),
   );

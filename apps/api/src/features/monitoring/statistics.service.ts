@@ -69,7 +69,10 @@ export class StatisticsService {
     idempotency: Idempotency | null,
   ): Promise<Deploy> {
     if (queue === undefined && !coversEveryQueue(audit.caller))
-      throw new SpoolError('forbidden', 'You do not cover every queue: send the "queue" of the deploy.');
+      throw new SpoolError(
+        'forbidden',
+        'You do not have access to every queue: send the "queue" of the deploy.',
+      );
     return await writeOnce(this.database, idempotency, async (sql) => {
       const queueId = (await visibleQueueIds(sql, audit.caller, queue))?.[0] ?? null;
       const atMs = await readClock(sql);
@@ -161,7 +164,7 @@ export const stepsOf = (query: Omit<StatisticsQuery, 'queue'>, nowMs: number): S
   const requestedToMs = query.to ?? nowMs + 1;
   const requestedFromMs = query.from ?? requestedToMs - defaultSpanMs;
   if (query.from !== undefined && query.from >= requestedToMs)
-    throw validationFailed([{ path: '/from', message: '"from" lies before "to", and before now.' }]);
+    throw validationFailed([{ path: '/from', message: '"from" must be before "to", and in the past.' }]);
   const requestedStepMs = query.step ?? Math.max(1, (requestedToMs - requestedFromMs) / defaultSteps);
   const hasFineBuckets = requestedFromMs >= nowMs - fineStatisticsKeptMs;
   const width = hasFineBuckets && requestedStepMs < statisticsWidths.coarse * 1_000 ? 'fine' : 'coarse';

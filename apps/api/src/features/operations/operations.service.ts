@@ -229,7 +229,9 @@ export const selectionOf = async (
 ): Promise<OperationSelection> => {
   const { action, toQueue, until } = request;
   if (until !== undefined && until <= (await readClock(sql)))
-    throw validationFailed([{ path: '/until', message: 'This has passed. Send a later time, or none.' }]);
+    throw validationFailed([
+      { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
+    ]);
   const { queue, threadId, ...filters } = request.filter;
   const selection = await narrowByTag(sql, {
     ...filters,
@@ -240,7 +242,7 @@ export const selectionOf = async (
   });
   const max = limits.operationTasks;
   if ((await countSelected(sql, selection, max + 1)) > max) {
-    const message = `This names more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow the filter of the operation by queue, type or time.`;
+    const message = `The filter matches more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow it by queue, type or time.`;
     throw validationFailed([{ path: '/filter', message }]);
   }
   if (toQueue !== undefined)

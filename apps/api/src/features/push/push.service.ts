@@ -96,7 +96,7 @@ export class PushService {
   /** Posts a task that does not exist. Throws `forbidden` unless the caller covers every queue. */
   async test(name: string, payload: string | undefined, audit: AuditContext): Promise<PushTest> {
     if (!coversEveryQueue(audit.caller))
-      throw new SpoolError('forbidden', 'Only an admin of every queue sends a test request.');
+      throw new SpoolError('forbidden', 'Only an admin of every queue may send a test request.');
     await this.database.write(async (sql) => {
       await targetOf(sql, this.keyring, name, await findQueue(sql, name));
       auditOn(sql, audit, name);

@@ -53,7 +53,7 @@ const giveAgain = (path: string, stored: PushAddress | null): RequestIssue => ({
   message:
     stored === null
       ? `There is no stored value for "${hiddenValue}" to keep: give the value itself.`
-      : 'The address has another origin, so its secrets are not kept: give this again, or remove it.',
+      : 'The new URL has a different origin, so Spool does not reuse the stored secrets: send this value again, or remove it.',
 });
 
 const missingValue = (path: string): RequestIssue => giveAgain(path, null);
@@ -93,7 +93,7 @@ const hiddenHeadersOf = (headers: PushAddress['headers']): Record<string, string
 const checkMaxRun = ({ push, maxRunMs }: QueueConfiguration): void => {
   const leaseMs = push === null ? 0 : push.timeoutMs + push.graceMs;
   if (maxRunMs === 0 || maxRunMs >= leaseMs) return;
-  const message = `"maxRunMs" is 0, or at least "push.timeoutMs" plus "push.graceMs": ${leaseMs}.`;
+  const message = `"maxRunMs" must be 0, or at least "push.timeoutMs" plus "push.graceMs": ${leaseMs}.`;
   throw validationFailed([{ path: '/maxRunMs', message }]);
 };
 
@@ -163,7 +163,7 @@ const planPush = async (
     if (coversEveryQueue(caller)) return;
     throw new SpoolError(
       'forbidden',
-      'Only an admin of every queue sets, changes or removes "push": send it back as a read returns it.',
+      'Only an admin of every queue may set, change or remove "push". To keep it, send it exactly as you read it.',
     );
   };
   if (given.push === null) {
@@ -216,7 +216,7 @@ export const checkPush = async (
     const isAsked = (path: string): boolean => path !== '/push/secret' || given.push?.secret !== undefined;
     return { warnings: [], unchangedSecrets: unchangedPartsOf(plan).filter(isAsked) };
   }
-  const warning = `Only an admin of every queue compares or changes the secrets of a push. "${hiddenValue}" keeps a secret.`;
+  const warning = `Only an admin of every queue may compare or change push secrets. Send "${hiddenValue}" to keep a stored secret.`;
   return { warnings: givesSecrets(given.push) ? [warning] : [], unchangedSecrets: [] };
 };
 

@@ -38,7 +38,7 @@ export const checkForwarding = (
   const visited = new Set<string>();
   for (let next: string | null = name; next !== null; next = targets.get(next) ?? null) {
     if (visited.has(next)) {
-      const message = `Forwarding to "${target}" would lead back: dead tasks would go round for ever.`;
+      const message = `Forwarding to "${target}" would create a cycle, in which dead tasks are forwarded forever.`;
       throw validationFailed([{ path: '/deadLetter/queue', message }]);
     }
     visited.add(next);
@@ -71,7 +71,7 @@ export const checkNoForwardingTo = (name: string, queues: readonly Forwarding[],
   if (source === undefined) return;
   const subject = coversQueue(caller, source.name)
     ? `Queue "${source.name}"`
-    : 'A queue that you do not cover';
+    : 'A queue that you have no access to';
   throw new SpoolError('conflict', `${subject} forwards its dead tasks to "${name}": change that first.`);
 };
 
@@ -80,7 +80,7 @@ export const checkEmpty = async (sql: Sql, { id, name }: QueueRecord): Promise<v
   if (!(await hasTasks(sql, id))) return;
   throw new SpoolError(
     'queue_not_empty',
-    `Queue "${name}" has live or dead tasks: work or delete them first.`,
+    `Queue "${name}" has live or dead tasks: run or delete them first.`,
   );
 };
 
@@ -93,6 +93,6 @@ export const checkThreadScope = async (
   if (current.configuration.threadScope === threadScope || !(await hasLiveTasks(sql, current.id))) return;
   throw new SpoolError(
     'conflict',
-    '"threadScope" can change only while the queue has no live tasks: their threads would be torn apart.',
+    '"threadScope" can change only while the queue has no live tasks, because the change would split their threads.',
   );
 };

@@ -98,8 +98,8 @@ describe('A queue that forwards its dead tasks', () => {
   });
 
   it('is refused a target in a cycle, of other queues as well', () => {
-    expect(check('a', 'b', { a: null, b: 'c', c: 'd', d: 'a' })).toThrow('would lead back');
-    expect(check('orders', 'a', { a: 'b', b: 'a' })).toThrow('would lead back');
+    expect(check('a', 'b', { a: null, b: 'c', c: 'd', d: 'a' })).toThrow('would create a cycle');
+    expect(check('orders', 'a', { a: 'b', b: 'a' })).toThrow('would create a cycle');
   });
 });
 
@@ -108,7 +108,7 @@ describe('The target of another queue', () => {
     const queues = queuesOf({ theirs: 'mine', mine: null });
     const deletingBy = (covered: string[]) => (): void =>
       checkNoForwardingTo('mine', queues, testCaller(['admin'], covered));
-    expect(deletingBy(['mine'])).toThrow('A queue that you do not cover');
+    expect(deletingBy(['mine'])).toThrow('A queue that you have no access to');
     expect(deletingBy(['*'])).toThrow('"theirs"');
   });
 });

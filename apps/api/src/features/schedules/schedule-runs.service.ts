@@ -110,7 +110,7 @@ const pastTimes = async (sql: Sql, record: ScheduleRecord, { from, to }: Backfil
   const nowMs = await readClock(sql);
   if (to > nowMs)
     throw validationFailed([
-      { path: '/to', message: 'This is not past: a backfill makes up for past times only.' },
+      { path: '/to', message: 'This time is in the future: a backfill enqueues tasks only for past times.' },
     ]);
   const most = Math.max(
     1,

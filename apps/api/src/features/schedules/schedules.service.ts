@@ -284,7 +284,7 @@ interface ScheduleChange {
 const scheduleNotFound = (name: string): SpoolError =>
   new SpoolError(
     'schedule_not_found',
-    `There is no schedule "${name}", or this caller does not cover its queue. PUT /v1/schedules/${name} makes one.`,
+    `There is no schedule "${name}", or you have no access to its queue. To create it, use PUT /v1/schedules/${name}.`,
   );
 
 const requireSpecs = (
@@ -318,7 +318,10 @@ const requireThread = (
 
 const requireCovered = (before: WholeSchedule | null, caller: Caller): void => {
   if (before !== null && !coversQueue(caller, before.queue))
-    throw new SpoolError('forbidden', 'You do not cover the queue of the schedule of that name.');
+    throw new SpoolError(
+      'forbidden',
+      'A schedule with this name exists in a queue that you have no access to.',
+    );
 };
 
 const neverTick: ScheduleTick = { tickAtMs: null, runAtMs: null };

@@ -108,7 +108,10 @@ export class TaskWaitService {
     if (await this.prepareWait(id, call.caller)) await this.waiters.wait(id, waitMs, call.disconnected);
     const caller = await this.access.authenticateAgain(call.request);
     if (caller === null)
-      throw new SpoolError('unauthenticated', 'These credentials ended while the call waited.');
+      throw new SpoolError(
+        'unauthenticated',
+        'The API key or session became invalid while the call was waiting.',
+      );
     return await this.getEvenIfUnretained(id, caller);
   }
 

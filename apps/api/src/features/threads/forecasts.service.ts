@@ -171,7 +171,7 @@ const selectThread = async (
   const tasks: TaskRecord[] = [];
   if (action !== 'hold' && action !== 'release') {
     if (!coversHold || hold.deadTaskId === null)
-      throw new SpoolError('conflict', `No death holds thread "${threadId}".`);
+      throw new SpoolError('conflict', `Thread "${threadId}" is not held by a dead task.`);
     const dead = await readTask(sql, hold.deadTaskId);
     if (dead?.state === 'DEAD') tasks.push(dead);
     else if (action === 'retry')

@@ -37,7 +37,7 @@ export class ReconcileThreads implements Job {
   ) {
     this.repairs = metrics.counter({
       name: 'spool_reconciliation_repairs_total',
-      help: 'Contradictions between rows that the reconciliation repaired, by kind. Each is a fault, or outside hands.',
+      help: 'Contradictions between rows that the reconciliation repaired, by kind. Each means a bug, or a change to the database from outside Spool.',
       labels: ['kind'],
     });
     for (const kind of repairKinds) this.repairs.inc({ kind }, 0);

@@ -91,7 +91,7 @@ export class ThreadHoldsService {
     const { reason, until: untilMs = null } = request;
     return this.change(request, audit, (present, thread, nowMs) => {
       if (hasExpired({ untilMs }, nowMs)) {
-        const message = `This has passed: it is ${isoTime(nowMs)}. Send a later time, or none.`;
+        const message = `This time is in the past: it is now ${isoTime(nowMs)}. Send a later time, or leave it out.`;
         throw validationFailed([{ path: '/until', message }]);
       }
       const hold = decideRequestedHold(present, { reason, untilMs }, nowMs);
@@ -170,7 +170,7 @@ const findThread = async (
   const queueId = hold?.queueId ?? ofMember ?? 0;
   if (covered === null || covered.includes(queueId)) return { ...thread, scope: null, queueId };
   if (ofMember === null) throw threadNotFound(threadId);
-  throw new SpoolError('forbidden', 'The hold of this thread belongs to a queue that you do not cover.');
+  throw new SpoolError('forbidden', 'The hold of this thread belongs to a queue that you have no access to.');
 };
 
 /** Changes one hold. The transaction starts over if the hold is no longer the one that the caller was checked for. */
@@ -195,13 +195,10 @@ const resolveDeath = async (
   if (id === null)
     throw new SpoolError(
       'conflict',
-      `No death holds thread "${thread.threadId}". To end another hold, release the thread.`,
+      `Thread "${thread.threadId}" is not held by a dead task. To end any other hold, release the thread.`,
     );
   if (meantId !== undefined && meantId !== id)
-    throw new SpoolError(
-      'conflict',
-      `The death of task ${id} holds the thread now: look at that task first.`,
-    );
+    throw new SpoolError('conflict', `The thread is now held by dead task ${id}: look at that task first.`);
   const { dead, queues } = await lockForRestart(transaction.sql, [id]);
   // A restart ends the hold itself, unless its queue has other threads by now.
   const returns =

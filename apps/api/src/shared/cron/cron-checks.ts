@@ -23,7 +23,8 @@ const hasMisplacedQuestionMark = (text: string): boolean =>
   sixFieldsOf(text).some((field, index) => field.includes('?') && (field !== '?' || !isDayField(index)));
 
 const findSyntaxIssue = (text: string): string | null => {
-  if (/^\s*(?:CRON_)?TZ=/i.test(text)) return 'An expression has no zone in it: send that as "timeZone".';
+  if (/^\s*(?:CRON_)?TZ=/i.test(text))
+    return 'A cron expression cannot contain a time zone: send that as "timeZone".';
   if (/^\s*(?:@every\b|rate\()/i.test(text)) return 'This is an interval: send it as "everyMs".';
   if (/^\s*\d{4}-\d{2}/.test(text)) return `This is a date: a cron expression has ${form}.`;
   if (/\b\d{4}\b/.test(text) && isSingleDate(text))
@@ -34,16 +35,16 @@ const findSyntaxIssue = (text: string): string | null => {
     return `A cron expression has no colon: 9:30 on each day is "30 9 * * *". It has ${form}.`;
   try {
     if (parseExpression(text).firstFrom(0) === null)
-      return 'This time never comes: no such day is in the calendar.';
+      return 'This expression is never due, because the calendar has no such day.';
   } catch (error) {
     const reason = messageOf(error).replace(/^\w+: /, '');
     // The library's own count of fields allows a year.
     const isOfCount = /space separated parts|requires exactly/.test(reason);
     const what = isOfCount ? '' : `: ${reason.replace(/\.$/, '')}`;
-    return `This is no cron expression${what}. An expression has ${form}.`;
+    return `This is not a valid cron expression${what}. An expression has ${form}.`;
   }
   if (!hasMisplacedQuestionMark(text)) return null;
-  return `"?" stands only alone in a field of days: write "*" for every value. An expression has ${form}.`;
+  return `"?" is allowed only on its own, in one of the two day fields: write "*" for every value. An expression has ${form}.`;
 };
 
 /** Many schedulers write `5/15` for a step from a value. */
@@ -81,7 +82,7 @@ export const findCronIssue = (text: string): string | null => {
   const meant = translate(text);
   if (meant === null) {
     const stepped = ifValid(sixFieldsOf(text).map(withRanges));
-    return stepped === null ? issue : `A step follows "*" or a range: write "${stepped}".`;
+    return stepped === null ? issue : `A step must follow "*" or a range: write "${stepped}".`;
   }
   const years = /\*\)?\s*$/.test(text) ? '' : ' "startAt" and "endAt" limit the years.';
   return `This ends with a year, as in AWS and Quartz. Spool has no such field: write "${meant}".${years}`;
@@ -91,17 +92,20 @@ const isAnyDay = (field: string): boolean => field === '*' || field === '?';
 
 /** Who would demand both days: a week of days with a weekday is the usual way to name, say, a first Monday. */
 const readerOfBothDays = (day: string, weekday: string, hasSeconds: boolean): string | null => {
-  if (day.startsWith('*') || weekday.startsWith('*')) return 'crontab demands both where one begins with "*"';
-  if (hasSeconds) return 'Spring demands both';
+  if (day.startsWith('*') || weekday.startsWith('*'))
+    return 'crontab requires both to match if either begins with "*"';
+  if (hasSeconds) return 'Spring requires both to match';
   const [, first, last] = /^(\d+)-(\d+)$/.exec(day) ?? [];
-  return Number(last) - Number(first) === 6 ? 'One weekday of that week needs both' : null;
+  return Number(last) - Number(first) === 6 ? 'To run on one weekday of that week, both must match' : null;
 };
 
 const warnOfDays = ([, , , day = '*', , weekday = '*']: readonly string[], hasSeconds: boolean): string[] => {
   if (isAnyDay(day) || isAnyDay(weekday) || weekday.startsWith('+')) return [];
   const reader = readerOfBothDays(day, weekday, hasSeconds);
   if (reader === null) return [];
-  return [`Either of the days "${day}" and "${weekday}" suffices. ${reader}: for that, write "+${weekday}".`];
+  return [
+    `Spool runs this when either the day "${day}" or the weekday "${weekday}" matches. ${reader}: for that, write "+${weekday}".`,
+  ];
 };
 
 const warnOfWeekdayNumbers = ([, , , day, , weekday = '*']: readonly string[]): string[] =>
@@ -123,7 +127,7 @@ const warnOfSteps = (fields: readonly string[]): string[] =>
     const step = Number(/^\*\/(\d+)$/.exec(fields[index] ?? '')?.[1] ?? 1);
     if (size % step === 0) return [];
     return [
-      `"*/${step}" starts again with each ${within}, so it is not every ${step} ${unit}. "everyMs" is.`,
+      `"*/${step}" starts again with each ${within}, so it is not every ${step} ${unit}. For a fixed interval, use "everyMs".`,
     ];
   });
 

@@ -8,7 +8,7 @@ import { findZoneIssue, findZoneWarnings } from './zone-checks.js';
 const intervalIssues = ({ everyMs, anchor }: IntervalSpec, isAlone: boolean): RequestIssue[] => {
   if (isAlone || (everyMs % secondMs === 0 && anchor % secondMs === 0)) return [];
   const message =
-    'Beside other specs "everyMs" and "anchor" are whole seconds: else times could come more often than once a second.';
+    'In a schedule with several specs, "everyMs" and "anchor" must be whole seconds. Otherwise the schedule could be due more than once a second.';
   return [{ path: '/everyMs', message }];
 };
 

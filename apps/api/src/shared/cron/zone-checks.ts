@@ -44,15 +44,17 @@ const isTimeZone = (name: string): boolean => {
 export const findZoneIssue = (name: string): string | null => {
   const likely = zonesOfAbbreviations.get(name.toUpperCase());
   if (likely !== undefined)
-    return `This is no IANA time zone, but an abbreviation. Write ${likely.map((zone) => `"${zone}"`).join(' or ')}.`;
-  return isTimeZone(name) ? null : 'This is no IANA time zone, such as "Europe/Berlin" or "UTC".';
+    return `This is an abbreviation, not an IANA time zone. Write ${likely.map((zone) => `"${zone}"`).join(' or ')}.`;
+  return isTimeZone(name)
+    ? null
+    : 'This is not an IANA time zone. Use a name such as "Europe/Berlin" or "UTC".';
 };
 
 /** Where a reader would take a valid zone for another. */
 export const findZoneWarnings = (name: string): string[] => {
   const withSummerTime = zonesWithSummerTime.get(name.toUpperCase());
   if (withSummerTime !== undefined)
-    return [`"${name}" has no daylight saving time. "${withSummerTime}" has.`];
+    return [`"${name}" has no daylight saving time. If you need it, use "${withSummerTime}".`];
   const [, sign, hours] = /^Etc\/GMT([+-])([1-9]\d?)$/i.exec(name) ?? [];
   if (hours === undefined) return [];
   return [`"${name}" is UTC${sign === '+' ? '-' : '+'}${hours}: these names have the opposite sign.`];
