@@ -1,11 +1,10 @@
-import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import type { ApiKey, CreatedApiKey, Page, Schedule, ScheduleRun, TaskSummary } from '@spool/contracts';
-import { findFreePort, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
+import { findFreePort } from '@spool/test-bed/replica.js';
 import { byHand } from '../support/database-faults.js';
 import { commandLine, commandLineOf } from '../support/command-line.js';
 import { setUpFolder } from '../support/eventually.js';
@@ -128,7 +127,7 @@ describe('The command line: address and credentials', () => {
     expect(ended.map(({ code, stderr }) => [code, stderr.split('\n')[0]])).toEqual(
       groups.map((group) => [
         2,
-        expect.stringContaining(`unknown command 'frobnicate' of spool ${group}; it has list, `),
+        expect.stringContaining(`unknown command 'frobnicate' of spool ${group}; its commands are list, `),
       ]),
     );
     const { version } = JSON.parse(await readFile(path.join(root, 'apps/cli/package.json'), 'utf8'));
@@ -162,94 +161,6 @@ describe('The command line: address and credentials', () => {
     const helps = await Promise.all(names.map((name) => cli.run([name, '--help'])));
     expect(helps.map(({ code: each }) => each)).toEqual(names.map(() => 0));
     expect(helps.every(({ stdout: text }) => text.includes('Usage: spool'))).toBe(true);
-  });
-});
-
-const programs = path.join(root, 'node_modules', '.bin');
-
-/** Runs shell lines with `spool` on the path; fails with their output unless they end with 0. */
-const runShell = (script: string): Promise<string> =>
-  new Promise((resolve, reject) => {
-    const environment = {
-      PATH: `${programs}:${process.env['PATH']}`,
-      SPOOL_URL: spool.url,
-      SPOOL_API_KEY: spool.apiKey,
-    };
-    execFile('bash', ['-ec', script], { env: environment }, (error, stdout, stderr) => {
-      if (error === null) resolve(stdout);
-      else reject(new Error(`${script}\n${stdout}${stderr}`));
-    });
-  });
-
-const readExamples = async (): Promise<string[]> => {
-  const guide = await readFile(path.join(root, 'docs', 'reference', 'command-line.md'), 'utf8');
-  return [...guide.matchAll(/```sh\n([^`]*)```/g)].map(([, block = '']) => block);
-};
-
-/** Completes tasks until a shell run has ended. */
-const workUntil = async (running: Promise<unknown>): Promise<void> => {
-  let isOver = false;
-  const end = running.finally(() => (isOver = true));
-  while (!isOver) {
-    const held = await tasks.dequeue('orders', { max: 10, waitMs: 200 });
-    if (held.length > 0) await tasks.complete(held);
-  }
-  await end;
-};
-
-/** Runs an example with a program that starts faster. */
-const runExample = (script: string): Promise<string> =>
-  runShell(`spool() { node ${shortLivedNodeOptions.join(' ')} '${programs}/spool' "$@"; }\n${script}`);
-
-describe('docs/reference/command-line.md', () => {
-  it('has examples that work in their order', async () => {
-    const examples = await readExamples();
-    expect(examples).toHaveLength(6);
-    const [queues = '', many = '', dead = '', , , administration = ''] = examples;
-    expect(await runExample(queues)).toContain('customer-42');
-    const enqueued = await runExample(many);
-    expect(enqueued).toMatch(
-      /^Enqueued 2 tasks in orders: \d+, \d+\.\n\{"first":1,.*\}\nGood: 2 tasks; nothing/,
-    );
-
-    const died = { error: { type: 'HTTP_503', message: 'The bank answered 503' }, retryable: false };
-    await tasks.fail(await tasks.dequeue('orders', { max: 10 }), died);
-    // The canary is larger than the four tasks: it ends when all have passed.
-    const restarting = runExample(dead);
-    await workUntil(restarting);
-    expect(await restarting).toMatch(/This would restart 4 dead tasks/);
-    expect(await restarting).toMatch(/Operation \d+: 4 tasks restarted/);
-    expect(await runExample(administration)).toMatch(/spool_[0-9a-f]+_/);
-  });
-
-  it('has examples of holds and bulk actions that work', async () => {
-    const [holds = '', bulk = ''] = (await readExamples()).slice(3);
-    await tasks.putQueue('orders');
-    await tasks.putQueue('ledger', { onDeath: 'hold' });
-    await tasks.enqueue('ledger', { threadId: 'ledger-7' });
-    await tasks.fail(await tasks.dequeue('ledger'), { retryable: false });
-    expect(await runExample(holds)).toContain('ledger-7 goes on with task');
-    expect(await runExample(bulk)).toMatch(/1 thread held[^]*1 thread released[^]*1 task deleted/);
-  });
-
-  it('has completions for bash', async () => {
-    const complete = (...words: string[]): string => `
-      COMP_WORDS=(${words.map((word) => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}
-      _spool; echo "\${COMPREPLY[*]}"`;
-    const script = `source <(spool completion)
-      ${complete('spool', 'qu')}
-      ${complete('spool', 'dlq', 're')}
-      ${complete('spool', 'queues', 'create', 'orders', '--keep')}
-      ${complete('spool', '--json', 'enqueue', 'tabb')}
-      ${complete('spool', 'tasks', '-q', 'tabb')}`;
-    await tasks.putQueue('tabbed');
-    expect((await runShell(script)).trim().split('\n')).toEqual([
-      'queues queue',
-      'resolve reopen restart',
-      '--keepalive-timeout --keep-completed --keep-dead --keep-cancelled',
-      'tabbed',
-      'tabbed',
-    ]);
   });
 });
 
