@@ -49,15 +49,15 @@ export const alertChannelConfiguration = z
   .strictObject({
     type: alertChannelType,
     url: orUnset(z.string().max(limits.urlCharacters)).meta({
-      description: `http or https; for e-mail smtp or smtps. Leave it out, or send \`${hiddenValue}\`, to keep the stored one.`,
+      description: `An http or https address, or an smtp or smtps address for e-mail. Leave it out, or send \`${hiddenValue}\`, to keep the stored address.`,
       examples: ['https://shop.example/alerts'],
     }),
     minSeverity: orDefault(healthProblemSeverity, 'warning'),
     queues: orDefault(queuePatterns, ['*']),
-    from: orUnset(mailAddress).meta({ description: 'The sender of an e-mail.' }),
-    to: orDefault(z.array(mailAddress).max(limits.alertRecipients), []).meta({
-      description: 'The recipients of an e-mail.',
-    }),
+    from: orUnset(mailAddress).describe('The sender of an e-mail.'),
+    to: orDefault(z.array(mailAddress).max(limits.alertRecipients), []).describe(
+      'The recipients of an e-mail.',
+    ),
   })
   .superRefine(({ type, url, from, to }, context) => {
     const refuse = (name: string, message: string | undefined): void => {
@@ -78,14 +78,14 @@ export type AlertChannelConfiguration = z.output<typeof alertChannelConfiguratio
 export const alertChannel = z.object({
   name: z.string(),
   type: alertChannelType,
-  url: z.string().meta({ description: `Always \`${hiddenValue}\`.` }),
+  url: z.string().describe(`Always \`${hiddenValue}\`.`),
   minSeverity: healthProblemSeverity,
   queues: z.array(z.string()),
   from: z.string().nullable(),
   to: z.array(z.string()),
   lastSentAt: timestampOut.nullable(),
   failingSince: timestampOut.nullable(),
-  error: z.string().nullable().meta({ description: 'Why it fails.' }),
+  error: z.string().nullable().describe('Why the channel is failing.'),
 });
 export type AlertChannel = z.infer<typeof alertChannel>;
 
@@ -101,14 +101,18 @@ export const alertDelivery = z.object({
   error: z
     .string()
     .nullable()
-    .meta({ description: 'A delivered e-mail has one if some of its recipients were refused.' }),
+    .describe(
+      'Why the delivery failed. A delivered e-mail has an error too if the server refused some of the recipients.',
+    ),
 });
 export type AlertDelivery = z.infer<typeof alertDelivery>;
 
 /** Holds back the alerts about some problems for a time. */
 export const newAlertSilence = z.strictObject({
-  queue: orDefault(queuePattern, '*').meta({ description: 'A queue, or a pattern with `*`.' }),
-  kind: orUnset(healthProblemKind).meta({ description: 'The default is every kind.' }),
+  queue: orDefault(queuePattern, '*').describe('A queue, or a pattern with `*`.'),
+  kind: orUnset(healthProblemKind).describe(
+    'The kind of problem to silence. By default, every kind is silenced.',
+  ),
   durationMs: wholeNumber(limits.minSilenceMs, limits.silenceMs),
   reason: orUnset(z.string().max(limits.reasonCharacters)),
 });
@@ -134,13 +138,13 @@ const params = z.object({ name: alertChannelName });
 export const alertRoutes = {
   listAlertChannels: route('GET', '/v1/alert-channels', {
     permission: ['admin'],
-    summary: 'List the channels of alerts',
+    summary: 'List the alert channels',
     query: noMembers,
     responses: { 200: alertChannels },
   }),
   getAlertChannel: route('GET', '/v1/alert-channels/:name', {
     permission: ['admin'],
-    summary: 'A channel, without its address',
+    summary: 'Get an alert channel, without its address',
     params,
     query: noMembers,
     responses: { 200: alertChannel },
@@ -148,7 +152,7 @@ export const alertRoutes = {
   putAlertChannel: route('PUT', '/v1/alert-channels/:name', {
     permission: ['admin'],
     action: 'alert-channel.put',
-    summary: 'Create or replace a channel',
+    summary: 'Create or replace an alert channel',
     params,
     query: noMembers,
     body: alertChannelConfiguration,
@@ -157,14 +161,14 @@ export const alertRoutes = {
   deleteAlertChannel: route('DELETE', '/v1/alert-channels/:name', {
     permission: ['admin'],
     action: 'alert-channel.delete',
-    summary: 'Delete a channel',
+    summary: 'Delete an alert channel',
     params,
     query: noMembers,
     responses: { 204: null },
   }),
   getAlertChannelSecret: route('GET', '/v1/alert-channels/:name/secret', {
     permission: ['admin'],
-    summary: 'The signing secret of a webhook; the read is audited',
+    summary: 'Get the secret that signs a webhook’s alerts; the audit log records this call',
     params,
     query: noMembers,
     responses: { 200: alertChannelSecret },
@@ -172,7 +176,7 @@ export const alertRoutes = {
   rotateAlertChannelSecret: route('POST', '/v1/alert-channels/:name/secret/rotate', {
     permission: ['admin'],
     action: 'alert-channel.rotate-secret',
-    summary: 'Make a new secret for a webhook; the old one signs too for a day',
+    summary: 'Create a new secret for a webhook; Spool also signs with the old secret for a day',
     params,
     query: noMembers,
     body: noMembers.default({}),
@@ -181,7 +185,7 @@ export const alertRoutes = {
   testAlertChannel: route('POST', '/v1/alert-channels/:name/test', {
     permission: ['admin'],
     action: 'alert-channel.test',
-    summary: 'Send a test message',
+    summary: 'Send a test message to an alert channel',
     params,
     query: noMembers,
     body: noMembers.default({}),
@@ -189,7 +193,7 @@ export const alertRoutes = {
   }),
   listAlertSilences: route('GET', '/v1/alert-silences', {
     permission: ['admin'],
-    summary: 'List the silences in force',
+    summary: 'List the active silences',
     query: noMembers,
     responses: { 200: alertSilences },
   }),

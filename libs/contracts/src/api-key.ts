@@ -18,9 +18,10 @@ export const newApiKey = z.strictObject({
   name: apiKeyName,
   scopes: z.array(permission).min(1).max(permission.options.length),
   queues: queuePatterns.default(['*']),
-  sharesThreads: z.boolean().default(true).meta({
-    description: 'Whether its tasks may be members of threads that span queues.',
-  }),
+  sharesThreads: z
+    .boolean()
+    .default(true)
+    .describe('With false, the key can use threads only in queues that have `threadScope: "queue"`.'),
   expiresAt: timestampIn.optional(),
 });
 export type NewApiKey = z.output<typeof newApiKey>;
@@ -47,9 +48,9 @@ export type CreatedApiKey = z.infer<typeof createdApiKey>;
 /** A request for a new secret; the old one works for `overlapMs` more. */
 export const keyRotation = z
   .strictObject({
-    overlapMs: wholeNumber(0, limits.keyOverlapMs).default(limits.defaultKeyOverlapMs).meta({
-      description: 'How long the old secret still works; 0 ends every older one at once.',
-    }),
+    overlapMs: wholeNumber(0, limits.keyOverlapMs)
+      .default(limits.defaultKeyOverlapMs)
+      .describe('How long the old secret keeps working. With 0, all older secrets stop working at once.'),
   })
   .prefault({});
 
@@ -66,7 +67,7 @@ export const apiKeyRoutes = {
   createApiKey: route('POST', '/v1/api-keys', {
     permission: ['admin'],
     action: 'api-key.create',
-    summary: 'Create an API key; it is shown once',
+    summary: 'Create an API key; only this response shows the secret',
     query: noMembers,
     body: newApiKey,
     takesIdempotencyKey: true,
@@ -75,7 +76,7 @@ export const apiKeyRoutes = {
   rotateApiKey: route('POST', '/v1/api-keys/:id/rotate', {
     permission: ['admin'],
     action: 'api-key.rotate',
-    summary: 'Give an API key a new secret; it is shown once',
+    summary: 'Give an API key a new secret; only this response shows the secret',
     params: apiKeyParams,
     query: noMembers,
     body: keyRotation,

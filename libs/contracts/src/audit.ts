@@ -87,7 +87,7 @@ export const auditRoutes = {
   }),
   listActivity: route('GET', '/v1/activity', {
     permission: ['read'],
-    summary: 'List the changes of the queues that the caller covers, newest first',
+    summary: 'List the audit entries about the queues that you can access, newest first',
     query: activityQuery,
     responses: { 200: pageOf(auditEntry) },
   }),

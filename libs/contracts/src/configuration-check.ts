@@ -10,11 +10,13 @@ import { scheduleConfiguration, scheduleName } from './schedule.js';
 export const queueCheckRequest = z.strictObject({
   configuration: queueConfiguration
     .nullable()
-    .meta({ description: 'Null checks the deletion of the queue.' }),
+    .describe('The configuration to check. Send null to check whether you can delete the queue.'),
   assumedQueues: z
     .array(z.strictObject({ name: queueName, forwardsTo: queueName.nullable() }))
     .default([])
-    .meta({ description: 'Other queues that count as existing, and where they forward their dead tasks.' }),
+    .describe(
+      'Queues that the check treats as existing, each with the queue to which it forwards dead tasks.',
+    ),
 });
 export type QueueCheckRequest = z.output<typeof queueCheckRequest>;
 
@@ -24,20 +26,21 @@ export const scheduleCheckRequest = z.strictObject({
   assumedThreadScope: queueConfiguration.shape.threadScope
     .unwrap()
     .optional()
-    .meta({ description: 'With this, its queue counts as existing, and as having this `threadScope`.' }),
+    .describe('Makes the check assume that the queue of the schedule exists and has this `threadScope`.'),
 });
 export type ScheduleCheckRequest = z.output<typeof scheduleCheckRequest>;
 
 /** What would come of a change. */
 export const configurationCheck = z.object({
-  issues: z.array(z.object({ code: problemCode, path: z.string(), message: z.string() })).meta({
-    description: 'Why the change would be refused. `path` is a JSON Pointer into the configuration.',
-  }),
+  issues: z
+    .array(z.object({ code: problemCode, path: z.string(), message: z.string() }))
+    .describe('Why the change would be refused. `path` is a JSON Pointer into the configuration.'),
   warnings: z.array(z.string()),
-  unchangedSecrets: z.array(z.string()).meta({
-    description:
-      'The paths of the hidden or redacted values that would stay as they are. Only an admin of every queue gets any.',
-  }),
+  unchangedSecrets: z
+    .array(z.string())
+    .describe(
+      'The paths of the secret values that equal the stored values. The list is empty unless you are an admin of every queue.',
+    ),
 });
 export type ConfigurationCheck = z.infer<typeof configurationCheck>;
 
@@ -46,7 +49,7 @@ export const configurationCheckRoutes = {
   checkQueue: route('POST', '/v1/queues/:queue/check', {
     permission: ['read'],
     action: null,
-    summary: 'Check a queue’s configuration or deletion, and change nothing',
+    summary: 'Check whether Spool would accept the configuration or the deletion of a queue',
     params: queueParams,
     query: noMembers,
     body: queueCheckRequest,
@@ -56,7 +59,7 @@ export const configurationCheckRoutes = {
   checkSchedule: route('POST', '/v1/schedules/:name/check', {
     permission: ['read'],
     action: null,
-    summary: 'Check a schedule’s configuration, and change nothing',
+    summary: 'Check whether Spool would accept the configuration of a schedule',
     params: z.object({ name: scheduleName }),
     query: noMembers,
     body: scheduleCheckRequest,

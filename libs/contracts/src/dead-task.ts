@@ -18,7 +18,9 @@ export const deadTask = z.object({
 export type DeadTask = z.infer<typeof deadTask>;
 
 /** The id of an error group. */
-export const errorGroupId = z.string().regex(/^[0-9a-f]{16}$/, 'A group is 16 hexadecimal digits.');
+export const errorGroupId = z
+  .string()
+  .regex(/^[0-9a-f]{16}$/, 'The id of an error group has 16 hexadecimal digits.');
 const errorType = z.string().min(1).max(limits.errorTypeCharacters);
 
 /** The filter of a list of dead tasks; `from` and `to` bound `diedAt`. */
@@ -40,13 +42,15 @@ export type DeadTaskFilter = z.output<typeof deadTaskFilter>;
 
 /** The dead tasks that match a filter, by their time of death. Buckets begin at multiples of `stepMs`, oldest first. */
 export const deadTaskHistogram = z.object({
-  from: timestampOut.meta({ description: 'The start of the first bucket.' }),
-  to: timestampOut.meta({ description: 'The end of the last bucket.' }),
+  from: timestampOut.describe('The start of the first bucket.'),
+  to: timestampOut.describe('The end of the last bucket.'),
   stepMs: z.int(),
   total: z.int(),
-  isExact: z.boolean().meta({
-    description: `False if the count stopped after the newest ${limits.histogramTasks} dead tasks: older ones may match too.`,
-  }),
+  isExact: z
+    .boolean()
+    .describe(
+      `False if Spool stopped counting after the newest ${limits.histogramTasks} dead tasks. Older dead tasks may match too.`,
+    ),
   buckets: z.array(z.object({ at: timestampOut, count: z.int() })),
 });
 export type DeadTaskHistogram = z.infer<typeof deadTaskHistogram>;
@@ -123,16 +127,16 @@ export const deadTaskGroup = z.object({
   group: z.string(),
   queue: queueName,
   errorType: z.string().nullable(),
-  message: z.string().meta({ description: 'The message of the latest death, cut to 500 characters.' }),
-  count: z.int().meta({ description: 'Tasks of the group in the DLQ now.' }),
-  threads: z.int().meta({ description: 'Threads with such a task in the DLQ now.' }),
+  message: z.string().describe('The error message of the task that died last, cut to 500 characters.'),
+  count: z.int().describe('How many tasks of the group are in the dead letter queue.'),
+  threads: z.int().describe('How many threads have a task of the group in the dead letter queue.'),
   firstSeenAt: timestampOut,
   lastSeenAt: timestampOut,
   sampleTaskId: taskId,
   deathsPerHour: z
     .array(z.int())
     .length(limits.groupHours)
-    .meta({ description: 'Deaths in each of the last 24 hours of UTC, the current one last.' }),
+    .describe('How many tasks died in each of the last 24 hours (UTC). The current hour is last.'),
   status: deadTaskGroupStatus,
   statusChangedAt: timestampOut.nullable(),
   note: z.string().nullable(),
@@ -162,7 +166,7 @@ export const restartRequest = z
   })
   .refine(({ ids, payload }) => payload === undefined || ids.length === 1, {
     path: ['payload'],
-    message: 'A new payload goes with one id only.',
+    message: 'You can send a new payload only when you restart a single task.',
   });
 export type RestartRequest = z.output<typeof restartRequest>;
 
@@ -174,7 +178,7 @@ export type RestartResult = z.infer<typeof restartResult>;
 export const deadTaskRoutes = {
   listDeadTasks: route('GET', '/v1/dead-tasks', {
     permission: ['read'],
-    summary: 'List dead tasks, newest death first',
+    summary: 'List dead tasks, starting with the task that died last',
     query: deadTaskQuery,
     responses: { 200: pageOf(deadTask) },
   }),
@@ -186,7 +190,7 @@ export const deadTaskRoutes = {
   }),
   exportDeadTasks: route('GET', '/v1/dead-tasks/export', {
     permission: ['read'],
-    summary: 'Export dead tasks with payloads and attempts, oldest death first',
+    summary: 'Export dead tasks with payloads and attempts, starting with the task that died first',
     query: deadTaskExportQuery,
     responses: { 200: z.string() },
   }),
@@ -198,7 +202,7 @@ export const deadTaskRoutes = {
   }),
   getDeadTaskGroup: route('GET', '/v1/dead-tasks/groups/:group', {
     permission: ['read'],
-    summary: 'An error group, also one without dead tasks',
+    summary: 'Get an error group, even if it has no dead tasks left',
     params: groupParams,
     query: noMembers,
     responses: { 200: deadTaskGroup },
@@ -215,7 +219,7 @@ export const deadTaskRoutes = {
   restartDeadTasks: route('POST', '/v1/dead-tasks/restart', {
     permission: ['operate'],
     action: 'dead-task.restart',
-    summary: 'Restart dead tasks as new arrivals (R9)',
+    summary: 'Restart dead tasks; each becomes a new task with a new id',
     query: noMembers,
     body: restartRequest,
     bodyBytes: limits.taskBodyBytes,

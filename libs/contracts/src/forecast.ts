@@ -13,7 +13,9 @@ import { timestampIn, timestampOut } from './time.js';
 export const laterTask = z.object({
   ...taskSummary.shape,
   reason: cause.shape.code,
-  at: timestampOut.nullable().meta({ description: 'When the reason ends; null where no time ends it.' }),
+  at: timestampOut
+    .nullable()
+    .describe('When the reason stops applying. Null if that does not depend on the time.'),
 });
 export type LaterTask = z.infer<typeof laterTask>;
 
@@ -56,7 +58,7 @@ export const forecastRequest = z
     filter: operationFilter.optional(),
     queue: queueName
       .optional()
-      .meta({ description: 'The queue of `limits`, or the one that owns `threadId`.' }),
+      .describe('The queue to which `limits` applies, or the queue that the thread `threadId` belongs to.'),
     scheduledAt: timestampIn.optional(),
     priority: priority.optional(),
     limits: queueLimits.optional(),
@@ -73,7 +75,7 @@ export const forecastRequest = z
       refuse('filter', 'Select live tasks by "ids" or by other filters, not by both.');
     const selections = [ids, request.threadId, filter].filter((selection) => selection !== undefined);
     if (action !== 'limits' && selections.length !== 1)
-      refuse('ids', 'Send one of "ids", "threadId" and "filter".');
+      refuse('ids', 'Send exactly one of "ids", "threadId" and "filter".');
   });
 export type ForecastRequest = z.output<typeof forecastRequest>;
 
@@ -86,7 +88,11 @@ export const threadForecast = z.object({
   heldBefore: z.boolean(),
   heldAfter: z.boolean(),
   overtakes: z.array(z.object({ taskId, passes: z.array(taskId) })),
-  omitted: z.int().meta({ description: 'Members that the orders leave out: later or hidden ones.' }),
+  omitted: z
+    .int()
+    .describe(
+      'How many tasks `before` and `after` leave out, because they are too far back in the thread or you cannot access them.',
+    ),
 });
 export type ThreadForecast = z.infer<typeof threadForecast>;
 
@@ -94,14 +100,12 @@ export type ThreadForecast = z.infer<typeof threadForecast>;
 export const forecast = z.object({
   action: forecastAction,
   takenAt: timestampOut,
-  taskIds: z.array(taskId).meta({ description: 'The selected tasks that the action applies to.' }),
-  complete: z
-    .boolean()
-    .meta({ description: `False if there may be more than these ${limits.lookAheadTasks} tasks.` }),
+  taskIds: z.array(taskId).describe('The selected tasks that the action applies to.'),
+  complete: z.boolean().describe(`False if there may be more than these ${limits.lookAheadTasks} tasks.`),
   threads: z.array(threadForecast),
   queues: z
     .array(z.object({ queue: queueName, ...orders }))
-    .meta({ description: 'For `priority` and `limits`: the tasks that a dequeue would get.' }),
+    .describe('For `priority` and `limits`: the tasks that a dequeue would get.'),
 });
 export type Forecast = z.infer<typeof forecast>;
 
@@ -109,7 +113,7 @@ export type Forecast = z.infer<typeof forecast>;
 export const forecastRoutes = {
   getNextTasks: route('GET', '/v1/queues/:queue/next', {
     permission: ['read'],
-    summary: 'The tasks that would be dequeued next, and those that may not yet',
+    summary: 'List the tasks that a dequeue would get next, and the tasks that must still wait',
     params: queueParams,
     query: z.strictObject({ limit: paging.limit }),
     responses: { 200: nextTasks },
@@ -117,7 +121,7 @@ export const forecastRoutes = {
   forecast: route('POST', '/v1/forecast', {
     permission: ['read'],
     action: null,
-    summary: 'Play a change on a copy: the order before and after, and who would pass whom',
+    summary: 'Preview how a change would affect the order in which tasks run',
     query: noMembers,
     body: forecastRequest,
     responses: { 200: forecast },

@@ -13,18 +13,18 @@ export type JoinState = z.infer<typeof joinState>;
 export const join = z.object({
   id: joinId,
   name: z.string().nullable(),
-  queue: queueName.meta({ description: 'The queue of its batch.' }),
+  queue: queueName.describe('The queue into which the batch was enqueued.'),
   state: joinState,
   waitForDead: z.boolean(),
   counts: joinCounts,
   finalTask: z
     .object({ queue: queueName.nullable(), type: z.string().nullable(), threadId: z.string().nullable() })
-    .meta({
-      description: 'All members are null where the caller does not cover the queue of the final task.',
-    }),
+    .describe(
+      'Describes the final task. All fields are null if you cannot access the queue of the final task.',
+    ),
   createdAt: timestampOut,
   closedAt: timestampOut.optional(),
-  taskId: taskId.optional().meta({ description: 'The final task, once the join is closed.' }),
+  taskId: taskId.optional().describe('The id of the final task, once the join is closed.'),
 });
 export type Join = z.infer<typeof join>;
 
@@ -48,7 +48,7 @@ export const joinRoutes = {
   }),
   getJoin: route('GET', '/v1/joins/:id', {
     permission: ['read'],
-    summary: 'A join with its counts',
+    summary: 'Get a join with its task counts',
     params: joinParams,
     query: noMembers,
     responses: { 200: join },
@@ -56,7 +56,7 @@ export const joinRoutes = {
   deleteJoin: route('DELETE', '/v1/joins/:id', {
     permission: ['operate', 'enqueue'],
     action: 'join.delete',
-    summary: 'Delete an open join, so that its final task never comes; its tasks stay',
+    summary: 'Delete an open join, so that its final task is never enqueued; its other tasks stay',
     params: joinParams,
     query: noMembers,
     responses: { 204: null },

@@ -119,15 +119,15 @@ export const jsonText = (maxBytes: number, name: string) =>
         context.issues.push({ code: 'custom', input: undefined, message, path: [], ...more });
         return z.NEVER;
       };
-      if (value === undefined) return refuse(`"${name}" is required; null is a value.`);
+      if (value === undefined) return refuse(`"${name}" is required. Send null if you have no data.`);
       const { issue, text, bytes } = value instanceof PreparedJson ? value : new PreparedJson(value);
       if (issue !== null) return refuse(issue.message, { path: issue.path });
       if (bytes > maxBytes) {
         return refuse(
-          `"${name}" may have ${maxBytes} bytes as compact JSON: store it elsewhere and send a reference.`,
+          `"${name}" can have at most ${maxBytes} bytes as compact JSON. Store the data elsewhere, and send a reference to it.`,
           { params: { isTooLarge: true } },
         );
       }
       return text as JsonText;
     })
-    .meta({ description: `Any JSON value, at most ${maxBytes} bytes as compact JSON.` });
+    .describe(`Any JSON value, at most ${maxBytes} bytes as compact JSON.`);

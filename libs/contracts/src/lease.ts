@@ -3,78 +3,94 @@ import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
+import { leaseToken, orDefault, orUnset, taskId, taskType, wholeNumber, workerId } from './scalars.js';
 import {
-  leaseToken,
-  orDefault,
-  orUnset,
-  queueName,
-  taskId,
-  taskType,
-  wholeNumber,
-  workerId,
-} from './scalars.js';
-import { followUp, itemRefusal, possiblyRun, resultsOf, shownAttributes, taskParams } from './task.js';
+  followUp,
+  itemRefusal,
+  possiblyRun,
+  resultsOf,
+  shownAttributes,
+  taskIdentity,
+  taskParams,
+  taskTimes,
+} from './task.js';
 import { delayMs, keepaliveTimeoutMs, timestampIn, timestampOut } from './time.js';
 
 const typesToDequeue = z
   .array(taskType.nullable())
-  .min(1, '"types" names at least one type: leave it out to dequeue tasks of every type.')
+  .min(1, '"types" must have at least one type. Leave it out to dequeue tasks of every type.')
   .max(
     limits.dequeueTypes,
-    `"types" names at most ${limits.dequeueTypes} types: leave it out to dequeue tasks of every type, or use several queues.`,
+    `"types" can have at most ${limits.dequeueTypes} types. Leave it out to dequeue tasks of every type, or use several queues.`,
   )
-  .meta({
-    description: 'Only tasks of these types; null stands for tasks without a type. Default every task.',
-  });
+  .describe(
+    'Spool returns only tasks of these types. A null in the list stands for tasks without a type. By default, Spool returns tasks of every type.',
+  );
 
 /** A request for tasks; it waits up to `waitMs` for the first. */
 export const dequeueRequest = z.strictObject({
-  max: orDefault(wholeNumber(1, limits.dequeueTasks), 1),
-  waitMs: orDefault(wholeNumber(0, limits.waitMs), 0),
-  workerId,
-  keepaliveTimeoutMs: orUnset(keepaliveTimeoutMs),
+  max: orDefault(wholeNumber(1, limits.dequeueTasks), 1).describe('The largest number of tasks to return.'),
+  waitMs: orDefault(wholeNumber(0, limits.waitMs), 0).describe(
+    'How long Spool waits for a task if no task is ready. Spool responds as soon as it has one task.',
+  ),
+  workerId: workerId.describe(
+    `A name for your worker process, which the console and the history of a task show. Max ${limits.labelCharacters} characters.`,
+  ),
+  keepaliveTimeoutMs: orUnset(keepaliveTimeoutMs).describe(
+    'How long each lease lasts without a keepalive. The default is the `keepaliveTimeoutMs` of the queue.',
+  ),
   types: orUnset(typesToDequeue),
   lookahead: orUnset(
-    wholeNumber(0, limits.lookahead).meta({
-      description:
-        'The max number of members to reserve behind each task, if its queue allows that (A2). Default 0.',
-    }),
+    wholeNumber(0, limits.lookahead).describe(
+      'How many further tasks of the thread to reserve with each task, up to the `lookahead` of the queue. The default is 0.',
+    ),
   ),
 });
 export type DequeueRequest = z.output<typeof dequeueRequest>;
 
 /** A member that a lease reserves behind its task. It has the token of that lease (A1). */
 export const reservedTask = z.object({
-  id: taskId,
-  queue: queueName,
-  threadId: z.string().nullable(),
-  type: z.string().nullable(),
-  payload: z.unknown(),
-  attempt: z.int(),
-  maxAttempts: z.int(),
+  ...taskIdentity,
+  payload: z.unknown().describe('The JSON value that the producer enqueued.'),
+  attempt: z.int().describe('The number of this attempt, starting at 1.'),
+  maxAttempts: z.int().describe('How many attempts the task gets in total.'),
   ...shownAttributes,
-  scheduledAt: timestampOut,
-  enqueuedAt: timestampOut,
-  leaseToken,
-  leaseExpiresAt: timestampOut,
-  keepaliveTimeoutMs: z.int().optional().meta({
-    description: 'How long the lease lasts without a keepalive. Only with `Spool-Keepalive-Timeout: queue`.',
-  }),
-  traceparent: z.string().optional(),
+  ...taskTimes,
+  leaseToken: leaseToken.describe(
+    'Proves that you have the lease. Send it with every keepalive, and when you complete, fail or release the task.',
+  ),
+  leaseExpiresAt: timestampOut.describe(
+    'When the lease expires unless you extend it, by the clock of the database.',
+  ),
+  keepaliveTimeoutMs: z
+    .int()
+    .optional()
+    .describe(
+      'How long the lease lasts without a keepalive. Present if the request had the header `Spool-Keepalive-Timeout: queue`.',
+    ),
+  traceparent: z
+    .string()
+    .optional()
+    .describe('The W3C trace context of the producer, with which you can continue the trace.'),
 });
 
-const waitedMs = z.int().optional().meta({
-  description:
-    'How long the request had been in Spool when these members were confirmed. It does not count against A4.',
-});
+const waitedMs = z
+  .int()
+  .optional()
+  .describe(
+    'With lookahead, how long the request had waited in Spool before Spool confirmed the reserved tasks. Add it to the 100 ms within which you may start them.',
+  );
 
 /** A task that is leased to a worker. */
 export const leasedTask = z.object({
   ...reservedTask.shape,
   possiblyRun,
-  reservation: z.array(reservedTask).optional().meta({
-    description: 'The members that are reserved behind it, in order (A2). Absent if there are none.',
-  }),
+  reservation: z
+    .array(reservedTask)
+    .optional()
+    .describe(
+      'With lookahead, the next tasks of the thread that Spool has reserved for you, in running order.',
+    ),
   waitedMs,
 });
 export type LeasedTask = z.infer<typeof leasedTask>;
@@ -101,16 +117,26 @@ export const freshMs = 100;
 const leased = { id: taskId, leaseToken };
 const keepaliveFields = {
   leaseToken,
-  extendMs: orUnset(keepaliveTimeoutMs),
-  progress: jsonText(limits.progressBytes, 'progress').optional(),
+  extendMs: orUnset(keepaliveTimeoutMs).describe(
+    'The lease then lasts this long from now. The default is the timeout that the lease got at its dequeue.',
+  ),
+  progress: jsonText(limits.progressBytes, 'progress')
+    .optional()
+    .describe(
+      `Any JSON value that describes the progress of the task. Max ${limits.progressBytes} bytes as compact JSON.`,
+    ),
 };
 const followUpRule = `A request has at most ${limits.followUps} follow-ups: let one of them enqueue the rest, or send the other completions in the next request.`;
 const completeFields = {
   leaseToken,
-  result: jsonText(limits.resultBytes, 'result').optional(),
-  followUps: orUnset(z.array(followUp).max(limits.followUps, followUpRule)).meta({
-    description: 'Tasks that are enqueued if and only if the completion is accepted (F1).',
-  }),
+  result: jsonText(limits.resultBytes, 'result')
+    .optional()
+    .describe(
+      `Any JSON value, which Spool stores as the result of the task. Max ${limits.resultBytes} bytes as compact JSON.`,
+    ),
+  followUps: orUnset(z.array(followUp).max(limits.followUps, followUpRule)).describe(
+    'New tasks that Spool enqueues in the same transaction as the completion. If Spool refuses the completion, it does not enqueue them.',
+  ),
 };
 
 const hasFewFollowUps = (
@@ -118,19 +144,30 @@ const hasFewFollowUps = (
 ): boolean => items.reduce((sum, { followUps }) => sum + (followUps?.length ?? 0), 0) <= limits.followUps;
 const failFields = {
   leaseToken,
-  error: z.strictObject({
-    // An exception in Java can have null for a message.
-    message: z
-      .string()
-      .nullable()
-      .transform((message) => message ?? ''),
-    type: z.string().nullable().optional(),
-    stack: z.string().nullable().optional(),
-  }),
-  retryAfterMs: orUnset(delayMs),
-  retryable: orDefault(z.boolean(), true),
+  error: z
+    .strictObject({
+      // An exception in Java can have null for a message.
+      message: z
+        .string()
+        .nullable()
+        .transform((message) => message ?? ''),
+      type: z.string().nullable().optional(),
+      stack: z.string().nullable().optional(),
+    })
+    .describe('Why the attempt failed. Spool shortens texts that are too long.'),
+  retryAfterMs: orUnset(delayMs).describe(
+    'The delay before the next attempt. It replaces the backoff for this one retry.',
+  ),
+  retryable: orDefault(z.boolean(), true).describe(
+    'With false, the task dies at once, even if it has attempts left.',
+  ),
 };
-const releaseFields = { leaseToken, delayMs: orUnset(delayMs) };
+const releaseFields = {
+  leaseToken,
+  delayMs: orUnset(delayMs).describe(
+    'The task becomes due this long from now. Without a delay, the task keeps its `scheduledAt`.',
+  ),
+};
 
 /** Prolongs a lease (R12). */
 export const keepaliveItem = z.strictObject({ ...leased, ...keepaliveFields });
@@ -151,7 +188,9 @@ export const runningItem = z.strictObject({
   handBack: orDefault(
     z
       .boolean()
-      .meta({ description: 'Whether the worker hands back the members behind it. It must not start them.' }),
+      .describe(
+        'With true, the worker gives up the reserved tasks after this task, and must not start them.',
+      ),
     false,
   ),
 });
@@ -177,7 +216,9 @@ export const releaseOne = z.strictObject(releaseFields);
 
 const ok = { id: taskId, status: z.literal('ok') };
 /** The thread's new head after the whole batch. */
-const promoted = { promoted: taskId.optional() };
+const promoted = {
+  promoted: taskId.optional().describe('The id of the task that is next in the thread after this call.'),
+};
 
 /** A prolonged lease. */
 export const keepaliveResult = z.object({ ...ok, leaseExpiresAt: timestampOut });
@@ -188,7 +229,7 @@ export const runningResult = z.object({
   leaseExpiresAt: timestampOut,
   reservedIds: z
     .array(taskId)
-    .meta({ description: 'The members that the worker may start next, in order (A4).' }),
+    .describe('The reserved tasks that the worker may start next, in running order.'),
   waitedMs,
 });
 export type RunningResult = z.infer<typeof runningResult>;
@@ -199,7 +240,9 @@ export const completeResult = z.object({
   followUpIds: z
     .array(taskId)
     .optional()
-    .meta({ description: 'In the order of `followUps`. A duplicate has the id of its first task.' }),
+    .describe(
+      'The ids of the follow-ups, in the order of the request. For a duplicate, this is the id of the earlier task with the same `dedupKey`.',
+    ),
 });
 export type CompleteResult = z.infer<typeof completeResult>;
 /** A failed attempt: the task is retried at `scheduledAt`, or dead. */
@@ -215,15 +258,21 @@ export const releaseResult = z.object({ ...ok, scheduledAt: timestampOut, ...pro
 export type ReleaseResult = z.infer<typeof releaseResult>;
 
 const takeBackOptions = {
-  countsAttempt: z.boolean().default(true).meta({
-    description: 'Whether the attempt counts: the task is then retried after its backoff, or dies.',
-  }),
+  countsAttempt: z
+    .boolean()
+    .default(true)
+    .describe('With true, the attempt counts as failed, so the task is retried after its backoff or dies.'),
   reason: z.string().max(limits.reasonCharacters).optional(),
-  dryRun: z.boolean().default(false).meta({ description: 'Whether only the results are returned.' }),
+  dryRun: z
+    .boolean()
+    .default(false)
+    .describe('With true, Spool returns what would happen and changes nothing.'),
 };
-const leaseStartedAt = timestampIn.optional().meta({
-  description: 'The start of the lease to end: a later lease of the task is kept.',
-});
+const leaseStartedAt = timestampIn
+  .optional()
+  .describe(
+    'The `lease.startedAt` that you saw. If the task has a newer lease, Spool does not take it back.',
+  );
 
 /** Ends leases of workers, as lapses do (R7), or without counting the attempts. */
 export const takeBackBatch = z.strictObject({
@@ -250,20 +299,26 @@ export type TakeBackResult = z.infer<typeof takeBackResult>;
 /** Settles tasks and dequeues others in one transaction. */
 export const exchangeRequest = z
   .strictObject({
-    complete: orDefault(z.array(completeItem).max(limits.batchItems), []),
-    fail: orDefault(z.array(failItem).max(limits.batchItems), []),
-    running: orDefault(z.array(runningItem).max(limits.batchItems), []),
-    dequeue: orUnset(dequeueRequest),
+    complete: orDefault(z.array(completeItem).max(limits.batchItems), []).describe('The tasks to complete.'),
+    fail: orDefault(z.array(failItem).max(limits.batchItems), []).describe(
+      'The tasks whose attempts have failed.',
+    ),
+    running: orDefault(z.array(runningItem).max(limits.batchItems), []).describe(
+      'With lookahead, the reserved tasks that the worker is running now.',
+    ),
+    dequeue: orUnset(dequeueRequest).describe(
+      'The dequeue that Spool runs after it has completed and failed the tasks.',
+    ),
   })
   .refine(({ complete, fail }) => complete.length + fail.length <= limits.batchItems, {
-    message: `An exchange settles at most ${limits.batchItems} tasks: send the rest in the next.`,
+    message: `An exchange can complete or fail at most ${limits.batchItems} tasks. Send the rest in another request.`,
   })
   .refine(({ complete }) => hasFewFollowUps(complete), { path: ['complete'], message: followUpRule })
   .refine(
     ({ complete, fail, running, dequeue }) =>
       complete.length + fail.length + running.length > 0 || dequeue !== undefined,
     {
-      message: 'An exchange settles or dequeues something: send "complete", "fail" or "dequeue".',
+      message: 'This exchange is empty. Send "complete", "fail" or "dequeue".',
     },
   )
   .meta({ minProperties: 1 });
@@ -276,7 +331,7 @@ export const exchangeResponse = z.object({
   running: z
     .array(z.union([runningResult, itemRefusal]))
     .optional()
-    .meta({ description: 'Absent if the request named no member.' }),
+    .describe('Present if the request had `running` items.'),
   tasks: z.array(leasedTask),
 });
 
@@ -285,7 +340,7 @@ export const leaseRoutes = {
   dequeue: route('POST', '/v1/queues/:queue/dequeue', {
     permission: ['work'],
     action: 'task.dequeue',
-    summary: 'Dequeue tasks, with an optional wait (R2)',
+    summary: 'Dequeue tasks, and optionally wait until a task is ready',
     params: queueParams,
     query: noMembers,
     body: dequeueRequest,
@@ -294,7 +349,7 @@ export const leaseRoutes = {
   exchange: route('POST', '/v1/queues/:queue/exchange', {
     permission: ['work'],
     action: 'task.exchange',
-    summary: 'Settle tasks and dequeue others in one transaction',
+    summary: 'Complete or fail tasks, and dequeue new tasks, in one transaction',
     params: queueParams,
     query: noMembers,
     body: exchangeRequest,
@@ -304,7 +359,7 @@ export const leaseRoutes = {
   cancelDequeues: route('POST', '/v1/queues/:queue/cancel-dequeues', {
     permission: ['work'],
     action: 'task.release',
-    summary: 'Cancel dequeues by their `Spool-Dequeue-Id`, and release their tasks (R11)',
+    summary: 'Cancel dequeues by their `Spool-Dequeue-Id`, and release their tasks',
     params: queueParams,
     query: noMembers,
     body: z.strictObject({ dequeueIds: z.array(dequeueId).min(1).max(maxCancelledDequeues) }),
@@ -313,7 +368,7 @@ export const leaseRoutes = {
   keepaliveTasks: route('POST', '/v1/tasks/keepalive', {
     permission: ['work'],
     action: 'task.keepalive',
-    summary: 'Extend leases (R12)',
+    summary: 'Extend several leases',
     query: noMembers,
     body: keepaliveBatch,
     bodyBytes: limits.requestBodyBytes,
@@ -322,7 +377,7 @@ export const leaseRoutes = {
   checkLeases: route('POST', '/v1/tasks/check-leases', {
     permission: ['work'],
     action: null,
-    summary: 'Find lost leases, without extending any',
+    summary: 'Check which leases are lost, without extending them',
     query: noMembers,
     body: leaseCheck,
     bodyBytes: limits.taskBodyBytes,
@@ -331,7 +386,7 @@ export const leaseRoutes = {
   completeTasks: route('POST', '/v1/tasks/complete', {
     permission: ['work'],
     action: 'task.complete',
-    summary: 'Complete tasks (R12)',
+    summary: 'Complete several tasks',
     query: noMembers,
     body: completeBatch,
     bodyBytes: limits.requestBodyBytes,
@@ -340,7 +395,7 @@ export const leaseRoutes = {
   failTasks: route('POST', '/v1/tasks/fail', {
     permission: ['work'],
     action: 'task.fail',
-    summary: 'Fail attempts (R5, R6)',
+    summary: 'Report that several attempts have failed',
     query: noMembers,
     body: failBatch,
     bodyBytes: limits.requestBodyBytes,
@@ -349,7 +404,7 @@ export const leaseRoutes = {
   releaseTasks: route('POST', '/v1/tasks/release', {
     permission: ['work'],
     action: 'task.release',
-    summary: 'Release tasks; the attempts are not counted (R11)',
+    summary: 'Give several tasks back without using up an attempt',
     query: noMembers,
     body: releaseBatch,
     bodyBytes: limits.requestBodyBytes,
@@ -377,7 +432,7 @@ export const leaseRoutes = {
   failTask: route('POST', '/v1/tasks/:id/fail', {
     permission: ['work'],
     action: 'task.fail',
-    summary: 'Fail one attempt',
+    summary: 'Report that one attempt has failed',
     params: taskParams,
     query: noMembers,
     body: failOne,
@@ -387,7 +442,7 @@ export const leaseRoutes = {
   takeBackTasks: route('POST', '/v1/tasks/take-back', {
     permission: ['operate'],
     action: 'task.take-back',
-    summary: 'Take tasks back from their workers (R7), or preview that',
+    summary: 'Take several running tasks away from their workers, or preview the effect',
     query: noMembers,
     body: takeBackBatch,
     bodyBytes: limits.taskBodyBytes,
@@ -396,7 +451,7 @@ export const leaseRoutes = {
   takeBackTask: route('POST', '/v1/tasks/:id/take-back', {
     permission: ['operate'],
     action: 'task.take-back',
-    summary: 'Take one task back from its worker, or preview that',
+    summary: 'Take one running task away from its worker, or preview the effect',
     params: taskParams,
     query: noMembers,
     body: takeBackOne,
@@ -405,7 +460,7 @@ export const leaseRoutes = {
   releaseTask: route('POST', '/v1/tasks/:id/release', {
     permission: ['work'],
     action: 'task.release',
-    summary: 'Release one task',
+    summary: 'Give one task back without using up an attempt',
     params: taskParams,
     query: noMembers,
     body: releaseOne,

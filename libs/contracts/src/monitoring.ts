@@ -39,21 +39,23 @@ export const healthProblemSubject = z.object({
   id: z.string(),
   scope: queueName
     .nullable()
-    .meta({ description: 'Of a thread: the queue whose own thread it is; null for the installation.' }),
+    .describe('For a thread of a queue with `threadScope: "queue"`, the name of that queue. Otherwise null.'),
 });
 
 /** Something that needs an operator. */
 export const healthProblem = z.object({
   kind: healthProblemKind,
   severity: healthProblemSeverity,
-  since: timestampOut.meta({ description: 'When it began.' }),
+  since: timestampOut.describe('When the problem began.'),
   queue: queueName,
   subject: healthProblemSubject,
-  taskId: taskId
-    .nullable()
-    .meta({ description: 'A task to begin with; null where no single task stands out.' }),
-  message: z.string().meta({ description: 'The problem in a sentence. It can contain names from outside.' }),
-  numbers: z.record(z.string(), z.number()).meta({ description: 'The numbers of the sentence, by name.' }),
+  taskId: taskId.nullable().describe('The task to look at first. Null if no single task stands out.'),
+  message: z
+    .string()
+    .describe(
+      'The problem in one sentence. It can contain text from producers and workers, such as thread ids.',
+    ),
+  numbers: z.record(z.string(), z.number()).describe('The numbers that `message` mentions, by name.'),
 });
 export type HealthProblem = z.infer<typeof healthProblem>;
 
@@ -64,15 +66,19 @@ export type FailingChannel = z.infer<typeof failingChannel>;
 /** The problems that need an operator now. */
 export const healthProblems = z.object({
   items: z.array(healthProblem).max(limits.problems),
-  more: z.int().meta({ description: 'How many further problems were found and are not listed.' }),
-  complete: z.boolean().meta({
-    description:
-      'False when the installation has more leases, late schedules or failing error groups than are looked at.',
-  }),
+  more: z.int().describe('How many further problems were found and are not listed.'),
+  complete: z
+    .boolean()
+    .describe(
+      'False if there are more leases, late schedules or failing error groups than Spool checks, so that problems may be missing.',
+    ),
   checkedAt: timestampOut,
-  failingChannels: z.array(failingChannel).optional().meta({
-    description: 'Only where a channel fails, the caller covers every queue, and no `queue` is given.',
-  }),
+  failingChannels: z
+    .array(failingChannel)
+    .optional()
+    .describe(
+      'The alert channels that are failing, if any. Present only if you can access every queue and did not filter by `queue`.',
+    ),
 });
 export type HealthProblems = z.infer<typeof healthProblems>;
 
@@ -84,7 +90,7 @@ export type HealthProblemQuery = z.output<typeof healthProblemQuery>;
 export const healthProblemRoutes = {
   listProblems: route('GET', '/v1/problems', {
     permission: ['read'],
-    summary: 'List what needs an operator, the most urgent first',
+    summary: 'List the problems that need an operator, most urgent first',
     query: healthProblemQuery,
     responses: { 200: healthProblems },
   }),
@@ -95,9 +101,11 @@ export const statisticsQuery = z.strictObject({
   queue: queueName.optional(),
   ...timeRange,
   step: durationText
-    .refine((ms) => ms > 0, 'A step is longer than nothing.')
+    .refine((ms) => ms > 0, '"step" must be greater than 0.')
     .optional()
-    .meta({ description: 'Such as 10s, 5m, 1h, or milliseconds; rounded up to what is kept.' }),
+    .describe(
+      'The length of one step, such as 10s, 5m, 1h or a number of milliseconds. Spool rounds it up to fit the steps that it stores.',
+    ),
 });
 export type StatisticsQuery = z.output<typeof statisticsQuery>;
 
@@ -105,14 +113,16 @@ const quantiles = z.object({ p50Ms: z.int(), p95Ms: z.int() });
 
 /** The statistics of one time step; the last three values are as of its end. */
 export const statisticsPoint = z.object({
-  at: timestampOut.meta({ description: 'The beginning of the step.' }),
+  at: timestampOut.describe('The beginning of the step.'),
   enqueued: z.int(),
   completed: z.int(),
-  failed: z.int().meta({ description: 'Failed attempts, including last attempts.' }),
+  failed: z.int().describe('Failed attempts, including last attempts.'),
   died: z.int(),
-  wait: quantiles.nullable().meta({ description: 'From a task’s scheduled time to its dequeue.' }),
-  run: quantiles.nullable().meta({ description: 'From a dequeue to its complete or fail.' }),
-  depth: z.int().meta({ description: 'Live tasks that are not in progress.' }),
+  wait: quantiles.nullable().describe('How long tasks waited, from their scheduled time to their dequeue.'),
+  run: quantiles
+    .nullable()
+    .describe('How long attempts ran, from the dequeue until the worker completed or failed the task.'),
+  depth: z.int().describe('The number of ENQUEUED tasks.'),
   inProgress: z.int(),
   dead: z.int(),
 });
@@ -134,7 +144,7 @@ export type Deploy = z.infer<typeof deploy>;
 /** A pause of a queue, which charts mark. */
 export const pauseSpan = z.object({
   from: timestampOut,
-  to: timestampOut.nullable().meta({ description: 'Null while it lasts.' }),
+  to: timestampOut.nullable().describe('When the pause ended. Null if the queue is still paused.'),
   reason: z.string().nullable(),
 });
 export type PauseSpan = z.infer<typeof pauseSpan>;
@@ -148,24 +158,24 @@ export const statistics = z.object({
   deploys: z
     .array(deploy)
     .max(limits.statisticsDeploys)
-    .meta({ description: 'The latest deploys of the range, newest first.' }),
+    .describe('The latest deploys of the range, newest first.'),
   pauses: z
     .array(pauseSpan)
-    .meta({ description: 'The latest pauses of the range, oldest first; empty without a `queue`.' }),
+    .describe('The latest pauses of the range, oldest first; empty without a `queue`.'),
 });
 export type Statistics = z.infer<typeof statistics>;
 
 /** The recent activity of a queue. */
 export const queueActivity = z.object({
   queue: queueName,
-  enqueuedPerSecond: z.number().meta({ description: 'Over the last minute, to the hundredth.' }),
+  enqueuedPerSecond: z.number().describe('The average of the last minute, rounded to two decimals.'),
   finishedPerSecond: z
     .number()
-    .meta({ description: 'Tasks that were completed or died, over the last minute.' }),
+    .describe('The tasks that completed or died per second, averaged over the last minute.'),
   depths: z
     .array(z.int())
     .max(limits.activityDepths)
-    .meta({ description: 'The depth at the end of each five minutes of the last hour, oldest first.' }),
+    .describe('The number of ENQUEUED tasks at every five minutes of the last hour, oldest first.'),
 });
 export type QueueActivity = z.infer<typeof queueActivity>;
 
@@ -184,7 +194,7 @@ export const changeEvent = z.object({
       queues: z
         .array(queueName)
         .nullable()
-        .meta({ description: 'The queues with changes; null for more than 1,000.' }),
+        .describe('The queues that changed. Null if more than 1,000 queues changed.'),
     }),
   ),
 });
@@ -199,7 +209,7 @@ export const worker = z.object({
   workerId: z.string(),
   queues: z.array(queueName),
   leases: z.int(),
-  lastCallAt: timestampOut.meta({ description: 'Its last dequeue or keepalive.' }),
+  lastCallAt: timestampOut.describe('When the worker last sent a dequeue or a keepalive.'),
 });
 export type Worker = z.infer<typeof worker>;
 
@@ -213,13 +223,13 @@ export const health = z.object({
 export const monitoringRoutes = {
   listWorkers: route('GET', '/v1/workers', {
     permission: ['read'],
-    summary: 'List workers that called in the last minutes or hold tasks',
+    summary: 'List the workers that called Spool in the last few minutes or are running tasks',
     query: listQuery.extend({ queue: queueName.optional() }),
     responses: { 200: pageOf(worker) },
   }),
   getStatistics: route('GET', '/v1/statistics', {
     permission: ['read'],
-    summary: 'Rates, latencies and queue depth over time',
+    summary: 'Get rates, latencies and queue depth over time',
     query: statisticsQuery,
     responses: { 200: statistics },
   }),
@@ -232,7 +242,7 @@ export const monitoringRoutes = {
   createDeploy: route('POST', '/v1/deploys', {
     permission: ['operate'],
     action: 'deploy.create',
-    summary: 'Note a deploy, which the statistics and their charts show',
+    summary: 'Record a deploy of your application, so that the charts mark it',
     query: noMembers,
     body: newDeploy,
     takesIdempotencyKey: true,
@@ -247,22 +257,23 @@ export const monitoringRoutes = {
   }),
   live: route('GET', '/health/live', {
     permission: 'public',
-    summary: 'Whether the process runs',
+    summary: 'Check that the process is running',
     responses: { 200: health },
   }),
   ready: route('GET', '/health/ready', {
     permission: 'public',
-    summary: 'Whether the database is reachable, suitable and writable, and the migrations are current',
+    summary:
+      'Check that the database is reachable, suitable and writable, and that its migrations are current',
     responses: { 200: health },
   }),
   metrics: route('GET', '/metrics', {
     permission: ['read'],
-    summary: 'Prometheus metrics',
+    summary: 'Get the Prometheus metrics',
     responses: { 200: z.string() },
   }),
   openapi: route('GET', '/openapi.json', {
     permission: 'public',
-    summary: 'The OpenAPI document',
+    summary: 'Get the OpenAPI document',
     responses: { 200: z.unknown() },
   }),
 };

@@ -43,10 +43,10 @@ export type OperationSubject =
   | 'failed thread';
 
 const parameters = z.object({
-  scheduledAt: timestampIn.optional().meta({ description: 'The new time, for `reschedule`.' }),
-  priority: priority.optional().meta({ description: 'The new priority, for `prioritize`.' }),
-  toQueue: queueName.optional().meta({ description: 'The new queue, for `move`.' }),
-  until: timestampIn.optional().meta({ description: 'When the holds end by themselves, for `hold`.' }),
+  scheduledAt: timestampIn.optional().describe('The new time, for `reschedule`.'),
+  priority: priority.optional().describe('The new priority, for `prioritize`.'),
+  toQueue: queueName.optional().describe('The new queue, for `move`.'),
+  until: timestampIn.optional().describe('When the holds end by themselves, for `hold`.'),
 });
 /** The value that an action sets. */
 export type OperationParameters = z.output<typeof parameters>;
@@ -130,7 +130,7 @@ export const refuseOtherFilters = (
   context: z.RefinementCtx,
 ): void => {
   const names = filterNames[subject];
-  const message = `"${action}" selects ${subject}s. Their filters are ${names.join(', ')}.`;
+  const message = `"${action}" selects ${subject}s. You can filter them only by ${names.join(', ')}.`;
   for (const [name, value] of Object.entries(filter))
     if (value !== undefined && !names.includes(name))
       context.addIssue({ code: 'custom', path: ['filter', name], message });
@@ -170,16 +170,16 @@ export const operationRequest = z
     if (canary !== undefined && awaitsEnds !== true)
       refuse(
         ['canary'],
-        `A canary goes with actions that run dead tasks again: "${action}" has nothing to verify.`,
+        `You can set "canary" only for actions that run dead tasks again, and "${action}" does not.`,
       );
     for (const name of parameters.keyof().options) {
       if (name === parameter && name !== 'until' && given[name] === undefined)
         refuse([name], `"${action}" needs "${name}".`);
       if (name !== parameter && given[name] !== undefined)
-        refuse([name], `"${name}" does not go with "${action}": leave it out.`);
+        refuse([name], `The action "${action}" does not take "${name}". Leave it out.`);
     }
     if (action === 'hold' && !given.dryRun && (given.reason ?? '') === '')
-      refuse(['reason'], '"hold" needs "reason": each held thread shows it.');
+      refuse(['reason'], '"hold" needs a "reason", which Spool shows on each held thread.');
     refuseOtherFilters({ action, filter }, subject, context);
   });
 export type OperationRequest = z.output<typeof operationRequest>;
@@ -290,9 +290,11 @@ export type OperationTaskQuery = z.output<typeof operationTaskQuery>;
 
 /** A task or thread of an operation. `group` is the error group in which it died, `newGroup` the one of its new failure. */
 export const operationTask = z.object({
-  id: taskId.nullable().meta({ description: 'Of a thread: the task whose death holds it, else null.' }),
+  id: taskId
+    .nullable()
+    .describe('The id of the task. For a thread, the id of the dead task that holds the thread, or null.'),
   place: z.int(),
-  queue: queueName.nullable().meta({ description: 'Null for a hold that is listed under no queue.' }),
+  queue: queueName.nullable().describe('Null for a hold that is listed under no queue.'),
   threadId: z.string().nullable(),
   outcome: operationOutcome,
   newId: taskId.nullable(),
@@ -343,32 +345,36 @@ export const operationPreview = z.object({
   notEligible: z.array(ineligibility),
   queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
   withoutThread: count,
-  threadCount: count.meta({ description: 'The threads of the eligible tasks, over all pages of `threads`.' }),
-  lookedBackTo: timestampOut.nullable().meta({
-    description: 'How far back `ranPast` has read; null if it has read all.',
-  }),
-  threads: pageOf(previewedThread).meta({ description: 'Only for actions on dead tasks.' }),
+  threadCount: count.describe(
+    'The number of threads that the eligible tasks belong to, over all pages of `threads`.',
+  ),
+  lookedBackTo: timestampOut
+    .nullable()
+    .describe(
+      'How far back in time Spool searched to count `ranPast`. Null if it searched all completed tasks.',
+    ),
+  threads: pageOf(previewedThread).describe(
+    'The affected threads. Spool lists them only for actions on dead tasks.',
+  ),
   sample: z
     .array(operationTask.pick({ id: true, queue: true, threadId: true }))
     .optional()
-    .meta({ description: 'Up to ten of the subjects, for the other actions.' }),
+    .describe('Up to ten of the selected tasks or threads, for actions that are not on dead tasks.'),
   heldThreads: z
     .object({ count, waiting: count, sample: z.array(deathHold) })
     .optional()
-    .meta({
-      description:
-        'For `delete`: the threads that these deaths hold, if any, with up to ten of the largest. They stay held.',
-    }),
+    .describe(
+      'For `delete`: the threads that are on hold because of the selected dead tasks. These threads stay on hold. `sample` has up to ten of the largest.',
+    ),
   earlierDead: z
     .object({
       threadCount: count,
       sample: z.array(z.object({ id: taskId, queue: queueName, threadId: z.string() })),
     })
     .optional()
-    .meta({
-      description:
-        'For `restart` and `retry-now`, on the first page: the threads in which a task stays dead that first ran before a covered one, if any. `sample` names such a task for up to ten threads.',
-    }),
+    .describe(
+      'Warns of threads in which a selected task would run again while an earlier task stays dead. `sample` has the earlier task for up to ten threads. Only the first page for `restart` and `retry-now` has this field.',
+    ),
 });
 export type OperationPreview = z.infer<typeof operationPreview>;
 
@@ -380,7 +386,7 @@ export const operationRoutes = {
   createOperation: route('POST', '/v1/operations', {
     permission: ['operate'],
     action: 'operation.create',
-    summary: 'Apply an action to everything that matches a filter, or preview that',
+    summary: 'Start a bulk operation on the tasks or threads that match a filter, or preview it',
     query: listQuery,
     body: operationRequest,
     takesIdempotencyKey: true,
@@ -389,7 +395,7 @@ export const operationRoutes = {
   purgeQueue: route('POST', '/v1/queues/:queue/purge', {
     permission: ['operate'],
     action: 'queue.purge',
-    summary: 'Delete the ENQUEUED tasks of a queue, as an operation; later arrivals stay (R25)',
+    summary: 'Start a bulk operation that deletes the tasks that are ENQUEUED in a queue now',
     params: queueParams,
     query: noMembers,
     body: pauseRequest,
@@ -399,20 +405,20 @@ export const operationRoutes = {
   }),
   listOperations: route('GET', '/v1/operations', {
     permission: ['read'],
-    summary: 'List operations, newest first',
+    summary: 'List bulk operations, newest first',
     query: operationQuery,
     responses: { 200: pageOf(operation) },
   }),
   getOperation: route('GET', '/v1/operations/:id', {
     permission: ['read'],
-    summary: 'An operation with its progress and failures',
+    summary: 'Get a bulk operation with its progress and failures',
     params: operationParams,
     query: noMembers,
     responses: { 200: operationDetail },
   }),
   listOperationTasks: route('GET', '/v1/operations/:id/tasks', {
     permission: ['read'],
-    summary: 'List the tasks of an operation with their outcomes',
+    summary: 'List the tasks of a bulk operation with their outcomes',
     params: operationParams,
     query: operationTaskQuery,
     responses: { 200: pageOf(operationTask) },
@@ -420,7 +426,7 @@ export const operationRoutes = {
   pauseOperation: route('POST', '/v1/operations/:id/pause', {
     permission: ['operate'],
     action: 'operation.pause',
-    summary: 'Pause an operation',
+    summary: 'Pause a bulk operation',
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
@@ -429,7 +435,7 @@ export const operationRoutes = {
   resumeOperation: route('POST', '/v1/operations/:id/resume', {
     permission: ['operate'],
     action: 'operation.resume',
-    summary: 'Resume an operation, also past its canary',
+    summary: 'Resume a bulk operation, even if its trial tasks (the canary) have not passed',
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
@@ -438,7 +444,7 @@ export const operationRoutes = {
   cancelOperation: route('POST', '/v1/operations/:id/cancel', {
     permission: ['operate'],
     action: 'operation.cancel',
-    summary: 'Cancel an operation; processed tasks stay processed',
+    summary: 'Stop a bulk operation, and keep the changes that it has made',
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
@@ -447,7 +453,7 @@ export const operationRoutes = {
   undoOperation: route('POST', '/v1/operations/:id/undo', {
     permission: ['operate'],
     action: 'operation.undo',
-    summary: 'Cancel an operation and revert what it did, as far as possible',
+    summary: 'Stop a bulk operation, and revert its changes as far as possible',
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),

@@ -76,7 +76,7 @@ export const operatorRoutes = {
   createOperator: route('POST', '/v1/operators', {
     permission: ['admin'],
     action: 'operator.create',
-    summary: 'Create an operator; a generated password is shown once',
+    summary: 'Create an operator; only this response shows a generated password',
     query: noMembers,
     body: newOperator,
     takesIdempotencyKey: true,
@@ -84,7 +84,7 @@ export const operatorRoutes = {
   }),
   getOperator: route('GET', '/v1/operators/:id', {
     permission: ['admin'],
-    summary: 'An operator',
+    summary: 'Get an operator',
     params: operatorParams,
     query: noMembers,
     responses: { 200: operator },
@@ -92,7 +92,7 @@ export const operatorRoutes = {
   updateOperator: route('PATCH', '/v1/operators/:id', {
     permission: ['admin'],
     action: 'operator.update',
-    summary: 'Change an operator’s role, queues or password, or disable it',
+    summary: 'Change an operator’s role, queues or password, or disable the account',
     params: operatorParams,
     query: noMembers,
     body: operatorPatch,
@@ -101,7 +101,7 @@ export const operatorRoutes = {
   deleteOperator: route('DELETE', '/v1/operators/:id', {
     permission: ['admin'],
     action: 'operator.delete',
-    summary: 'Delete an operator; its sessions end',
+    summary: 'Delete an operator, and end the operator’s sessions',
     params: operatorParams,
     query: noMembers,
     responses: { 204: null },

@@ -6,8 +6,10 @@ import { wholeNumberText } from './scalars.js';
 export const paging = {
   limit: wholeNumberText('limit', 1, limits.listItems)
     .default(limits.defaultListItems)
-    .meta({ description: `1 to ${limits.listItems}, default ${limits.defaultListItems}.` }),
-  cursor: z.string().min(1).max(2_000).optional().meta({ description: 'The nextCursor of the page before.' }),
+    .describe(
+      `The largest number of items in the page, from 1 to ${limits.listItems}. The default is ${limits.defaultListItems}.`,
+    ),
+  cursor: z.string().min(1).max(2_000).optional().describe('The `nextCursor` of the previous page.'),
 };
 
 /** One page of a list; `nextCursor` is null on the last. */

@@ -87,7 +87,7 @@ export const issueMessage: z.core.$ZodErrorMap = (issue) => {
     case 'invalid_value':
       return `This must be one of ${issue.values.map((value) => JSON.stringify(value)).join(', ')}.`;
     case 'invalid_union':
-      return 'This has none of the forms that it may have.';
+      return 'This value has none of the allowed forms.';
     default:
       return undefined;
   }

@@ -38,7 +38,7 @@ const pushHeaders = z
   .superRefine((headers, context) => {
     const names = Object.keys(headers);
     if (names.length > limits.pushHeaders) {
-      context.addIssue(`A push has at most ${limits.pushHeaders} headers.`);
+      context.addIssue(`"push" can have at most ${limits.pushHeaders} headers.`);
       return;
     }
     for (const [name, value] of Object.entries(headers)) {
@@ -49,20 +49,25 @@ const pushHeaders = z
 
 /** Delivers the tasks of a queue as HTTP requests. */
 export const queuePush = z.strictObject({
-  url: outboundUrl.meta({
-    description: `Its credentials and query are returned as \`${hiddenValue}\`, which keeps them when it is sent back.`,
-  }),
-  timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs).default(30_000),
-  graceMs: wholeNumber(0, limits.pushGraceMs).default(5_000).meta({
-    description:
-      'While a handler may still run, its thread waits until `timeoutMs` plus this time after the request began.',
-  }),
+  url: outboundUrl.describe(
+    `The address to which Spool posts each task. Responses show credentials and the query as \`${hiddenValue}\`. Send the address back in that form to keep them.`,
+  ),
+  timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs)
+    .default(30_000)
+    .describe('How long Spool waits for the response of your endpoint.'),
+  graceMs: wholeNumber(0, limits.pushGraceMs)
+    .default(5_000)
+    .describe(
+      'Extra time for a handler that may still be running, for example after a timeout. The thread waits until `timeoutMs` plus `graceMs` after the request began.',
+    ),
   concurrency: wholeNumber(1, limits.pushConcurrency)
     .default(10)
-    .meta({ description: 'The max number of requests at once, for each replica.' }),
-  headers: pushHeaders.optional().meta({
-    description: `Values are returned as \`${hiddenValue}\`, which keeps them when it is sent back. Without this member all are kept.`,
-  }),
+    .describe('The largest number of requests that each replica sends at once.'),
+  headers: pushHeaders
+    .optional()
+    .describe(
+      `Headers for every request, such as \`Authorization\`. Responses show each value as \`${hiddenValue}\`. Send that text back, or leave \`headers\` out, to keep the stored values.`,
+    ),
 });
 export type QueuePush = z.output<typeof queuePush>;
 
@@ -82,10 +87,9 @@ export const queuePushRequest = queuePush.extend({
       'A signing secret is "whsec_" and 24 to 64 random bytes in base64: echo "whsec_$(openssl rand -base64 32)" makes one.',
     )
     .optional()
-    .meta({
-      description:
-        'Signs the deliveries, and is never returned with the queue. Without it, a new push gets a random secret and any other keeps its own. After a change, the secret before it signs too for a day.',
-    }),
+    .describe(
+      'The key with which Spool signs its requests. If you leave it out, Spool keeps the stored secret or generates a secret. Responses with the queue never include it. After a change, Spool also signs with the previous secret for a day.',
+    ),
 });
 export type QueuePushRequest = z.output<typeof queuePushRequest>;
 
@@ -94,15 +98,15 @@ export const pushSecret = z.object({
   secret: z.string().meta({ examples: ['whsec_…'] }),
   previousUntil: timestampOut
     .nullable()
-    .meta({ description: 'Until when the secret from before a rotation signs too.' }),
+    .describe('After a rotation, Spool also signs with the previous secret until this time.'),
 });
 export type PushSecret = z.infer<typeof pushSecret>;
 
 /** What came of a test request. */
 export const pushTest = z.object({
-  delivered: z.boolean().meta({ description: 'Whether a task would have completed.' }),
-  status: z.int().nullable().meta({ description: 'Null without a response.' }),
-  body: z.string().meta({ description: 'The start of the response’s body.' }),
+  delivered: z.boolean().describe('Whether this response would have completed a task.'),
+  status: z.int().nullable().describe('The HTTP status, or null if the endpoint did not respond.'),
+  body: z.string().describe('The start of the response’s body.'),
   error: z.object({ type: z.string(), message: z.string() }).nullable(),
   durationMs: z.int(),
 });
@@ -114,7 +118,7 @@ const params = z.object({ queue: queueName });
 export const pushRoutes = {
   getPushSecret: route('GET', '/v1/queues/:queue/push/secret', {
     permission: ['admin'],
-    summary: 'The secret that signs a queue’s deliveries; the read is audited',
+    summary: 'Get the secret that signs a queue’s push requests; the audit log records this call',
     params,
     query: noMembers,
     responses: { 200: pushSecret },
@@ -122,7 +126,7 @@ export const pushRoutes = {
   rotatePushSecret: route('POST', '/v1/queues/:queue/push/secret/rotate', {
     permission: ['admin'],
     action: 'queue.rotate-push-secret',
-    summary: 'Make a new secret; the old one signs too for a day',
+    summary: 'Create a new push secret; Spool also signs with the old secret for a day',
     params,
     query: noMembers,
     body: noMembers.default({}),

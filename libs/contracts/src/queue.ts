@@ -9,23 +9,42 @@ import { keepaliveTimeoutMs, timestampOut, ttlMs } from './time.js';
 /** The delays between the attempts of a task. Every part has a default. */
 export const backoff = z
   .strictObject({
-    type: orDefault(z.enum(['fixed', 'exponential']), 'exponential'),
-    initialMs: orDefault(wholeNumber(0, limits.backoffInitialMs), 1_000),
-    factor: orDefault(z.number().min(1).max(limits.backoffFactor), 2),
-    maxMs: orUnset(wholeNumber(0, limits.backoffMaxMs)),
-    jitter: orDefault(z.number().min(0).max(1), 0),
+    type: orDefault(z.enum(['fixed', 'exponential']), 'exponential').describe(
+      'With `fixed`, every retry waits `initialMs`. With `exponential`, the delay grows after each failed attempt.',
+    ),
+    initialMs: orDefault(wholeNumber(0, limits.backoffInitialMs), 1_000).describe(
+      'The delay before the first retry.',
+    ),
+    factor: orDefault(z.number().min(1).max(limits.backoffFactor), 2).describe(
+      'With `exponential`, each delay is this many times as long as the previous delay.',
+    ),
+    maxMs: orUnset(wholeNumber(0, limits.backoffMaxMs)).describe(
+      'The longest delay. The default is one hour, or `initialMs` if that is longer.',
+    ),
+    jitter: orDefault(z.number().min(0).max(1), 0).describe(
+      'The share of each delay that is random. With 0.5, a delay of 10 s becomes a delay between 5 s and 10 s.',
+    ),
   })
   .transform((given) => ({ ...given, maxMs: given.maxMs ?? Math.max(3_600_000, given.initialMs) }))
   .refine((given) => given.maxMs >= given.initialMs, {
     path: ['maxMs'],
-    message: '"maxMs" is at least "initialMs".',
+    message: '"maxMs" must be at least "initialMs".',
   });
 export type Backoff = z.output<typeof backoff>;
 
 const deadLetter = z
   .strictObject({
-    mode: z.enum(['retain', 'forward', 'discard']).default('retain'),
-    queue: queueName.optional(),
+    mode: z
+      .enum(['retain', 'forward', 'discard'])
+      .default('retain')
+      .describe(
+        'What happens to a dead task. `retain` keeps it in the dead letter queue, `forward` enqueues it into another queue, and `discard` deletes it.',
+      ),
+    queue: queueName
+      .optional()
+      .describe(
+        'The queue that receives the dead tasks. Set it only with the mode `forward`, which requires it.',
+      ),
   })
   .refine((policy) => policy.mode !== 'forward' || policy.queue !== undefined, {
     path: ['queue'],
@@ -33,86 +52,192 @@ const deadLetter = z
   })
   .refine((policy) => policy.mode === 'forward' || policy.queue === undefined, {
     path: ['queue'],
-    message: '"queue" goes with the mode "forward" only.',
+    message: 'You can set "queue" only with the mode "forward".',
   });
 
 const retention = z.strictObject({
-  completedMs: wholeNumber(0, limits.retentionMs).default(86_400_000),
-  deadMs: wholeNumber(0, limits.retentionMs).default(30 * 86_400_000),
+  completedMs: wholeNumber(0, limits.retentionMs)
+    .default(86_400_000)
+    .describe('How long Spool keeps a completed task. With 0, Spool does not keep completed tasks.'),
+  deadMs: wholeNumber(0, limits.retentionMs)
+    .default(30 * 86_400_000)
+    .describe('How long Spool keeps a dead task. With 0, Spool does not keep dead tasks.'),
   cancelledMs: wholeNumber(0, limits.retentionMs)
     .optional()
-    .meta({ description: 'Without it, cancelled tasks are kept as long as dead ones.' }),
+    .describe('How long Spool keeps a cancelled task. By default, Spool keeps it as long as a dead task.'),
 });
 
 const limit = z.strictObject({
-  maxInProgress: wholeNumber(1, limits.maxInProgress).optional(),
+  maxInProgress: wholeNumber(1, limits.maxInProgress)
+    .optional()
+    .describe('The largest number of tasks that may run at once, counted over all workers.'),
   rate: z
     .strictObject({
-      tasks: wholeNumber(1, limits.rateTasks),
-      perMs: wholeNumber(1, limits.ratePerMs),
-      burst: wholeNumber(0, limits.rateTasks).default(0),
+      tasks: wholeNumber(1, limits.rateTasks).describe(
+        'How many tasks may start in each period of `perMs`. Spool spreads the starts evenly.',
+      ),
+      perMs: wholeNumber(1, limits.ratePerMs).describe('The length of the period of the rate.'),
+      burst: wholeNumber(0, limits.rateTasks)
+        .default(0)
+        .describe('How many tasks may start at once after a quiet time.'),
     })
-    .optional(),
+    .optional()
+    .describe('Limits how many tasks may start in a period. Retries count too.'),
 });
 
 /** How many tasks of a queue run at once (L1), how fast they start (L2), and both for each `limitKey` (L3). */
-export const queueLimits = z.strictObject({ ...limit.shape, perKey: limit.optional() });
+export const queueLimits = z.strictObject({
+  ...limit.shape,
+  perKey: limit
+    .optional()
+    .describe(
+      'Limits that apply to each `limitKey` separately. The object takes `maxInProgress` and `rate`, as `limits` does.',
+    ),
+});
 export type QueueLimits = z.output<typeof queueLimits>;
 
-const ratioRule = 'A failureRatio is above 0 and at most 1: 0.5 is half of the attempts.';
+const ratioRule =
+  '"failureRatio" must be above 0 and at most 1. For example, 0.5 means half of the attempts.';
 
 /** Stops a queue while too many attempts fail, and probes until one completes (B1 to B6). Every part has a default. */
 export const queueBreaker = z.strictObject({
-  minAttempts: wholeNumber(1, limits.breakerAttempts).default(20),
-  failureRatio: z.number().gt(0, ratioRule).max(1, ratioRule).default(0.5),
-  windowMs: wholeNumber(1, limits.breakerMs).default(10_000),
-  probeEveryMs: wholeNumber(1, limits.breakerMs).default(5_000),
-  rampMs: wholeNumber(0, limits.breakerMs).default(0),
-  refundAttempts: z.boolean().default(true),
+  minAttempts: wholeNumber(1, limits.breakerAttempts)
+    .default(20)
+    .describe('The breaker opens only if at least this many attempts ended within `windowMs`.'),
+  failureRatio: z
+    .number()
+    .gt(0, ratioRule)
+    .max(1, ratioRule)
+    .default(0.5)
+    .describe(
+      'The breaker opens if at least this share of the attempts within `windowMs` failed. 0.5 means half of the attempts.',
+    ),
+  windowMs: wholeNumber(1, limits.breakerMs)
+    .default(10_000)
+    .describe('How far back the breaker counts attempts.'),
+  probeEveryMs: wholeNumber(1, limits.breakerMs)
+    .default(5_000)
+    .describe(
+      'While the breaker is open, Spool hands out one trial task at this interval. The breaker closes when such a task completes.',
+    ),
+  rampMs: wholeNumber(0, limits.breakerMs)
+    .default(0)
+    .describe('How long the queue takes to return to full speed after the breaker closes.'),
+  refundAttempts: z
+    .boolean()
+    .default(true)
+    .describe(
+      'With true, a task gets an extra attempt for each failure that opens the breaker or happens while the breaker is open.',
+    ),
   errorTypes: z
     .array(z.string().min(1).max(limits.errorTypeCharacters))
     .max(limits.breakerErrorTypes)
     .default([])
-    .meta({ description: 'The error types that count as failures; empty for all.' }),
+    .describe('The error types that the breaker counts as failures. With an empty list, every error counts.'),
 });
 export type QueueBreaker = z.output<typeof queueBreaker>;
 
 /** The state of a queue's breaker. */
 export const breakerStatus = z.object({
   state: z.enum(['closed', 'open']),
-  since: timestampOut.nullable().meta({ description: 'Null if it has never been open.' }),
-  reason: z.string().nullable().meta({ description: 'Why it is open.' }),
-  nextProbeAt: timestampOut.nullable().meta({ description: 'From when an open breaker allows a probe.' }),
-  rampUntil: timestampOut.nullable().meta({ description: 'Set during the ramp after it has closed.' }),
+  since: timestampOut
+    .nullable()
+    .describe('When the breaker last opened or closed. Null if it has never been open.'),
+  reason: z.string().nullable().describe('Why the breaker is open.'),
+  nextProbeAt: timestampOut.nullable().describe('When the open breaker lets the next trial task through.'),
+  rampUntil: timestampOut
+    .nullable()
+    .describe('When the queue is back at full speed. Set only for `rampMs` after the breaker has closed.'),
 });
 export type BreakerStatus = z.infer<typeof breakerStatus>;
 
 /** A queue's configuration. Every setting has a default. */
 export const queueConfiguration = z.strictObject({
-  maxAttempts: wholeNumber(1, limits.attempts).default(5),
-  backoff: backoff.prefault({}),
-  keepaliveTimeoutMs: keepaliveTimeoutMs.default(30_000),
-  maxRunMs: z.union([z.literal(0), wholeNumber(1_000, limits.maxRunMs)]).default(0),
-  deadLetter: deadLetter.prefault({}),
-  retention: retention.prefault({}),
-  dedupWindowMs: wholeNumber(0, limits.dedupWindowMs).default(600_000),
-  ordering: z.enum(['scheduled', 'fair']).default('scheduled'),
-  retryOrder: z.enum(['compete', 'block']).default('compete'),
-  onDeath: z.enum(['advance', 'hold']).default('advance'),
+  maxAttempts: wholeNumber(1, limits.attempts)
+    .default(5)
+    .describe(
+      'How many attempts a task gets, including the first. A change applies only to tasks that are enqueued afterwards.',
+    ),
+  backoff: backoff.prefault({}).describe('The delays between the attempts of a task.'),
+  keepaliveTimeoutMs: keepaliveTimeoutMs
+    .default(30_000)
+    .describe(
+      'How long a lease lasts without a keepalive. When a lease expires, the attempt counts as failed.',
+    ),
+  maxRunMs: z
+    .union([z.literal(0), wholeNumber(1_000, limits.maxRunMs)])
+    .default(0)
+    .describe('The longest time that one attempt may run, even with keepalives. 0 means no limit.'),
+  deadLetter: deadLetter.prefault({}).describe('What happens to dead tasks.'),
+  retention: retention.prefault({}).describe('How long Spool keeps tasks that have ended.'),
+  dedupWindowMs: wholeNumber(0, limits.dedupWindowMs)
+    .default(600_000)
+    .describe('How long Spool remembers the `dedupKey` of a task. 0 turns deduplication off.'),
+  ordering: z
+    .enum(['scheduled', 'fair'])
+    .default('scheduled')
+    .describe(
+      'With `scheduled`, the ready task that has been due longest runs first. With `fair`, a thread goes to the back of the line after each of its tasks.',
+    ),
+  retryOrder: z
+    .enum(['compete', 'block'])
+    .default('compete')
+    .describe(
+      'With `compete`, later tasks of a thread may run while a failed task waits for its retry. With `block`, the later tasks wait for the retry.',
+    ),
+  onDeath: z
+    .enum(['advance', 'hold'])
+    .default('advance')
+    .describe(
+      'What happens to a thread when one of its tasks dies. With `advance`, the next task runs. With `hold`, the thread stops until an operator decides.',
+    ),
   ttlMs: ttlMs
     .nullable()
     .default(null)
-    .meta({ description: 'The time to live of new tasks that have no expiry of their own (E1).' }),
-  onExpiry: z.enum(['die', 'cancel']).default('die'),
-  limits: queueLimits.prefault({}),
-  breaker: queueBreaker.nullable().default(null),
-  inheritPriority: z.boolean().default(false),
+    .describe(
+      'A new task expires this long after it is first due, unless the task has its own expiry. With null, such tasks never expire.',
+    ),
+  onExpiry: z
+    .enum(['die', 'cancel'])
+    .default('die')
+    .describe(
+      'What happens to a task that expires. With `die`, it becomes a dead task. With `cancel`, Spool cancels it.',
+    ),
+  limits: queueLimits.prefault({}).describe('How many tasks may run at once, and how fast they may start.'),
+  breaker: queueBreaker
+    .nullable()
+    .default(null)
+    .describe(
+      'A circuit breaker, which stops the queue while too many attempts fail. `{}` turns it on with its defaults.',
+    ),
+  inheritPriority: z
+    .boolean()
+    .default(false)
+    .describe(
+      'With true, the next task of a thread is as urgent as the most urgent task that the thread has in this queue.',
+    ),
   lookahead: wholeNumber(0, limits.lookahead)
     .default(0)
-    .meta({ description: 'The max number of members that a lease reserves behind its task (A2).' }),
-  push: queuePushRequest.nullable().default(null),
-  threadScope: z.enum(['installation', 'queue']).default('installation'),
-  description: z.string().max(limits.descriptionCharacters).default(''),
+    .describe(
+      'How many further tasks of a thread a worker may reserve with one dequeue. This speeds up busy threads. 0 turns it off.',
+    ),
+  push: queuePushRequest
+    .nullable()
+    .default(null)
+    .describe('Makes Spool send the tasks of the queue to your HTTP endpoint.'),
+  threadScope: z
+    .enum(['installation', 'queue'])
+    .default('installation')
+    .describe(
+      'With `installation`, a thread id means the same thread in every queue that has this value. With `queue`, the queue has its own threads.',
+    ),
+  description: z
+    .string()
+    .max(limits.descriptionCharacters)
+    .default('')
+    .describe(
+      `A note about the queue, which the console shows. Max ${limits.descriptionCharacters} characters.`,
+    ),
 });
 export type QueueConfiguration = z.output<typeof queueConfiguration>;
 
@@ -177,7 +302,7 @@ export const limitUsage = z.object({
   inProgress: z.int(),
   rateFreeAt: timestampOut
     .nullable()
-    .meta({ description: 'When the rate allows the next task; null if it does now.' }),
+    .describe('When the rate limit allows the next task to start. Null if a task may start now.'),
   busiestKeys: z.array(z.object({ limitKey: z.string(), inProgress: z.int() })),
 });
 export type LimitUsage = z.infer<typeof limitUsage>;
@@ -217,7 +342,7 @@ export const queueRoutes = {
   patchQueue: route('PATCH', '/v1/queues/:queue', {
     permission: ['admin'],
     action: 'queue.patch',
-    summary: 'Change a part of a queue’s configuration',
+    summary: 'Change some settings of a queue',
     params: queueParams,
     query: noMembers,
     body: queuePatch,
@@ -226,13 +351,13 @@ export const queueRoutes = {
   }),
   listQueues: route('GET', '/v1/queues', {
     permission: ['read'],
-    summary: 'List queues with their counts',
+    summary: 'List queues with their task counts',
     query: listQuery,
     responses: { 200: pageOf(queue) },
   }),
   getQueue: route('GET', '/v1/queues/:queue', {
     permission: ['read'],
-    summary: 'A queue with its counts, and the types that no worker asks for',
+    summary: 'Get a queue with its task counts, and the task types that no worker asks for',
     params: queueParams,
     query: noMembers,
     isVersioned: true,
@@ -241,7 +366,7 @@ export const queueRoutes = {
   pauseQueue: route('POST', '/v1/queues/:queue/pause', {
     permission: ['operate'],
     action: 'queue.pause',
-    summary: 'Pause a queue (R14)',
+    summary: 'Pause a queue',
     params: queueParams,
     query: noMembers,
     body: pauseRequest,
@@ -259,7 +384,7 @@ export const queueRoutes = {
   openBreaker: route('POST', '/v1/queues/:queue/breaker/open', {
     permission: ['operate'],
     action: 'queue.open-breaker',
-    summary: 'Open the breaker of a queue (B6)',
+    summary: 'Open the circuit breaker of a queue',
     params: queueParams,
     query: noMembers,
     body: pauseRequest,
@@ -268,7 +393,7 @@ export const queueRoutes = {
   closeBreaker: route('POST', '/v1/queues/:queue/breaker/close', {
     permission: ['operate'],
     action: 'queue.close-breaker',
-    summary: 'Close the breaker of a queue (B6)',
+    summary: 'Close the circuit breaker of a queue',
     params: queueParams,
     query: noMembers,
     body: pauseRequest,

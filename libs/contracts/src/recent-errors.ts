@@ -4,20 +4,24 @@ import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';
 import { timestampOut } from './time.js';
 
-const listedMessage = z.string().meta({
-  description: `One line of max ${limits.listedErrorCharacters} characters. An HTML page is given by its title.`,
-});
+const listedMessage = z
+  .string()
+  .describe(
+    `One line of max ${limits.listedErrorCharacters} characters. For an HTML page, this is the title of the page.`,
+  );
 
 /** An error with which attempts of a queue have failed. */
 export const recentError = z.object({
   queue: queueName,
   error: z.object({ type: z.string().nullable(), message: listedMessage }),
-  count: z.int().meta({
-    description: 'The failed attempts since `firstAt`. It starts over after an hour without this error.',
-  }),
+  count: z
+    .int()
+    .describe(
+      'The number of failed attempts since `firstAt`. The count starts over after an hour without this error.',
+    ),
   firstAt: timestampOut,
   lastAt: timestampOut,
-  taskId: taskId.meta({ description: 'The task of the latest attempt. It may have ended since.' }),
+  taskId: taskId.describe('The task of the latest attempt. It may have ended since.'),
 });
 export type RecentError = z.infer<typeof recentError>;
 
@@ -34,21 +38,22 @@ export const pushResponse = z.object({
   at: timestampOut,
   taskId,
   durationMs: z.int(),
-  status: z.int().nullable().meta({ description: 'Null without a response.' }),
+  status: z.int().nullable().describe('The HTTP status, or null if the endpoint did not respond.'),
   error: z
     .object({ type: z.string(), message: listedMessage })
     .nullable()
-    .meta({ description: 'Null for a 2xx response, whose body is the result of the task.' }),
+    .describe('Null for a 2xx response, whose body is the result of the task.'),
 });
 export type PushResponse = z.infer<typeof pushResponse>;
 
 /** The last deliveries of a queue, newest first. */
 export const pushResponses = z.object({
   items: z.array(pushResponse).max(limits.pushResponses),
-  restingUntil: timestampOut.nullable().meta({
-    description:
-      'Set while a replica sends nothing, because the endpoint responded to several threads with 429.',
-  }),
+  restingUntil: timestampOut
+    .nullable()
+    .describe(
+      'Until this time a replica sends no tasks, because the endpoint responded with 429 to tasks of several threads.',
+    ),
 });
 export type PushResponses = z.infer<typeof pushResponses>;
 
@@ -62,7 +67,7 @@ export const recentErrorRoutes = {
   }),
   listPushResponses: route('GET', '/v1/queues/:queue/push/responses', {
     permission: ['read'],
-    summary: 'List the last responses to a queue’s deliveries, newest first',
+    summary: 'List the latest responses of a queue’s push endpoint, newest first',
     params: z.object({ queue: queueName }),
     query: noMembers,
     responses: { 200: pushResponses },

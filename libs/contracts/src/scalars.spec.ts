@@ -220,7 +220,7 @@ describe('A JSON value', () => {
   });
 
   it('is required; null is a value', () => {
-    expect(issuesOf(undefined)).toEqual([['', '"payload" is required; null is a value.']]);
+    expect(issuesOf(undefined)).toEqual([['', '"payload" is required. Send null if you have no data.']]);
   });
 
   it('is limited in bytes of its text', () => {

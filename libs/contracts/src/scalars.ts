@@ -37,7 +37,10 @@ export const queueName = z
     /^[A-Za-z0-9._-]{1,100}$/,
     'A queue name has 1 to 100 characters of A-Z, a-z, 0-9, dot, underscore and hyphen.',
   )
-  .refine((name) => name !== '.' && name !== '..', 'A queue name is not "." or "..": no URL can carry them.')
+  .refine(
+    (name) => name !== '.' && name !== '..',
+    'A queue name cannot be "." or "..", because a URL path cannot contain these names.',
+  )
   .meta({ description: 'A queue name.', not: { enum: ['.', '..'] }, examples: ['orders'] });
 
 interface TextRule {
@@ -72,7 +75,7 @@ export const threadId = z
   .min(1, 'A threadId has at least one character; leave it out (or send null) for a task without a thread.')
   .refine(
     (id) => utf8Bytes(id, limits.threadIdBytes) <= limits.threadIdBytes,
-    `A threadId has at most ${limits.threadIdBytes} bytes of UTF-8: send a hash of a longer one.`,
+    `A threadId has at most ${limits.threadIdBytes} bytes of UTF-8. If yours is longer, send a hash of it.`,
   )
   .refine(follows(plainText), `A threadId ${plainText.requirement}.`)
   .meta({
@@ -88,11 +91,12 @@ export const limitKey = z
   .min(1, 'A limitKey has at least one character; leave it out (or send null) for a task without one.')
   .refine(
     (key) => utf8Bytes(key, limits.limitKeyBytes) <= limits.limitKeyBytes,
-    `A limitKey has at most ${limits.limitKeyBytes} bytes of UTF-8: send a hash of a longer one.`,
+    `A limitKey has at most ${limits.limitKeyBytes} bytes of UTF-8. If yours is longer, send a hash of it.`,
   )
   .refine(follows(plainText), `A limitKey ${plainText.requirement}.`)
   .meta({
-    description: 'Tasks of one key share the perKey limits of their queue. 1 to 255 bytes.',
+    description:
+      'Tasks with the same key share the `perKey` limits of their queue. A key has 1 to 255 bytes.',
     maxLength: limits.limitKeyBytes,
     pattern: plainText.form.source,
     examples: ['customer-42'],
@@ -104,7 +108,7 @@ export const tag = z
   .min(1, 'A tag has at least one character.')
   .refine(
     (text) => utf8Bytes(text, limits.tagBytes) <= limits.tagBytes,
-    `A tag has at most ${limits.tagBytes} bytes of UTF-8: send a hash of a longer one.`,
+    `A tag has at most ${limits.tagBytes} bytes of UTF-8. If yours is longer, send a hash of it.`,
   )
   .refine(follows(plainText), `A tag ${plainText.requirement}.`)
   .meta({ description: 'A tag: any text of 1 to 100 bytes.', examples: ['order:4711'] });
@@ -128,7 +132,7 @@ export const priority = z
   .int(priorityRule)
   .min(0, priorityRule)
   .max(limits.leastUrgentPriority, priorityRule)
-  .meta({ description: `${priorityRule} The default is ${defaultPriority}.` });
+  .describe(`${priorityRule} The default is ${defaultPriority}.`);
 
 /** A priority in a query. */
 export const priorityText = z
@@ -172,7 +176,7 @@ export const traceparent = z
   .string()
   .regex(
     /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/,
-    'A traceparent has the form of the W3C trace context.',
+    'A traceparent must be a W3C trace context, such as "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01".',
   );
 
 /** A member that may be left out or be null, as the serializers of many languages write one that is not set. */

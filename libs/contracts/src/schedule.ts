@@ -17,7 +17,7 @@ export const scheduleName = z
   )
   .refine(
     (name) => name !== '.' && name !== '..',
-    'A schedule name is not "." or "..": no URL can carry them.',
+    'A schedule name cannot be "." or "..", because a URL path cannot contain these names.',
   )
   .meta({ description: 'A schedule name.', not: { enum: ['.', '..'] }, examples: ['nightly-report'] });
 
@@ -52,11 +52,14 @@ export const scheduleSpec = z
     if (cron === undefined && everyMs === undefined)
       return refuse([], 'A spec has "cron" (with "timeZone") or "everyMs" (with "anchor").');
     if (cron !== undefined && everyMs !== undefined)
-      return refuse(['everyMs'], 'Send "cron" or "everyMs", not both: "specs" takes several.');
+      return refuse(
+        ['everyMs'],
+        'Send "cron" or "everyMs", not both. To combine them, put two entries into "specs".',
+      );
     if (cron !== undefined && anchor !== undefined)
-      return refuse(['anchor'], '"anchor" goes with "everyMs" only.');
+      return refuse(['anchor'], 'You can set "anchor" only together with "everyMs".');
     if (everyMs !== undefined && timeZone !== undefined)
-      return refuse(['timeZone'], '"timeZone" goes with "cron" only.');
+      return refuse(['timeZone'], 'You can set "timeZone" only together with "cron".');
     if (cron !== undefined) return { cron, timeZone: timeZone ?? 'UTC' };
     return { everyMs: everyMs ?? 0, anchor: anchor ?? 0 };
   });
@@ -71,7 +74,7 @@ const scheduleWindow = {
 
 const isWindow = ({ startAt, endAt }: { startAt: number | null; endAt: number | null }): boolean =>
   startAt === null || endAt === null || startAt < endAt;
-const windowIssue = { path: ['endAt'], message: '"endAt" is later than "startAt".' };
+const windowIssue = { path: ['endAt'], message: '"endAt" must be later than "startAt".' };
 
 /** The task that a schedule enqueues at each of its times. */
 export const scheduledTask = z.strictObject({
@@ -148,9 +151,10 @@ const scheduleSpecOut = z.union([
   z.object({ everyMs: z.int(), anchor: timestampOut }),
 ]);
 
-const warnings = z.array(z.string()).optional().meta({
-  description: 'Where the specs may mean other times than intended. Absent when there is no doubt.',
-});
+const warnings = z
+  .array(z.string())
+  .optional()
+  .describe('Present if `specs` may give other times than you intended. Each warning says why.');
 
 /** A schedule: its configuration, its next time and its latest outcomes. */
 export const schedule = z.object({
@@ -197,7 +201,7 @@ export const schedulePause = z.strictObject({ note: pauseNote.optional() }).defa
 /** A request for the past times from `from` (included) to `to` (not included). */
 export const backfillRequest = z
   .strictObject({ from: timestampIn, to: timestampIn, dryRun: z.boolean().default(false) })
-  .refine(({ from, to }) => from < to, { path: ['to'], message: '"to" is later than "from".' });
+  .refine(({ from, to }) => from < to, { path: ['to'], message: '"to" must be later than "from".' });
 export type BackfillRequest = z.output<typeof backfillRequest>;
 
 /** The runs of a backfill, in the order of their times. */
@@ -219,7 +223,7 @@ export const scheduleRoutes = {
   putSchedule: route('PUT', '/v1/schedules/:name', {
     permission: ['admin'],
     action: 'schedule.put',
-    summary: 'Create a schedule, or replace its configuration (R16)',
+    summary: 'Create a schedule, or replace its configuration',
     params: scheduleParams,
     query: noMembers,
     body: scheduleConfiguration,
@@ -230,7 +234,7 @@ export const scheduleRoutes = {
   patchSchedule: route('PATCH', '/v1/schedules/:name', {
     permission: ['admin'],
     action: 'schedule.patch',
-    summary: 'Change a part of a schedule’s configuration',
+    summary: 'Change some settings of a schedule',
     params: scheduleParams,
     query: noMembers,
     body: schedulePatch,
@@ -246,7 +250,7 @@ export const scheduleRoutes = {
   }),
   getSchedule: route('GET', '/v1/schedules/:name', {
     permission: ['read'],
-    summary: 'A schedule with its next time and its latest outcomes',
+    summary: 'Get a schedule with its next due time and its latest runs',
     params: scheduleParams,
     query: noMembers,
     isVersioned: true,
@@ -290,7 +294,7 @@ export const scheduleRoutes = {
   backfillSchedule: route('POST', '/v1/schedules/:name/backfill', {
     permission: ['operate'],
     action: 'schedule.backfill',
-    summary: 'Enqueue the tasks of past times, or show them (R19)',
+    summary: 'Enqueue a schedule’s tasks for a period in the past, or preview them',
     params: scheduleParams,
     query: noMembers,
     body: backfillRequest,
@@ -299,7 +303,7 @@ export const scheduleRoutes = {
   deleteSchedule: route('DELETE', '/v1/schedules/:name', {
     permission: ['admin'],
     action: 'schedule.delete',
-    summary: 'Delete a schedule and its runs; its tasks stay',
+    summary: 'Delete a schedule and its list of runs; the tasks that it enqueued stay',
     params: scheduleParams,
     query: noMembers,
     responses: { 204: null },
@@ -307,7 +311,7 @@ export const scheduleRoutes = {
   previewSchedule: route('POST', '/v1/schedule-preview', {
     permission: ['read'],
     action: null,
-    summary: 'The next times of a specification that is not stored',
+    summary: 'Preview the next due times of cron expressions or intervals, without creating a schedule',
     query: noMembers,
     body: previewRequest,
     responses: { 200: previewResponse },

@@ -216,7 +216,9 @@ export const suggestedThread = z.object({
   threadId: z.string(),
   queue: queueName
     .nullable()
-    .meta({ description: 'The queue whose own thread it is; null for the installation.' }),
+    .describe(
+      'The queue that the thread belongs to, if that queue has `threadScope: "queue"`. Null for a thread that queues share.',
+    ),
   size: z.int(),
   match: z.enum(['prefix', 'part', 'similar']),
 });
@@ -228,7 +230,7 @@ export const suggestions = z.object({
   tagged: z
     .array(taskSummary)
     .max(limits.suggestions)
-    .meta({ description: 'Tasks with the text as a tag, or as the value of a tag name:value.' }),
+    .describe('Tasks that have the text as a tag, or as the value in a tag of the form `name:value`.'),
   queues: z.array(queueName).max(limits.suggestions),
   threads: z.array(suggestedThread).max(limits.suggestions),
 });
@@ -244,7 +246,7 @@ export const searchRoutes = {
   }),
   getSuggestions: route('GET', '/v1/search/suggestions', {
     permission: ['read'],
-    summary: 'The task, queues and threads that a text may mean',
+    summary: 'Suggest tasks, queues and threads that match a search text',
     query: z.strictObject({ text: z.string().min(1).max(limits.filterCharacters) }),
     responses: { 200: suggestions },
   }),
@@ -256,7 +258,7 @@ const viewId = decimalId('A view id');
 export const newView = z.strictObject({
   name: viewName,
   filter: filterText,
-  shared: z.boolean().default(false).meta({ description: 'Whether other operators see it.' }),
+  shared: z.boolean().default(false).describe('Whether other operators see the view.'),
 });
 export type NewView = z.output<typeof newView>;
 
@@ -266,9 +268,9 @@ export const savedView = z.object({
   name: z.string(),
   filter: z.string(),
   shared: z.boolean(),
-  owner: z.string().meta({ description: 'The name of the operator who saved it.' }),
-  own: z.boolean().meta({ description: 'Whether the caller is its owner.' }),
-  deletable: z.boolean().meta({ description: 'Whether the caller may delete it.' }),
+  owner: z.string().describe('The name of the operator who saved it.'),
+  own: z.boolean().describe('Whether the caller is its owner.'),
+  deletable: z.boolean().describe('Whether the caller may delete it.'),
 });
 export type SavedView = z.infer<typeof savedView>;
 
@@ -276,14 +278,14 @@ export type SavedView = z.infer<typeof savedView>;
 export const savedViewRoutes = {
   listViews: route('GET', '/v1/views', {
     permission: 'signed-in',
-    summary: 'The operator’s saved views, and those that others share',
+    summary: 'List your saved views, and the views that other operators share',
     query: noMembers,
     responses: { 200: z.object({ items: z.array(savedView) }) },
   }),
   saveView: route('POST', '/v1/views', {
     permission: 'signed-in',
     action: 'view.save',
-    summary: 'Save a view, or replace the operator’s view of that name',
+    summary: 'Save a view, or replace your view of the same name',
     query: noMembers,
     body: newView,
     responses: { 200: savedView },

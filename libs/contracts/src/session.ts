@@ -52,7 +52,7 @@ export type OwnSession = z.infer<typeof ownSession>;
 export const consolePath = z
   .string()
   .max(2_000)
-  .regex(/^\/(?![/\\])[^\p{Cc}]*$/u, 'A page of the console begins with one slash.');
+  .regex(/^\/(?![/\\])[^\p{Cc}]*$/u, 'The path of a console page must begin with a single slash.');
 
 /** The enabled ways to sign in: with a local account, at an identity provider. */
 export const signInWays = z.object({
@@ -88,7 +88,7 @@ export const sessionRoutes = {
   }),
   getSession: route('GET', '/v1/session', {
     permission: 'signed-in',
-    summary: 'The current session',
+    summary: 'Get the current session',
     query: noMembers,
     responses: { 200: session },
   }),
@@ -102,28 +102,28 @@ export const sessionRoutes = {
   changePassword: route('POST', '/v1/session/password', {
     permission: 'signed-in',
     action: 'session.change-password',
-    summary: 'Change the caller’s password; other sessions end',
+    summary: 'Change your password, and end your other sessions',
     query: noMembers,
     body: passwordChange,
     responses: { 204: null },
   }),
   listSessions: route('GET', '/v1/sessions', {
     permission: 'signed-in',
-    summary: 'List the caller’s sessions, newest first',
+    summary: 'List your sessions, newest first',
     query: listQuery,
     responses: { 200: pageOf(ownSession) },
   }),
   endSession: route('DELETE', '/v1/sessions/:id', {
     permission: 'signed-in',
     action: 'session.end',
-    summary: 'End one of the caller’s sessions',
+    summary: 'End one of your sessions',
     params: z.object({ id: sessionId }),
     query: noMembers,
     responses: { 204: null },
   }),
   getSignInWays: route('GET', '/v1/session/ways', {
     permission: 'public',
-    summary: 'The enabled ways to sign in',
+    summary: 'List the enabled ways to sign in',
     query: noMembers,
     responses: { 200: signInWays },
   }),
@@ -146,7 +146,7 @@ export const sessionRoutes = {
   signOutAtProvider: route('POST', '/v1/session/provider/end', {
     permission: 'signed-in',
     action: 'session.end',
-    summary: 'Sign out, also at the identity provider',
+    summary: 'Sign out of Spool and of the identity provider',
     query: noMembers,
     responses: { 200: providerSignOutAddress },
   }),

@@ -87,10 +87,10 @@ describe('A request for tasks by type', () => {
     const many = Array.from({ length: limits.dequeueTypes }, (_, index) => `type-${index}`);
     expect(messagesOf(many)).toBeUndefined();
     expect(messagesOf([...many, 'one-more'])).toEqual([
-      '"types" names at most 200 types: leave it out to dequeue tasks of every type, or use several queues.',
+      '"types" can have at most 200 types. Leave it out to dequeue tasks of every type, or use several queues.',
     ]);
     expect(messagesOf([])).toEqual([
-      '"types" names at least one type: leave it out to dequeue tasks of every type.',
+      '"types" must have at least one type. Leave it out to dequeue tasks of every type.',
     ]);
     expect(messagesOf([''])).toEqual(['"type" has at least one character.']);
     expect(messagesOf('report')).toHaveLength(1);

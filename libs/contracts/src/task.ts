@@ -7,6 +7,7 @@ import { backoff, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import {
   dedupKey,
+  defaultPriority,
   joinId,
   joinName,
   leaseToken,
@@ -29,15 +30,9 @@ import {
 import { delayMs, timeRange, timestampIn, timestampOut, ttlMs } from './time.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
-export const taskState = z.enum([
-  'ENQUEUED',
-  'IN_PROGRESS',
-  'COMPLETED',
-  'DEAD',
-  'RESTARTED',
-  'FORWARDED',
-  'CANCELLED',
-]);
+export const taskState = z
+  .enum(['ENQUEUED', 'IN_PROGRESS', 'COMPLETED', 'DEAD', 'RESTARTED', 'FORWARDED', 'CANCELLED'])
+  .describe('The state of the task.');
 export type TaskState = z.infer<typeof taskState>;
 
 /** Whether a task in this state has not ended. */
@@ -49,9 +44,9 @@ export type TaskPhase = z.infer<typeof taskPhase>;
 
 /** The error of a failed attempt. */
 export const taskError = z.object({
-  type: z.string().nullable(),
-  message: z.string(),
-  stack: z.string().optional(),
+  type: z.string().nullable().describe('The type of the error, as the worker or Spool reported it.'),
+  message: z.string().describe('The message of the error.'),
+  stack: z.string().optional().describe('The stack trace, if the worker sent a trace.'),
 });
 export type TaskError = z.infer<typeof taskError>;
 
@@ -80,86 +75,175 @@ export type EndedJoin = z.infer<typeof endedJoin>;
 
 /** What a producer or a schedule may give a task, besides its payload, type, thread and time. */
 export const givenAttributes = {
-  priority: orUnset(priority),
-  limitKey: limitKey.nullable().optional(),
-  tags: orUnset(tags),
-  maxAttempts: orUnset(wholeNumber(1, limits.attempts)),
-  backoff: orUnset(backoff),
-  ttlMs: orUnset(ttlMs).meta({
-    description: 'It expires this long after it is first due (E1). By default that of the queue.',
-  }),
+  priority: orUnset(priority).describe(
+    `How urgent the task is, from 0 (most urgent) to ${limits.leastUrgentPriority}. The default is ${defaultPriority}. A priority does not change the order within a thread.`,
+  ),
+  limitKey: limitKey
+    .nullable()
+    .optional()
+    .describe(
+      `Tasks with the same key, such as a customer id, share the \`limits.perKey\` of their queue. Max ${limits.limitKeyBytes} bytes.`,
+    ),
+  tags: orUnset(tags).describe(
+    `Up to ${limits.tags} labels by which you can find the task. A tag has max ${limits.tagBytes} bytes.`,
+  ),
+  maxAttempts: orUnset(wholeNumber(1, limits.attempts)).describe(
+    'How many attempts this task gets, including the first. The default is the `maxAttempts` of the queue.',
+  ),
+  backoff: orUnset(backoff).describe(
+    'The delays between the attempts of this task. This object replaces the whole `backoff` of the queue, and has the same fields.',
+  ),
+  ttlMs: orUnset(ttlMs).describe(
+    'The task expires this long after it is first due. The default is the `ttlMs` of the queue.',
+  ),
 };
 
 /** What every response with a task shows of its attributes, to workers too. */
 export const shownAttributes = {
-  priority: z.int(),
-  limitKey: z.string().optional(),
-  tags: z.array(z.string()).optional(),
-  schedule: scheduledBy.optional(),
-  followsFrom: taskId.optional().meta({ description: 'The task whose completion enqueued it (F2).' }),
-  joinId: joinId.optional().meta({ description: 'The join that it belongs to (J1).' }),
-  join: endedJoin.optional(),
-  expiresAt: timestampOut.optional().meta({ description: 'No attempt starts at or after this time (E1).' }),
+  priority: z
+    .int()
+    .describe(`How urgent the task is, from 0 (most urgent) to ${limits.leastUrgentPriority}.`),
+  limitKey: z
+    .string()
+    .optional()
+    .describe('The key under which the task counts towards the `limits.perKey` of its queue.'),
+  tags: z.array(z.string()).optional().describe('The tags that the producer gave the task.'),
+  schedule: scheduledBy
+    .optional()
+    .describe(
+      'Present if a schedule enqueued the task. It has the `name` of the schedule, and the time `dueAt` at which the schedule was due.',
+    ),
+  followsFrom: taskId
+    .optional()
+    .describe(
+      'Present if the task is a follow-up. It is the id of the task whose completion enqueued this task.',
+    ),
+  joinId: joinId.optional().describe('The id of the join that the task belongs to.'),
+  join: endedJoin
+    .optional()
+    .describe(
+      'Present if the task is the final task of a join. It has the `id` and `name` of the join, and `counts` of how the tasks of the join ended.',
+    ),
+  expiresAt: timestampOut
+    .optional()
+    .describe('When the task expires. Spool starts no attempt at or after this time.'),
+};
+
+/** What every response with a task begins with, to workers too. */
+export const taskIdentity = {
+  id: taskId.describe('The id of the task, as a decimal string. It stays the same across retries.'),
+  queue: queueName.describe('The name of the queue that the task is in.'),
+  threadId: z.string().nullable().describe('The thread of the task, or null for a task without a thread.'),
+  type: z.string().nullable().describe('The type that the producer gave the task, or null.'),
+};
+
+/** The times that every response with a task has. */
+export const taskTimes = {
+  scheduledAt: timestampOut.describe(
+    'When the task is or was due. After a failed attempt, this is the time of the retry.',
+  ),
+  enqueuedAt: timestampOut.describe('When Spool stored the task.'),
 };
 
 /** The mark of A6. */
 export const possiblyRun = z
   .boolean()
   .optional()
-  .meta({ description: 'True if a worker that crashed may have run it, without an attempt (A6).' });
+  .describe(
+    'True if a worker with lookahead lost its lease and may already have run the task. Such a run is not counted in `attempt`.',
+  );
 
 /** A task without its payload, as lists return it. */
 export const taskSummary = z.object({
-  id: taskId,
-  queue: queueName,
-  threadId: z.string().nullable(),
-  type: z.string().nullable(),
+  ...taskIdentity,
   state: taskState,
-  phase: taskPhase.nullable(),
+  phase: taskPhase
+    .nullable()
+    .describe('Whether an ENQUEUED task is ready, or why it waits. It is null in every other state.'),
   reserved: z
     .boolean()
     .optional()
-    .meta({ description: 'True while the lease of its thread reserves it (A1).' }),
+    .describe(
+      'True while a worker with lookahead has reserved the task, to run it after the current task of the thread.',
+    ),
   possiblyRun,
-  attempt: z.int(),
-  maxAttempts: z.int(),
+  attempt: z
+    .int()
+    .describe(
+      'The number of attempts that have started. It is 0 before the first dequeue. An attempt that the worker released does not count.',
+    ),
+  maxAttempts: z.int().describe('How many attempts the task gets in total.'),
   refundedAttempts: z
     .int()
     .optional()
-    .meta({ description: 'The attempts that a breaker has added to `maxAttempts` (B5).' }),
+    .describe(
+      'How many attempts the breaker of the queue has added to `maxAttempts`, to make up for failures during an outage.',
+    ),
   ...shownAttributes,
-  scheduledAt: timestampOut,
-  enqueuedAt: timestampOut,
-  finishedAt: timestampOut.optional(),
-  error: taskError.omit({ stack: true }).optional(),
+  ...taskTimes,
+  finishedAt: timestampOut
+    .optional()
+    .describe(
+      'When the task was completed, cancelled, restarted or forwarded. A DEAD task does not have this field.',
+    ),
+  error: taskError
+    .omit({ stack: true })
+    .optional()
+    .describe(
+      'The `type` and `message` of the error that the task died of. For a task that has not ended, this is the error of the latest failed attempt.',
+    ),
   lease: z
     .object({
-      workerId: z.string(),
-      expiresAt: timestampOut,
-      startedAt: timestampOut,
-      heardAt: timestampOut.meta({ description: 'When the worker last extended it, or took it.' }),
-      progress: z.unknown().optional(),
+      workerId: z.string().describe('The worker that is running the task.'),
+      expiresAt: timestampOut.describe('When the lease expires, unless the worker extends it.'),
+      startedAt: timestampOut.describe('When the attempt started.'),
+      heardAt: timestampOut.describe(
+        'When the worker last extended the lease. Before the first keepalive, this is the time of the dequeue.',
+      ),
+      progress: z.unknown().optional().describe('The latest progress that the worker reported.'),
     })
-    .optional(),
-  restartedFrom: taskId.optional(),
-  restartedAs: taskId.optional(),
-  forwardedAs: taskId.optional(),
-  deadLetter: deadLetterRecord.optional(),
+    .optional()
+    .describe('The lease of the worker that is running the task. Present while the task is IN_PROGRESS.'),
+  restartedFrom: taskId
+    .optional()
+    .describe('Present if a restart created this task. It is the id of the dead task that was restarted.'),
+  restartedAs: taskId
+    .optional()
+    .describe('Present on a RESTARTED task. It is the id of the new task that the restart created.'),
+  forwardedAs: taskId
+    .optional()
+    .describe('Present on a FORWARDED task. It is the id of the new task in the other queue.'),
+  deadLetter: deadLetterRecord
+    .optional()
+    .describe(
+      'Present if another queue forwarded a dead task as this task. It has the `taskId`, `queue`, `threadId`, `attempt`, `diedAt` and `error` of the dead task.',
+    ),
 });
 export type TaskSummary = z.infer<typeof taskSummary>;
 
 /** A task with its payload, and its result after its completion. */
-export const task = z.object({ ...taskSummary.shape, payload: z.unknown(), result: z.unknown().optional() });
+export const task = z.object({
+  ...taskSummary.shape,
+  payload: z.unknown().describe('The JSON value that the producer enqueued.'),
+  result: z.unknown().optional().describe('The JSON value with which the worker completed the task.'),
+});
 export type Task = z.infer<typeof task>;
 
 /** One attempt of a task. The running attempt has neither an end nor an outcome. */
 export const taskAttempt = z.object({
-  attempt: z.int(),
-  workerId: z.string(),
-  startedAt: timestampOut,
-  endedAt: timestampOut.nullable(),
-  outcome: z.enum(['completed', 'failed', 'lapsed']).nullable(),
-  error: taskError.optional(),
+  attempt: z.int().describe('The number of the attempt, starting at 1.'),
+  workerId: z.string().describe('The worker that ran the attempt.'),
+  startedAt: timestampOut.describe('When the attempt started.'),
+  endedAt: timestampOut.nullable().describe('When the attempt ended, or null while it is running.'),
+  outcome: z
+    .enum(['completed', 'failed', 'lapsed'])
+    .nullable()
+    .describe(
+      'How the attempt ended, or null while it is running. `lapsed` means that the lease ended before the worker reported an outcome.',
+    ),
+  error: taskError
+    .optional()
+    .describe('The `type`, `message` and `stack` of the error, if the attempt did not complete.'),
 });
 export type TaskAttempt = z.infer<typeof taskAttempt>;
 
@@ -168,8 +252,10 @@ export const deathHold = z.object({
   threadId: z.string(),
   queue: queueName
     .nullable()
-    .meta({ description: 'The queue whose own thread this is; null for the installation.' }),
-  waiting: z.int().meta({ description: 'The members that wait behind the dead task.' }),
+    .describe(
+      'The queue that the thread belongs to, if that queue has `threadScope: "queue"`. Null for a thread that queues share.',
+    ),
+  waiting: z.int().describe('The number of tasks that wait in the thread.'),
 });
 export type DeathHold = z.infer<typeof deathHold>;
 
@@ -177,22 +263,32 @@ export type DeathHold = z.infer<typeof deathHold>;
 export const deadTaskGone = z
   .literal(true)
   .optional()
-  .meta({ description: 'The task whose death holds the thread has left the DLQ, so it cannot be retried.' });
+  .describe(
+    'The dead task that put the thread on hold is not in the dead letter queue, so you cannot retry it.',
+  );
 
 /** A task with its attempts. */
 export const taskDetail = z.object({
   ...task.shape,
-  history: z.array(taskAttempt),
-  holds: deathHold.optional(),
-  followUpIds: z.array(taskId).optional().meta({
-    description:
-      'The tasks that its completion enqueued (F2), also in queues that the caller does not cover.',
-  }),
-  traceId: z.string().optional().meta({ description: 'The trace of its `traceparent`.' }),
+  history: z.array(taskAttempt).describe('The attempts of the task, oldest first.'),
+  holds: deathHold
+    .optional()
+    .describe(
+      'Present if the thread is on hold because this task died. It has the `threadId`, and the number of tasks that are `waiting` in the thread.',
+    ),
+  followUpIds: z
+    .array(taskId)
+    .optional()
+    .describe(
+      'The ids of the follow-ups that were enqueued when this task completed. The list includes follow-ups in queues that you cannot access.',
+    ),
+  traceId: z.string().optional().describe('The trace id from the `traceparent` of the task.'),
   traceUrl: z
     .string()
     .optional()
-    .meta({ description: 'The page of that trace, where `SPOOL_TRACE_URL` is set.' }),
+    .describe(
+      'A link to the trace in your tracing tool. Present if the service has the setting `SPOOL_TRACE_URL`.',
+    ),
 });
 export type TaskDetail = z.infer<typeof taskDetail>;
 
@@ -238,24 +334,49 @@ const dependentTimes = {
 /** A new task in a request. */
 export const newTask = z
   .strictObject({
-    payload: jsonText(limits.payloadBytes, 'payload'),
-    type: taskType.nullable().optional(),
-    threadId: threadId.nullable().optional(),
-    scheduledAt: orUnset(timestampIn),
-    delayMs: orUnset(delayMs),
-    expiresAt: orUnset(timestampIn),
+    payload: jsonText(limits.payloadBytes, 'payload').describe(
+      `The data for the worker: any JSON value, including null. Max ${limits.payloadBytes / 1024} KiB as compact JSON.`,
+    ),
+    type: taskType
+      .nullable()
+      .optional()
+      .describe(
+        `The kind of work, such as \`send-invoice\`. A worker chooses its handler by the type. Max ${limits.labelCharacters} characters.`,
+      ),
+    threadId: threadId
+      .nullable()
+      .optional()
+      .describe(
+        `Tasks with the same thread id run one at a time. Leave it out for a task that may run at the same time as any other task. Max ${limits.threadIdBytes} bytes.`,
+      ),
+    scheduledAt: orUnset(timestampIn).describe(
+      'The earliest time at which the task may run, in ISO 8601 with an offset. By default the task is due at once.',
+    ),
+    delayMs: orUnset(delayMs).describe(
+      'How long after the enqueue the task becomes due. Send either `delayMs` or `scheduledAt`.',
+    ),
+    expiresAt: orUnset(timestampIn).describe(
+      'Spool starts no attempt at or after this time. Send either `expiresAt` or `ttlMs`.',
+    ),
     ...givenAttributes,
-    dedupKey: orUnset(dedupKey),
-    dedupMatch: orUnset(dedupMatch),
-    dedupMode: orUnset(dedupMode),
-    dedupWindowMs: orUnset(wholeNumber(0, limits.dedupWindowMs)).meta({
-      description: 'The window of its `dedupKey`, instead of that of the queue.',
-    }),
-    traceparent: orUnset(traceparent),
-    awaited: orUnset(z.boolean()).meta({
-      description:
-        'Whether a read with `waitMs` follows, which then gets the outcome whatever the queue retains.',
-    }),
+    dedupKey: orUnset(dedupKey).describe(
+      `Prevents duplicates. If you enqueue the same key into the same queue again within the dedup window, Spool returns the first task. Max ${limits.labelCharacters} characters.`,
+    ),
+    dedupMatch: orUnset(dedupMatch).describe(
+      'With `task`, the default, Spool refuses a repeated `dedupKey` that comes with a different payload, type or thread. With `key`, Spool compares only the key.',
+    ),
+    dedupMode: orUnset(dedupMode).describe(
+      'What a repeated `dedupKey` does to a task that has not started. `keep`, the default, changes nothing. `replace` sets the new payload. `debounce` sets the new payload and the new time.',
+    ),
+    dedupWindowMs: orUnset(wholeNumber(0, limits.dedupWindowMs)).describe(
+      'How long Spool remembers the `dedupKey` of this task. The default is the `dedupWindowMs` of the queue.',
+    ),
+    traceparent: orUnset(traceparent).describe(
+      'A W3C trace context that Spool passes on to the worker. The default is the `traceparent` header of the request.',
+    ),
+    awaited: orUnset(z.boolean()).describe(
+      'Set it to true if you will wait for the outcome of the task. You then get the outcome even if the queue does not keep finished tasks.',
+    ),
   })
   .check(...timeRules)
   .refine((given) => given.dedupMode === undefined || given.dedupKey !== undefined, {
@@ -264,7 +385,7 @@ export const newTask = z
   })
   .refine((given) => given.dedupMode !== 'debounce' || (given.delayMs ?? given.scheduledAt) !== undefined, {
     path: ['delayMs'],
-    message: 'A debounce needs "delayMs": the quiet time after which the task runs.',
+    message: 'A debounce needs "delayMs": how long after the last enqueue the task runs.',
   })
   .meta({
     dependentSchemas: {
@@ -284,8 +405,12 @@ export type NewTaskInput = z.input<typeof newTask>;
 
 /** A task that a completion enqueues (F1). */
 export const followUp = newTask.safeExtend({
-  queue: orUnset(queueName).meta({ description: 'By default the queue of the completed task.' }),
-  dedupMode: orUnset(z.literal('keep', 'A follow-up replaces no task: leave "dedupMode" out.')),
+  queue: orUnset(queueName).describe(
+    'The queue of the follow-up. The default is the queue of the completed task.',
+  ),
+  dedupMode: orUnset(
+    z.literal('keep', 'A follow-up cannot replace or debounce a task. Leave "dedupMode" out.'),
+  ),
 });
 export type FollowUp = z.output<typeof followUp>;
 export type FollowUpInput = z.input<typeof followUp>;
@@ -294,18 +419,26 @@ export type FollowUpInput = z.input<typeof followUp>;
 export const finalTask = z
   .strictObject(newTask.shape)
   .omit({ dedupKey: true, dedupMatch: true, dedupMode: true, dedupWindowMs: true, awaited: true })
-  .extend({ queue: orUnset(queueName).meta({ description: 'By default the queue of the batch.' }) })
+  .extend({
+    queue: orUnset(queueName).describe('The queue of the final task. The default is the queue of the batch.'),
+  })
   .check(...timeRules)
-  .meta({ dependentSchemas: dependentTimes });
+  .meta({
+    description:
+      'The final task. Spool enqueues it when all tasks of the batch, and their follow-ups, have ended.',
+    dependentSchemas: dependentTimes,
+  });
 export type FinalTask = z.output<typeof finalTask>;
 export type FinalTaskInput = z.input<typeof finalTask>;
 
 /** Makes a join of the tasks of a batch (J1 to J4). */
 export const newJoin = z.strictObject({
-  name: orUnset(joinName),
+  name: orUnset(joinName).describe('A name by which people can recognise the join.'),
   task: finalTask,
   waitForDead: orDefault(
-    z.boolean().meta({ description: 'Whether it stays open while one of its tasks is in the DLQ.' }),
+    z
+      .boolean()
+      .describe('With true, the final task also waits while a task of the join is in the dead letter queue.'),
     false,
   ),
 });
@@ -319,7 +452,12 @@ export const newTaskBatch = z.strictObject({
 });
 
 /** A new task, or the first task of its `dedupKey`. */
-export const acceptedTask = task.extend({ deduplicated: z.literal(true).optional() });
+export const acceptedTask = task.extend({
+  deduplicated: z
+    .literal(true)
+    .optional()
+    .describe('True if the `dedupKey` matched an earlier task, so that Spool enqueued no new task.'),
+});
 
 /** The first task of a `dedupKey` after its deletion or retention. */
 export const forgottenTask = z.object({ id: taskId, deduplicated: z.literal(true) });
@@ -417,15 +555,15 @@ export const cause = z.object({
   queue: queueName.optional(),
   since: timestampOut.optional(),
   until: timestampOut.optional(),
-  reason: z.string().optional().meta({ description: 'The reason of a hold.' }),
+  reason: z.string().optional().describe('Why the thread is on hold.'),
   deadTaskGone,
-  limitKey: z.string().optional().meta({ description: 'Set where the limit is that of a key.' }),
-  limit: z.int().optional().meta({ description: 'The number of slots.' }),
+  limitKey: z.string().optional().describe('Present if the limit is a `perKey` limit.'),
+  limit: z.int().optional().describe('How many tasks may run at once.'),
   holders: z
     .array(z.object({ taskId, workerId: z.string() }))
     .optional()
-    .meta({ description: 'The first tasks that have the slots.' }),
-  priority: z.int().optional().meta({ description: 'The priority with which the head competes.' }),
+    .describe('Some of the running tasks that use up the limit.'),
+  priority: z.int().optional().describe('The priority that applies to the next task of the thread.'),
   hidden: z.literal(true).optional(),
 });
 export type Cause = z.infer<typeof cause>;
@@ -485,7 +623,7 @@ export const taskRoutes = {
   enqueueBatch: route('POST', '/v1/queues/:queue/tasks/batch', {
     permission: ['enqueue'],
     action: 'task.enqueue',
-    summary: 'Enqueue tasks, all or nothing',
+    summary: 'Enqueue a batch of tasks; Spool stores either all of them or none',
     params: queueParams,
     query: noMembers,
     body: newTaskBatch,
@@ -502,12 +640,12 @@ export const taskRoutes = {
   }),
   getTask: route('GET', '/v1/tasks/:id', {
     permission: ['read'],
-    summary: 'A task in any state, with its history',
+    summary: 'Get a task with its attempts, or wait until it ends',
     params: taskParams,
     query: z.strictObject({
       waitMs: wholeNumberText('waitMs', 0, limits.waitMs)
         .optional()
-        .meta({ description: 'How long to wait for the end of a live task.' }),
+        .describe('How long Spool waits for the task to end before it responds.'),
     }),
     responses: { 200: taskDetail },
   }),
@@ -521,7 +659,7 @@ export const taskRoutes = {
   rescheduleTask: route('PATCH', '/v1/tasks/:id', {
     permission: ['operate', 'enqueue'],
     action: 'task.reschedule',
-    summary: 'Change the time (R3) or the priority (R20) of an ENQUEUED task',
+    summary: 'Change the time or the priority of an ENQUEUED task',
     params: taskParams,
     query: noMembers,
     body: rescheduleRequest,
@@ -530,7 +668,7 @@ export const taskRoutes = {
   deleteTask: route('DELETE', '/v1/tasks/:id', {
     permission: ['operate', 'enqueue'],
     action: 'task.delete',
-    summary: 'Delete a task in any state (R8)',
+    summary: 'Delete a task in any state',
     params: taskParams,
     query: noMembers,
     responses: { 204: null },
@@ -538,7 +676,7 @@ export const taskRoutes = {
   deleteTasks: route('POST', '/v1/tasks/delete', {
     permission: ['operate', 'enqueue'],
     action: 'task.delete',
-    summary: 'Delete tasks in any state (R8)',
+    summary: 'Delete several tasks in any state',
     query: noMembers,
     body: taskIds,
     responses: { 200: resultsOf(deleteResult) },
@@ -551,7 +689,7 @@ export type LogLevel = z.infer<typeof logLevel>;
 
 /** A line that a worker adds to the log of its task. */
 export const newLogLine = z.strictObject({
-  message: z.string().meta({ description: `Truncated to ${limits.logLineBytes} bytes, never refused.` }),
+  message: z.string().describe(`The text of the line. Spool cuts it off after ${limits.logLineBytes} bytes.`),
   level: logLevel.default('info'),
 });
 export type NewLogLine = z.output<typeof newLogLine>;
@@ -570,7 +708,7 @@ export type LogLine = z.infer<typeof logLine>;
 /** The latest lines of all attempts of a task, oldest first. */
 export const taskLog = z.object({
   lines: z.array(logLine),
-  dropped: z.int().meta({ description: 'The number of earlier lines that are no longer kept.' }),
+  dropped: z.int().describe('How many older lines Spool has dropped, because the log was full.'),
 });
 export type TaskLog = z.infer<typeof taskLog>;
 
@@ -579,7 +717,7 @@ export const taskLogRoutes = {
   appendTaskLog: route('POST', '/v1/tasks/:id/logs', {
     permission: ['work'],
     action: 'task.log',
-    summary: 'Add lines to the log of a leased task',
+    summary: 'Add lines to the log of a running task',
     params: taskParams,
     query: noMembers,
     body: newLogLines,
@@ -588,7 +726,7 @@ export const taskLogRoutes = {
   }),
   getTaskLog: route('GET', '/v1/tasks/:id/logs', {
     permission: ['read'],
-    summary: 'The log of a task in any state',
+    summary: 'Get the log of a task',
     params: taskParams,
     query: noMembers,
     responses: { 200: taskLog },

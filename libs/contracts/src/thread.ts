@@ -18,7 +18,9 @@ export const threadHold = z.object({
   reason: z.string(),
   until: timestampOut.nullable(),
   heldAt: timestampOut,
-  heldBy: z.string().meta({ description: '`operator:NAME`, `key:ID`, or `system` after a death.' }),
+  heldBy: z
+    .string()
+    .describe('Who put the thread on hold: `operator:NAME`, `key:ID`, or `system` if a task died.'),
   deadTaskId: taskId.optional(),
   deadTaskGone,
   group: z.string().optional(),
@@ -30,13 +32,20 @@ export const threadSummary = z.object({
   threadId: z.string(),
   queue: queueName
     .nullable()
-    .meta({ description: 'The queue whose own thread this is; null for the installation.' }),
+    .describe(
+      'The queue that the thread belongs to, if that queue has `threadScope: "queue"`. Null for a thread that queues share.',
+    ),
   size: z.int(),
-  since: timestampOut.meta({ description: 'When its first member arrived; it has had members ever since.' }),
+  since: timestampOut.describe('When the thread began. It has had at least one task ever since.'),
   inProgress: threadMember.nullable(),
   head: threadMember.nullable(),
   hold: threadHold.nullable(),
-  pinned: z.literal(true).optional().meta({ description: 'The current member stays in front (R23, R24).' }),
+  pinned: z
+    .literal(true)
+    .optional()
+    .describe(
+      'The first task keeps its place at the front of the thread, even if other tasks are due earlier.',
+    ),
 });
 export type ThreadSummary = z.infer<typeof threadSummary>;
 
@@ -45,8 +54,11 @@ export const failureForecast = z.union([
   z.object({
     outcome: z.literal('retrying'),
     attempt: z.int(),
-    at: timestampOut.meta({ description: 'When the next attempt is due, at the latest.' }),
-    blocksThread: z.literal(true).optional().meta({ description: 'No member passes it meanwhile (R24).' }),
+    at: timestampOut.describe('When the next attempt is due, at the latest.'),
+    blocksThread: z
+      .literal(true)
+      .optional()
+      .describe('The other tasks of the thread would wait for the retry.'),
   }),
   z.object({ outcome: z.literal('dead'), holdsThread: z.literal(true).optional() }),
 ]);
@@ -58,7 +70,9 @@ export const thread = z.object({
   next: nextStep,
   ifItFails: failureForecast
     .optional()
-    .meta({ description: 'Only while a member that the caller may read is IN_PROGRESS.' }),
+    .describe(
+      'What happens if the running attempt fails now. Present while a task that you can access is IN_PROGRESS.',
+    ),
   deadCount: z.int(),
 });
 export type Thread = z.infer<typeof thread>;
@@ -74,7 +88,7 @@ export const threadQuery = z.strictObject({
 export type ThreadQuery = z.output<typeof threadQuery>;
 
 const historyFrom = {
-  from: timestampIn.optional().meta({ description: 'Leaves out runs that ended earlier.' }),
+  from: timestampIn.optional().describe('Leaves out attempts that ended before this time.'),
 };
 /** Selects the threads of one queue, for queues with `threadScope: "queue"`. */
 export const threadScopeQuery = z.strictObject({ queue: queueName.optional() });
@@ -98,7 +112,9 @@ export const threadRun = z.object({
   overtook: z
     .object({ taskId, reason: z.enum(['backoff', 'restart', 'scheduled_at']) })
     .optional()
-    .meta({ description: 'The earliest arrival that this run passed, and why that one came later.' }),
+    .describe(
+      'Present if this attempt ran before a task that arrived earlier. It has the earliest such task, and the reason why that task was delayed.',
+    ),
 });
 export type ThreadRun = z.infer<typeof threadRun>;
 
@@ -108,9 +124,11 @@ export type ThreadRun = z.infer<typeof threadRun>;
  */
 export const threadHistory = z.object({
   ...pageOf(threadRun).shape,
-  lookedBackTo: timestampOut.nullable().meta({
-    description: 'How far back this page has read; null: to `from`, or to the first run that is kept.',
-  }),
+  lookedBackTo: timestampOut
+    .nullable()
+    .describe(
+      'How far back in time Spool searched for this page. Null if it reached `from`, or the oldest attempt that it keeps.',
+    ),
 });
 export type ThreadHistory = z.infer<typeof threadHistory>;
 
@@ -127,34 +145,34 @@ export const threadRoutes = {
   }),
   getThread: route('GET', '/v1/threads/:threadId', {
     permission: ['read'],
-    summary: 'A thread: its running member, its head and when that runs',
+    summary: 'Get a thread with its running task, its next task, and when the next task can run',
     params: threadParams,
     query: threadScopeQuery,
     responses: { 200: thread },
   }),
   listMembers: route('GET', '/v1/threads/:threadId/members', {
     permission: ['read'],
-    summary: 'List a thread’s members, in running order',
+    summary: 'List the tasks of a thread in running order',
     params: threadParams,
     query: memberQuery,
     responses: { 200: pageOf(threadMember) },
   }),
   listMembersByQuery: route('GET', '/v1/thread-members', {
     permission: ['read'],
-    summary: 'The same, for ids that no URL path can carry',
+    summary: 'List the tasks of a thread, with the thread id in the query',
     query: memberByThreadQuery,
     responses: { 200: pageOf(threadMember) },
   }),
   listThreadHistory: route('GET', '/v1/threads/:threadId/history', {
     permission: ['read'],
-    summary: 'List a thread’s runs, newest first',
+    summary: 'List the attempts that ran in a thread, newest first',
     params: threadParams,
     query: historyQuery,
     responses: { 200: threadHistory },
   }),
   listThreadHistoryByQuery: route('GET', '/v1/thread-history', {
     permission: ['read'],
-    summary: 'The same history, for ids that no URL path can carry',
+    summary: 'List the attempts that ran in a thread, with the thread id in the query',
     query: historyByThreadQuery,
     responses: { 200: threadHistory },
   }),
@@ -166,7 +184,7 @@ const threadName = threadSummary.pick({ threadId: true, queue: true }).shape;
 /** A request to hold a thread (R22). */
 export const holdRequest = z.strictObject({
   reason,
-  until: timestampIn.nullable().optional().meta({ description: 'When the hold ends by itself.' }),
+  until: timestampIn.nullable().optional().describe('When the hold ends by itself.'),
 });
 export type HoldRequest = z.output<typeof holdRequest>;
 
@@ -183,7 +201,9 @@ export const resolveRequest = z.strictObject({
   action: resolution,
   deadTaskId: taskId
     .optional()
-    .meta({ description: 'Refuses the call if another death holds the thread by now.' }),
+    .describe(
+      'The dead task that you saw. If a different dead task holds the thread by now, Spool refuses the call.',
+    ),
   reason: reason.optional(),
 });
 export type ResolveRequest = z.output<typeof resolveRequest>;
@@ -192,7 +212,7 @@ export type ResolveRequest = z.output<typeof resolveRequest>;
 export const holdResult = z.object({
   ...threadName,
   hold: threadHold.nullable(),
-  newId: taskId.optional().meta({ description: 'The id under which a dead task is retried.' }),
+  newId: taskId.optional().describe('After a retry, the id of the new task.'),
 });
 export type HoldResult = z.infer<typeof holdResult>;
 
@@ -223,21 +243,21 @@ const operates = {
 export const threadHoldRoutes = {
   listThreadHolds: route('GET', '/v1/thread-holds', {
     permission: ['read'],
-    summary: 'List held threads, oldest hold first',
+    summary: 'List the threads that are on hold, oldest hold first',
     query: heldThreadQuery,
     responses: { 200: heldThreadPage },
   }),
   holdThread: route('POST', '/v1/threads/:threadId/hold', {
     ...operates,
     action: 'thread.hold',
-    summary: 'Hold a thread: none of its members is dequeued (R22)',
+    summary: 'Put a thread on hold, so that none of its tasks starts',
     params: threadParams,
     body: holdRequest,
   }),
   holdThreadByBody: route('POST', '/v1/thread-holds', {
     ...operates,
     action: 'thread.hold',
-    summary: 'Hold a thread whose id no URL path can carry',
+    summary: 'Put a thread on hold, with the thread id in the body',
     body: holdRequest.extend({ threadId }),
   }),
   releaseThread: route('POST', '/v1/threads/:threadId/release', {
@@ -250,20 +270,20 @@ export const threadHoldRoutes = {
   releaseThreadByBody: route('POST', '/v1/thread-holds/release', {
     ...operates,
     action: 'thread.release',
-    summary: 'Release a thread whose id no URL path can carry',
+    summary: 'End the hold of a thread, with the thread id in the body',
     body: threadReleaseRequest.extend({ threadId }),
   }),
   resolveThread: route('POST', '/v1/threads/:threadId/resolve', {
     ...operates,
     action: 'thread.resolve',
-    summary: 'Retry, skip or drop the dead task that holds a thread (R23)',
+    summary: 'Retry, skip or delete the dead task that put a thread on hold',
     params: threadParams,
     body: resolveRequest,
   }),
   resolveThreadByBody: route('POST', '/v1/thread-holds/resolve', {
     ...operates,
     action: 'thread.resolve',
-    summary: 'Resolve a thread whose id no URL path can carry',
+    summary: 'Retry, skip or delete the dead task that put a thread on hold, with the thread id in the body',
     body: resolveRequest.extend({ threadId }),
   }),
 };

@@ -23,8 +23,8 @@ export const timestampIn = z
   .overwrite(asRfc3339)
   .check(z.iso.datetime({ offset: true, error: timeRule }))
   .transform((text) => Date.parse(text))
-  .refine((ms) => ms >= earliestMs && ms <= latestMs, 'A time lies between 1970 and 9999.')
-  .meta({ description: 'ISO 8601 with any offset, from 1970 on.' });
+  .refine((ms) => ms >= earliestMs && ms <= latestMs, 'A time must be between the years 1970 and 9999.')
+  .describe('A time in ISO 8601 with an offset, in 1970 or later.');
 
 /** A time in a response: ISO 8601 in UTC with milliseconds. */
 export const timestampOut = z.string().meta({ format: 'date-time', examples: ['2026-11-30T01:02:03.004Z'] });
@@ -48,7 +48,7 @@ const durationOf = (text: string): number => {
 /** A duration such as `5m`, parsed to milliseconds. */
 export const durationText = z
   .string()
-  .regex(durationForm, 'A length of time is such as 10s, 5m, 1h, 7d, or a number of milliseconds.')
+  .regex(durationForm, 'Write a duration such as 10s, 5m, 1h or 7d, or a number of milliseconds.')
   .transform(durationOf);
 
 /** How long a task may wait for a start, from the time at which it is first due. */

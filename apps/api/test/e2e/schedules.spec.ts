@@ -49,7 +49,7 @@ describe('schedules', () => {
     await dialog.getByLabel('From').fill('2026-01-01T00:00:00');
     await dialog.getByLabel('To').fill('2025-01-01T00:00:00');
     await dialog.getByRole('button', { name: 'Show times' }).click();
-    await expectShown(dialog.getByText('"to" is later than "from".'));
+    await expectShown(dialog.getByText('"to" must be later than "from".'));
     await dialog.getByLabel('To').fill('2026-01-03T00:00:00');
     await dialog.getByRole('button', { name: 'Show times' }).click();
     await expectShown(dialog.getByText('2 tasks will be enqueued'));

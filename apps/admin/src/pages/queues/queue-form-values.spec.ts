@@ -31,7 +31,7 @@ describe('the form of a queue’s configuration', () => {
   it('reports the issues of the contract by field', () => {
     expect(issuesOf({ maxAttempts: '0' })).toEqual(['maxAttempts: This must be at least 1.']);
     expect(issuesOf({ backoff: { ...defaultValues().backoff, initialMs: '2 h', maxMs: '1 h' } })).toEqual([
-      'backoff.maxMs: "maxMs" is at least "initialMs".',
+      'backoff.maxMs: "maxMs" must be at least "initialMs".',
     ]);
     expect(issuesOf({ deadLetter: { mode: 'forward', queue: '' } })).toEqual([
       'deadLetter.queue: Forwarding needs "queue": the queue that receives dead tasks.',
