@@ -215,3 +215,36 @@ describe('The service monitor', () => {
     expect(at(full, 'ServiceMonitor.metadata.labels.release')).toBe('prometheus');
   });
 });
+
+describe('The page on deployment', () => {
+  const page = read('docs/running/deploy.md');
+
+  it('installs the chart with the secret that it creates', () => {
+    const [, secret] = /^kubectl create secret generic (\S+)/m.exec(page) ?? [];
+    const options = /^helm install (.+\\\n.+)/m.exec(page)?.[1]?.split(/[\s\\]+/) ?? [];
+    const documents = parseAllDocuments(helm(['template', ...options, '--kube-version', '1.30.0'], {}));
+    const deployment: unknown = documents.find((document) => document.get('kind') === 'Deployment')?.toJS();
+    expect(containerOf(deployment)).toMatchObject({
+      image: expect.stringMatching(/^registry\.example\/spool:/),
+      envFrom: [{ secretRef: { name: secret } }],
+    });
+    expect(envOf(deployment)).toMatchObject({
+      SPOOL_PUBLIC_URL: 'https://spool.example',
+      SPOOL_TRUSTED_PROXIES: '10.0.0.0/8',
+    });
+  });
+
+  it('has values that verify the database for the replicas and the migrations', () => {
+    const manifests = render(/^```yaml\n(.*?)^```/ms.exec(page)?.[1]);
+    for (const kind of workloads) {
+      expect(envOf(manifests[kind])).toMatchObject({
+        SPOOL_DATABASE_TLS: 'verify-identity',
+        SPOOL_DATABASE_TLS_CA: '/etc/spool/database-tls/ca.pem',
+      });
+      expect(at(podOf(manifests[kind]), 'volumes')).toContainEqual({
+        name: 'database-tls',
+        secret: { secretName: 'spool-database-tls' },
+      });
+    }
+  });
+});

@@ -17,6 +17,7 @@ import { setUpStore } from '../support/bare-store.js';
 import { expectConsistent } from '../support/consistency.js';
 import { setUpFolder } from '../support/eventually.js';
 import { runProgram } from '../support/replicas.js';
+import { blockWith } from '../support/running-pages.js';
 import { adminPassword, createTestDatabase, forAllTests, setUpSpool, startSpool } from '../support/spool.js';
 import { TaskCalls } from '../support/task-calls.js';
 import { SteadyLoad } from '../support/traffic.js';
@@ -229,8 +230,8 @@ describe('A dump taken under load and read into another server', () => {
     () => DatabaseServer.start(),
     (server) => server.close(),
   );
-  /** The value in docs/running/upgrade-and-back-up.md. */
-  const moveOn = 1_000_000_000_000n;
+  /** Raised ids have 15 digits. */
+  const moveOn = 10n ** 14n;
   // A download would block the load.
   beforeAll(() => findProgram({ name: 'mariadb-dump', packages }));
 
@@ -249,8 +250,9 @@ describe('A dump taken under load and read into another server', () => {
     const dataSource = await connectDataSource({ url: other().url, poolSize: 2 });
     const database = new Database(dataSource);
     await expectConsistent({ database }, { acceptedIds });
-    for (const table of ['tasks', 'leases'])
-      await database.write((sql) => sql.change(`ALTER TABLE ${table} AUTO_INCREMENT = ${moveOn}`));
+    const connection = await createConnection({ uri: other().url, multipleStatements: true });
+    await connection.query(blockWith('upgrade-and-back-up.md', 'sql', 'AUTO_INCREMENT'));
+    await connection.end();
 
     const replica = await createApplication({ ...spool.config, databaseUrl: other().url });
     try {
