@@ -38,7 +38,7 @@ export const withWholeThreads = async (
       if ((await scopeOf(task.queue)) === (await scopeOf(queue))) all.add(task.id);
       if (all.size > limits.batchItems)
         throw new Error(
-          `They are more than ${limits.batchItems}. Filter the dead tasks by thread, and use “Restart matching”.`,
+          `These threads have more than ${limits.batchItems} dead tasks. Filter the dead tasks by thread, and use “Restart matching”.`,
         );
     }
   return [...all];

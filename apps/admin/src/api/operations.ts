@@ -103,7 +103,7 @@ export interface RestartResult {
 const restart = async (ids: readonly string[]): Promise<RestartResult> => {
   const created = await client.operations.create({ action: 'restart', filter: { ids: [...ids] } });
   if (created.total === 0)
-    throw new Error(ids.length === 1 ? 'It is no longer dead.' : 'None of them is dead any longer.');
+    throw new Error(ids.length === 1 ? 'The task is no longer dead.' : 'These tasks are no longer dead.');
   const operation = await pollWhile(created, ({ state }) => state === 'running');
   if (ids.length > 1) return { operation, ids, newId: null };
   const { items } = await client.operations.tasks(created.id, { limit: 1 });
@@ -135,7 +135,7 @@ export const useRetryNow = () =>
   useChange(async (ids: readonly string[]) => {
     if ((await findEarlierDead(ids, 'retry-now')) !== null) return null;
     const created = await client.operations.create({ action: 'retry-now', filter: { ids: [...ids] } });
-    if (created.total === 0) throw new Error('No such task waits for a retry any longer.');
+    if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
     return await pollWhile(created, ({ state }) => state === 'running');
   });
 
@@ -146,6 +146,8 @@ export const useCancelOrRestore = (id: string) =>
     const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
     if (done > 0) return;
     throw new Error(
-      state === 'running' ? `Operation ${created.id} is still at it.` : 'Its state has changed meanwhile.',
+      state === 'running'
+        ? `Operation ${created.id} is still running.`
+        : 'The state of the task has changed in the meantime.',
     );
   });

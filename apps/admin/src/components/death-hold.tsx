@@ -32,7 +32,7 @@ const endings = {
   retry: { label: 'Restart in front', text: 'The dead task runs first, with a new id and fresh attempts.' },
   skip: {
     label: 'Skip',
-    text: 'The thread goes on without the dead task, which stays among the dead tasks.',
+    text: 'The thread goes on without the dead task. You can still restart that task later.',
   },
   drop: { label: 'Drop', text: 'The dead task is deleted permanently, and the thread goes on.' },
 } as const;

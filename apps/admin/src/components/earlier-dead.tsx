@@ -27,7 +27,8 @@ export const EarlierDeadWarning = ({
           An earlier task stays dead in {formatCounted(threadCount, 'thread')}, so this{' '}
           {isRetry ? 'retry' : 'restart'} changes the order.
         </strong>
-        {isRetry && ' To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'}
+        {isRetry &&
+          ' To keep the order, pause the queue, restart its dead tasks, retry the failed tasks, and then resume the queue.'}
       </p>
       {sample.slice(0, shownThreads).map(({ id, queue, threadId }) => (
         <p key={id}>
@@ -41,7 +42,7 @@ export const EarlierDeadWarning = ({
       ))}
       {threadCount > shownThreads && (
         <p>
-          The same holds for {formatCounted(threadCount - shownThreads, 'more thread')}.
+          The same is true of {formatCounted(threadCount - shownThreads, 'more thread')}.
           {hasLinks && !isRetry && ' Widen the filter to include their tasks.'}
         </p>
       )}

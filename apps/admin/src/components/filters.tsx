@@ -98,7 +98,7 @@ const spansOf = (zone: TimeZone, nowMs: number): Readonly<Record<string, Span>> 
   };
 };
 
-const ownTimes = 'Own times';
+const ownTimes = 'Custom';
 
 interface SpanFilterProps extends Span {
   readonly onChange: (span: Span) => void;

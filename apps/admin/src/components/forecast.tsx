@@ -56,7 +56,7 @@ export const Forecast = ({ request }: { readonly request: BodyOf<typeof routes.f
           ))}
           {queues.length === 0 &&
             threads.map((thread) => <ThreadOrder key={thread.threadId} thread={thread} />)}
-          {queues.length + threads.length === 0 && <li>The order of no thread changes.</li>}
+          {queues.length + threads.length === 0 && <li>The order within threads does not change.</li>}
         </ul>
       )}
     </PartResult>
@@ -66,13 +66,13 @@ export const Forecast = ({ request }: { readonly request: BodyOf<typeof routes.f
 const reasonTexts: Partial<Record<LaterTask['reason'], string>> = {
   not_due: 'is not due',
   backoff: 'waits for its retry',
-  behind_in_thread: 'is behind another member',
-  thread_held: 'is held',
-  queue_paused: 'waits for the end of the pause',
-  in_progress_limit: 'waits for a slot',
-  rate_limit: 'waits for the rate',
-  breaker_open: 'waits for a probe of the open breaker',
-  breaker_ramp: 'waits for a slot; the ramp of the breaker ends',
+  behind_in_thread: 'is behind another task of its thread',
+  thread_held: 'is in a held thread',
+  queue_paused: 'waits until the queue is resumed',
+  in_progress_limit: 'waits for the limit on tasks in progress',
+  rate_limit: 'waits for the rate limit',
+  breaker_open: 'waits because the breaker is open',
+  breaker_ramp: 'waits while the breaker ramps up',
 };
 
 const NextTask = ({ task, children }: { readonly task: TaskSummary; readonly children?: ReactNode }) => (
@@ -99,7 +99,7 @@ const NextTasks = ({ queue }: { readonly queue: string }) => (
             <NextTask key={task.id} task={task} />
           ))}
         </ol>
-        {later.length > 0 && <p className="dialog-text">These may not run yet:</p>}
+        {later.length > 0 && <p className="dialog-text">These tasks cannot run yet:</p>}
         <ul aria-label="Later">
           {later.map((task) => (
             <NextTask key={task.id} task={task}>

@@ -98,7 +98,7 @@ export const FormFold = ({ title, isChanged, hasError, children }: FormFoldProps
     <details className="form-fold" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary onClick={(event) => hasError && event.preventDefault()}>
         {title}
-        {isChanged && <span className="faint"> not the defaults</span>}
+        {isChanged && <span className="faint"> differs from the defaults</span>}
       </summary>
       <div>{children}</div>
     </details>

@@ -10,7 +10,9 @@ export const countProblems = ({ items, more, complete, failingChannels = [] }: H
   const counted = count === 0 ? 'No problems' : formatCounted(count + more, 'problem');
   return {
     isHealthy: count === 0 && complete,
-    problemsText: complete ? counted : `${counted} among the oldest leases and the latest errors`,
+    problemsText: complete
+      ? counted
+      : `${counted} found (Spool checked only some of the leases, schedules and errors)`,
     notesText: noteCount === 0 ? '' : `and ${formatCounted(noteCount, 'note')}`,
   };
 };

@@ -99,7 +99,7 @@ export const FactSkeletons = () => (
 export const PartUnknown = ({ name, error }: { readonly name: string; readonly error: Error }) => (
   <p className="part-unknown" role="alert">
     {name} unknown: {describeError(error)}
-    {isUnreachable(error) && ' It is read again every 2 s.'}
+    {isUnreachable(error) && ' The console tries again every 2 s.'}
   </p>
 );
 

@@ -7,7 +7,7 @@ export const PreviousSecret = ({ previousUntil }: Pick<PushSecret, 'previousUnti
   previousUntil !== null && (
     <>
       {' '}
-      The secret before it expires <RelativeTime at={previousUntil} />.
+      The previous secret expires <RelativeTime at={previousUntil} />.
     </>
   );
 
@@ -25,7 +25,7 @@ export const RotateSecret = ({ owner, ...action }: RotateSecretProps) => (
     confirmLabel="Rotate it"
     {...action}
   >
-    The present secret signs too for a day, and any older one stops now. Give the receiver the new one in that
-    time.
+    For one day, Spool signs with both the current secret and the new secret. Give the receiver the new secret
+    during that day. Any older secret stops working now.
   </ConfirmedAction>
 );

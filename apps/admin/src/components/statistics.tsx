@@ -219,7 +219,7 @@ const Throughput = ({ points, ...chart }: ChartsProps) => (
   <TimeChart
     {...chart}
     kind="count"
-    title="Tasks per minute; the legend has totals of the whole period"
+    title="Tasks per minute (the legend shows totals for the period)"
     series={throughputOf(points, chart.steps.stepMs)}
   />
 );
@@ -251,7 +251,7 @@ const QueueCharts = ({ points, ...chart }: ChartsProps) => (
     <TimeChart
       {...chart}
       kind="duration"
-      title="Run: from dequeued to settled"
+      title="Run: from dequeued to completed or failed"
       series={quantileSeries(points, 'run', 'var(--state-running)')}
     />
   </div>

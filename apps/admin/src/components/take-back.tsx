@@ -26,8 +26,8 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
   return (
     <ul className="dialog-text" aria-label="Effect">
       <li>
-        <UntrustedText text={result.workerId} /> loses the lease: its next call on the task is refused. Code
-        that it runs now is not stopped.
+        <UntrustedText text={result.workerId} /> loses the lease, so Spool refuses its next call for this
+        task. Spool cannot stop a handler that is already running.
       </li>
       {outcome === 'dead' && <li>It was the last attempt: the task dies.</li>}
       {outcome === 'retrying' && (
@@ -41,7 +41,10 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
         <li>
           Task <TaskLink id={promoted} /> runs next in the thread.
           {outcome === 'retrying' && (
-            <strong> Every member that is due before the next attempt overtakes this task.</strong>
+            <strong>
+              {' '}
+              Every task of the thread that is due before the next attempt overtakes this task.
+            </strong>
           )}
         </li>
       )}
@@ -81,7 +84,7 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
         value={countsAttempt ? 'counts' : 'not'}
         onChange={(value) => setCountsAttempt(value === 'counts')}
       >
-        <Radio value="counts" label="counts, as after a lapse" my={6} />
+        <Radio value="counts" label="counts as a failed attempt" my={6} />
         <Radio value="not" label="does not count, and the task keeps its place" my={6} />
       </Radio.Group>
       <PartResult query={preview} name="Effect">

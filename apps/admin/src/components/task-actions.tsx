@@ -195,7 +195,7 @@ const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonl
     <DialogForm submitLabel="Set priority" isBusy={change.isPending} onSubmit={submit} onClose={onClose}>
       <NativeSelect
         label="Priority"
-        description="It counts among the ready tasks of the queue, not within a thread"
+        description="Priority orders the ready tasks of the queue. It does not change the order within a thread."
         data={priorityChoices}
         data-autofocus
         value={value}

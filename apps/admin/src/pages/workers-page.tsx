@@ -23,7 +23,7 @@ const SilentWorkerTime = ({ worker: { workerId, lastCallAt } }: WorkerProps) => 
   return (
     <span
       className={isSilent ? 'silent' : undefined}
-      title={isSilent ? 'It holds tasks and is silent' : undefined}
+      title={isSilent ? 'This worker has running tasks, but has stopped calling Spool' : undefined}
     >
       <RelativeTime at={lastCallAt} />
       {isSilent && <span className="screen-reader-only"> silent</span>}
@@ -85,7 +85,7 @@ export const WorkersPage = () => (
       label="Workers"
       columns={workerColumns}
       list={useWorkerList()}
-      emptyText="A worker is listed while it holds tasks, and for five minutes after its last call for some."
+      emptyText="A worker is listed while it runs tasks, and for five minutes after it last asked for tasks."
     />
   </Page>
 );

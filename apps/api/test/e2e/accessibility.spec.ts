@@ -38,7 +38,7 @@ const pages = [
   ['schedules', '/schedules', 'nightly-report'],
   ['schedule', '/schedules/nightly-report', '02:30:00.000'],
   ['workers', '/workers', 'orders-worker-1'],
-  ['alerts', '/alerts?create=yes', 'Is told of'],
+  ['alerts', '/alerts?create=yes', 'Send alerts for'],
   ['audit', '/audit?action=queue.put', 'queue.put'],
   ['audit-entry', '/audit?open=6', 'Address'],
   ['account', '/settings', 'Sessions'],
@@ -46,9 +46,9 @@ const pages = [
   ['operator', '/settings?part=operators&open=1', 'Reset password'],
   ['create-operator', '/settings?part=operators&create=yes', 'A random password'],
   ['api-keys', '/settings?part=keys', 'first key'],
-  ['create-key', '/settings?part=keys&create=yes', 'dequeue and settle tasks'],
+  ['create-key', '/settings?part=keys&create=yes', 'dequeue, complete and fail tasks'],
 ] as const;
-const pictured: readonly string[] = ['queues', 'tasks', 'audit-entry', 'operator', 'api-keys'];
+const pictured: readonly string[] = ['dead-tasks', 'queue', 'audit-entry'];
 const picturedInBoth: readonly string[] = ['overview', 'dlq'];
 
 const pageOf = (path: string): string => path.replace(/\?.*/, '');

@@ -35,12 +35,12 @@ describe('alerts', () => {
     await expectShown(panel.getByText('whsec_'));
     await panel.getByRole('button', { name: 'Rotate secret' }).click();
     await page.getByRole('button', { name: 'Rotate it' }).click();
-    await expectShown(panel.getByText('The secret before it expires'));
+    await expectShown(panel.getByText('The previous secret expires'));
     await expectShown(panel.getByText((await stage.client.alerts.channelSecret('pager')).secret));
     await expectGone(page.getByRole('dialog'));
     await expectNoBarrier(page);
     status = 200;
-    await panel.getByLabel('Is told of').selectOption('critical');
+    await panel.getByLabel('Send alerts for').selectOption('critical');
     await panel.getByRole('button', { name: 'Save channel' }).click();
     await expectShown(rowsOf(page, 'Channels').getByText('critical'));
     await page.getByRole('button', { name: 'Test pager' }).click();

@@ -46,12 +46,12 @@ describe('the page of dead tasks', () => {
   });
 
   it('groups dead tasks by error, and an error opens its tasks', async () => {
-    await stage.client.queues.put('grouped', {});
+    await stage.client.queues.put('webhooks', {});
     const timeouts = { error: { type: 'TimeoutError', message: 'No answer within 10,000 ms' } };
     const refusals = { error: { type: 'HTTP_410', message: 'The receiver answered 410 Gone' } };
-    await makeDead(calls, 'grouped', members(70, 'customer'), timeouts);
-    await makeDead(calls, 'grouped', members(3, 'customer'), refusals);
-    const page = await stage.open('/dlq?queue=grouped');
+    await makeDead(calls, 'webhooks', members(70, 'customer'), timeouts);
+    await makeDead(calls, 'webhooks', members(3, 'customer'), refusals);
+    const page = await stage.open('/dlq?queue=webhooks');
     const errors = page.getByRole('table', { name: 'Errors' });
     await expectRowCount(page, 'Errors', 2);
     const largest = errors.getByRole('row').filter({ hasText: 'TimeoutError' });
@@ -107,7 +107,7 @@ describe('the page of dead tasks', () => {
     await expectShown(page.getByRole('button', { name: 'Restart 130 tasks' }));
     await expectParameter(page, 'asOf', /./);
     const affected = page.getByRole('table', { name: 'Affected threads' });
-    await expectShown(page.getByText('The same holds for 37 more threads. Widen the filter'));
+    await expectShown(page.getByText('The same is true of 37 more threads. Widen the filter'));
     await page.evaluate(`document.querySelector('table[aria-label="Affected threads"]').scrollIntoView()`);
     await expectShown(affected.getByRole('link', { name: 'customer-0', exact: true }));
     await expectShown(page.getByText(/^It is unknown whether .* before 2026-01-02 .* were not searched/));
@@ -289,8 +289,8 @@ describe('the page of dead tasks while other operators act', () => {
 
 describe('the page of dead tasks in both schemes, on a desk and on a phone', () => {
   it('has no barrier and nothing cut off in an error and in the plan of its restart', async () => {
-    const { items } = await stage.client.deadTasks.groups({ queue: 'grouped' });
-    const search = `queue=grouped&group=${items[0]?.group ?? ''}`;
+    const { items } = await stage.client.deadTasks.groups({ queue: 'webhooks' });
+    const search = `queue=webhooks&group=${items[0]?.group ?? ''}`;
     const page = await stage.open(`/dlq?${search}`);
     await expectSoundPage(page, 'Restart all 70…');
 

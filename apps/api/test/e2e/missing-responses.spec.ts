@@ -12,33 +12,35 @@ import { expectGone, expectShown } from './page-checks.js';
 const falseWords = [
   'No problems',
   'No task is dead',
-  'No thread has members',
-  'No operation is kept',
+  'No dead task has this error',
+  'No thread has a waiting or running task',
+  'There are no recent operations',
   'None of its tasks',
-  'No worker called',
+  'No worker has asked',
   'Nothing here yet',
   'Nothing matches',
   'no queue yet',
   'No recent change',
   'No failed attempt',
   'No run of this thread',
-  'No other member waits',
-  'No member waits',
-  'has no members',
+  'No other task is waiting',
+  'No task is waiting',
+  'has no waiting or running task',
+  'has no other task',
   'No task of this thread waits or runs',
-  'No task with this thread id',
+  'no task with this thread id',
   'not been dequeued',
   'enqueued0',
   'Not in this list',
   'The log is empty',
   'not among the most frequent',
-  'No later member',
+  'No later task',
 ];
 
 /** Words that the response of one call makes true here. */
 const trueWords: Readonly<Record<string, string>> = {
   '/v1/threads/ended': 'No task of this thread waits or runs',
-  '/v1/operations': 'No later member',
+  '/v1/operations': 'No later task',
 };
 
 const described = { title: 'Unavailable', detail: 'The database is away.' };
@@ -221,7 +223,9 @@ describe('A page without one of its responses', () => {
 
   it('says which part is unknown, and shows it once the service responds', async () => {
     const page = await openWithout('/', '/v1/problems');
-    await expectShown(page.getByText('Health unknown: The database is away. It is read again every 2 s.'));
+    await expectShown(
+      page.getByText('Health unknown: The database is away. The console tries again every 2 s.'),
+    );
     await page.evaluate('watch(null)');
     await expectShown(page.getByRole('region', { name: 'Health' }));
   });

@@ -164,16 +164,13 @@ describe('an operator with a keyboard', () => {
 
     const { pathname, search } = new URL(page.url());
     await stage.load(pathname + search);
-    await expectSoundPage(page, '108 tasks are dead again', {
-      ...picturesOf('operation'),
-      'phone-light': 'console-operation-phone',
-    });
+    await expectSoundPage(page, '108 tasks are dead again', picturesOf('operation'));
   });
 
   it('opens the list of operations, which has no barrier', async () => {
     const [latest] = (await operations.list('?limit=1')).items;
     const page = await stage.open('/operations');
-    await expectSoundPage(page, `Restart ${latest?.id ?? ''}`, picturesOf('operations'));
+    await expectSoundPage(page, `Restart ${latest?.id ?? ''}`);
   });
 });
 

@@ -85,7 +85,7 @@ const colorSchemes = ['light', 'dark'] as const;
 type ColorScheme = (typeof colorSchemes)[number];
 
 /** The names of the pictures that the documentation has of a page. */
-type Pictures = Partial<Record<ColorScheme | `phone-${ColorScheme}`, string>>;
+type Pictures = Partial<Record<ColorScheme, string>>;
 
 /** The pictures of a page on a desk, in both schemes. */
 export const picturesOf = (name: string): Pictures => ({
@@ -139,10 +139,4 @@ export const expectSoundPage = async (page: Page, text: string, pictures: Pictur
   );
   await expectOf(page, 'the page to fit the width of a phone', fits);
   expect(await page.evaluate(partsCutOff)).toEqual([]);
-  for (const colorScheme of colorSchemes) {
-    const picture = pictures[`phone-${colorScheme}`];
-    if (picture === undefined) continue;
-    await choose(page, colorScheme);
-    await takePicture(page, picture);
-  }
 };

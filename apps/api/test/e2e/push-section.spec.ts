@@ -77,7 +77,10 @@ describe('the push of a queue', () => {
       Array.from({ length: 6 }, () => ({ payload: 1 })),
     );
     const page = await stage.open('/queues/throttled');
-    await expectText(page, 'Deliveries rest, because the endpoint responded to several tasks with 429.');
+    await expectText(
+      page,
+      'Spool has suspended deliveries, because the endpoint responded to several tasks with 429.',
+    );
     await stage.client.queues.patch('throttled', { push: null });
     throttling.close();
   });
@@ -159,7 +162,7 @@ describe('the push of a queue', () => {
     await expectGone(page.getByText(secret));
     await chooseAction(page, 'Rotate secret', 'More push actions');
     await click(page, 'Rotate it');
-    await expectText(page, 'The secret before it expires');
+    await expectText(page, 'The previous secret expires');
     await expectText(page, (await stage.client.queues.pushSecret('signed')).secret);
 
     await stage.open('/audit?action=queue.rotate-push-secret');

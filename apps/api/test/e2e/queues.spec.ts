@@ -148,7 +148,7 @@ describe('a queue', () => {
     await form.getByText('Delays between retries').click();
     await form.getByLabel('First delay').fill('2 h');
     await form.getByText('Delays between retries').click();
-    await expectShown(form.locator('details:not([open])', { hasText: 'not the defaults' }));
+    await expectShown(form.locator('details:not([open])', { hasText: 'differs from the defaults' }));
 
     await form.getByRole('button', { name: 'Create queue' }).click();
     await expectShown(form.getByText('This must be at least 1.'));
@@ -264,7 +264,7 @@ describe('a queue', () => {
     const page = await stage.open('/queues/unwanted');
     await page.getByRole('button', { name: 'More actions' }).click();
     await expectShown(
-      page.getByRole('menuitem', { name: 'It still has live or dead tasks.', disabled: true }),
+      page.getByRole('menuitem', { name: 'The queue still has live or dead tasks.', disabled: true }),
     );
     await stage.client.tasks.deleteBatch(tasks.map(({ id }) => id));
     await page.getByRole('menuitem', { name: 'Delete', disabled: false }).click();

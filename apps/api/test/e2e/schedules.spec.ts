@@ -95,7 +95,7 @@ describe('schedules', () => {
     await expectShown(issueOf('Payload').getByText('as a string'));
     await panel.getByLabel('Payload').fill('{ "days": 30 }');
     await create();
-    await expectShown(issueOf('Name').getByText('A schedule of this name exists.'));
+    await expectShown(issueOf('Name').getByText('A schedule with this name already exists.'));
     await expectGone(panel.locator('.form-failure'));
     await panel.getByLabel('Name').fill('clean-up');
     await panel.getByLabel('Queue').fill('nosuch');

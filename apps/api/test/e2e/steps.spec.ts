@@ -77,7 +77,7 @@ describe('joins', () => {
     await tasks.complete([running]);
     const page = await stage.open(`/queues/${queue}`);
     await page.getByRole('region', { name: 'Problems' }).locator(`a[href="/joins/${id}"]`).click();
-    await expectShown(page.getByText('Only dead tasks keep it open.'));
+    await expectShown(page.getByText('Only dead tasks keep this join open.'));
 
     await stage.client.tasks.delete(dead.id);
     await fact(page, 'Task').getByRole('link').click();

@@ -42,11 +42,7 @@ describe('a thread', () => {
       part(page, 'Next').getByText(`When task ${story.runningId} finishes, task ${head} runs at once.`),
     );
     await expectShown(part(page, 'Next').getByText('If it fails, its attempt 2 of 5 is due at about'));
-    await expectSoundPage(page, 'overlap.', {
-      ...picturesOf('thread'),
-      'phone-light': 'console-thread-phone-light',
-      'phone-dark': 'console-thread-phone-dark',
-    });
+    await expectSoundPage(page, 'overlap.', picturesOf('thread'));
   });
 
   it('R9: lists the dead tasks at the position of a restart', async () => {
@@ -126,10 +122,10 @@ describe('a ledger whose task died', () => {
     const dead = await makeDeadTask(
       client,
       'ledger',
-      { payload: 1, threadId: 'ledger-7' },
-      { type: 'HTTP_503', message: 'Away' },
+      { payload: 1, type: 'deposit', threadId: 'ledger-7' },
+      { type: 'HTTP_503', message: 'The bank answered 503' },
     );
-    const next = await enqueue(client, 'ledger', { payload: 2, threadId: 'ledger-7' });
+    const next = await enqueue(client, 'ledger', { payload: 2, type: 'withdraw', threadId: 'ledger-7' });
     const page = await stage.open('/');
     const dialog = page.getByRole('dialog');
     const confirm = async (name: string) => {
@@ -163,7 +159,7 @@ describe('a ledger whose task died', () => {
 
     await stage.open('/queues/ledger');
     await chooseAction(page, 'What runs next');
-    await expectShown(dialog.getByText(`${next} of ledger-7 is behind another member`));
+    await expectShown(dialog.getByText(`${next} of ledger-7 is behind another task of its thread`));
   });
 });
 
@@ -201,7 +197,7 @@ describe('a task that is held', () => {
     await expectShown(dialog.getByText('overtakes this task'));
     await dialog.getByText('does not count').click();
     await expectShown(dialog.getByText('The task may be dequeued again at once, as attempt 1.'));
-    await dialog.getByText('counts, as after a lapse').click();
+    await dialog.getByText('counts as a failed attempt').click();
     await expectShown(dialog.getByText(`${second} runs next in the thread.`));
     await dialog.getByLabel('Reason').fill('it hangs');
     await dialog.getByRole('button', { name: 'Take back' }).click();

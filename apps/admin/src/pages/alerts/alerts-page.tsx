@@ -35,7 +35,9 @@ const ChannelActions = ({ name }: { readonly name: string }) => {
         onClick={() =>
           test.run(undefined, {
             notify: ({ error }) =>
-              error === null ? showSuccess(`${name} took the test message`) : notifyFailure(new Error(error)),
+              error === null
+                ? showSuccess(`${name} accepted the test message`)
+                : notifyFailure(new Error(error)),
             notifyFailure,
           })
         }
@@ -56,7 +58,7 @@ const ChannelActions = ({ name }: { readonly name: string }) => {
           })
         }
       >
-        It gets no further messages, and its address is forgotten.
+        Spool sends no more messages to this channel, and deletes its address.
       </ConfirmedAction>
     </>
   );
@@ -76,7 +78,7 @@ const channelColumns: readonly Column<AlertChannel>[] = [
     ),
   },
   { name: 'Type', width: 90, showsOnPhone: false, cell: ({ type }) => typeLabels[type] },
-  { name: 'Least severity', width: 110, showsOnPhone: false, cell: ({ minSeverity }) => minSeverity },
+  { name: 'Min severity', width: 110, showsOnPhone: false, cell: ({ minSeverity }) => minSeverity },
   { name: 'Queues', width: 140, showsOnPhone: false, cell: ({ queues }) => textOrDash(queues.join(', ')) },
   { name: 'Error', cell: ({ error }) => textOrDash(error) },
   timeColumn('Last sent', ({ lastSentAt }) => lastSentAt, { showsOnPhone: false }),
@@ -133,7 +135,7 @@ const Sections = ({ channels }: { readonly channels: readonly AlertChannel[] }) 
         columns={channelColumns}
         rows={channels}
         rowKey={({ name }) => name}
-        emptyText="There is no channel, so nobody is told."
+        emptyText="There is no channel, so Spool sends no alerts."
       />
     </Section>
     <Section title="Silences">

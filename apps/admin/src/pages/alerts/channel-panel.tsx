@@ -40,7 +40,10 @@ const severities = [
 const formOf = (takenNames: readonly string[]) =>
   z
     .object({
-      name: alertChannelName.refine((name) => !takenNames.includes(name), 'A channel has this name.'),
+      name: alertChannelName.refine(
+        (name) => !takenNames.includes(name),
+        'A channel with this name already exists.',
+      ),
       type: alertChannelType,
       url: z.string().trim(),
       minSeverity: z.string(),
@@ -145,8 +148,8 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
           label="Address"
           description={
             type === channel?.type
-              ? 'It is never shown; leave it empty to keep it'
-              : 'It is never shown again'
+              ? 'The saved address is never shown. Leave the field empty to keep it.'
+              : 'After you save, the address is never shown again.'
           }
           placeholder={addressExamples[type]}
           autoComplete="off"
@@ -163,7 +166,7 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
             />
           </>
         )}
-        <NativeSelect label="Is told of" data={severities} {...field('minSeverity')} />
+        <NativeSelect label="Send alerts for" data={severities} {...field('minSeverity')} />
         <QueuesField field={field('queues')} />
         {channel?.type === 'webhook' && <SigningSecret name={channel.name} />}
       </PanelForm>

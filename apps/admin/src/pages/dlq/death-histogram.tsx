@@ -116,7 +116,7 @@ export const DeathHistogram = (props: DeathHistogramProps) => {
           <span>
             <span className="pointer-hint">Drag to choose times</span>
             <span className="key-hint" id={hintId}>
-              Arrows, Shift and Enter choose
+              Select with Shift and the arrows, then press Enter
             </span>
           </span>
         ) : (

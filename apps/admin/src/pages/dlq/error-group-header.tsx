@@ -43,7 +43,7 @@ const StatusAction = ({ group }: GroupProps) => {
         change.run({ status: 'resolved', note: note.trim() || null }, { onSuccess: close, notifyFailure })
       }
     >
-      <p className="dialog-text">It is marked as regressed when another task dies of it.</p>
+      <p className="dialog-text">If another task dies with this error, Spool marks the error as regressed.</p>
       <Textarea
         label="Note"
         size="xs"
@@ -66,7 +66,7 @@ const GroupActions = ({ group, search, filterIssue }: GroupProps & FilterProps) 
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const disabledReason =
-    missing ?? filterIssue ?? (group.count === 0 ? 'No task is dead of this error.' : null);
+    missing ?? filterIssue ?? (group.count === 0 ? 'No dead task has this error.' : null);
   const open = (action: 'restart' | 'delete') =>
     void navigate({ to: '/dlq/plan', search: { action, ...deadTaskFilterOf(search), queue: group.queue } });
   return (
@@ -117,7 +117,7 @@ export const ErrorGroupHeader = (filter: FilterProps) => (
     <PartResult name="Error" query={useErrorGroup(filter.search.group, filter.search.queue)}>
       {(group) =>
         group === null || group.count === 0 ? (
-          <p className="faint section-text">No task is dead of this error.</p>
+          <p className="faint section-text">No dead task has this error.</p>
         ) : (
           <GroupSummary group={group} {...filter} />
         )

@@ -17,7 +17,7 @@ const describeWait = (join: Join): string => {
   const { state, counts, waitForDead } = join;
   if (state === 'closed') return 'Its tasks have ended, and the final task was enqueued.';
   if (isBlocked(join))
-    return 'Only dead tasks keep it open. Restart or delete them, and the final task follows.';
+    return 'Only dead tasks keep this join open. Spool enqueues the final task once they are deleted, or restarted and completed.';
   if (counts.live === 0) return 'Its tasks have ended, and the final task is about to be enqueued.';
   const dead = waitForDead && counts.dead > 0 ? ', and for its dead tasks' : '';
   return `The final task waits for ${formatCounted(counts.live, 'live task')}${dead}.`;

@@ -47,7 +47,7 @@ type FormValues = z.output<typeof formSchema>;
 const schemaOf = ({ action }: NewOperation): typeof formSchema => {
   const { reason, value } = formSchema.shape;
   if (action === 'hold')
-    return formSchema.extend({ reason: reason.min(1, 'Each held thread shows the reason.') });
+    return formSchema.extend({ reason: reason.min(1, 'Enter a reason. It is shown on each held thread.') });
   return actionTraits[action].parameter === undefined
     ? formSchema
     : formSchema.extend({ value: value.refine((text) => text !== '', 'Choose the new value.') });
@@ -105,7 +105,7 @@ const ValueField = ({ parameter, control }: ValueFieldProps) => {
       <NativeSelect
         {...input}
         label="New priority"
-        description="0 goes first."
+        description="0 is the most urgent."
         data={['', ...priorityChoices]}
       />
     );
@@ -156,7 +156,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
           <TextInput
             {...register('canary')}
             label="Canary"
-            description="Tasks to restart first. The others follow when all of these have completed."
+            description="How many tasks to restart first. The rest follow once all of these have completed."
             placeholder="none"
             inputMode="numeric"
             error={errors.canary?.message}
@@ -191,7 +191,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
           <span className="faint">
             {isFinal
               ? 'The deletion is permanent.'
-              : 'It continues when you close this tab. It can be paused, cancelled and undone.'}
+              : 'The operation continues if you close this tab. You can pause, cancel or undo it.'}
           </span>
         </div>
       </form>

@@ -28,7 +28,7 @@ import './bulk-action.css';
 
 const exclusionReasons = {
   in_another_operation: 'they are in another operation',
-  held_by_death: 'a death holds them, so restart, skip or drop its task',
+  held_by_death: 'a dead task holds each of them, so restart, skip or drop that task',
 } as const;
 
 const isOnDeadTasks = (action: OperationAction): boolean => actionTraits[action].subject === 'dead task';
@@ -141,11 +141,11 @@ const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) => {
   return (
     <p className={overtaken === 0 && isWhole ? 'section-text' : 'section-text overtaken'}>
       {overtaken > 0 &&
-        `In ${overtaken} of ${which}, later members have already completed: the restarted tasks would run after them.`}
+        `In ${overtaken} of ${which}, later tasks have already completed: the restarted tasks would run after them.`}
       {overtaken === 0 &&
         (isWhole
-          ? `No later member of ${which} has completed since.`
-          : `It is unknown whether later members of ${which} have completed.`)}
+          ? `No later task of ${which} has completed in the meantime.`
+          : `It is unknown whether later tasks of ${which} have completed.`)}
       {!isWhole && (
         <>
           {' '}
@@ -279,7 +279,7 @@ const Subjects = ({
     <p className="section-text faint">
       {isOnDeadTasks(action)
         ? 'Tasks that die after this time are not included.'
-        : 'Later ones are not included.'}{' '}
+        : `${unitOf(action) === 'task' ? 'Tasks' : 'Threads'} that are added after this time are not included.`}{' '}
       {actionWords[action].effect}
     </p>
   </Section>

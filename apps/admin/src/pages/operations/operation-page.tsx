@@ -51,8 +51,8 @@ const undoDisabledReason = ({ action, done, undo, verified }: Operation): string
   if (!awaitsEnds({ action })) return done === 0 ? 'There is nothing to undo.' : null;
   if (undo === 'completed' && verified.waiting === 0)
     return 'The undo is complete: tasks that had started are unchanged.';
-  if (done === 0) return 'No task is restarted yet.';
-  return verified.waiting === 0 ? 'Every restarted task has finished: none can be returned.' : null;
+  if (done === 0) return 'No task has been restarted yet.';
+  return verified.waiting === 0 ? 'Every restarted task has finished, so there is nothing to undo.' : null;
 };
 
 interface OperationProps {
@@ -62,14 +62,14 @@ interface OperationProps {
 const undoTextsOf = ({ action, done, verified }: Operation) =>
   awaitsEnds({ action })
     ? {
-        title: 'Return tasks that have not started?',
+        title: 'Undo the restart of tasks that have not started?',
         confirmLabel: 'Undo the restart',
         text: `Of ${formatCounted(verified.waiting, 'task')} still waiting, those that no worker has taken become dead tasks again, under their old ids. Tasks that have started are unchanged.`,
       }
     : {
         title: 'Undo the operation?',
         confirmLabel: 'Undo the operation',
-        text: `Of ${formatCounted(done, unitOf(action))}, those that have not changed since become what they were before.`,
+        text: `Of ${formatCounted(done, unitOf(action))}, those that have not changed in the meantime return to their previous state.`,
       };
 
 const UndoAction = ({ operation }: OperationProps) => {
@@ -201,7 +201,7 @@ const failureReasons: Readonly<Record<OperationFailureCode, string>> = {
   queue_not_found: 'the new queue was deleted',
   thread_bound_to_queue: 'the two queues do not share their threads',
   hold_changed: 'their hold had changed',
-  internal_error: 'the service failed, and its log has the error',
+  internal_error: 'Spool had an internal error, which you find in its log',
 };
 
 const OperationFailures = ({ operation: { failedAgain, failures } }: OperationProps) => {

@@ -12,18 +12,23 @@ interface ActionWords {
 export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
   restart: { verb: 'Restart', noun: 'Restart' },
   delete: { verb: 'Delete', noun: 'Deletion' },
-  cancel: { verb: 'Cancel', noun: 'Cancellation', effect: 'The tasks stay readable, and can be restored.' },
-  purge: { verb: 'Delete', noun: 'Purge', effect: 'Running tasks and dead ones stay.' },
+  cancel: {
+    verb: 'Cancel',
+    noun: 'Cancellation',
+    effect: 'You can still read cancelled tasks, and restore them.',
+  },
+  purge: { verb: 'Delete', noun: 'Purge', effect: 'Running tasks and dead tasks are not deleted.' },
   reschedule: {
     verb: 'Reschedule',
     noun: 'Reschedule',
-    effect: 'A thread runs its members by time, and those of one time in the order of their arrival.',
+    effect:
+      'A thread runs its tasks in the order of their scheduled times. Tasks with the same time run in the order in which they arrived.',
   },
   'retry-now': {
     verb: 'Retry',
     noun: 'Retry',
     effect:
-      'The tasks in backoff become due, with the other failed tasks of their threads, in the order in which they first ran. A pause, a hold or an open breaker stays.',
+      'The tasks in backoff become due now, and so do the other failed tasks of their threads. They run in the order in which they first ran. This does not end a pause, a hold or an open breaker.',
   },
   prioritize: { verb: 'Prioritize', noun: 'Priority', effect: 'The order within threads does not change.' },
   move: { verb: 'Move', noun: 'Move', effect: 'The tasks keep their ids and their places in their threads.' },
@@ -31,9 +36,9 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
   hold: {
     verb: 'Hold',
     noun: 'Hold',
-    effect: 'The threads of the live tasks that match are held. Running tasks continue.',
+    effect: 'Spool holds every thread that has a matching live task. Running tasks continue.',
   },
-  release: { verb: 'Release', noun: 'Release', effect: 'Threads that a death holds stay held.' },
+  release: { verb: 'Release', noun: 'Release', effect: 'A thread that is held by a dead task stays held.' },
   retry: {
     verb: 'Restart',
     noun: 'Restart in front',

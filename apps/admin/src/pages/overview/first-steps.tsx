@@ -111,8 +111,8 @@ const RestartTask = ({ queue }: QueueProps) =>
         A task that fails its last attempt is dead, and waits for you. This one has a single attempt and the
         payload <code>"{failingPayload}"</code>.{' '}
         {queue.push === null
-          ? 'The worker of the step before fails it, and completes it after the restart.'
-          : 'Let your endpoint respond to it with the status 500.'}
+          ? 'The worker from the previous step fails the task once, and completes it after you restart it.'
+          : 'Make your endpoint respond to this task with the status 500.'}
       </p>
       <SampleButton queue={queue} label="Enqueue a task that fails" payload={failingPayload} />
     </>

@@ -53,16 +53,16 @@ const WorkerGuide = ({ queue }: { readonly queue: string }) => (
     <p>Run it in a second terminal, and leave it running.</p>
     <Code label="Commands" text={commands} />
     <p className="faint">
-      The first line reads the key of the first start. Without that file,{' '}
+      The first line reads the API key that Spool saved to a file at its first start. Without that file,{' '}
       <Link to="/settings" search={{ part: 'keys', create: 'yes' }}>
         create an API key
       </Link>{' '}
       and export it as <code>SPOOL_API_KEY</code> instead.
     </p>
     <p className="faint">
-      A clone has the client and the compiler. For your own project, run <code>npm run package</code> in a
-      clone. Then install <code>dist/packages/spool-*.tgz</code>, TypeScript 6 or newer, and{' '}
-      <code>@types/node</code>.
+      A clone of Spool’s repository already contains the client and the compiler. For your own project, run{' '}
+      <code>npm run package</code> in a clone. Then install <code>dist/packages/spool-*.tgz</code>, TypeScript
+      6 or newer, and <code>@types/node</code>.
     </p>
   </>
 );
@@ -74,8 +74,8 @@ const PushGuide = ({ queue }: { readonly queue: string }) => {
       <p>
         Spool can post each task to an HTTP endpoint in any language. A response with a status of 2xx
         completes the task. The setting <code>SPOOL_PUSH_ALLOW</code> must list the host of the endpoint. With
-        the private database, it has 127.0.0.1 by default. The form shows the secret with which the endpoint
-        verifies the requests.
+        the private database, the setting lists 127.0.0.1 by default. The form shows the secret with which the
+        endpoint verifies the requests.
       </p>
       <p>
         {coversEveryQueue ? (

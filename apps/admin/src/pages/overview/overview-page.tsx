@@ -56,7 +56,7 @@ const oldestReadyMs = (queues: readonly Queue[]): number | null => {
 
 const threadColumns: readonly Column<ThreadSummary>[] = [
   threadColumn(),
-  countColumn('Members', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
+  countColumn('Tasks', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   {
     name: 'In progress',
     width: 170,
@@ -101,7 +101,7 @@ const RecentOperations = ({ query }: PartProps<Operation>) => (
     <PartResult query={query} name="Recent operations">
       {({ items }) =>
         items.length === 0 ? (
-          <p className="faint section-text">No operation is kept.</p>
+          <p className="faint section-text">There are no recent operations.</p>
         ) : (
           <DataTable
             label="Recent operations"
@@ -138,7 +138,9 @@ const OldestThreads = ({ query }: PartProps<ThreadSummary>) => (
       {({ items, nextCursor }) =>
         items.length === 0 ? (
           <p className="faint section-text">
-            {nextCursor === null ? 'No thread has members.' : 'None of the oldest threads is in your queues.'}
+            {nextCursor === null
+              ? 'No thread has a waiting or running task.'
+              : 'None of the oldest threads is in your queues.'}
           </p>
         ) : (
           <DataTable

@@ -111,14 +111,14 @@ const OptionFields = ({
     />
     <TextInput
       label="Attempts"
-      description="Before it is dead"
+      description="The most that the task gets"
       placeholder={String(maxAttempts)}
       inputMode="numeric"
       {...field('maxAttempts')}
     />
     <TextInput
       label="Time to live"
-      description="Once it is due, such as 5 min"
+      description="Counts from the due time, such as 5 min"
       placeholder={ttlMs === null ? 'no limit' : formatExactDuration(ttlMs)}
       autoComplete="off"
       {...field('ttlMs')}
@@ -135,12 +135,14 @@ const OptionFields = ({
     <TextInput
       label="Dedup key"
       description={
-        dedupWindowMs === 0 ? 'This queue keeps no keys' : `Kept for ${formatExactDuration(dedupWindowMs)}`
+        dedupWindowMs === 0
+          ? 'Deduplication is off in this queue'
+          : `Kept for ${formatExactDuration(dedupWindowMs)}`
       }
       autoComplete="off"
       {...field('dedupKey')}
     />
-    <Textarea label="Tags" description="One a line" autosize spellCheck={false} {...field('tags')} />
+    <Textarea label="Tags" description="One per line" autosize spellCheck={false} {...field('tags')} />
   </SimpleGrid>
 );
 

@@ -37,7 +37,7 @@ export const pushForm = z
 /** Without a secret, a new push would sign with one that its receiver cannot have yet. */
 export const newPushForm = pushForm.refine(({ secret }) => secret !== undefined, {
   path: ['secret'],
-  message: 'A new push needs a secret.',
+  message: 'Enter a signing secret.',
 });
 
 export const newSigningSecret = (): string =>

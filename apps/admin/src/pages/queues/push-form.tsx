@@ -26,8 +26,8 @@ const SecretField = ({ isNew, value, field }: SecretFieldProps) => (
       label="Signing secret"
       description={
         isNew
-          ? 'Give it to the receiver before you save, because deliveries begin at once. Or paste the secret that the receiver has.'
-          : 'Leave it empty to keep the secret. After a change, the secret before it signs too for a day.'
+          ? 'Give this secret to the receiver before you save, because deliveries begin at once. You can also paste a secret that the receiver already has.'
+          : 'Leave the field empty to keep the secret. After a change, Spool also signs with the previous secret for one day.'
       }
       autosize
       autoComplete="off"
@@ -89,8 +89,9 @@ export const PushPanel = ({ queue, onClose }: PushPanelProps) => {
           <TextInput label="Grace" description="Extra time for a late handler" {...field('graceMs')} />
         </SimpleGrid>
         <Input.Description>
-          After a timeout, a broken connection or a gateway’s error, the handler may still run. Its thread
-          then waits until timeout plus grace after the request began.
+          After a timeout, a broken connection or a gateway’s error, the handler may still run. The thread
+          therefore waits until the timeout and the grace have both passed, counted from the start of the
+          request.
         </Input.Description>
         <SimpleGrid cols={2} spacing="sm">
           <TextInput
@@ -101,7 +102,7 @@ export const PushPanel = ({ queue, onClose }: PushPanelProps) => {
         </SimpleGrid>
         <Textarea
           label="Headers"
-          description={`One per line. Saved values are never shown again; ${hiddenValue} keeps one.`}
+          description={`One per line. Saved values are never shown again. Leave ${hiddenValue} in place to keep a value.`}
           placeholder="Authorization: Bearer …"
           autosize
           minRows={3}

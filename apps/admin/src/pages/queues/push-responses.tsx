@@ -34,8 +34,8 @@ const Rest = ({ until }: { readonly until: string }) => {
     Date.parse(until) > nowMs && (
       <p className="banner push-rest">
         <span>
-          Deliveries rest, because the endpoint responded to several tasks with 429. They go on{' '}
-          <RelativeTime at={until} />.
+          Spool has suspended deliveries, because the endpoint responded to several tasks with 429. Deliveries
+          resume <RelativeTime at={until} />.
         </span>
       </p>
     )

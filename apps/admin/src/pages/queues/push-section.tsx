@@ -42,7 +42,7 @@ export const RefusedPushBanner = ({ queue }: QueueProps) => {
 const SigningSecret = ({ secret, previousUntil, onClose }: PushSecret & { readonly onClose: () => void }) => (
   <Modal opened onClose={onClose} title="Signing secret" size="lg">
     <p className="dialog-text">
-      The receiver verifies each request with it, by Standard Webhooks.
+      The receiver uses this secret to verify each request. The signature follows Standard Webhooks.
       <PreviousSecret previousUntil={previousUntil} />
     </p>
     <UntrustedBlock label="Secret" text={secret} />
@@ -100,8 +100,8 @@ const RemoveAction = ({ queue }: QueueProps) => {
         })
       }
     >
-      Its tasks then wait for a worker. The address, the headers and the signing secret are deleted
-      permanently.
+      The tasks of this queue then wait for a worker. The address, the headers and the signing secret are
+      deleted permanently.
     </ConfirmedAction>
   );
 };

@@ -58,11 +58,11 @@ export const Configuration = ({ queue }: QueueProps) => (
         'Dedup window': formatExactDuration(queue.dedupWindowMs),
         Order: queue.ordering === 'fair' ? 'fair: threads take turns' : 'earliest first',
         'Strict order': queue.retryOrder === 'block' && queue.onDeath === 'hold' ? 'on' : 'off',
-        'A retry': queue.retryOrder === 'block' ? 'blocks its thread' : 'may be passed',
+        'A retry': queue.retryOrder === 'block' ? 'blocks its thread' : 'may be overtaken',
         'A death': queue.onDeath === 'hold' ? 'holds its thread' : 'lets its thread go on',
         'Scope of thread ids': queue.threadScope === 'queue' ? 'this queue' : 'the whole installation',
         'Priority of a head': queue.inheritPriority ? 'the most urgent of its thread' : 'its own',
-        Lookahead: queue.lookahead === 0 ? 'none' : `a lease reserves up to ${queue.lookahead} more`,
+        Lookahead: queue.lookahead === 0 ? 'none' : `a lease reserves up to ${queue.lookahead} more tasks`,
         Changed: <RelativeTime at={queue.updatedAt} />,
       }}
     />
@@ -97,7 +97,7 @@ export const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
           'Busiest keys':
             perKey &&
             (busiestKeys.length === 0
-              ? 'none has a task in progress'
+              ? 'no key has a task in progress'
               : busiestKeys.map((key, index) => (
                   <span key={key.limitKey}>
                     {index > 0 && ', '}

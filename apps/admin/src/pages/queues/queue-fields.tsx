@@ -81,7 +81,7 @@ const orderings = [
   { value: 'fair', label: 'fair: threads take turns' },
 ];
 const retryOrders = [
-  { value: 'compete', label: 'may be passed' },
+  { value: 'compete', label: 'may be overtaken' },
   { value: 'block', label: 'blocks its thread' },
 ];
 const deathEffects = [
@@ -113,26 +113,34 @@ const LimitFields = ({
     <TextField name={`${path}.maxInProgress`} label="Tasks in progress" placeholder="no limit" />
     <TextField name={`${path}.rate.tasks`} label="Dequeues in a period" placeholder="no limit" />
     <TextField name={`${path}.rate.perMs`} label="Period" />
-    <TextField name={`${path}.rate.burst`} label="Burst beyond that" placeholder="0" />
+    <TextField name={`${path}.rate.burst`} label="Burst" placeholder="0" />
   </FieldGroup>
 );
 
 const refunds = [
-  { value: 'true', label: 'are refunded' },
+  { value: 'true', label: 'do not count as attempts' },
   { value: 'false', label: 'count as usual' },
 ];
 
 const BreakerSettingFields = () => (
   <>
-    <ChoiceField name="breaker.refundAttempts" label="Failures while it is open" data={refunds} />
-    <TextField name="breaker.failureRatio" label="Failure ratio" description="That opens it, up to 1" />
-    <TextField name="breaker.minAttempts" label="Fewest attempts" description="That open it" />
+    <ChoiceField name="breaker.refundAttempts" label="Failures while the breaker is open" data={refunds} />
+    <TextField
+      name="breaker.failureRatio"
+      label="Failure ratio"
+      description="The breaker opens at this ratio, at most 1"
+    />
+    <TextField
+      name="breaker.minAttempts"
+      label="Minimum attempts"
+      description="With fewer attempts, it stays closed"
+    />
     <TextField name="breaker.windowMs" label="Window" description="How long an attempt counts" />
-    <TextField name="breaker.probeEveryMs" label="Probe every" description="While it is open" />
-    <TextField name="breaker.rampMs" label="Ramp" description="From its closing to full speed" />
+    <TextField name="breaker.probeEveryMs" label="Probe every" description="While the breaker is open" />
+    <TextField name="breaker.rampMs" label="Ramp" description="Time to reach full speed after it closes" />
     <Textarea
       label="Error types"
-      description="One a line"
+      description="One per line"
       placeholder="all"
       autosize
       spellCheck={false}
@@ -204,13 +212,13 @@ const ExpiryFold = () => (
       <TextField
         name="ttlMs"
         label="Time to live"
-        description="Of new tasks, once they are due"
+        description="For new tasks; counts from the due time"
         placeholder="no limit"
       />
       <ChoiceField
         name="onExpiry"
         label="An expired task"
-        description="Also with its own expiry"
+        description="Also for tasks with their own expiry"
         data={expiryEffects}
       />
     </Fields>
@@ -229,10 +237,14 @@ const OrderFold = () => (
       <ChoiceField
         name="inheritPriority"
         label="Priority of a head"
-        description="Among the ready tasks"
+        description="The head is the next task of a thread"
         data={headPriorities}
       />
-      <TextField name="lookahead" label="Lookahead" description="Members that a lease reserves; 0 for none" />
+      <TextField
+        name="lookahead"
+        label="Lookahead"
+        description="Further tasks of the thread that a lease reserves; 0 for none"
+      />
     </Fields>
   </FieldFold>
 );
@@ -244,7 +256,7 @@ const StrictOrderField = () => {
   return (
     <Checkbox
       label="Strict order"
-      description="No task runs before the earlier tasks of its thread have completed: a retry blocks the thread, and a death holds it."
+      description="No task runs before the earlier tasks of its thread have completed. The thread waits for a task that is retried, and is held when a task dies."
       checked={retryOrder === 'block' && onDeath === 'hold'}
       onChange={({ currentTarget: { checked } }) => {
         setValue('retryOrder', checked ? 'block' : 'compete', { shouldDirty: true });

@@ -59,8 +59,8 @@ const BreakerBanner = ({ queue }: QueueProps) => {
             : <IsolatedText text={reason} />
           </>
         )}
-        . Workers get only probes until one completes
-        {breaker?.refundAttempts === true && ', and failed attempts are refunded'}.
+        . Workers get only single tasks as probes, until a probe completes
+        {breaker?.refundAttempts === true && '. Failed attempts do not count against the tasks'}.
       </span>
       <span>
         Next probe due <RelativeTime at={nextProbeAt} />
@@ -74,7 +74,8 @@ const breakerCommands = {
   closed: {
     verb: 'Open',
     done: 'Opened',
-    effect: 'Workers get only probes until one completes. To hand out nothing at all, pause the queue.',
+    effect:
+      'Workers get only single tasks as probes, until a probe completes. To hand out nothing at all, pause the queue.',
   },
   open: {
     verb: 'Close',
@@ -155,7 +156,7 @@ const DeleteAction = ({ queue }: QueueProps) => {
     <ConfirmedAction
       label="Delete"
       isDestructive
-      disabledReason={missing ?? (hasTasks(queue) ? 'It still has live or dead tasks.' : null)}
+      disabledReason={missing ?? (hasTasks(queue) ? 'The queue still has live or dead tasks.' : null)}
       title={`Delete queue ${name}?`}
       confirmLabel="Delete queue"
       isBusy={deletion.isPending}
@@ -168,8 +169,8 @@ const DeleteAction = ({ queue }: QueueProps) => {
         })
       }
     >
-      Its configuration and its completed tasks are deleted permanently. Enqueueing to it is refused
-      afterwards.
+      The configuration and the completed tasks of the queue are deleted permanently. Afterwards, Spool
+      refuses new tasks for this queue.
     </ConfirmedAction>
   );
 };
@@ -213,8 +214,8 @@ const Workers = ({ query, isPushed }: WorkersProps) => (
       ) : (
         <p className="faint section-text">
           {isPushed
-            ? 'It needs no worker: the replicas push its tasks.'
-            : 'No worker called for its tasks in the last five minutes.'}
+            ? 'This queue needs no worker, because Spool pushes its tasks.'
+            : 'No worker has asked for tasks of this queue in the last five minutes.'}
         </p>
       )
     }

@@ -18,7 +18,7 @@ export const specForm = z.discriminatedUnion('kind', [
     .object({
       kind: z.literal('cron'),
       cron: z.string().trim().min(1, 'Write an expression, such as 30 2 * * *.'),
-      timeZone: z.string().trim().min(1, 'Name a zone, such as Europe/Berlin or UTC.'),
+      timeZone: z.string().trim().min(1, 'Enter a time zone, such as Europe/Berlin or UTC.'),
       everyMs: z.string(),
       anchor: z.string(),
     })

@@ -40,10 +40,10 @@ const MoreFields = ({ field, zone }: FieldsProps) => (
     <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
       <TextInput
         label="Catch-up window"
-        description="Older times are not made up"
+        description="Older missed runs are not caught up"
         {...field('catchUpWindowMs')}
       />
-      <TextInput label="Jitter" description="Delays each time by up to this" {...field('jitterMs')} />
+      <TextInput label="Jitter" description="The longest random delay of a run" {...field('jitterMs')} />
       <TextInput
         label="From"
         description={zoneName(zone)}
@@ -62,14 +62,14 @@ const MoreFields = ({ field, zone }: FieldsProps) => (
       <NativeSelect label="Priority" data={priorityChoices} {...field('task.priority')} />
       <TextInput
         label="Attempts"
-        placeholder="As the queue has it"
+        placeholder="The queue’s setting"
         inputMode="numeric"
         {...field('task.maxAttempts')}
       />
       <TextInput label="Limit key" autoComplete="off" {...field('task.limitKey')} />
       <TextInput
         label="Time to live"
-        placeholder="As the queue has it"
+        placeholder="The queue’s setting"
         autoComplete="off"
         {...field('task.ttlMs')}
       />
@@ -134,7 +134,7 @@ const isCode = (error: Error, code: string): boolean => error instanceof SpoolPr
 /** The issues of a refusal, each at its field. An issue within a payload or a tag is that of the whole field. */
 const issuesOf = (error: Error, isNew: boolean): { readonly name: Field; readonly message: string }[] => {
   if (isNew && isCode(error, 'precondition_failed'))
-    return [{ name: 'name', message: 'A schedule of this name exists.' }];
+    return [{ name: 'name', message: 'A schedule with this name already exists.' }];
   if (isCode(error, 'queue_not_found')) return [{ name: 'queue', message: 'There is no such queue.' }];
   return (error instanceof SpoolProblem ? error.errors : []).map(({ path, message }) => ({
     name: path

@@ -52,7 +52,8 @@ export const SchedulePauseControl = ({
     reason={note}
     action={useSetSchedulePaused(name)}
     texts={{
-      effect: 'The times of the pause have no runs, and are not made up for when the schedule is resumed.',
+      effect:
+        'While the schedule is paused, it enqueues no tasks. Spool does not catch up on those runs when you resume the schedule.',
       reasonLabel: 'Note',
       reasonCharacters: limits.noteCharacters,
       submitLabel: 'Pause schedule',
@@ -64,8 +65,8 @@ export const SchedulePauseControl = ({
 const BackfillPlan = ({ runs }: { readonly runs: readonly ScheduleRun[] }) => (
   <>
     <p className="dialog-text">
-      {formatCounted(runs.filter(({ taskId }) => taskId === null).length, 'task')} will be enqueued. Times
-      that have a task keep it.
+      {formatCounted(runs.filter(({ taskId }) => taskId === null).length, 'task')} will be enqueued. A time
+      that already has a task does not get a second task.
     </p>
     <ul className="backfill-times">
       {runs.map(({ dueAt, taskId }) => (
@@ -93,8 +94,8 @@ const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonl
     if (planned === undefined) return preview.run(range);
     backfill.run(range, {
       onSuccess: onClose,
-      notify: ({ runs }) => showSuccess(`Made up for ${formatCounted(runs.length, 'time')} of ${name}`),
-      notifyFailure: (error) => showFailure(`${name} was not made up for`, error),
+      notify: ({ runs }) => showSuccess(`Backfilled ${formatCounted(runs.length, 'run')} of ${name}`),
+      notifyFailure: (error) => showFailure(`${name} was not backfilled`, error),
     });
   };
   return (
@@ -228,7 +229,7 @@ const PastRuns = ({ schedule, runs }: ScheduleProps & { readonly runs: readonly 
   return (
     <Section title="Past runs">
       {runs.length === 0 ? (
-        <p className="faint section-text">It has had no run.</p>
+        <p className="faint section-text">The schedule has not run yet.</p>
       ) : (
         <DataTable label="Past runs" columns={columns} rows={runs} rowKey={({ dueAt }) => dueAt} />
       )}
@@ -242,7 +243,7 @@ const NextRuns = ({ schedule, times }: ScheduleProps & { readonly times: readonl
     <Section title="Next runs">
       {schedule.nextAt === null ? (
         <p className="faint section-text">
-          {schedule.paused ? 'It is paused.' : 'Its last time has passed.'}
+          {schedule.paused ? 'The schedule is paused.' : 'The schedule has no future runs.'}
         </p>
       ) : (
         <DataTable label="Next runs" columns={columns} rows={times} rowKey={({ dueAt }) => dueAt} />

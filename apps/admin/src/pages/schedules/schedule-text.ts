@@ -39,14 +39,14 @@ export const formatDueTime = (at: string, timeZone: string): string => {
 };
 
 export const overlapWords: Readonly<Record<Overlap, string>> = {
-  skip: 'Skip the time',
+  skip: 'Skip the run',
   bufferOne: 'Keep one task waiting',
-  queue: 'Run them one after the other',
-  allow: 'Run them side by side',
+  queue: 'Run the tasks one after the other',
+  allow: 'Run the tasks side by side',
 };
 
 export const catchUpWords: Readonly<Record<CatchUp, string>> = {
-  all: 'Make up all missed times',
-  latest: 'Make up the latest missed time',
-  none: 'Make up no missed time',
+  all: 'Catch up on all missed runs',
+  latest: 'Catch up on the latest missed run',
+  none: 'Do not catch up',
 };

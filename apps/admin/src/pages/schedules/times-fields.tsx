@@ -62,7 +62,7 @@ const NextTimes = ({ request, preview, failure }: TypedTimes) => {
           {warning}
         </p>
       ))}
-      {preview.items.length === 0 && <p className="form-note">No time is left to come.</p>}
+      {preview.items.length === 0 && <p className="form-note">The schedule has no future runs.</p>}
       <ol>
         {preview.items.slice(0, shownTimes).map(({ dueAt }) => (
           <li key={dueAt}>

@@ -39,7 +39,7 @@ const defaultValues: z.input<typeof keyForm> = {
 
 const scopeLabels: Record<Permission, string> = {
   enqueue: 'enqueue: enqueue tasks',
-  work: 'work: dequeue and settle tasks',
+  work: 'work: dequeue, complete and fail tasks',
   read: 'read: read everything',
   operate: 'operate: pause, restart, delete',
   admin: 'admin: configure queues and keys',
@@ -154,7 +154,7 @@ const RotateAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => 
       >
         <NativeSelect
           label="The old secret stays valid"
-          description="Long enough to deploy the new one. A key has at most two secrets."
+          description="Allow enough time to deploy the new secret. A key has at most two secrets."
           data={overlaps}
           value={overlap}
           onChange={(event) => setOverlap(event.currentTarget.value)}

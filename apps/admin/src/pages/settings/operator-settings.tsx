@@ -201,7 +201,7 @@ const DeleteAction = ({ operator, onDeleted }: OperatorProps & { readonly onDele
     >
       {source === 'local'
         ? 'Every session ends. The audit log keeps the entries of this operator.'
-        : 'Every session ends. The operator is created again at the next sign-in with a group that has a role: disable it to prevent that.'}
+        : 'Every session ends. If the person signs in again and one of their groups has a role, Spool creates the operator again. To prevent that, disable the operator instead.'}
     </ConfirmedAction>
   );
 };
@@ -243,7 +243,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
     >
       <RoleField field={field('role')} isManaged={!isLocal} />
       <QueuesField field={field('queues')} />
-      <p className="dialog-text">A reduction of the rights signs the operator out.</p>
+      <p className="dialog-text">If you reduce the rights, Spool signs the operator out.</p>
     </PanelForm>
   );
 };

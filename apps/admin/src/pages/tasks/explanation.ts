@@ -30,7 +30,8 @@ export const describeLimit = (
   nowMs: number,
 ): string => {
   const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
-  if (code === 'rate_limit') return `the rate of ${limited} allows the next task${timeLabel(until, nowMs)}`;
+  if (code === 'rate_limit')
+    return `the rate limit of ${limited} allows the next task${timeLabel(until, nowMs)}`;
   if (code === 'breaker_open')
     return `the breaker of ${limited} opened${timeLabel(since, nowMs)} (next probe due${timeLabel(until, nowMs)})`;
   if (code === 'breaker_ramp')
@@ -70,8 +71,8 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
       return `${taskLabel(cause.taskId)} waits with the less urgent priority ${cause.priority ?? ''}`;
     case 'no_worker_seen':
       return cause.queue === undefined
-        ? 'no worker was seen in the last minutes'
-        : `no worker was seen on ${cause.queue} in the last minutes`;
+        ? 'no worker was seen in the last few minutes'
+        : `no worker was seen on ${cause.queue} in the last few minutes`;
     case 'no_worker_for_type':
       return `no worker asks for ${possessive(cause.taskId, context)} type`;
   }

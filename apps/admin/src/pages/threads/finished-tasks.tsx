@@ -60,7 +60,7 @@ const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: readonly
         label="Finished tasks of the thread"
         columns={columns}
         list={list}
-        emptyText="No task with this thread id is kept. Check the id, or the retention of the queue."
+        emptyText="Spool has no task with this thread id. Check the id, or the retention of the queue."
       />
     </Section>
   );

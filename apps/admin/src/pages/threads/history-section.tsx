@@ -434,7 +434,7 @@ export const HistorySection = ({ thread, isRunning, ...span }: HistorySectionPro
       )}
       {isEmpty && !isRunning && (
         <p className="section-text faint">
-          No run of this thread is kept{lookedBackTo === null ? '' : ' in the newest history'}.
+          No run of this thread was found{lookedBackTo === null ? '' : ' in the recent history'}.
         </p>
       )}
       {runs.length > 0 && <LoadedHistory runs={runs} isComplete={!query.hasNextPage} {...span} />}
@@ -449,7 +449,7 @@ export const HistorySection = ({ thread, isRunning, ...span }: HistorySectionPro
             Load older runs
           </Button>
           <span className="faint">
-            Complete back to <AbsoluteTime at={lookedBackTo} />
+            All runs are shown back to <AbsoluteTime at={lookedBackTo} />
           </span>
         </p>
       )}

@@ -39,7 +39,9 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
       onSubmit={submit}
       onClose={onClose}
     >
-      <p className="dialog-text">A running task continues. No other is dequeued until the hold ends.</p>
+      <p className="dialog-text">
+        A running task continues. No other task of the thread starts until the hold ends.
+      </p>
       <TextInput
         label="Reason"
         required
@@ -111,7 +113,7 @@ export const HoldBanner = ({ thread, hold }: HoldProps) => (
         </>
       ) : (
         <>
-          until somebody decides about task <TaskLink id={hold.deadTaskId} />
+          until somebody restarts, skips or drops task <TaskLink id={hold.deadTaskId} />
           {hold.deadTaskGone === true &&
             '. That task is no longer among the dead tasks, so it cannot be restarted.'}
         </>

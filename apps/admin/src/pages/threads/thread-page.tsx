@@ -161,7 +161,7 @@ const ThreadTasks = ({ thread, members, view: { deadCount = 0, hold, pinned } }:
         label="Tasks of the thread"
         columns={columns}
         list={list}
-        emptyText="The thread has no members."
+        emptyText="The thread has no waiting or running task."
       />
     </Section>
   );
@@ -302,11 +302,11 @@ interface HeadReasonProps {
 }
 
 const HeadReason = ({ head, members }: HeadReasonProps) => {
-  if (members === null) return <p className="state-line faint">The member after it is not known yet.</p>;
+  if (members === null) return <p className="state-line faint">The task after it is not known yet.</p>;
   const other = memberAfterHead(head, members);
-  if (other === null) return <p className="state-line faint">No other member waits.</p>;
+  if (other === null) return <p className="state-line faint">No other task is waiting.</p>;
   if (other === 'hidden')
-    return <p className="state-line faint">The member after it is in a queue that you may not read.</p>;
+    return <p className="state-line faint">The task after it is in a queue that you may not read.</p>;
   return (
     <details className="head-proof">
       <summary>Why this task?</summary>
@@ -320,7 +320,7 @@ const HeadSection = ({ thread, members }: ThreadProps & Pick<HeadReasonProps, 'm
   const head = thread.head && visibleTask(thread.head);
   return (
     <Section title="Head">
-      {thread.head === null && <p className="state-line faint">No member waits.</p>}
+      {thread.head === null && <p className="state-line faint">No task is waiting.</p>}
       {thread.head !== null && head === null && (
         <p className="state-line">The head is in a queue that you may not read.</p>
       )}

@@ -76,7 +76,7 @@ export const describeCompletion = (
   context: TimeContext,
 ): string => {
   const when = `When ${runningId === null ? 'it' : `task ${runningId}`} finishes, `;
-  if (head === null) return `${when}the thread has no members and ends.`;
+  if (head === null) return `${when}the thread ends, because it has no other task.`;
   if (head === 'hidden') return `${when}a task in a queue that you may not read is next.`;
   return `${when}task ${head.id} ${describeHeadNext(head, context)}`;
 };
@@ -91,7 +91,7 @@ export const describeFailure = (
   const next = head === 'hidden' ? null : head;
   if (forecast.outcome === 'dead') {
     const headNext = next === null ? '' : ` Task ${next.id} ${describeHeadNext(next, context)}`;
-    return `If it fails, it is dead: this is its last attempt of ${running.maxAttempts}.${forecast.holdsThread ? ' The thread is held then.' : headNext}`;
+    return `If it fails, it is dead: this is its last attempt of ${running.maxAttempts}.${forecast.holdsThread ? ' Spool then holds the thread.' : headNext}`;
   }
   const due = `If it fails, its attempt ${forecast.attempt} of ${running.maxAttempts} is due at about ${formatBriefTime(forecast.at, context)}`;
   if (forecast.blocksThread) return `${due}, and no task overtakes it.`;
@@ -132,7 +132,7 @@ const describeIdleCause = (cause: Cause, head: TaskSummary, nowMs: number): stri
     case 'not_due':
       return `task ${head.id} is not due: its scheduled time is ${when}`;
     case 'no_worker_seen':
-      return `no worker called for tasks of ${queue ?? head.queue} in the last minutes`;
+      return `no worker has asked for tasks of ${queue ?? head.queue} in the last few minutes`;
     case 'no_worker_for_type':
       return `no worker of ${queue ?? head.queue} asks for the type of task ${head.id}`;
     case 'in_progress_limit':
@@ -178,7 +178,7 @@ export const describeRunTime = ({ startedAt, endedAt }: ThreadRun, zone: string)
 const overtakeReasons = {
   backoff: 'waited for its retry',
   restart: 'was restarted',
-  scheduled_at: 'had a later time',
+  scheduled_at: 'was scheduled for later',
 };
 
 /** Describes whom a run passed; empty for nobody. */

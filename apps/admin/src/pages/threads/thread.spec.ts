@@ -63,7 +63,7 @@ describe('the next step of a thread', () => {
       'When task 4790 finishes, task 4812 is next, once queue orders is resumed.',
     ],
     ['hidden', 'When task 4790 finishes, a task in a queue that you may not read is next.'],
-    [null, 'When task 4790 finishes, the thread has no members and ends.'],
+    [null, 'When task 4790 finishes, the thread ends, because it has no other task.'],
   ])('when the running task finishes, with the head %#', (head, text) => {
     expect(describeCompletion('4790', head, context)).toBe(text);
   });
@@ -105,7 +105,7 @@ describe('the reason why no task is running', () => {
         { code: 'backoff', until: '2026-11-30T10:03:20.000Z' },
         { code: 'no_worker_seen', queue: 'orders' },
       ],
-      'task 4812 waits for its attempt 1, due in 20 s, and no worker called for tasks of orders in the last minutes',
+      'task 4812 waits for its attempt 1, due in 20 s, and no worker has asked for tasks of orders in the last few minutes',
     ],
     [
       [{ code: 'no_worker_for_type', taskId: '4812', queue: 'orders' }],

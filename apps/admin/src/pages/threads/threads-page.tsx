@@ -30,7 +30,7 @@ const Head = ({ thread: { head, inProgress } }: { readonly thread: ThreadSummary
 
 const columns: readonly Column<ThreadSummary>[] = [
   threadColumn(),
-  countColumn('Members', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
+  countColumn('Tasks', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   timeColumn('Began', ({ since }) => since),
   {
     name: 'In progress',
@@ -63,7 +63,7 @@ const columns: readonly Column<ThreadSummary>[] = [
 const holdColumns: readonly Column<HeldThread>[] = [
   threadColumn(),
   { name: 'Reason', cell: ({ reason }) => <UntrustedText text={reason} /> },
-  countColumn('Members', ({ size }) => size),
+  countColumn('Tasks', ({ size }) => size),
   timeColumn('Hold began', ({ heldAt }) => heldAt),
   { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
   {
@@ -87,7 +87,7 @@ const AllThreads = ({ queue, prefix, sort = 'oldest' }: ThreadsSearch) => (
     columns={columns}
     list={useThreads({ queue, prefix, sort })}
     isFiltered={queue !== undefined || prefix !== undefined}
-    emptyText="A thread exists while a task with its threadId is live."
+    emptyText="A thread is listed while at least one task with its threadId is waiting or running."
     onOpen={useOpenThread()}
   />
 );
@@ -99,7 +99,7 @@ const HeldThreads = ({ queue }: ThreadsSearch) => (
     columns={holdColumns}
     list={useHeldThreads(queue)}
     isFiltered={queue !== undefined}
-    emptyText="An operator can hold a thread, and so can a death in a queue that is set to."
+    emptyText="No thread is held. An operator can hold a thread, and a queue can be set to hold a thread when one of its tasks dies."
     onOpen={useOpenThread()}
   />
 );
@@ -107,7 +107,7 @@ const HeldThreads = ({ queue }: ThreadsSearch) => (
 const sortOrder = z.enum(['oldest', 'size']);
 const sortOrders = [
   { value: 'oldest', label: 'Oldest first' },
-  { value: 'size', label: 'Most members first' },
+  { value: 'size', label: 'Most tasks first' },
 ];
 const views = [
   { value: 'all', label: 'All threads' },
