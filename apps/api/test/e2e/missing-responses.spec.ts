@@ -139,6 +139,8 @@ const sessionPath = '/v1/session';
 
 /** Each address, and the paths below `/v1` that it calls besides the queues and the session. */
 const pages: Readonly<Record<string, readonly string[]>> = {
+  // First, because the page also reads the problems once a worker has been silent for a minute.
+  '/workers': ['workers'],
   '/': [
     'activity',
     'dead-tasks/groups',
@@ -189,7 +191,6 @@ const pages: Readonly<Record<string, readonly string[]>> = {
   '/operations': ['operations'],
   '/operations/{operation}': ['operations/{operation}', 'operations/{operation}/tasks'],
   '/operations/plan?action=cancel&queue=orders': ['operations'],
-  '/workers': ['workers'],
   '/audit?open=1': ['audit'],
   '/schedules': ['schedules'],
   '/schedules/nightly': ['problems', 'schedule-preview', 'schedules/nightly', 'schedules/nightly/runs'],
@@ -239,7 +240,7 @@ describe('A page that is opened', () => {
     await page.getByRole('navigation').getByRole('link', { name: 'Threads', exact: true }).click();
 
     await expectGone(page.getByRole('heading', { name: 'Overview' }));
-    await expectShown(page.getByLabel('Loading'));
+    await expectShown(page.getByRole('status', { name: 'Loading', exact: true }));
     release();
     await expectShown(page.getByRole('heading', { name: 'Threads', exact: true }));
   });

@@ -159,7 +159,7 @@ describe('a ledger whose task died', () => {
 
     await stage.open('/queues/ledger');
     await chooseAction(page, 'What runs next');
-    await expectShown(dialog.getByText(`${next} of ledger-7 is behind another task of its thread`));
+    await expectShown(dialog.getByText(`${next} withdraw of ledger-7 is behind another task of its thread`));
   });
 });
 
