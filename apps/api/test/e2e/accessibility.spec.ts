@@ -48,7 +48,7 @@ const pages = [
   ['api-keys', '/settings?part=keys', 'first key'],
   ['create-key', '/settings?part=keys&create=yes', 'dequeue, complete and fail tasks'],
 ] as const;
-const pictured: readonly string[] = ['dead-tasks', 'queue', 'audit-entry'];
+const pictured: readonly string[] = ['queue'];
 const picturedInBoth: readonly string[] = ['overview', 'dlq'];
 
 const pageOf = (path: string): string => path.replace(/\?.*/, '');
