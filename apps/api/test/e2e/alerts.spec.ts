@@ -44,7 +44,7 @@ describe('alerts', () => {
     await panel.getByRole('button', { name: 'Save channel' }).click();
     await expectShown(rowsOf(page, 'Channels').getByText('critical'));
     await page.getByRole('button', { name: 'Test pager' }).click();
-    await expectShown(toast(page, 'pager took the test message'));
+    await expectShown(toast(page, 'pager accepted the test message'));
 
     await page.getByRole('button', { name: 'Delete pager' }).click();
     await page.getByRole('button', { name: 'Delete channel' }).click();
