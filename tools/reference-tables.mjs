@@ -2,57 +2,80 @@
  * `npm run docs:reference`: writes the tables of fields, queue settings and calls in docs/reference from the built
  * contracts. A table stands between `<!-- name -->` and `<!-- /name -->`. With `--check`, it writes nothing, and prints
  * the tables that are not current.
+ *
+ * @typedef {{
+ *   type?: string | string[], anyOf?: Schema[], const?: unknown, enum?: unknown[], format?: string, items?: Schema,
+ *   properties?: Record<string, Schema>, required?: string[], minimum?: number, exclusiveMinimum?: number,
+ *   maximum?: number, default?: unknown, description?: string,
+ * }} Schema
+ * @typedef {Omit<Schema, 'type'> & { type: string | undefined }} Choice
+ * @typedef {{ name: string, schema: Schema, isRequired: boolean }} Field
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import * as contracts from '@spool/contracts';
 import { z } from 'zod';
 
+/** @type {(head: string[], rows: string[][]) => string} */
 const markdownTable = (head, rows) =>
   [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 
-const jsonSchemaOf = (schema, io) => z.toJSONSchema(schema, { io, unrepresentable: 'any' });
+/** @type {(schema: z.ZodType, io: 'input' | 'output') => Schema} */
+const jsonSchemaOf = (schema, io) =>
+  /** @type {Schema} */ (z.toJSONSchema(schema, { io, unrepresentable: 'any' }));
 
-/** The forms that a value can have, each with one type. */
+/**
+ * The forms that a value can have, each with one type.
+ *
+ * @type {(schema: Schema) => Choice[]}
+ */
 const choicesOf = (schema) =>
   schema.anyOf?.flatMap(choicesOf) ?? [schema.type].flat().map((type) => ({ ...schema, type }));
 
+/** @type {(value: unknown) => string} */
 const code = (value) => `\`${typeof value === 'string' && value !== '' ? value : JSON.stringify(value)}\``;
+/** @type {(words: string[]) => string} */
 const listOf = (words) => new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(words);
 
+/** @type {[ms: number, unit: string][]} */
 const units = [
   [86_400_000, 'day'],
   [3_600_000, 'hour'],
   [60_000, 'minute'],
   [1_000, 'second'],
-  [1, 'millisecond'],
 ];
 
+/** @type {(ms: number) => string} */
 const durationOf = (ms) => {
-  const [size, unit] = units.find(([unitMs]) => ms % unitMs === 0);
+  const [size, unit] = units.find(([unitMs]) => ms % unitMs === 0) ?? [1, 'millisecond'];
   return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(ms / size);
 };
 
+/** @type {(name: string, value: unknown) => boolean} */
 const isDuration = (name, value) => name.endsWith('Ms') && typeof value === 'number' && value > 0;
 
+/** @type {(name: string, choice: Choice) => string} */
 const rangeOf = (name, { minimum, exclusiveMinimum, maximum = Number.MAX_SAFE_INTEGER }) => {
   if (maximum === Number.MAX_SAFE_INTEGER) return '';
-  const shown = (value) => (isDuration(name, value) ? durationOf(value) : value.toLocaleString('en'));
+  const shown = (/** @type {number} */ value) =>
+    isDuration(name, value) ? durationOf(value) : value.toLocaleString('en');
   return minimum === undefined
     ? ` above ${exclusiveMinimum}, up to ${shown(maximum)}`
     : ` from ${shown(minimum)} to ${shown(maximum)}`;
 };
 
+/** @type {(name: string, choice: Choice) => string[]} */
 const namesOfChoice = (name, choice) => {
   if (choice.const !== undefined) return [code(choice.const)];
   if (choice.enum !== undefined) return choice.enum.map(code);
   if (choice.format === 'date-time') return ['time'];
-  if (choice.type === 'array') return [`list of ${choicesOf(choice.items)[0].type}s`];
+  if (choice.type === 'array') return [`list of ${choicesOf(choice.items ?? {})[0]?.type}s`];
   if (choice.type === undefined) return ['any JSON'];
   return [
     (name.endsWith('Ms') && choice.type === 'integer' ? 'duration' : choice.type) + rangeOf(name, choice),
   ];
 };
 
+/** @type {(field: Field, options: { showsNull: boolean }) => string} */
 const typeOf = ({ name, schema }, { showsNull }) =>
   listOf(
     choicesOf(schema)
@@ -60,28 +83,41 @@ const typeOf = ({ name, schema }, { showsNull }) =>
       .flatMap((choice) => namesOfChoice(name, choice)),
   );
 
+/** @type {(field: Field) => string} */
 const descriptionOf = ({ name, schema }) => {
-  const description = schema.description ?? choicesOf(schema)[0].description;
+  const description = schema.description ?? choicesOf(schema)[0]?.description;
   if (description === undefined)
     throw new Error(`The field "${name}" needs a description in libs/contracts.`);
   return description;
 };
 
-/** The fields of an object, each followed by its own fields where `isOpened` says so. */
+/**
+ * The fields of an object, each followed by its own fields where `isOpened` says so.
+ *
+ * @type {(object: Pick<Schema, 'properties' | 'required'>, isOpened?: (name: string) => boolean, prefix?: string) => Field[]}
+ */
 const fieldsOf = (object, isOpened = () => false, prefix = '') =>
   Object.entries(object.properties ?? {}).flatMap(([key, schema]) => {
     const name = prefix + key;
-    const inner = isOpened(name) ? fieldsOf(choicesOf(schema)[0], isOpened, `${name}.`) : [];
+    const inner = isOpened(name) ? fieldsOf(choicesOf(schema)[0] ?? {}, isOpened, `${name}.`) : [];
     return [{ name, schema, isRequired: object.required?.includes(key) === true }, ...inner];
   });
 
+/** @type {(field: Field) => string} */
 const defaultOf = ({ name, schema, isRequired }) => {
   if (isRequired) return 'required';
   if (schema.default === undefined) return 'not set';
-  return code(schema.default) + (isDuration(name, schema.default) ? ` (${durationOf(schema.default)})` : '');
+  return (
+    code(schema.default) +
+    (isDuration(name, schema.default) ? ` (${durationOf(Number(schema.default))})` : '')
+  );
 };
 
-/** In a request, null only means that a field is left out. */
+/**
+ * In a request, null only means that a field is left out.
+ *
+ * @type {(schema: z.ZodType) => string}
+ */
 const requestTable = (schema) =>
   markdownTable(
     ['field', 'type', 'meaning'],
@@ -93,6 +129,7 @@ const requestTable = (schema) =>
     ]),
   );
 
+/** @type {(schema: z.ZodType, isOpened?: (name: string) => boolean) => string} */
 const responseTable = (schema, isOpened) =>
   markdownTable(
     ['field', 'type', 'meaning'],
@@ -117,9 +154,10 @@ const guides = {
   '[console](console.md)': ['description'],
 };
 
+/** @type {(field: Field) => string} */
 const guideOf = ({ name }) => {
-  const [setting] = name.split('.');
-  const guide = Object.keys(guides).find((link) => guides[link].includes(setting));
+  const [setting = ''] = name.split('.');
+  const [guide] = Object.entries(guides).find(([, settings]) => settings.includes(setting)) ?? [];
   if (guide === undefined) throw new Error(`The setting "${setting}" needs a guide in this script.`);
   return guide;
 };
@@ -138,6 +176,7 @@ const settingsTable = () =>
     ),
   );
 
+/** @type {(route: contracts.Route) => string} */
 const scopesOf = ({ permission }) => {
   if (permission === 'public') return 'none';
   return permission === 'signed-in' ? 'any' : permission.map(code).join(' or ');
@@ -153,13 +192,17 @@ const callsTable = () =>
     ]),
   );
 
-const keysOf = (schema) => Object.fromEntries(Object.keys(schema.shape).map((key) => [key, true]));
+const addedByGet = z.object(
+  Object.fromEntries(
+    Object.entries(contracts.taskDetail.shape).filter(([name]) => !(name in contracts.task.shape)),
+  ),
+);
 
 const pages = {
   'task-fields.md': {
     enqueue: requestTable(contracts.newTask),
     task: responseTable(contracts.task, (name) => name === 'lease'),
-    detail: responseTable(contracts.taskDetail.omit(keysOf(contracts.task))),
+    detail: responseTable(addedByGet),
     attempt: responseTable(contracts.taskAttempt),
     dequeue: requestTable(contracts.dequeueRequest),
     leased: responseTable(contracts.leasedTask),
@@ -168,7 +211,11 @@ const pages = {
   'rest.md': { calls: callsTable() },
 };
 
-/** The formatter pads the cells of a table. */
+/**
+ * The formatter pads the cells of a table.
+ *
+ * @type {(table: string) => string}
+ */
 const withoutPadding = (table) => table.trim().replaceAll(/ +/g, ' ').replaceAll(/-{3,}/g, '---');
 
 for (const [page, tables] of Object.entries(pages)) {
@@ -179,7 +226,7 @@ for (const [page, tables] of Object.entries(pages)) {
     const [written] = place.exec(text) ?? [];
     if (written === undefined) throw new Error(`${page} has no place for the table "${name}".`);
     if (withoutPadding(written) === withoutPadding(table)) continue;
-    console.log(`${page}: ${name}`);
+    process.stdout.write(`${page}: ${name}\n`);
     text = text.replace(place, () => `\n${table}\n\n`);
   }
   if (!process.argv.includes('--check')) await writeFile(file, text);

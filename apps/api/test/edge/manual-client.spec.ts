@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import type { TaskSummary } from '@spool/contracts';
 import { codeOf } from '../support/manual.js';
 import { setUpSpool } from '../support/spool.js';
 import { setUpTerminal } from '../support/terminal.js';
@@ -6,10 +7,43 @@ import { setUpTerminal } from '../support/terminal.js';
 const spool = setUpSpool();
 const terminal = setUpTerminal(spool);
 
+const tasksOf = async (queue: string): Promise<TaskSummary[]> =>
+  (await spool.call<{ items: TaskSummary[] }>('GET', `/v1/tasks?queue=${queue}`)).body.items.toReversed();
+
+/** Runs the worker of the last example, with a tracer that prints its spans. */
+const tracing = `
+const startActiveSpan = (name: string, { kind }: { kind: SpanKind }, _parent: unknown, run: Function) =>
+  run({ end: () => console.log(name, SpanKind[kind]) });
+Object.assign(tracer, { startActiveSpan });
+const completed = new Promise((resolve) => tracedWorker.on('completed', resolve));
+await tracedWorker.start();
+await completed;
+await tracedWorker.stop();
+`;
+
 describe('The README of the client', () => {
-  it('has an example that waits for a result', async () => {
-    await terminal.save('client.mts', codeOf('libs/client/README.md', 'ts'));
+  it('has examples that print what their comments say, and enqueue what the text says', async () => {
+    const code = codeOf('libs/client/README.md', 'ts');
+    const printed = [...code.matchAll(/console\.log\(.*\); \/\/ (.*)/g)].map(([, line]) => line);
+    await terminal.save('client.mts', code + tracing);
     await terminal.compile('client.mts');
-    expect(await terminal.run('node client.mjs')).toBe('COMPLETED { cents: 500 }\n');
+    expect((await terminal.run('node client.mjs')).split('\n')).toEqual([
+      ...printed,
+      'process mail CONSUMER',
+      '',
+    ]);
+
+    const quotes = await tasksOf('quotes');
+    expect(quotes.filter(({ threadId }) => threadId === 'ann')).toHaveLength(4);
+    expect(quotes.filter(({ joinId }) => joinId !== undefined)).toHaveLength(2);
+    const [charge, ship] = await tasksOf('orders');
+    expect(ship).toMatchObject({ type: 'ship', threadId: 'order-7', followsFrom: charge?.id });
+    expect(await tasksOf('mail')).toMatchObject([
+      { type: 'receipt', state: 'COMPLETED', followsFrom: charge?.id },
+    ]);
+    const lifetimes = (await tasksOf('codes')).map(
+      ({ expiresAt = '', enqueuedAt }) => Date.parse(expiresAt) - Date.parse(enqueuedAt),
+    );
+    expect(lifetimes).toEqual([300_000, 60_000]);
   });
 });
