@@ -180,12 +180,8 @@ const rateArgument = (text: string): Rate | 'none' => {
   return { tasks: Number(tasks), perMs: durationArgument(window), burst: Number(burst) };
 };
 
-const withQueueOptions = (command: Command): Command =>
+const withRetryOptions = (command: Command): Command =>
   command
-    .option(
-      '--config <file>',
-      'a JSON file with settings as in the REST API; other options override the file',
-    )
     .option('--max-attempts <number>', 'the max number of attempts of a task', wholeNumberArgument)
     .addOption(
       new Option('--backoff <type>', 'how the delay between retries grows').choices(['fixed', 'exponential']),
@@ -193,7 +189,15 @@ const withQueueOptions = (command: Command): Command =>
     .option('--backoff-initial <duration>', 'the delay before the first retry', durationArgument)
     .option('--backoff-factor <number>', 'the factor of an exponential delay', numberArgument)
     .option('--backoff-max <duration>', 'the longest delay', durationArgument)
-    .option('--backoff-jitter <number>', 'the random part of the delay, 0 to 1', numberArgument)
+    .option('--backoff-jitter <number>', 'the random part of the delay, 0 to 1', numberArgument);
+
+const withQueueOptions = (command: Command): Command =>
+  withRetryOptions(
+    command.option(
+      '--config <file>',
+      'a JSON file with settings as in the REST API; other options override the file',
+    ),
+  )
     .option('--keepalive-timeout <duration>', 'how long a lease lasts without a keepalive', durationArgument)
     .option(
       '--max-run <duration>',
