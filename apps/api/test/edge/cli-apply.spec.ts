@@ -60,7 +60,18 @@ schedules:
 
 describe('spool apply', () => {
   it('shows, makes and exports queues and schedules, and prunes in an order that Spool accepts', async () => {
-    const created = ['+ queue parked', '+ queue orders', '+ schedule nightly'];
+    const created = [
+      '+ queue parked',
+      '+ queue orders',
+      '    maxAttempts: 3',
+      '    backoff.initialMs: 5000',
+      '    deadLetter.mode: "forward"',
+      '    deadLetter.queue: "parked"',
+      '+ schedule nightly',
+      '    queue: "orders"',
+      '    task: {"type":"report","payload":"(given)"}',
+      '    specs: [{"cron":"*/30 2 * * *","timeZone":"Europe/Berlin"}]',
+    ];
     expect(await apply(shop, '--dry-run')).toEqual({
       code: 0,
       stdout: '3 changes would be applied.\n',

@@ -386,7 +386,15 @@ describe('spool schedules', () => {
     expect(await apply(nightly + yearly, '--dry-run')).toEqual({
       code: 0,
       stdout: '2 changes would be applied.\n',
-      stderr: '+ nightly-report\n+ yearly-report\n',
+      stderr: `+ nightly-report
+    queue: "reports"
+    task: {"type":"report","payload":"(given)"}
+    specs: [{"cron":"30 2 * * *","timeZone":"Europe/Berlin"}]
++ yearly-report
+    queue: "reports"
+    task: {"payload":"(given)"}
+    specs: [{"cron":"@yearly","timeZone":"UTC"}]
+`,
     });
     expect(await names()).toEqual([]);
     expect(await apply(nightly + yearly)).toMatchObject({ code: 2, stdout: '' });

@@ -2,6 +2,7 @@ import { isObject, issueMessage } from '@spool/contracts';
 import type { z } from 'zod';
 import { readSettings, type Path } from '../input/settings.js';
 import { fileError } from '../input/text.js';
+import { findNumberWarning } from '../input/yaml-warnings.js';
 import { parseYaml, type ParsedYaml } from '../input/yaml.js';
 import { findVariableWarning, readSecret, type Environment } from './apply-variables.js';
 import type { Describe } from './changes.js';
@@ -18,11 +19,17 @@ export interface Entry<Settings> {
 /** The other members of a file hold anchors, as in Docker Compose. */
 const isExtension = (name: string): boolean => name.startsWith('x-');
 
+function* numbersIn(value: unknown, path: Path = []): Generator<[Path, number]> {
+  if (typeof value === 'number') yield [path, value];
+  else if (typeof value === 'object' && value !== null)
+    for (const [key, member] of Object.entries(value)) yield* numbersIn(member, [...path, key]);
+}
+
 /** A YAML file with a configuration for each name of its sections. */
 export class ApplyFile {
   /** Every issue of the entries that have been read, with its line. */
   readonly issues: string[] = [];
-  readonly warnings: string[] = [];
+  readonly warnings: string[];
   readonly #members: Readonly<Record<string, unknown>>;
   readonly #yaml: ParsedYaml;
 
@@ -34,7 +41,8 @@ export class ApplyFile {
     private readonly environment: Environment = {},
   ) {
     this.#yaml = parseYaml(text, file);
-    const { value, lineOf } = this.#yaml;
+    const { value, lineOf, warnings } = this.#yaml;
+    this.warnings = [...warnings];
     this.#members = isObject(value) ? value : {};
     const names = Object.keys(this.#members).filter((name) => !isExtension(name));
     const isSection = (name: string): boolean => sections.some((section) => section === name);
@@ -72,7 +80,13 @@ export class ApplyFile {
         const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
         this.issues.push(describe([...issue.path, ...key], issue.message));
       }
-      return parsed.success ? [{ name, settings: parsed.data, describe }] : [];
+      if (!parsed.success) return [];
+      for (const [path, number] of numbersIn(settings)) {
+        const source = this.#yaml.sourceOf([section, name, ...path]) ?? String(number);
+        const warning = findNumberWarning(number, source, path[1] === 'payload');
+        if (warning !== null) this.warnings.push(describe(path, warning));
+      }
+      return [{ name, settings: parsed.data, describe }];
     });
   }
 

@@ -32,11 +32,24 @@ const ordered = (value: unknown): unknown => {
 export const differs = ({ before, after }: Omit<SettingChange, 'name'>): boolean =>
   JSON.stringify(ordered(before)) !== JSON.stringify(ordered(after));
 
+export const withoutDefaults = (settings: object, defaults: object): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(settings).filter(([name, after]) =>
+      differs({ before: Reflect.get(defaults, name), after }),
+    ),
+  );
+
+/** Stands for a secret of the file that Spool does not have, or does not compare. */
+export const givenValue = '(given)';
+
 const signs = { create: '+', replace: '~', delete: '-' } as const;
 
 const textOf = (value: unknown): string => (value === undefined ? 'none' : JSON.stringify(value));
 
 export const linesOf = ({ change, settings }: Change, title: string): string[] => [
   `${signs[change]} ${title}`,
-  ...settings.map(({ name, before, after }) => `    ${name}: ${textOf(before)} -> ${textOf(after)}`),
+  ...settings.map(
+    ({ name, before, after }) =>
+      `    ${name}: ${change === 'create' ? '' : `${textOf(before)} -> `}${textOf(after)}`,
+  ),
 ];

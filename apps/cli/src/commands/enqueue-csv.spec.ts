@@ -77,17 +77,21 @@ describe('CSV as the input of whole tasks', () => {
     expect(await read(text)).toEqual([expected]);
   });
 
-  it.each(['id', 'attempt', 'enqueuedAt'])(
-    'is an export with the column %s, and says what that leaves out',
-    async (mark) => {
-      expect(await read(`${mark},payload,scheduledAt\n1,1,2031-05-06T07:00:00Z`)).toEqual([
-        expect.stringContaining(
-          `ignored: ${mark}, scheduledAt. The column ${mark} marks the file as an export`,
-        ),
-        { payload: 1 },
-      ]);
-    },
-  );
+  it('is an export with the column enqueuedAt, and says what that leaves out', async () => {
+    expect(await read('enqueuedAt,payload,scheduledAt\n1,1,2031-05-06T07:00:00Z')).toEqual([
+      expect.stringContaining(
+        'ignored: enqueuedAt, scheduledAt. The column enqueuedAt marks the file as an export',
+      ),
+      { payload: 1 },
+    ]);
+  });
+
+  it.each(['id', 'ID', 'attempt'])('keeps its times beside a column %s of its own', async (name) => {
+    expect(await read(`${name},payload,scheduledAt\n1,1,2031-05-06T07:00:00Z`)).toEqual([
+      `These columns are ignored: ${name}.`,
+      { payload: 1, scheduledAt: '2031-05-06T07:00:00Z' },
+    ]);
+  });
 
   it('prefers threadId to thread', async () => {
     expect(await read('thread,threadId,payload\na,b,1')).toEqual([

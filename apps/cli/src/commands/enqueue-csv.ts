@@ -10,7 +10,8 @@ import { keptMembers } from './enqueue-task.js';
 type Warn = (message: string) => void;
 
 const taskMembers = Object.keys(newTask.shape);
-const exportMarks = ['id', 'attempt', 'enqueuedAt', 'diedAt'];
+/** Not `id` or `attempt`, which many other files have too. */
+const exportMarks = ['enqueuedAt', 'diedAt'];
 /** The short names count only where the file lacks the member's own name. */
 const shortNames: Readonly<Record<string, string>> = { threadId: 'thread', tags: 'tag' };
 

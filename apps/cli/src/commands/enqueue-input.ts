@@ -64,6 +64,12 @@ export const checkLength = (number: number, characters: number): void => {
   throw new InputError(number, 'It is longer than 4 MiB: is each task on a line of its own?');
 };
 
+/** For a line that cannot be read. A CR does not end a line, because valid JSON may have it as white space. */
+export const findLineEndIssue = (line: string): string | null =>
+  /(?:["\]}\d]|true|false|null)[ \t]*\r\s*["[{\dtfn-]/.test(line)
+    ? 'Lines must end with LF or CR LF, not with CR alone: convert the line ends.'
+    : null;
+
 /** Reads the lines that are not blank. It holds one line at most. */
 export const readLines = (source: AsyncIterable<Uint8Array>): AsyncGenerator<InputItem> =>
   splitLines(decode(source));
@@ -79,6 +85,8 @@ export async function* splitLines(texts: AsyncIterable<string>): AsyncGenerator<
       if (line.trim() !== '') yield { number, text: line };
       number += 1;
     }
+    const issue = incomplete.length > maxItemCharacters ? findLineEndIssue(incomplete) : null;
+    if (issue !== null) throw new InputError(number, issue);
     checkLength(number, incomplete.length);
   }
   if (incomplete.trim() !== '') yield { number, text: incomplete };
@@ -91,6 +99,7 @@ class ArraySplitter {
   #isEscaped = false;
   #hasStarted = false;
   #element = '';
+  #previous = '';
   #line = 1;
   #elementLine = 1;
   number = 1;
@@ -99,7 +108,8 @@ class ArraySplitter {
   *split(text: string): Generator<InputItem> {
     for (const character of text) {
       if (this.#element === '') this.#elementLine = this.#line;
-      if (character === '\n') this.#line += 1;
+      if (character === '\r' || (character === '\n' && this.#previous !== '\r')) this.#line += 1;
+      this.#previous = character;
       if (this.#endsElement(character)) {
         const isEmptyArray = character === ']' && this.#element.trim() === '' && this.number === 1;
         if (!isEmptyArray) yield { number: this.number, text: this.#element, line: this.#elementLine };

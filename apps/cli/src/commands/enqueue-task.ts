@@ -9,8 +9,8 @@ import {
 } from '@spool/contracts';
 import { parseJson } from '../input/json.js';
 import { readMembers, wholeNumbersAsText } from '../input/settings.js';
-import { findTextIssue, lineAt } from '../input/text.js';
-import type { InputItem } from './enqueue-input.js';
+import { findTextIssue, lineAt, lineEnd } from '../input/text.js';
+import { findLineEndIssue, type InputItem } from './enqueue-input.js';
 
 /** How items become tasks. */
 export interface ItemFormat {
@@ -55,10 +55,13 @@ const csvLine = /^(?:"[^"]*"|[^{["/,;\t|][^,;\t|]*)?[,;\t|]|^payload$/i;
 
 /** The issue of a line that is no JSON, with advice where the input seems to have another form. */
 const withAdvice = (issue: string, line: string, { isWholeTask }: ItemFormat): string => {
+  const isCsv = csvLine.test(line.split('\r', 1)[0] ?? '');
+  const lineEndIssue = isCsv ? null : findLineEndIssue(line);
+  if (lineEndIssue !== null) return lineEndIssue;
   if (line.startsWith('[') && !line.endsWith(']'))
     return `${issue} For one JSON array over several lines, use --array.`;
   if (line === '{') return `${issue} Put each value on one line, for example with jq -c.`;
-  if (csvLine.test(line) && issue.startsWith('It is not valid JSON:'))
+  if (isCsv && issue.startsWith('It is not valid JSON:'))
     return isWholeTask
       ? 'It looks like CSV without a column "payload". Add that column, or use --rows in place of --tasks to make each row a payload.'
       : 'It looks like CSV, not JSON. Use --tasks for a file with a column "payload", or --rows to make each row a payload.';
@@ -98,7 +101,11 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
     line: line === undefined ? undefined : line + lineInText - 1,
   });
   const textIssue = findTextIssue(text);
-  if (textIssue !== null) return refuse(textIssue, text.split('\n').findIndex(findTextIssue) + 1);
+  if (textIssue !== null) return refuse(textIssue, text.split(lineEnd).findIndex(findTextIssue) + 1);
+  if (line !== undefined && text.trim() === '')
+    return refuse(
+      'The array has a comma without an element, such as a trailing comma: remove the extra comma.',
+    );
   // Files that were joined have a byte order mark each.
   const parsed = parseJson(text.replace(/^\ufeff/, ''));
   if ('issue' in parsed)

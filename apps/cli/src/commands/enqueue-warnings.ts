@@ -1,10 +1,15 @@
 import { isObject, newTask, type QueueConfiguration } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
+import { numbersSpeltBy } from '../input/number-spellings.js';
+import { RecentMap } from '../recent-map.js';
 import { firstRunOf } from './enqueue-batch.js';
 import type { ValidTask } from './enqueue-task.js';
 
-/** Bounds the memory: the threads that were seen longest ago are forgotten. */
-const rememberedThreads = 100_000;
+/** Bounds the memory: the threads and keys that were seen longest ago are forgotten. */
+const rememberedKeys = 100_000;
+/** Spool compares these as text, and a spreadsheet formats them as numbers. */
+const keyNames = ['threadId', 'limitKey', 'dedupKey'] as const;
+const maxSpellingWarnings = 10;
 /** A warning is not worth a long wait, and a dry run also works without a service. */
 const lookUpMs = 2_000;
 
@@ -12,6 +17,11 @@ const isWholeTask = (payload: unknown): boolean =>
   isObject(payload) &&
   'payload' in payload &&
   ('diedAt' in payload || Object.keys(payload).every((name) => Object.hasOwn(newTask.shape, name)));
+
+interface Spelling {
+  readonly text: string;
+  readonly number: number;
+}
 
 /** How the input is read. */
 export interface Reading {
@@ -24,8 +34,9 @@ export interface Reading {
 export class EnqueueWarnings {
   readonly #printed = new Set<string>();
   readonly #scopes = new Map<string, QueueConfiguration['threadScope'] | null>();
-  #latestRuns = new Map<string, number>();
-  #olderRuns = new Map<string, number>();
+  readonly #latestRuns = new RecentMap<number>(rememberedKeys);
+  readonly #spellings = keyNames.map((name) => ({ name, seen: new RecentMap<Spelling>(rememberedKeys) }));
+  readonly #doubtfulSpellings = new Set<string>();
   #count = 0;
   #arrayLine: number | null = null;
 
@@ -42,7 +53,8 @@ export class EnqueueWarnings {
 
   async see(batch: readonly ValidTask[]): Promise<void> {
     for (const task of batch) {
-      if (!this.reading.isWholeTask) this.#seePayload(task);
+      if (this.reading.isWholeTask) this.#checkSpellings(task);
+      else this.#seePayload(task);
       this.#checkOrder(task);
       const source = task.origin?.queue ?? null;
       if (source !== null && typeof task.task.threadId === 'string') await this.#checkThreads(source);
@@ -69,8 +81,35 @@ export class EnqueueWarnings {
       );
   }
 
+  #checkSpellings({ number, task, hasKeyOfOption }: ValidTask): void {
+    for (const { name, seen } of this.#spellings) {
+      const text = task[name];
+      if (typeof text !== 'string' || (name === 'dedupKey' && hasKeyOfOption)) continue;
+      for (const value of numbersSpeltBy(text)) {
+        const first: Spelling = seen.get(value) ?? { text, number };
+        seen.set(value, first);
+        if (first.text !== text) this.#warnOfSpelling(name, first, { text, number });
+      }
+    }
+  }
+
+  #warnOfSpelling(name: (typeof keyNames)[number], first: Spelling, second: Spelling): void {
+    const kind = `${name} ${second.text}`;
+    if (this.#doubtfulSpellings.has(kind)) return;
+    if (this.#doubtfulSpellings.size === maxSpellingWarnings)
+      return this.warn(
+        `More numbers have several spellings. Only the first ${maxSpellingWarnings} are named.`,
+      );
+    this.#doubtfulSpellings.add(kind);
+    const both = [first, second].map(({ text, number }) => `"${text}" (${this.reading.noun} ${number})`);
+    const effect = name === 'threadId' ? 'threads, whose tasks can overlap' : 'keys';
+    this.warn(
+      `${name} ${both.join(' and ')} look like the same number, but they are different ${effect}. Write each number in one way.`,
+    );
+  }
+
   #latestRunOf(threadId: string): number {
-    return this.#latestRuns.get(threadId) ?? this.#olderRuns.get(threadId) ?? 0;
+    return this.#latestRuns.get(threadId) ?? 0;
   }
 
   #checkOrder(task: ValidTask): void {
@@ -86,9 +125,6 @@ export class EnqueueWarnings {
     const run = firstRunOf(task);
     if (run === null) return;
     this.#latestRuns.set(run.threadId, Math.max(run.ms, this.#latestRunOf(run.threadId)));
-    if (this.#latestRuns.size < rememberedThreads) return;
-    this.#olderRuns = this.#latestRuns;
-    this.#latestRuns = new Map();
   }
 
   async #checkThreads(source: string): Promise<void> {

@@ -1,25 +1,11 @@
-import {
-  hiddenValue,
-  isObject,
-  queueConfiguration,
-  scheduleConfiguration,
-  type Queue,
-  type Schedule,
-} from '@spool/contracts';
+import { hiddenValue, isObject, queueConfiguration, type Queue } from '@spool/contracts';
 import type { Command } from 'commander';
 import { Document, visit } from 'yaml';
 import { readAll, subcommand } from '../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../context.js';
-import { differs } from './changes.js';
+import { withoutDefaults } from './changes.js';
 import { configurationOf } from './queues-apply.js';
-import { hasRedactedValue, settingsOf } from './schedules-file.js';
-
-const withoutDefaults = (settings: object, defaults: object): Record<string, unknown> =>
-  Object.fromEntries(
-    Object.entries(settings).filter(([name, after]) =>
-      differs({ before: Reflect.get(defaults, name), after }),
-    ),
-  );
+import { hasRedactedValue, scheduleEntry, settingsOf } from './schedules-file.js';
 
 const queueDefaults = queueConfiguration.parse({});
 
@@ -35,29 +21,6 @@ const queueEntry = (queue: Queue): Record<string, unknown> => {
     retention: withoutDefaults(retention, queueDefaults.retention),
   };
   return withoutDefaults(short, { ...queueDefaults, backoff: {}, retention: {} });
-};
-
-const {
-  queue: _,
-  task: taskDefaults,
-  specs: __,
-  ...scheduleDefaults
-} = scheduleConfiguration.parse({
-  queue: 'any',
-  task: { payload: null },
-  specs: [{ cron: '@daily' }],
-  paused: false,
-  note: null,
-});
-
-const scheduleEntry = (schedule: Schedule): Record<string, unknown> => {
-  const { queue, task, ...others } = settingsOf(schedule);
-  const { payload, ...attributes } = task;
-  return {
-    queue,
-    task: { ...withoutDefaults(attributes, taskDefaults), payload },
-    ...withoutDefaults(others, scheduleDefaults),
-  };
 };
 
 /** YAML that `parseYaml` reads as the same value. */
@@ -91,7 +54,9 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
     output.warning(`The payload of schedule ${name} has redacted values. ${elsewhere}`);
   const file = {
     queues: Object.fromEntries(queues.map((queue) => [queue.name, queueEntry(queue)])),
-    schedules: Object.fromEntries(schedules.map((schedule) => [schedule.name, scheduleEntry(schedule)])),
+    schedules: Object.fromEntries(
+      schedules.map((schedule) => [schedule.name, scheduleEntry(settingsOf(schedule))]),
+    ),
   };
   await (output.isJson ? output.document(file) : output.write(toYaml(file)));
 };

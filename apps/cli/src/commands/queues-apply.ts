@@ -11,7 +11,7 @@ import {
 import type { CommandContext } from '../context.js';
 import type { ApplyCheck } from './apply-check.js';
 import type { ApplyFile, Entry } from './apply-file.js';
-import { differs, type SettingChange, type Step } from './changes.js';
+import { differs, givenValue, type SettingChange, type Step } from './changes.js';
 
 type WantedQueue = Entry<QueueConfiguration>;
 
@@ -23,9 +23,6 @@ export const configurationOf = (queue: Queue): QueueConfiguration =>
   queueConfiguration.parse(
     Object.fromEntries(Object.entries(queue).filter(([name]) => name in queueConfiguration.shape)),
   );
-
-/** Stands for a secret of the file that Spool does not have, or does not compare. */
-const givenValue = '(given)';
 
 const withoutSecrets = (
   { secret = hiddenValue, ...push }: QueuePushRequest,
@@ -68,6 +65,13 @@ const settingChanges = (
     ...wanted,
     push: wanted.push && withoutSecrets(wanted.push, present.push, unchangedSecrets),
   });
+
+/** The settings of a new queue that differ from their defaults. */
+const newSettingsOf = (wanted: QueueConfiguration): SettingChange[] =>
+  changesAt([], queueConfiguration.parse({}), {
+    ...wanted,
+    push: wanted.push && withoutSecrets(wanted.push, null, []),
+  }).map(({ name, after }) => ({ name, before: undefined, after }));
 
 /** A push without `headers` keeps the stored ones, unlike every other setting that a file lacks. */
 const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
@@ -155,7 +159,8 @@ export class QueueApply {
       queues.check(name, { configuration: withoutDefaultExpiry(wanted), assumedQueues }),
     );
     for (const warning of warnings) check.warn(describe([], warning));
-    const settings = present === undefined ? [] : settingChanges(present, wanted, unchangedSecrets);
+    const settings =
+      present === undefined ? newSettingsOf(wanted) : settingChanges(present, wanted, unchangedSecrets);
     if (present !== undefined && settings.length === 0) return [];
     // The queue is as the difference showed it, or the call is refused.
     const condition =

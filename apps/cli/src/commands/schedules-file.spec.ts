@@ -51,7 +51,7 @@ const namesOf = (current: readonly Schedule[], prune = false, text = file) =>
 
 describe('A file of schedules', () => {
   it('differs from Spool where a schedule is missing, different, or too much', () => {
-    expect(namesOf([])).toEqual(['create nightly-report']);
+    expect(namesOf([])).toEqual(['create nightly-report queue task specs']);
     expect(namesOf([{ ...present, overlap: 'queue', jitterMs: 5 }])).toEqual([
       'replace nightly-report jitterMs overlap',
     ]);

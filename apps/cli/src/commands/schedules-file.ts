@@ -6,7 +6,7 @@ import {
   type ScheduleConfigurationInput,
 } from '@spool/contracts';
 import type { ApplyFile, Entry } from './apply-file.js';
-import { differs, type Change } from './changes.js';
+import { differs, givenValue, withoutDefaults, type Change, type SettingChange } from './changes.js';
 
 /** A schedule of the file. A pause that the file does not mention stays as it is. */
 export type WantedSchedule = Entry<ScheduleConfigurationInput>;
@@ -58,6 +58,41 @@ export const settingsOf = (schedule: Schedule): ScheduleConfigurationInput =>
     scheduleConfiguration.parse(Object.fromEntries(settingNames.map((name) => [name, schedule[name]]))),
   );
 
+const {
+  queue: _,
+  task: taskDefaults,
+  specs: __,
+  ...scheduleDefaults
+} = scheduleConfiguration.parse({
+  queue: 'any',
+  task: { payload: null },
+  specs: [{ cron: '@daily' }],
+  paused: false,
+  note: null,
+});
+
+/** The settings that differ from their defaults. */
+export const scheduleEntry = ({
+  queue,
+  task,
+  ...others
+}: ScheduleConfigurationInput): Record<string, unknown> => {
+  const { payload, ...attributes } = task;
+  return {
+    queue,
+    task: { ...withoutDefaults(attributes, taskDefaults), payload },
+    ...withoutDefaults(others, scheduleDefaults),
+  };
+};
+
+/** Only Spool knows which values of the payload it redacts. */
+const newSettingsOf = (settings: ScheduleConfigurationInput): SettingChange[] =>
+  Object.entries(scheduleEntry({ ...settings, task: { ...settings.task, payload: givenValue } }))
+    .filter(
+      ([name, after]) => after !== undefined && (name !== 'note' || !isNoteIgnored(settings, undefined)),
+    )
+    .map(([name, after]) => ({ name, before: undefined, after }));
+
 /** The changes that give Spool the schedules of the file; without `prune`, other schedules stay. */
 export const changesBetween = (
   wanted: readonly WantedSchedule[],
@@ -68,7 +103,7 @@ export const changesBetween = (
   const names = new Set(wanted.map(({ name }) => name));
   const changed = wanted.flatMap(({ name, settings }): Change[] => {
     const schedule = present.get(name);
-    if (schedule === undefined) return [{ name, change: 'create', settings: [] }];
+    if (schedule === undefined) return [{ name, change: 'create', settings: newSettingsOf(settings) }];
     const before = settingsOf(schedule);
     const different = settingNames
       .filter((setting) => settings[setting] !== undefined)

@@ -53,6 +53,13 @@ const offsetOf = (text: string, message: string): number => {
   return low;
 };
 
+/** The offset of a comma that causes the error at `offset`: before a closing bracket, or behind the whole value. */
+const findTrailingComma = (text: string, offset: number, message: string): number | null => {
+  const [before, rest] = [text.slice(0, offset).trimEnd(), text.slice(offset).trim()];
+  if (before.endsWith(',') && /^[\]}]/.test(rest)) return before.length - 1;
+  return rest === ',' && message.includes('after JSON') ? offset : null;
+};
+
 const stringsAndComments = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
 
 /** The offset of the first comment of a text that is JSON without its comments, or nothing else; otherwise null. */
@@ -84,9 +91,13 @@ export const parseJson = (text: string): ParsedJson => {
         line: lineAt(text, comment),
       };
     const message = messageOf(error);
+    const offset = offsetOf(text, message);
+    const comma = findTrailingComma(text, offset, message);
+    if (comma !== null)
+      return { issue: 'JSON does not allow a trailing comma: remove the comma.', line: lineAt(text, comma) };
     return {
       issue: `It is not valid JSON: ${message.replaceAll(/\s+/g, ' ')}.`,
-      line: lineAt(text, offsetOf(text, message)),
+      line: lineAt(text, offset),
     };
   }
   return findLoss(text) ?? { value };

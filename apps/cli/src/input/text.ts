@@ -80,8 +80,10 @@ export const findTextIssue = (text: string): string | null => {
     : null;
 };
 
+export const lineEnd = /\r\n?|\n/;
+
 /** The number of the line that has an offset, from 1. */
-export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
+export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split(lineEnd).length;
 
 /** The value of a file, and the places of its parts. */
 export interface ParsedFile {
@@ -127,7 +129,7 @@ export const readTextFile = async (file: string): Promise<string> => {
   } catch (error) {
     throw unreadable(file, error);
   }
-  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
+  for (const [index, line] of text.split(lineEnd).entries()) {
     const issue = findTextIssue(line);
     if (issue !== null) throw fileError(file, index + 1, issue);
   }

@@ -14,6 +14,7 @@ import {
 import { messageOf, usageError } from '../errors.js';
 import { findJsonComment } from './json.js';
 import { fileError, lineAt, type ParsedFile } from './text.js';
+import { findCutTexts } from './yaml-warnings.js';
 
 /** Room for a file in which every schedule uses the same anchors, and none for aliases that multiply each other. */
 const maxAliasCount = 100_000;
@@ -65,9 +66,29 @@ const commentIssue = 'YAML comments begin with #: change or remove this comment.
 const commentLine = /^[ \t]*\/[/*]/;
 
 export interface ParsedYaml extends ParsedFile {
-  /** The scalar at a path as it is written; undefined behind an alias or a merge key. */
+  /** The number at a path as it is written. */
   readonly sourceOf: (path: readonly PropertyKey[]) => string | undefined;
+  /** Each has the file and the line. */
+  readonly warnings: readonly string[];
 }
+
+/** Reads a copy with texts for numbers, so that aliases and merge keys lead to them too. */
+const sourcesOf = (document: Document): ParsedYaml['sourceOf'] => {
+  const copy = document.clone();
+  visit(copy, {
+    Scalar: (_, scalar) => {
+      if (typeof scalar.value === 'number') scalar.value = scalar.source;
+    },
+  });
+  const sources: unknown = copy.toJS({ maxAliasCount });
+  return (path) => {
+    const source = path.reduce<unknown>(
+      (part, key): unknown => (part instanceof Object ? Reflect.get(part, key) : undefined),
+      sources,
+    );
+    return typeof source === 'string' ? source : undefined;
+  };
+};
 
 /** Parses YAML with merge keys to the values of JSON. Throws a usage error with the line of anything that would change. */
 export const parseYaml = (written: string, file: string): ParsedYaml => {
@@ -88,7 +109,8 @@ export const parseYaml = (written: string, file: string): ParsedYaml => {
   if (comment !== null) refuse(comment, commentIssue);
   const options = { merge: true, stringKeys: true, resolveKnownTags: false, prettyErrors: false };
   const [document, second] = parseAllDocuments(text, options).filter((one) => !isEmpty(one));
-  if (document === undefined) return { value: null, lineOf: () => 1, sourceOf: () => undefined };
+  if (document === undefined)
+    return { value: null, lineOf: () => 1, sourceOf: () => undefined, warnings: [] };
   const error = document.errors[0] ?? document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED');
   if (error !== undefined) refuseSyntax(error.pos[0], syntaxIssueOf(error));
   if (second !== undefined) refuse(second.range[0], 'A second document begins here: join it with the first.');
@@ -107,11 +129,15 @@ export const parseYaml = (written: string, file: string): ParsedYaml => {
   });
   try {
     const value: unknown = document.toJS({ maxAliasCount });
-    const sourceOf = (path: readonly PropertyKey[]): string | undefined => {
-      const node = document.getIn(path, true);
-      return isScalar(node) ? node.source : undefined;
+    const warnings = findCutTexts(document, text).map(
+      ({ offset, message }) => `${file}: line ${lineAt(text, offset)}: ${message}`,
+    );
+    return {
+      value,
+      lineOf: (path) => lineAt(text, offsetOf(document, path)),
+      sourceOf: sourcesOf(document),
+      warnings,
     };
-    return { value, lineOf: (path) => lineAt(text, offsetOf(document, path)), sourceOf };
   } catch (cause) {
     throw usageError(`${file}: ${messageOf(cause)}.`);
   }

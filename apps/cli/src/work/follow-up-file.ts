@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { FollowUpRefusedError, type FollowUp, type WorkerTask } from '@spool/client';
 import { followUp } from '@spool/contracts';
-import { InputError, readLines } from '../commands/enqueue-input.js';
+import { findLineEndIssue, InputError, readLines } from '../commands/enqueue-input.js';
 import { messageOf } from '../errors.js';
 import { parseTaskText } from '../input/task-text.js';
 
@@ -29,7 +29,7 @@ export class FollowUpFile {
       for await (const { number, text } of readLines(createReadStream(this.path))) {
         line = number;
         const parsed = parseTaskText(followUp, text);
-        if ('issue' in parsed) throw new InputError(number, parsed.issue);
+        if ('issue' in parsed) throw new InputError(number, findLineEndIssue(text) ?? parsed.issue);
         // The service takes a null as a member that is not set.
         task.followUp(parsed.task as FollowUp);
       }
