@@ -62,14 +62,24 @@ const checkOf = (released: Declarations, entry: string, currentFile: string): st
   const names = [...text.matchAll(/^export (?:type )?\{(.*?)\}|^export (?:declare )?\w+ (\w+)/gm)].flatMap(
     ([, list, name]) => (list ?? name ?? '').match(/\w+(?= *(,|$))/g) ?? [],
   );
+  const everything = Object.values(released.files).join('\n');
+  const gains = names
+    .filter((name) => new RegExp(`^export (?:interface|type) ${name}(?: |<\\w+ = )`, 'm').test(everything))
+    .filter(
+      (name) => !new RegExp(`^export (?:interface|type) ${name}<\\w+(?:[>,]| extends)`, 'm').test(everything),
+    )
+    .map((name) => `| \`.${name}\${Gains<released.${name}, current.${name}>}\``);
   return `
     import type * as released from './released/${file}';
     import type * as current from './current/${currentFile}';
-    import type { Breaks } from './type-breaks.js';
+    import type { Breaks, Gains } from './type-breaks.js';
     export type { ${names.join(', ')} } from './current/${currentFile}';
-    declare const breaks: \`BREAK ${entry}\${Breaks<typeof released, typeof current>}\`;
+    declare const breaks: \`BREAK ${entry}\${Breaks<typeof released, typeof current> ${gains.join(' ')}}\`;
     export const none: [never] = [breaks];`;
 };
+
+const markInstances = (text: string): string =>
+  text.replaceAll(/^(?:export )?declare (?:abstract )?class .*\{$/gm, '$&\nreadonly isInstance?: true;');
 
 const compile = (folder: string): Promise<string> =>
   new Promise((resolve, reject) => {
@@ -88,7 +98,7 @@ export const declarationBreaks = async (released: Declarations, current: Declara
   };
   try {
     for (const [side, { files }] of Object.entries({ released, current }))
-      for (const [file, text] of Object.entries(files)) await write(`${side}/${file}`, text);
+      for (const [file, text] of Object.entries(files)) await write(`${side}/${file}`, markInstances(text));
     for (const [index, entry] of Object.keys(released.entries).entries())
       await write(`check-${index}.ts`, checkOf(released, entry, current.entries[entry] ?? entry));
     const compilerOptions = { noEmit: true, noErrorTruncation: true, types: ['node'], customConditions: [] };

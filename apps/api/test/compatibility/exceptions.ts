@@ -88,6 +88,13 @@ const exceptions: readonly Exception[] = [
     reason: 'A problem’s message is a sentence for people. Programs read its kind and its numbers.',
   },
   {
+    releases: ['1949d6b', '465b791', 'ec917450'],
+    guard: 'declarations',
+    matches: / gains the required member /,
+    reason:
+      'Programs of 0.3.0 read these members without a check, so they cannot become optional. The recording of 0.3.0 refuses any further one.',
+  },
+  {
     releases: ['465b791'],
     guard: 'commands',
     matches: /^spool -V is removed$/,

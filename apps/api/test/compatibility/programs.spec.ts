@@ -91,3 +91,36 @@ describe.each(readReleases())(
     });
   },
 );
+
+describe('The guard of types', () => {
+  const declarationsWith = (member: string) => ({
+    entries: { library: 'index.js' },
+    files: {
+      'index.d.ts': [
+        `export interface Task<Payload = unknown> { payload: Payload; ${member} }`,
+        `export type Unreached = { nested: { id: string; ${member} }[] };`,
+        `export declare class Service {\nread(): Promise<{ id: string; ${member} }>; ${member} }`,
+      ].join('\n'),
+    },
+  });
+
+  it.each(['added: string', 'added(): void'])('refuses %s in data, but not in a class', async (member) => {
+    expect((await declarationBreaks(declarationsWith(''), declarationsWith(member))).toSorted()).toEqual(
+      ['Service().read()', 'Task', 'Unreached.nested[]'].map(
+        (place) => `library.${place} gains the required member added`,
+      ),
+    );
+  });
+
+  it('accepts an optional member', async () => {
+    expect(await declarationBreaks(declarationsWith(''), declarationsWith('added?: string'))).toEqual([]);
+  });
+
+  it('finds the members that 0.3.0 added to the data of 0.2.0', async () => {
+    const [released, next] = readReleases().filter(({ name }) => ['ec917450', '0.3.0'].includes(name));
+    const breaks = await declarationBreaks(released.declarations, next.declarations);
+    expect(new Set(breaks.map((text) => text.split(' ').at(-1)))).toEqual(
+      new Set(['followUp', 'ttlMs', 'onExpiry', 'previousUntil']),
+    );
+  });
+});

@@ -79,7 +79,13 @@ type AlternativeBreaks<
     ? ' has another type'
     : Best<Current extends unknown ? [ObjectBreaks<Released, Current, Flow, Depth>] : never>
   : never;
-type Best<Results extends [unknown]> = [Extract<Results, [never]>] extends [never] ? Results[0] : never;
+/** An alternative that only gains members is the counterpart. The gains of the others mean nothing. */
+type Best<Results extends [unknown]> = [Extract<Results, [never]>] extends [never]
+  ? [Extract<Results, [Gain]>] extends [never]
+    ? Exclude<Results[0], Gain>
+    : Extract<Results, [Gain]>[0]
+  : never;
+type Gain = `${string} gains the required member ${string}`;
 
 type ObjectBreaks<Released, Current, Flow extends Direction, Depth extends unknown[]> = [
   Released,
@@ -125,4 +131,19 @@ type MemberBreaks<Released, Current, Flow extends Direction, Depth extends unkno
         ? Prefixed<`.${string extends Key ? '*' : Key}`, Breaks<Released[Key], Current[Key], Flow, Depth>>
         : `.${string extends Key ? '*' : Key} is removed`;
     }[Exclude<keyof Released & string, 'prototype'>]
-  | (Flow extends 'in' ? Prefixed<' requires ', Exclude<RequiredKeys<Current>, keyof Released>> : never);
+  | (Flow extends 'in'
+      ? Prefixed<' requires ', Exclude<RequiredKeys<Current>, keyof Released>>
+      : GainedMembers<Released, Current, Depth>);
+
+/**
+ * Tests build the data that a program receives, such as the task of a handler, so a new required member breaks them.
+ * Only the package builds modules, classes and their instances, which `declarations.ts` marks.
+ */
+type GainedMembers<Released, Current, Depth extends unknown[]> = Depth['length'] extends 1
+  ? never
+  : [Extract<keyof Current, 'isInstance' | 'prototype' | 'then'>] extends [never]
+    ? Prefixed<' gains the required member ', Exclude<RequiredKeys<Current>, RequiredKeys<Released>>>
+    : never;
+
+/** For a type that is known only by its name, so that its direction is unknown. */
+export type Gains<Released, Current> = Extract<Breaks<Released, Current, 'out', [0, 0, 0]>, Gain>;
