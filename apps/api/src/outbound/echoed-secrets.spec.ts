@@ -35,3 +35,33 @@ describe('A response', () => {
     expect(shown('{"env":"prod","by":"Bearer ey.J9"}', 'result')).toBe('{"env":"prod","by":"(hidden)"}');
   });
 });
+
+describe('A result', () => {
+  const echoes = new EchoedSecrets(['12345678', 'nightly-key', 'ends-with\\', '4711,4712', 'say "päss"']);
+  const hidden = (text: string): string => echoes.removeFrom(Buffer.from(text), 'result').toString();
+
+  it.each([
+    ['{"account":12345678,"next":1}', { account: '(hidden)', next: 1 }],
+    ['12345678', '(hidden)'],
+    ['[-12345678.5, 0.12345678e3]', ['-(hidden).5', '0.(hidden)e3']],
+    ['[1,4711,4712,2]', [1, '(hidden)', '(hidden)', 2]],
+    [String.raw`["\nightly-key", "å"]`, ['(hidden)', 'å']],
+    [String.raw`["å ends-with\\", "\u006eightly-key"]`, ['å (hidden)', '(hidden)']],
+    [String.raw`["ends-with\"", 1]`, ['(hidden)', 1]],
+    [JSON.stringify([JSON.stringify({ key: 'say "päss"' })]), ['{"key":"(hidden)"}']],
+    ['{"12345678":1,"nightly-key" :2}', { '(hidden)': 1, '(hidden) 2': 2 }],
+    ['{"12345678":1,"(hidden)":2}', { '(hidden) 2': 1, '(hidden)': 2 }],
+    ['[{"12345678":1},{"12345678":2}]', [{ '(hidden)': 1 }, { '(hidden)': 2 }]],
+  ])('stays JSON without its secrets: %s', (text, expected) => {
+    expect(JSON.parse(hidden(text))).toEqual(expected);
+  });
+
+  it('keeps the spelling of everything else', () => {
+    const others = String.raw`1.0, 9007199254740993, "\u00e5 \ud800 å", null`;
+    expect(hidden(`[ "12345678", ${others} ]`)).toBe(`[ "(hidden)", ${others} ]`);
+  });
+
+  it('loses its secrets where it is not JSON', () => {
+    expect(hidden('OK 12345678')).toBe('OK (hidden)');
+  });
+});

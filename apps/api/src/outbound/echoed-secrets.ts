@@ -1,6 +1,6 @@
 /** Removes the secrets of a request from its response. Redirects, error pages and debuggers repeat them. */
 import { unescape } from 'node:querystring';
-import { hiddenValue } from '@spool/contracts';
+import { hideInJson, hideInText, isJson } from './hide-secrets.js';
 
 /** A shorter value is no secret, and hiding it would garble the text. A result is data, so it gets more care. */
 const minLength = { error: 4, result: 8 } as const;
@@ -78,11 +78,11 @@ export class EchoedSecrets {
 
   removeFrom(body: Buffer, use: keyof typeof minLength): Buffer {
     if (this.patterns.length === 0 || body.length === 0) return body;
-    // No text has this character in Latin-1, so no later pattern matches within a mark.
-    const mark = '\uFFFF';
-    let text = body.toString('latin1');
-    for (const { length, pattern } of this.patterns)
-      if (length >= minLength[use]) text = text.replace(pattern, mark);
-    return Buffer.from(text.replaceAll(/\uFFFF+/g, hiddenValue), 'latin1');
+    const patterns = this.patterns.flatMap(({ length, pattern }) =>
+      length >= minLength[use] ? pattern : [],
+    );
+    const text = body.toString('latin1');
+    const hide = use === 'result' && isJson(text) ? hideInJson : hideInText;
+    return Buffer.from(hide(text, patterns), 'latin1');
   }
 }

@@ -1,0 +1,70 @@
+/** Hides secrets in a text, so that JSON stays JSON. The texts are UTF-8 read as Latin-1, as the patterns expect. */
+import { hiddenValue } from '@spool/contracts';
+
+/** A string, a number or a word of valid JSON. A key includes its colon. */
+const tokens = /("[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+)(\s*:)?/g;
+
+const textOf = (token: string): string =>
+  token.startsWith('"') ? String(JSON.parse(Buffer.from(token, 'latin1').toString())) : token;
+
+const tokenOf = (text: string): string => Buffer.from(JSON.stringify(text)).toString('latin1');
+
+export const isJson = (text: string): boolean => {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+/** Replaces tokens with strings; null keeps one. Keys stay distinct, since a result with a repeated key is refused. */
+const replaceTokens = (json: string, replace: (token: string, at: number) => string | null): string => {
+  const keys = new Set<string>();
+  for (const [, token = '', colon] of json.matchAll(tokens)) if (colon !== undefined) keys.add(textOf(token));
+  const renamed = new Map<string, string>();
+  let number = 1;
+  const rename = (token: string, text: string): string => {
+    let key = text;
+    while (keys.has(key)) key = `${text} ${(number += 1)}`;
+    keys.add(key);
+    renamed.set(token, key);
+    return key;
+  };
+  return json.replaceAll(tokens, (whole, token: string, colon: string | undefined, at: number) => {
+    const text = replace(token, at);
+    if (text === null) return whole;
+    return colon === undefined ? tokenOf(text) : tokenOf(renamed.get(token) ?? rename(token, text)) + colon;
+  });
+};
+
+/** Replaces what the patterns match in any text. */
+export const hideInText = (text: string, patterns: readonly RegExp[]): string => {
+  // No text has this character in Latin-1, so no later pattern matches within a mark.
+  const marked = patterns.reduce((rest, pattern) => rest.replace(pattern, '\uFFFF'), text);
+  return marked.replaceAll(/\uFFFF+/g, hiddenValue);
+};
+
+/** A secret that spans several values, or begins or ends within an escape, takes the whole of each value with it. */
+const hideAcrossTokens = (json: string, patterns: readonly RegExp[]): string => {
+  const isSecret = new Uint8Array(json.length);
+  for (const pattern of patterns)
+    for (const { index, 0: match } of json.matchAll(pattern)) isSecret.fill(1, index, index + match.length);
+  if (!isSecret.includes(1)) return json;
+  return replaceTokens(json, ({ length }, at) =>
+    isSecret.subarray(at, at + length).includes(1) ? hiddenValue : null,
+  );
+};
+
+/** A number with a secret in it becomes a string. Every other value keeps its spelling. */
+export const hideInJson = (json: string, patterns: readonly RegExp[]): string => {
+  const hasPlainSecret = patterns.some((pattern) => json.search(pattern) >= 0);
+  if (!hasPlainSecret && !json.includes('\\')) return json;
+  const hidden = replaceTokens(json, (token) => {
+    if (!hasPlainSecret && !token.includes('\\')) return null;
+    const text = Buffer.from(textOf(token)).toString('latin1');
+    const shown = hideInText(text, patterns);
+    return shown === text ? null : Buffer.from(shown, 'latin1').toString();
+  });
+  return hideAcrossTokens(hidden, patterns);
+};
