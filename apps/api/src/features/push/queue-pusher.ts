@@ -43,7 +43,10 @@ const sleep = (ms: number, signal: AbortSignal): Promise<void> =>
 
 /** Works one queue on this replica. Each slot is a worker of its own, and their calls share transactions. */
 export class QueuePusher implements SlotHost {
-  private readonly slots = new Map<number, Promise<void>>();
+  private readonly slots = new Set<Promise<void>>();
+  /** The slots that may send a request. The others only have a report left to make. */
+  private activeSlots = 0;
+  /** The waits that a change of the queue, a rest or a stop ends early. */
   private readonly waiting = new Set<AbortController>();
   /** Leases that wait for a handler which may still run, and have given their slots back. */
   private readonly parked = new Set<Promise<void>>();
@@ -66,7 +69,7 @@ export class QueuePusher implements SlotHost {
     private readonly parts: PusherParts,
     private receiver: Receiver,
   ) {
-    setMaxListeners(0, this.stopping.signal, this.abandoned);
+    setMaxListeners(0, this.abandoned);
     this.use(receiver);
   }
 
@@ -85,7 +88,7 @@ export class QueuePusher implements SlotHost {
     this.stopping.abort();
     for (const call of this.waiting) call.abort();
     this.resting?.abort();
-    await Promise.all(this.slots.values());
+    await Promise.all(this.slots);
     await Promise.all(this.parked);
     this.receiver.endpoint.close();
   }
@@ -96,7 +99,9 @@ export class QueuePusher implements SlotHost {
     for (const { endpoint } of this.sending.values()) endpoint.close();
   }
 
-  async receiverFor({ queueVersion }: ClaimedTask): Promise<Receiver | null> {
+  async receiverFor({ attributes, queueVersion }: ClaimedTask): Promise<Receiver | null> {
+    // Slots dequeue by name, and a new queue can have the name of a deleted one.
+    if ('queueId' in attributes && attributes.queueId !== this.receiver.queue.id) void this.stop();
     try {
       await this.follow(queueVersion);
       return this.isStopped ? null : this.receiver;
@@ -107,7 +112,7 @@ export class QueuePusher implements SlotHost {
   }
 
   mayContinue(): boolean {
-    return !this.isStopped && !this.isHeldUp;
+    return !this.isStopped && !this.isHeldUp && !this.hasSurplus;
   }
 
   async deliver(receiver: Receiver, task: ClaimedTask): Promise<DeliveryOutcome> {
@@ -157,6 +162,11 @@ export class QueuePusher implements SlotHost {
     return this.refused !== null || this.resting !== null;
   }
 
+  /** After the concurrency was lowered, each slot that becomes free ends, until few enough are left. */
+  private get hasSurplus(): boolean {
+    return this.activeSlots > this.receiver.push.concurrency;
+  }
+
   private async read(): Promise<void> {
     const receiver = await this.parts.readReceiver(this.name).catch(nullIfUnreadable);
     const isSameQueue = receiver?.queue.id === this.receiver.queue.id;
@@ -169,9 +179,12 @@ export class QueuePusher implements SlotHost {
   private use(receiver: Receiver): void {
     this.receiver = receiver;
     this.resting?.abort();
+    for (const call of this.waiting) call.abort();
     this.awaitAllowed(null);
-    for (let place = 0; place < receiver.push.concurrency; place += 1)
-      if (!this.slots.has(place)) this.slots.set(place, this.work(place));
+    for (let count = this.activeSlots; count < receiver.push.concurrency; count += 1) {
+      const slot = this.work().finally(() => this.slots.delete(slot));
+      this.slots.add(slot);
+    }
   }
 
   /** Takes no tasks while the guard refuses the address, and keeps the problem up to date. */
@@ -181,7 +194,7 @@ export class QueuePusher implements SlotHost {
       if (reason !== null) this.parts.logger.warn({ queue: this.name, reason }, 'a push address is refused');
       while (reason !== null && !this.isStopped) {
         await this.parts.noteRefusal(this.receiver.queue.id, reason).catch(() => undefined);
-        await sleep(betweenChecksMs, this.stopping.signal);
+        if (!this.isStopped) await this.interruptibly((signal) => sleep(betweenChecksMs, signal));
         reason = await this.receiver.endpoint.refusal();
       }
     };
@@ -197,14 +210,20 @@ export class QueuePusher implements SlotHost {
     for (const call of this.waiting) call.abort();
   }
 
-  private async work(place: number): Promise<void> {
+  private async work(): Promise<void> {
+    this.activeSlots += 1;
+    let isActive = true;
     let report = emptyReport;
     let leaseEndsAtMs = 0;
     for (;;) {
       const hasReport =
         report.complete.length + report.fail.length > 0 && performance.now() < leaseEndsAtMs + waitMs;
       if (!hasReport && this.isHeldUp) await Promise.all([this.refused, this.rested]);
-      const mayTake = this.mayContinue() && place < this.receiver.push.concurrency;
+      if (isActive && this.hasSurplus) {
+        isActive = false;
+        this.activeSlots -= 1;
+      }
+      const mayTake = isActive && this.mayContinue();
       if (this.abandoned.aborted || (!hasReport && !mayTake && !this.isHeldUp)) break;
       try {
         const task = await this.exchange(hasReport ? report : emptyReport, mayTake);
@@ -215,7 +234,6 @@ export class QueuePusher implements SlotHost {
         await this.recover(error);
       }
     }
-    this.slots.delete(place);
   }
 
   /**
@@ -257,10 +275,14 @@ export class QueuePusher implements SlotHost {
       running: [],
       dequeue: mayTake ? dequeue : undefined,
     };
+    return (await this.interruptibly((signal) => this.parts.exchange(this.name, request, signal))).tasks[0];
+  }
+
+  private async interruptibly<Result>(wait: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     const call = new AbortController();
     this.waiting.add(call);
     try {
-      return (await this.parts.exchange(this.name, request, call.signal)).tasks[0];
+      return await wait(call.signal);
     } finally {
       this.waiting.delete(call);
     }
