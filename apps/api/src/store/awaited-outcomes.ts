@@ -7,6 +7,7 @@ import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.j
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
 const markById = 'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.awaited = 1 WHERE t.id IN (?)';
+const selectMark = 'SELECT queue_id, awaited FROM tasks WHERE id = ?';
 const copyLiveToOutcomes = `
   INSERT INTO awaited_endings (id, expires_at, record, payload, result)
   SELECT /* any order */ t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record, t.payload, j.result
@@ -22,7 +23,16 @@ const deleteOutcomes = deletionById('awaited_endings');
 export const mayLoseOutcomes = ({ configuration: { retention, deadLetter } }: QueueRecord): boolean =>
   deadLetter.mode === 'discard' || Math.min(retention.completedMs, retention.deadMs) < limits.awaitedEndingMs;
 
-/** Marks live tasks as awaited: the transaction that ends one keeps its outcome. */
+/** The queue of a live task, and whether the task is marked as awaited; null for any other task. */
+export const readAwaitedMark = async (
+  sql: Sql,
+  id: string,
+): Promise<{ readonly queueId: number; readonly isAwaited: boolean } | null> => {
+  const [row] = await sql.rows<{ queue_id: number; awaited: number }>(selectMark, [BigInt(id)]);
+  return row === undefined ? null : { queueId: row.queue_id, isAwaited: row.awaited === 1 };
+};
+
+/** Marks live tasks as awaited, whatever their queue retains: the settings can change, and a task can be moved. */
 export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };

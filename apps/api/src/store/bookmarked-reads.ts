@@ -27,8 +27,8 @@ const selectWaitAtBookmark = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at FROM tasks FORCE INDEX (tasks_ready)
     WHERE queue_id = ? AND ${inMainLane} AND ${isDueSoon} AND ${isAtBookmark}
-    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits
-  FROM queues q WHERE q.id = ? AND q.paused = 0`;
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
+  FROM queues q WHERE q.id = ?`;
 
 /** How long the server takes for the read of a claim that has no bookmark. */
 export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<number> =>

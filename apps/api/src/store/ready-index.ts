@@ -135,8 +135,8 @@ const markClaimedById = `
 const selectWait = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at ${fromMainLane} AND ${isDueSoon}
-    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits
-  FROM queues q WHERE q.id = ? AND q.paused = 0`;
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
+  FROM queues q WHERE q.id = ?`;
 const selectFirstFromPriority = `
   (SELECT queue_id, ${positionColumns} ${fromMainLane} AND ${isDue} AND ready_priority >= ?
     ORDER BY ${positionColumns} LIMIT 1)
@@ -312,20 +312,26 @@ export interface QueueWait {
   /** The time until a task of the main lane is due: 0 when one is, Infinity when none is soon. */
   readonly waitMs: number;
   readonly hasHadLimits: boolean;
+  readonly isPaused: boolean;
+  readonly version: number;
 }
 
 export interface WaitRow {
   queue_id: number;
   wait_ms: string | number | null;
   had_limits: number;
+  paused: number;
+  version: number;
 }
 
 export const waitOf = (row: WaitRow): QueueWait => ({
   waitMs: Math.max(0, Number(row.wait_ms ?? Infinity)),
   hasHadLimits: row.had_limits === 1,
+  isPaused: row.paused === 1,
+  version: row.version,
 });
 
-/** Looks `aheadMs` into the main lanes of queues; without paused ones. */
+/** Looks `aheadMs` into the main lanes of queues. A deleted queue is missing. */
 export const readWaits = async (
   sql: Sql,
   queueIds: readonly number[],

@@ -4,7 +4,7 @@ import { deduplicate } from '@spool/thread-engine';
 import { coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { markAwaited, mayLoseOutcomes } from '../../store/awaited-outcomes.js';
+import { markAwaited } from '../../store/awaited-outcomes.js';
 import { storeFollowUpIds } from '../../store/follow-up-ids.js';
 import { hasReserved } from '../../store/leases.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
@@ -169,8 +169,7 @@ const insertFollowUps = async (
       queue,
       tasks.filter(({ dedup }) => dedup !== null),
     );
-    if (mayLoseOutcomes(queue))
-      markAwaited(transaction.sql, idsOf(tasks.filter(({ task }) => task.awaited === true)));
+    markAwaited(transaction.sql, idsOf(tasks.filter(({ task }) => task.awaited === true)));
   }
   transaction.followUps += fresh.length;
   return {

@@ -3,7 +3,7 @@ import type { DeadLetterRecord } from '@spool/contracts';
 import { decideForward, rankOf } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import { type AwaitedOutcome, insertAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { type AwaitedOutcome, insertAwaitedOutcomes, mayLoseOutcomes } from '../../store/awaited-outcomes.js';
 import { insertDead } from '../../store/dead-tasks.js';
 import { deleteChecks } from '../../store/expiry-checks.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../../store/failed-attempts.js';
@@ -153,10 +153,10 @@ export const insertCompletions = async ({ transaction: { sql }, locked, changes 
   );
 };
 
-/** Keeps the outcomes that reads wait for, whatever the queues retain. Other tasks cost no statement. */
+/** Keeps the outcomes that reads wait for, where their queues may not. Other tasks cost no statement. */
 export const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
   const awaited = changes
-    .filter(({ task }) => task.isAwaited)
+    .filter(({ task, queue }) => task.isAwaited && mayLoseOutcomes(queue))
     .flatMap((change): AwaitedOutcome[] => {
       const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, error: null };
       if (change.kind === 'completed') return [{ ...ended, state: 'COMPLETED', result: change.result }];

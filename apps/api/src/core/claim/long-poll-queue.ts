@@ -88,6 +88,8 @@ const longestRestMs = 5_000;
 export class LongPollQueue {
   /** The queue's id, once a transaction has read it. */
   queueId: number | null = null;
+  /** The version of the queue that the last transaction read. */
+  queueVersion: number | null = null;
   /** The queue's name while it has a limit of tasks in progress: its callers may be waiting for a slot. */
   slotsOf: string | null = null;
   private readonly waiters = new Set<Waiter>();
@@ -197,6 +199,7 @@ export class LongPollQueue {
     { queue, shares, isUnfinished, retryInMs }: ClaimResult,
   ): void {
     this.queueId = queue?.id ?? null;
+    this.queueVersion = queue?.version ?? null;
     this.slotsOf = queue !== null && hasSlots(queue) ? queue.name : null;
     const served = batch.filter((waiter, index) => {
       const share = queue === null ? null : (shares[index] ?? []);

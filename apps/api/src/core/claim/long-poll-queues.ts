@@ -116,7 +116,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.timer = setTimeout(() => void this.search(), delayMs);
   }
 
-  /** Polls the queues with callers and a ready task. */
+  /** Polls the queues with callers that have a ready task, or were changed or deleted since their last claim. */
   private async search(): Promise<void> {
     this.timer = undefined;
     const waiting = this.queues().filter(({ waitingCount }) => waitingCount > 0);
@@ -126,6 +126,8 @@ export class LongPollQueues implements OnApplicationShutdown {
     let nextMs = pollEveryMs;
     try {
       const found = await this.readWaits(queueIds);
+      for (const queue of waiting)
+        if (queue.queueId !== null && found.get(queue.queueId)?.version !== queue.queueVersion) queue.poll();
       const waits = await this.withinLimits(waiting, found);
       for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
       const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
@@ -161,8 +163,9 @@ export class LongPollQueues implements OnApplicationShutdown {
     waiting: readonly LongPollQueue[],
     found: ReadonlyMap<number, QueueWait>,
   ): Promise<Map<number, number>> {
-    const waits = new Map([...found].map(([id, { waitMs }]) => [id, waitMs]));
-    const limitedIds = [...found].filter(([, { hasHadLimits }]) => hasHadLimits).map(([id]) => id);
+    const running = [...found].filter(([, { isPaused }]) => !isPaused);
+    const waits = new Map(running.map(([id, { waitMs }]) => [id, waitMs]));
+    const limitedIds = running.filter(([, { hasHadLimits }]) => hasHadLimits).map(([id]) => id);
     if (limitedIds.length === 0) return waits;
     const lookInto = async (sql: Sql, queue: QueueRecord): Promise<void> => {
       const callers = waiting.filter(({ queueId, isResting }) => queueId === queue.id && !isResting);

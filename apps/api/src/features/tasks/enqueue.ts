@@ -20,7 +20,7 @@ import { idsOf } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { markAwaited, mayLoseOutcomes } from '../../store/awaited-outcomes.js';
+import { markAwaited } from '../../store/awaited-outcomes.js';
 import { markChanged } from '../../store/changes.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
 import type { InsertedIds } from '../../store/task-inserts.js';
@@ -105,7 +105,7 @@ const recordIds = async (
     ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placed, index).row })),
   ];
   openWindows(sql, queue, stored);
-  if (mayLoseOutcomes(queue)) markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
+  markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
   if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
   const repeatedIds = sources.filter(({ kind }) => kind !== 'new').map((source) => idOf(source, ids));
   const repeated = await readRepeated(sql, queue.name, repeatedIds);

@@ -9,7 +9,7 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { markAwaited, mayLoseOutcomes, readAwaitedOutcome } from '../../store/awaited-outcomes.js';
+import { markAwaited, readAwaitedMark, readAwaitedOutcome } from '../../store/awaited-outcomes.js';
 import { readVisibleQueues } from '../../store/queues.js';
 import { locateTasks } from '../../store/tasks.js';
 import { TasksService } from './tasks.service.js';
@@ -117,12 +117,14 @@ export class TaskWaitService {
 
   /** Ensures that the outcome of a live task can be read. Returns false where the caller sees no such live task. */
   private async prepareWait(id: string, caller: Caller): Promise<boolean> {
-    const [queue] = await this.database.read(async (sql) => {
-      const queueIds = (await locateTasks(sql, [id])).map(({ queueId }) => queueId);
-      return (await readVisibleQueues(sql, queueIds, caller)).values();
+    const mark = await this.database.read(async (sql) => {
+      const found = await readAwaitedMark(sql, id);
+      return found !== null && (await readVisibleQueues(sql, [found.queueId], caller)).size > 0
+        ? found
+        : null;
     });
-    if (queue === undefined) return false;
-    if (mayLoseOutcomes(queue)) await this.database.write(async (sql) => markAwaited(sql, [id]));
+    if (mark === null) return false;
+    if (!mark.isAwaited) await this.database.write(async (sql) => markAwaited(sql, [id]));
     return true;
   }
 
