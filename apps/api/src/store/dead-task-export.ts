@@ -9,7 +9,7 @@ import {
 } from './dead-task-search.js';
 import { readDeadPayloads } from './dead-tasks.js';
 import { type FailedAttempt, readFailedAttemptsOfTasks } from './failed-attempts.js';
-import { firstTokenOfDead } from './first-runs.js';
+import { firstRunColumns, withFirstTokens } from './first-runs.js';
 import { type Condition, hexOrNull, idValues, type Prepared, valuesOf, whereOf } from './sql.js';
 import { selectView, type TaskRecord, type TaskViewRow, toRecords } from './task-views.js';
 
@@ -130,9 +130,11 @@ export const readThreadTasks = async (
   range: ExportedRange,
   threadKeys: readonly string[],
 ): Promise<(SizedTask & FirstRun & { readonly threadKey: string })[]> => {
-  const [from, parameters] = inThreads(range, threadKeys);
+  const [from, values] = inThreads(range, threadKeys);
+  const dead: Prepared = [`SELECT ${firstRunColumns}, t.died_at, t.payload_bytes ${from}`, values];
+  const [select, parameters] = await withFirstTokens(sql, dead, ['died_at', 'payload_bytes']);
   const rows = await sql.rows<SizedRow & { thread_key: Buffer; first_token: string | null }>(
-    `SELECT ${sizedColumns}, ${firstTokenOfDead} AS first_token ${from}`,
+    `SELECT ${sizedColumns}, t.first_token FROM (${select}) t`,
     parameters,
   );
   return rows.map((row) => ({

@@ -2,7 +2,7 @@
 import type { OperationPreview } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
-import { byFirstRun, firstTokenOfDead } from './first-runs.js';
+import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
 import { isDeadTaskTaken, type OperationSelection, subjectsOf } from './operation-subjects.js';
 import type { Prepared } from './sql.js';
 
@@ -15,7 +15,7 @@ const inCoveredQueues = ({ coveredQueueIds }: OperationSelection) =>
   deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
 
 /** The `id` of the earliest task that stays dead, for each thread in which a restart passes one. */
-const passedByRestart = (selection: OperationSelection): Prepared => {
+const passedByRestart = async (sql: Sql, selection: OperationSelection): Promise<Prepared> => {
   const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
   const covered = inCoveredQueues(selection);
   const isRestarted = `(${condition} AND NOT ${isDeadTaskTaken}) IS TRUE`;
@@ -25,25 +25,35 @@ const passedByRestart = (selection: OperationSelection): Prepared => {
       SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
     ${joinDead} WHERE ${covered.condition} AND NOT (${isRestarted})`;
   const splitValues = [...parameters, ...covered.parameters, ...parameters];
+  const dead: Prepared = [
+    `SELECT ${firstRunColumns}, ${isRestarted} AS is_restarted FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}`,
+    [...parameters, ...splitValues, ...covered.parameters],
+  ];
+  const [select, values] = await withFirstTokens(sql, dead, ['is_restarted']);
   return [
     `SELECT MIN(IF(p.place = 1, p.id, NULL)) AS id FROM (
-       SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.is_restarted, ${byFirstRun('d')}) AS place FROM (
-         SELECT t.thread_key, t.id, ${firstTokenOfDead} AS first_token, ${isRestarted} AS is_restarted
-         FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}) d) p
+       SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.is_restarted, ${byFirstRun('d')}) AS place
+       FROM (${select}) d) p
      GROUP BY p.thread_key
      HAVING MIN(IF(p.is_restarted, NULL, p.first_token)) < MAX(IF(p.is_restarted, p.first_token, NULL))`,
-    [...parameters, ...splitValues, ...covered.parameters],
+    values,
   ];
 };
 
 /** The `id` of a passed dead task, for each thread in which a retry passes one. */
-const passedByRetry = (selection: OperationSelection): Prepared => {
+const passedByRetry = async (sql: Sql, selection: OperationSelection): Promise<Prepared> => {
   const { table, parameters } = subjectsOf(selection);
   const covered = inCoveredQueues(selection);
-  return [
-    `SELECT MIN(t.id) AS id FROM (SELECT t.thread_key, MAX(t.run_token) AS last_token FROM ${table} GROUP BY t.thread_key) k
-     ${joinDead} WHERE ${covered.condition} AND ${firstTokenOfDead} < k.last_token GROUP BY t.thread_key`,
+  const dead: Prepared = [
+    `SELECT ${firstRunColumns}, k.last_token
+     FROM (SELECT t.thread_key, MAX(t.run_token) AS last_token FROM ${table} GROUP BY t.thread_key) k
+     ${joinDead} WHERE ${covered.condition}`,
     [...parameters, ...covered.parameters],
+  ];
+  const [select, values] = await withFirstTokens(sql, dead, ['last_token']);
+  return [
+    `SELECT MIN(d.id) AS id FROM (${select}) d WHERE d.first_token < d.last_token GROUP BY d.thread_key`,
+    values,
   ];
 };
 
@@ -61,7 +71,7 @@ export const findEarlierDead = async (
 ): Promise<OperationPreview['earlierDead']> => {
   const { action, queueIds } = selection;
   if (queueIds?.length === 0 || (action !== 'restart' && action !== 'retry-now')) return undefined;
-  const [passed, parameters] = (action === 'restart' ? passedByRestart : passedByRetry)(selection);
+  const [passed, parameters] = await (action === 'restart' ? passedByRestart : passedByRetry)(sql, selection);
   const statement = `
     SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.thread_id, e.threads FROM (
       SELECT g.id, COUNT(*) OVER () AS threads FROM (${passed}) g ORDER BY g.id LIMIT ${threadsInSample}) e

@@ -8,7 +8,7 @@ import {
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
-import { byFirstRun, firstTokenOfDead } from './first-runs.js';
+import { byFirstRun, withFirstTokens } from './first-runs.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
 import { hasFailed, selectRetried } from './retried-members.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
@@ -38,7 +38,7 @@ const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at
 const deadTasks = (selection: OperationSelection): Prepared => {
   const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
   return [
-    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned, t.restarted_from
+    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned, t.restarted_from, t.attempt
      FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}`,
     parameters,
   ];
@@ -212,13 +212,17 @@ export const coverSelected = async (
 ): Promise<number> => {
   const { table, parameters, isExcluded } = subjectsOf(selection);
   const [order, orderValues] = orderOf(selection.action, operation.parameters);
-  const firstToken = selection.action === 'restart' ? firstTokenOfDead : 'NULL';
+  const subjects: Prepared = [`SELECT t.* FROM ${table} WHERE NOT ${isExcluded}`, parameters];
+  const [select, values] =
+    selection.action === 'restart'
+      ? await withFirstTokens(sql, subjects, ['queue_id', 'thread_id', 'since', 'error_group'])
+      : subjects;
   const statement = `
     INSERT INTO operation_tasks (operation_id, place, task_id, queue_id, thread_key, thread_id, died_at, error_group, outcome)
     SELECT ?, ROW_NUMBER() OVER (ORDER BY ${order}), c.id, c.queue_id, c.thread_key, c.thread_id, c.since, c.error_group,
       ${outcomeNumber.pending}
-    FROM (SELECT t.*, ${firstToken} AS first_token FROM ${table} WHERE NOT ${isExcluded} LIMIT ?) c`;
-  return (await sql.change(statement, [operation.id, ...orderValues, ...parameters, max])).affectedRows;
+    FROM (${select} LIMIT ?) c`;
+  return (await sql.change(statement, [operation.id, ...orderValues, ...values, max])).affectedRows;
 };
 
 const insertQueues = `

@@ -2,7 +2,7 @@ import { hasRunPast } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { finishedState } from './finished-tasks.js';
-import { byFirstRun, firstTokenOfDead } from './first-runs.js';
+import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
 import { isDeadTaskTaken, type OperationSelection } from './operation-subjects.js';
 import { keyValues } from './sql.js';
 
@@ -75,16 +75,18 @@ export const selectFirstOfThreads = async (
 ): Promise<SelectedTask[]> => {
   if (threadKeys.length === 0) return [];
   const { condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const dead = `
+    SELECT ${firstRunColumns}, t.queue_id, t.scheduled_at, t.died_at FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
+    WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isDeadTaskTaken}`;
+  const others = ['queue_id', 'scheduled_at', 'died_at'];
+  const [select, values] = await withFirstTokens(sql, [dead, [keyValues(threadKeys), ...parameters]], others);
   const statement = `
     SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at FROM (
       SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.holds DESC, ${byFirstRun('d')}) AS place FROM (
-        SELECT t.thread_key, t.id, t.queue_id, t.scheduled_at, t.died_at, ${firstTokenOfDead} AS first_token,
-          (SELECT h.dead_task_id FROM thread_holds h WHERE h.thread_key = t.thread_key) <=> t.id AS holds
-        FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
-        WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isDeadTaskTaken}) d) c
+        SELECT t.*, (SELECT h.dead_task_id FROM thread_holds h WHERE h.thread_key = t.thread_key) <=> t.id AS holds
+        FROM (${select}) t) d) c
     JOIN queues q ON q.id = c.queue_id WHERE c.place <= ${tasksAThread} ORDER BY c.thread_key, c.place`;
-  const keys = threadKeys.map((key) => Buffer.from(key, 'hex'));
-  return (await sql.rows<TaskRow>(statement, [keys, ...parameters])).map((row) => ({
+  return (await sql.rows<TaskRow>(statement, values)).map((row) => ({
     threadKey: row.thread_key.toString('hex'),
     id: row.id,
     queue: row.name,
