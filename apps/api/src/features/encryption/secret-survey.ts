@@ -43,6 +43,9 @@ export const surveySecrets = async (sql: Sql, keyring: Keyring): Promise<SecretS
   return { valuesByKey, unconverted, unreadable };
 };
 
+export const describeUnreadable = (unreadable: SecretSurvey['unreadable']): string[] =>
+  unreadable.map(({ kind, name, reason }) => `The ${kind} ${name}: ${reason}`);
+
 /** The survey as sentences. */
 export const describeSurvey = (
   { valuesByKey, unconverted, unreadable }: SecretSurvey,
@@ -51,10 +54,7 @@ export const describeSurvey = (
   const counts = [...new Set([...ids, ...Object.keys(valuesByKey)])].map(
     (id) => `${valuesByKey[id] ?? 0} ${id === noKey ? 'in plain text' : `with the key ${id}`}`,
   );
-  const lines = [
-    `Stored secrets: ${counts.join(', ')}.`,
-    ...unreadable.map(({ kind, name, reason }) => `The ${kind} ${name}: ${reason}`),
-  ];
+  const lines = [`Stored secrets: ${counts.join(', ')}.`, ...describeUnreadable(unreadable)];
   if (ids.length > 0 && unconverted.length > 0)
     lines.push('Some secrets are not converted to the first key yet: keep every key.');
   else if (unreadable.length === 0)
