@@ -68,6 +68,7 @@ import { SettleService } from './features/leases/settle.service.js';
 import { TakeBackService } from './features/leases/take-back.service.js';
 import { WorkersController } from './features/leases/workers.controller.js';
 import { WorkersService } from './features/leases/workers.service.js';
+import { CheckSchema } from './features/monitoring/check-schema.job.js';
 import { HealthController, Readiness } from './features/monitoring/health.controller.js';
 import { InstallationCache } from './features/monitoring/installation-cache.js';
 import { MetricsController } from './features/monitoring/metrics.controller.js';
@@ -252,6 +253,7 @@ const services: Provider[] = [
 ];
 
 const jobs = [
+  CheckSchema,
   CloseJoins,
   ConvertSecrets,
   ExpireHolds,

@@ -1,3 +1,4 @@
+import { type Route, routes } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Caller } from '../shared/caller.js';
 import type { Shutdown } from '../shared/shutdown.js';
@@ -6,7 +7,7 @@ import type { Metrics } from '../telemetry/metrics.js';
 import { type AccessParts, checkAccess, requirePermission } from './authorization.js';
 import { addressGroupOf, clientAddressOf } from './client-address.js';
 import { writeJson } from './json.js';
-import { isWaitingRead, isWaitingRoute, loadClassOf } from './load-class.js';
+import { healthRoutes, isWaitingRead, isWaitingRoute, loadClassOf } from './load-class.js';
 import { type LoadShare, LoadShedder } from './load-shedder.js';
 import type { Redaction } from './redaction.js';
 import { logResponse } from './request-log.js';
@@ -38,18 +39,25 @@ export interface HookParts extends AccessParts {
   readonly slowRequestMs: number;
 }
 
+/** Throws `unavailable`, except for the calls by which an operator sees that a replica has retired. */
+const refuseAfterStop = ({ retiredBy }: Shutdown, route: Route | undefined): void => {
+  if (retiredBy === null) throw unavailable('This replica is stopping: try again.');
+  if (!healthRoutes.has(route) && route !== routes.metrics)
+    throw unavailable('This replica is too old for its database: try another, or start a newer version.');
+};
+
 /** Admits a request, or rejects it. Its share of the load is returned when its connection is done with it. */
 const admit = (parts: HookParts, request: FastifyRequest, reply: FastifyReply): void => {
   reply.header('x-request-id', request.id);
+  const route = request.routeOptions.config.spoolRoute;
   if (parts.shutdown.signal.aborted) {
     reply.header('connection', 'close');
-    throw unavailable('This replica is stopping: try again.');
+    refuseAfterStop(parts.shutdown, route);
   }
   checkHead(request.raw);
   const open = parts.connections.responseTo(request.raw, reply.raw);
   request.openResponse = open;
   request.address = clientAddressOf(request);
-  const route = request.routeOptions.config.spoolRoute;
   parts.rates.admitAddress(request.address, route, reply);
   const loadClass = isWaitingRead(route, request.url) ? 'waiting' : loadClassOf(route);
   const share = parts.load.admit(loadClass, addressGroupOf(request.address));

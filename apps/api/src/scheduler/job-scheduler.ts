@@ -6,6 +6,7 @@ import {
 } from '@nestjs/common';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import type { Logger } from 'pino';
+import { Shutdown } from '../shared/shutdown.js';
 import { LOGGER } from '../telemetry/logger.js';
 import { Metrics } from '../telemetry/metrics.js';
 
@@ -29,6 +30,7 @@ export const JOBS = Symbol('Jobs');
  */
 @Injectable()
 export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  @Inject(Shutdown) declare private readonly shutdown: Shutdown;
   private readonly running = new Map<Job, Promise<void>>();
   private readonly startAgain = new Set<Job>();
   private isStopping = false;
@@ -68,9 +70,9 @@ export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationSh
     await Promise.all(this.running.values());
   }
 
-  /** Starts a run, unless one is under way. */
+  /** Starts a run, unless one is under way. A retired replica starts none, even while it drains. */
   private start(job: Job): void {
-    if (this.isStopping || this.running.has(job)) return;
+    if (this.isStopping || this.shutdown.retiredBy !== null || this.running.has(job)) return;
     const run = this.runOnce(job).finally(() => {
       this.running.delete(job);
       if (this.startAgain.delete(job)) this.start(job);

@@ -12,6 +12,16 @@ export class Shutdown {
   /** Fires when the stop begins: new requests are rejected, streams end, jobs start no run. */
   readonly signal: AbortSignal = this.stopController.signal;
 
+  /** The migrations that this replica lacks, once it has retired; else null. */
+  retiredBy: readonly string[] | null = null;
+
+  /** Stops a replica that is too old for the schema. Its process stays, to say why: it could not start again. */
+  retire(newerMigrations: readonly string[], drainDelayMs: number): void {
+    this.retiredBy = newerMigrations;
+    this.drain();
+    setTimeout(() => this.begin(), drainDelayMs).unref();
+  }
+
   /** Begins the drain. */
   drain(): void {
     this.drainController.abort();

@@ -37,19 +37,24 @@ const readApplied = async (sql: Sql): Promise<string[]> => {
 };
 
 const readFloor = async (sql: Sql): Promise<number> => {
-  if ((await sql.rows(showFloor)).length === 0) return 0;
   const [row] = await sql.rows<{ floor: string | number }>(selectFloor);
   return Number(row?.floor ?? 0);
 };
 
+/** Whether this version must not serve any more, for a database that has its migrations. */
+export const isBelowFloor = async (sql: Sql): Promise<boolean> => (await readFloor(sql)) > newestKnown;
+
 /** Reads which migrations the database has, and whether this version may serve with it. */
 export const readSchema = async (sql: Sql): Promise<Schema> => {
-  const [inDatabase, floor] = await Promise.all([readApplied(sql), readFloor(sql)]);
+  const [inDatabase, isTooNew] = await Promise.all([
+    readApplied(sql),
+    sql.rows(showFloor).then((tables) => tables.length > 0 && isBelowFloor(sql)),
+  ]);
   return {
     applied: inDatabase.filter((name) => known.includes(name)),
     missing: known.filter((name) => !inDatabase.includes(name)),
     newer: inDatabase.filter((name) => !known.includes(name)),
-    isTooNew: floor > newestKnown,
+    isTooNew,
   };
 };
 

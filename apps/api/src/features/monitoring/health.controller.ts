@@ -22,8 +22,11 @@ const unavailable = (migrations: string): ReadinessReport => ({
   checks: { database: 'ok', migrations },
 });
 
+const tooNew = (newer: readonly string[]): ReadinessReport =>
+  unavailable(`the schema is too new for this replica: ${newer.join(', ')}`);
+
 const reportOf = ({ missing, newer, isTooNew }: Schema): ReadinessReport => {
-  if (isTooNew) return unavailable(`the schema is too new for this replica: ${newer.join(', ')}`);
+  if (isTooNew) return tooNew(newer);
   if (missing.length > 0) return unavailable(`missing: ${missing.join(', ')}`);
   return {
     status: 'ok',
@@ -60,6 +63,7 @@ export class Readiness {
 
   /** Checks now; never throws. */
   async check(): Promise<ReadinessReport> {
+    if (this.shutdown.retiredBy !== null) return tooNew(this.shutdown.retiredBy);
     if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
     try {
       return reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
