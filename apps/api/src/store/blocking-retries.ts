@@ -1,5 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
 import type { LeaseFacts } from './long-leases.js';
+import { waitStart } from './overdue-members.js';
 import { inMainLane } from './ready-index.js';
 import { selectEach } from './sql.js';
 
@@ -9,7 +10,7 @@ export interface BlockingRetry {
   readonly taskId: string;
   readonly dueAtMs: number;
   readonly thread: NonNullable<LeaseFacts['thread']>;
-  /** The earliest scheduled time of the other members. */
+  /** When the longest wait of the other members began. */
   readonly waitingSinceMs: number;
 }
 
@@ -22,8 +23,23 @@ const selectPinnedHeads = `(
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key
   WHERE t.pinned = 1 AND t.size > 1 ORDER BY t.size DESC, h.id LIMIT ${retriesRead.threads})`;
 const selectEarliestOther = `(
-  SELECT thread_key, scheduled_at FROM tasks FORCE INDEX (tasks_line)
+  SELECT thread_key, scheduled_at, ${waitStart} AS since FROM tasks FORCE INDEX (tasks_line)
   WHERE thread_key = ? AND id <> ? ORDER BY scheduled_at, id LIMIT 1)`;
+/** Members that were enqueued with a time in the past stand before those that have waited longer. */
+const membersAtEnd = 500;
+const selectLongestWaits = ['ASC', 'DESC']
+  .map(
+    (order) => `(
+  SELECT MIN(since) AS since FROM (SELECT ${waitStart} AS since FROM tasks FORCE INDEX (tasks_line)
+    WHERE thread_key = ? AND id <> ? AND scheduled_at < ? ORDER BY scheduled_at ${order} LIMIT ${membersAtEnd}) m)`,
+  )
+  .join(' UNION ALL ');
+
+interface OtherRow {
+  readonly thread_key: Buffer;
+  readonly scheduled_at: Date;
+  readonly since: Date;
+}
 
 interface PinnedHeadRow {
   readonly id: string;
@@ -35,6 +51,14 @@ interface PinnedHeadRow {
   readonly size: number;
 }
 
+const readWaitStartMs = async (sql: Sql, head: PinnedHeadRow, earliest: OtherRow): Promise<number> => {
+  const sinceMs = earliest.since.getTime();
+  if (earliest.scheduled_at.getTime() === sinceMs) return sinceMs;
+  const range = [head.thread_key, BigInt(head.id), earliest.since];
+  const rows = await sql.rows<{ since: Date | null }>(selectLongestWaits, [...range, ...range]);
+  return Math.min(sinceMs, ...rows.map(({ since }) => since?.getTime() ?? sinceMs));
+};
+
 export const readBlockingRetries = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -44,15 +68,15 @@ export const readBlockingRetries = async (
     selectPinnedHeads,
     queueIds.map((id) => [id]),
   );
-  const others = await selectEach<{ thread_key: Buffer; scheduled_at: Date }>(
+  const others = await selectEach<OtherRow>(
     sql,
     selectEarliestOther,
     heads.map((head) => [head.thread_key, BigInt(head.id)]),
   );
-  const earliest = new Map(others.map((row) => [row.thread_key.toString('hex'), row.scheduled_at]));
-  return heads.flatMap((head) => {
-    const waitingSince = earliest.get(head.thread_key.toString('hex'));
-    if (waitingSince === undefined) return [];
+  const earliest = new Map(others.map((row) => [row.thread_key.toString('hex'), row]));
+  const retries = heads.map(async (head) => {
+    const other = earliest.get(head.thread_key.toString('hex'));
+    if (other === undefined) return [];
     return {
       queueId: head.queue_id,
       taskId: head.id,
@@ -62,7 +86,8 @@ export const readBlockingRetries = async (
         scopeQueueId: head.scope_queue_id,
         waiting: head.size - 1,
       },
-      waitingSinceMs: waitingSince.getTime(),
+      waitingSinceMs: await readWaitStartMs(sql, head, other),
     };
   });
+  return (await Promise.all(retries)).flat();
 };

@@ -3,7 +3,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { countWithin } from '../shared/collections.js';
 import { readLanesWithFuture } from './lanes.js';
 import { leaseKeyOfTask } from './leases.js';
-import { readOldestReady } from './ready-index.js';
+import { readOldestReady } from './oldest-ready.js';
 import { readClock, selectEach } from './sql.js';
 
 /** How many tasks of a queue are in each place. Live tasks that neither wait nor are in progress are eligible. */
@@ -112,6 +112,14 @@ export const readCounters = async (
 export const removeCounters = async (sql: Sql, queueId: number): Promise<void> => {
   await sql.change(deleteCounters, [queueId]);
 };
+
+const selectOrphans = `
+  SELECT /* scan: one entry per queue */ c.queue_id FROM (SELECT DISTINCT queue_id FROM counters) c
+  LEFT JOIN queues q ON q.id = c.queue_id WHERE q.id IS NULL`;
+
+/** The deleted queues that have counters. */
+export const deletedQueuesOfCounters = async (sql: Sql): Promise<number[]> =>
+  (await sql.rows<{ queue_id: number }>(selectOrphans)).map((row) => row.queue_id);
 
 /** By how much a queue's counters differ from its tables. */
 export interface CounterDrift {

@@ -138,18 +138,17 @@ export const lockEarliestOthers: EarliestSearch = async (sql, exclusions) => {
 /** The member behind a task in progress, with all that a claim needs. */
 export interface Successor extends LiveTask {
   readonly threadKey: string;
-  readonly enqueuedAtMs: number;
   /** Null where it was too large to be read ahead. */
   readonly payload: string | null;
 }
 
 /** The most bytes of payloads that are read ahead for successors, which may not be claimed after all. */
 const readAheadBytes = 1024 * 1024;
-const successorColumns = `${liveColumns}, t.enqueued_at, IF(t.payload_bytes <= ?, t.payload, NULL) AS payload`;
+const successorColumns = `${liveColumns}, IF(t.payload_bytes <= ?, t.payload, NULL) AS payload`;
 
 /** Locks the same members as {@link lockEarliestOthers}, and reads them whole. */
 export const lockSuccessors: EarliestSearch<Successor> = async (sql, exclusions) => {
-  const rows = await findEarliest<LiveTaskRow & { enqueued_at: Date; payload: string | null }>(
+  const rows = await findEarliest<LiveTaskRow & { payload: string | null }>(
     sql,
     exclusions,
     [successorColumns, [Math.floor(readAheadBytes / exclusions.length)]],
@@ -157,12 +156,7 @@ export const lockSuccessors: EarliestSearch<Successor> = async (sql, exclusions)
   );
   const successors = rows.map((row): Successor => {
     const task = liveTaskOf(row);
-    const { enqueued_at: enqueuedAt, payload } = row;
-    return Object.assign(task, {
-      threadKey: task.threadKey ?? '',
-      enqueuedAtMs: enqueuedAt.getTime(),
-      payload,
-    });
+    return Object.assign(task, { threadKey: task.threadKey ?? '', payload: row.payload });
   });
   return byThread(exclusions, successors);
 };

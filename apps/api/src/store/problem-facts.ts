@@ -12,6 +12,7 @@ import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from './
 import { type FailingWork, readFailingWork } from './failing-tasks.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from './long-leases.js';
+import type { WaitingWalk } from './overdue-members.js';
 import { type PausedOperation, readPausedOperations } from './paused-operations.js';
 import { type PushRefusal, readRefusals } from './push-targets.js';
 import {
@@ -93,7 +94,7 @@ export interface ProblemFacts {
   readonly slowQueues: readonly SlowQueue[];
   /** It is looked for only while a queue is slow. */
   readonly oldestTransaction: OpenTransaction | null;
-  /** Whether the read covered every lease, late schedule and active error group. */
+  /** Whether the read covered every lease, waiting task, late schedule and active error group. */
   readonly isComplete: boolean;
 }
 
@@ -311,6 +312,7 @@ const readQueueFacts = async (
 export const readProblemFacts = async (
   sql: Sql,
   expected: Expectations,
+  walk: WaitingWalk,
 ): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'oldestTransaction'>> => {
   const nowMs = await readClock(sql);
   const records = new Map((await listQueues(sql)).map((queue) => [queue.id, queue]));
@@ -327,7 +329,7 @@ export const readProblemFacts = async (
     sql,
     blocking.map(({ id }) => id),
   );
-  const stalls = await readStalledThreads(sql, { queues, leases, retries, nowMs });
+  const stalls = await readStalledThreads(sql, { queues, leases, retries, nowMs }, walk);
   const failing = await readFailingWork(sql, queues, nowMs);
   const errors = await readErrors(sql, nowMs);
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
@@ -349,5 +351,5 @@ export const readProblemFacts = async (
     blockedJoins,
     slowQueues,
   };
-  return { ...facts, isComplete: isWithinBounds(facts) };
+  return { ...facts, isComplete: isWithinBounds(facts) && walk.isWhole };
 };

@@ -104,12 +104,11 @@ export const findOthersWithThreads = async (
 
 /** A member that a claim has locked in order to reserve it. */
 export interface ReservedMember extends LiveTask {
-  readonly enqueuedAtMs: number;
   readonly payload: string;
 }
 
 const lockById = `
-  SELECT /* any order */ ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) FOR UPDATE SKIP LOCKED`;
 
 /** Locks those of these members that no other transaction is changing, and reads them whole. */
@@ -118,12 +117,8 @@ export const lockToReserve = async (
   ids: readonly string[],
 ): Promise<Map<string, ReservedMember>> => {
   if (ids.length === 0) return new Map();
-  const rows = await sql.rows<LiveTaskRow & { enqueued_at: Date; payload: string }>(lockById, [
-    idValues(ids),
-  ]);
-  const members = rows.map((row) =>
-    Object.assign(liveTaskOf(row), { enqueuedAtMs: row.enqueued_at.getTime(), payload: row.payload }),
-  );
+  const rows = await sql.rows<LiveTaskRow & { payload: string }>(lockById, [idValues(ids)]);
+  const members = rows.map((row) => Object.assign(liveTaskOf(row), { payload: row.payload }));
   return indexBy(members, ({ id }) => id);
 };
 

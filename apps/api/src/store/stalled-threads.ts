@@ -4,6 +4,7 @@ import { batchesWithin, groupBy, indexBy } from '../shared/collections.js';
 import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
 import type { LeaseFacts } from './long-leases.js';
+import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
 import { fromFirstReady, inMainLane } from './ready-index.js';
 import { keyValues, selectEach } from './sql.js';
 import { threadKeyOf } from './threads.js';
@@ -27,11 +28,12 @@ export interface Blocker {
   readonly atMs: number;
 }
 
-/** The tasks of one queue that wait in a thread. `taskId` and `dueAtMs` are those of the earliest. */
+/** The tasks of one queue that wait in a thread. `taskId` and `dueAtMs` are those of the longest wait. */
 export interface StalledThread {
   readonly queueId: number;
   readonly thread: { readonly id: string; readonly scopeQueueId: number };
   readonly taskId: string;
+  /** Not before its enqueue. */
   readonly dueAtMs: number;
   readonly waiting: number;
   readonly blocker: Blocker;
@@ -54,15 +56,14 @@ export const longWaitMs = 5 * 60_000;
 const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
 const keysAtOnce = 1_000;
 
-const memberColumns = 'id, queue_id, thread_key, scheduled_at';
 const selectWaiting = `(
-  SELECT ${memberColumns} FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
+  SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
     WHERE queue_id = ? AND ${inMainLane} AND ready_at IS NULL LIMIT ${most.waiting}) w
-  WHERE thread_key IS NOT NULL AND scheduled_at < ?)`;
+  WHERE thread_key IS NOT NULL AND since < ?)`;
 const selectMembers = `(
-  SELECT ${memberColumns} FROM (SELECT ${memberColumns}, ready_at FROM tasks FORCE INDEX (tasks_line)
+  SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns}, ready_at FROM tasks FORCE INDEX (tasks_line)
     WHERE thread_key = ? AND scheduled_at < ? ORDER BY scheduled_at, id LIMIT ${most.members}) m
-  WHERE ready_at IS NULL)`;
+  WHERE ready_at IS NULL AND since < ?)`;
 const selectReadyThreads = `(
   SELECT t.thread_key FROM (SELECT thread_key ${fromFirstReady}) h
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key WHERE t.size > 1 LIMIT ${most.suspects})`;
@@ -81,12 +82,6 @@ interface KeyRow {
   readonly thread_key: Buffer;
 }
 
-interface MemberRow extends KeyRow {
-  readonly id: string;
-  readonly queue_id: number;
-  readonly scheduled_at: Date;
-}
-
 interface FrontRow extends KeyRow {
   readonly thread_id: Buffer;
   readonly scope_queue_id: number;
@@ -101,7 +96,7 @@ interface FrontRow extends KeyRow {
 
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 
-/** Threads that are known to stand still. They lead to stalled tasks in queues with more waiting tasks than are read. */
+/** Threads that are known to stand still. They lead to stalled tasks long before the walk over a large queue does. */
 const readSuspects = async (
   sql: Sql,
   { queues, leases, retries }: Known,
@@ -126,7 +121,7 @@ const readSuspects = async (
 };
 
 /** The members that are not eligible and have been due for long, the earliest first. Running ones are among them. */
-const readOverdue = async (sql: Sql, known: Known): Promise<MemberRow[]> => {
+const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<MemberRow[]> => {
   const before = new Date(known.nowMs - longWaitMs);
   const waiting = known.queues.filter(({ tasks }) => tasks.waiting > 0);
   const first = await selectEach<MemberRow>(
@@ -134,15 +129,20 @@ const readOverdue = async (sql: Sql, known: Known): Promise<MemberRow[]> => {
     selectWaiting,
     waiting.map(({ id }) => [id, before]),
   );
-  const hasMore = waiting.some(({ tasks }) => tasks.waiting + tasks.in_progress > most.waiting);
-  const suspects = hasMore ? await readSuspects(sql, known, before) : [];
+  const crowded = waiting.filter(({ tasks }) => tasks.waiting + tasks.in_progress > most.waiting);
+  const walked = await walk.next(
+    sql,
+    crowded.map(({ id }) => id),
+    before,
+  );
+  const suspects = crowded.length > 0 ? await readSuspects(sql, known, before) : [];
   const further = await selectEach<MemberRow>(
     sql,
     selectMembers,
-    keyValues(suspects).map((key) => [key, before]),
+    keyValues(suspects).map((key) => [key, before, before]),
   );
-  return [...indexBy([...first, ...further], ({ id }) => id).values()].sort(
-    (left, right) => left.scheduled_at.getTime() - right.scheduled_at.getTime(),
+  return [...indexBy([...first, ...walked, ...further], ({ id }) => id).values()].sort(
+    (left, right) => left.since.getTime() - right.since.getTime(),
   );
 };
 
@@ -177,9 +177,20 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, nowMs }: Lookups): Bloc
   return { ...where, state: stateOfHead(queue, atMs, nowMs), atMs };
 };
 
+/** The tasks of the longest stalls of each cause, so that many stalls of a harmless cause displace no other. */
+const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
+  const sorted = stalls.toSorted((left, right) => left.dueAtMs - right.dueAtMs);
+  const alike = groupBy(sorted, ({ queueId, blocker }) => `${queueId} ${blocker.queueId} ${blocker.state}`);
+  return [...alike.values()].flatMap((some) => some.slice(0, most.suspects).map(({ taskId }) => taskId));
+};
+
 /** Queues without waiting tasks cost no statement. */
-export const readStalledThreads = async (sql: Sql, known: Known): Promise<StalledThread[]> => {
-  const members = groupBy(await readOverdue(sql, known), keyOf);
+export const readStalledThreads = async (
+  sql: Sql,
+  known: Known,
+  walk: WaitingWalk,
+): Promise<StalledThread[]> => {
+  const members = groupBy(await readOverdue(sql, known, walk), keyOf);
   const fronts: FrontRow[] = [];
   for (const keys of batchesWithin(members.keys(), keysAtOnce, () => 1))
     fronts.push(...(await sql.rows<FrontRow>(selectFronts, [keyValues(keys)])));
@@ -188,7 +199,7 @@ export const readStalledThreads = async (sql: Sql, known: Known): Promise<Stalle
     longTaskIds: new Set(known.leases.map(({ taskId }) => taskId)),
     nowMs: known.nowMs,
   };
-  return fronts.flatMap((row) => {
+  const stalls = fronts.flatMap((row) => {
     const blocker = blockerOf(row, lookups);
     const currentId = row.held_at === null ? row.front_task_id : row.running_id;
     const waiting = (members.get(keyOf(row)) ?? []).filter(({ id }) => id !== currentId);
@@ -196,8 +207,10 @@ export const readStalledThreads = async (sql: Sql, known: Known): Promise<Stalle
     return [...groupBy(waiting, (member) => member.queue_id)].flatMap(([queueId, ofQueue]) => {
       const [first] = ofQueue;
       if (first === undefined || blocker === null) return [];
-      const dueAtMs = first.scheduled_at.getTime();
+      const dueAtMs = first.since.getTime();
       return { queueId, thread, taskId: first.id, dueAtMs, waiting: ofQueue.length, blocker };
     });
   });
+  walk.watch(longestOfEachCause(stalls));
+  return stalls;
 };

@@ -53,6 +53,7 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly attempt: number;
   readonly maxAttempts: number;
   readonly scheduledAtMs: number;
+  readonly enqueuedAtMs: number;
   /** From when it may be dequeued; null while it waits or is IN_PROGRESS. */
   readonly eligibleAtMs: number | null;
   readonly payloadBytes: number;
@@ -82,6 +83,7 @@ export interface LiveTaskRow {
   attempt: number;
   max_attempts: number;
   scheduled_at: Date;
+  enqueued_at: Date;
   ready_at: Date | null;
   payload_bytes: number;
   awaited: number;
@@ -93,7 +95,7 @@ const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
-  `t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, ${attributesFrom('t')}`;
+  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
@@ -128,6 +130,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
   attempt: row.attempt,
   maxAttempts: row.max_attempts,
   scheduledAtMs: row.scheduled_at.getTime(),
+  enqueuedAtMs: row.enqueued_at.getTime(),
   eligibleAtMs: msOrNull(row.ready_at),
   payloadBytes: row.payload_bytes,
   isAwaited: row.awaited === 1,

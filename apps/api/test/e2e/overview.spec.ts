@@ -3,6 +3,7 @@ import { signInAdmin, signInNew } from '../support/callers.js';
 import { holdRequests, paletteField, rowWith, setUpConsole } from '../support/console.js';
 import { eventually, until } from '../support/eventually.js';
 import { enqueue, makeDeadBatch, makeDeadTask, takeOne } from '../support/picture.js';
+import { backdateEnqueues } from '../support/waits.js';
 import { expectShown, expectValue } from './page-checks.js';
 
 const stage = setUpConsole();
@@ -17,6 +18,7 @@ describe('the overview', () => {
     const { client, spool } = stage;
     await client.queues.put('unserved', {});
     await enqueue(client, 'unserved', { payload: 1, scheduledAt: longAgo() });
+    await backdateEnqueues(spool, 'unserved');
     await client.queues.put('hung', {});
     const holder = await enqueue(client, 'hung', { payload: 1, threadId: 'customer-42' });
     await enqueue(client, 'hung', { payload: 2, threadId: 'customer-42' });
@@ -71,6 +73,7 @@ describe('the overview', () => {
   it('repeats a problem on the page of its queue', async () => {
     await stage.client.queues.put('idle', {});
     await enqueue(stage.client, 'idle', { payload: 1, scheduledAt: longAgo() });
+    await backdateEnqueues(stage.spool, 'idle');
     const page = await stage.open('/');
     await page.getByRole('link', { name: 'idle has 1 ready task and no worker' }).click();
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Locator } from 'playwright-core';
 import { chooseAction, holdRequests, rowWith, setUpConsole, toast } from '../support/console.js';
 import { takeOne } from '../support/picture.js';
+import { backdateEnqueues } from '../support/waits.js';
 import {
   expectGone,
   expectParameter,
@@ -45,6 +46,7 @@ describe('queues', () => {
   it('show their worst problem', async () => {
     await stage.client.queues.put('idle', {});
     await stage.client.tasks.enqueue('idle', { payload: 1, scheduledAt: '2020-01-01T00:00:00Z' });
+    await backdateEnqueues(stage.spool, 'idle');
     const page = await stage.open('/queues');
 
     await expectShown(

@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { setTimeout as pause } from 'node:timers/promises';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { Database } from '../../src/database/database.js';
 import { callerForQueues } from '../support/callers.js';
-import { eventually, until } from '../support/eventually.js';
+import { eventually, makeSignal, until } from '../support/eventually.js';
 import { type Scrape, scrapeWith } from '../support/prometheus.js';
 import { type FaultyReplica, startFaultyReplica } from '../support/replicas.js';
 import { freshName, setUpSpool } from '../support/spool.js';
@@ -115,6 +117,52 @@ describe('Queues above the limit of metrics', () => {
     expect(ofOne.value('spool_queues_folded')).toBe(0);
     expect(ofOne.value('spool_queue_tasks', { queue: two, phase: 'ready' })).toBe(1);
     expect((await (await callerForQueues(small, ['*'], ['work']))('GET', '/metrics')).status).toBe(403);
+  });
+});
+
+describe('When reading the numbers is slow', () => {
+  const slow = setUpSpool();
+  const here = new TaskCalls(slow.call);
+
+  /** Keeps the reads of the main pool back, and lets the caches grow old. */
+  const holdReads = (aheadMs: number, released: Promise<unknown>): void => {
+    const database = slow.application.app.get(Database);
+    const [read, now] = [database.read.bind(database), performance.now.bind(performance)];
+    jest.spyOn(database, 'read').mockImplementation((work) => released.then(() => read(work)));
+    jest.spyOn(performance, 'now').mockImplementation(() => now() + aheadMs);
+  };
+
+  afterEach(() => void jest.restoreAllMocks());
+
+  const paused = { kind: 'paused-queue', severity: 'info' };
+
+  it('a scrape waits for them, and for the problems', async () => {
+    const [queue, deleted] = [await here.makeQueue(), await here.makeQueue()];
+    await scrapeWith(slow.call);
+    await here.enqueue(queue);
+    await here.pause(queue);
+    await slow.call('DELETE', `/v1/queues/${deleted}`);
+    holdReads(6_000, pause(900));
+    const scrape = await scrapeWith(slow.call);
+    expect(scrape.value('spool_queue_tasks', { queue, phase: 'ready' })).toBe(1);
+    expect(scrape.value('spool_problems', paused)).toBe(1);
+    expect(scrape.queues()).not.toContain(deleted);
+  });
+
+  it.each([
+    ['the last ones', 20_000, true],
+    ['none that are older than a minute', 120_000, false],
+  ])('a scrape that runs out of time has %s', async (_title, aheadMs, hasThem) => {
+    await scrapeWith(slow.call);
+    const release = makeSignal();
+    holdReads(aheadMs, release.received);
+    const headers = { 'x-prometheus-scrape-timeout-seconds': '0.5' };
+    const scrape = await scrapeWith((method, path) => slow.call(method, path, undefined, headers));
+    release.send();
+    // Waits for the released read, which must not end during another test.
+    await scrapeWith(slow.call);
+    const values = [scrape.value('spool_schema_version'), scrape.value('spool_problems', paused)];
+    expect(values.map((value) => typeof value === 'number')).toEqual([hasThem, hasThem]);
   });
 });
 

@@ -286,7 +286,7 @@ describe('R20: a priority', () => {
       ]);
       expect(await here.queue(queue)).toMatchObject({
         counts: { ready: 4, scheduled: 1 },
-        oldestReadyAt: oldest.scheduledAt,
+        oldestReadyAt: oldest.enqueuedAt,
       });
       expect(idsOf(await here.tasks({ queue, priority: '9' }))).toEqual([oldest.id]);
       expect((await here.dequeue(queue, request)).map(({ payload }) => payload)).toEqual([1, 2, 3, 4]);

@@ -13,6 +13,7 @@ import { eventually } from '../support/eventually.js';
 import { makeDeadBatch } from '../support/picture.js';
 import { freshName } from '../support/spool.js';
 import { idsOf, parseResponse, repeat, setUpReplica } from '../support/task-calls.js';
+import { backdateEnqueues } from '../support/waits.js';
 
 const { spool, here } = setUpReplica();
 
@@ -78,6 +79,7 @@ describe('The problems', () => {
   it('have a queue without workers', async () => {
     const queue = await here.makeQueue();
     await here.enqueue(queue, { scheduledAt: longAgo() });
+    await backdateEnqueues(spool, queue);
     const [problem] = await untilKinds(queue, ['no-workers']);
     expect(problem).toMatchObject({
       severity: 'critical',
@@ -126,6 +128,7 @@ describe('The problems', () => {
     const scheduledAt = new Date(Date.now() - 6 * minuteMs).toISOString();
     const [head] = await here.enqueueBatch(queue, repeat(3, { threadId, scheduledAt }));
     await here.enqueueBatch(queue, [{ threadId: recent, scheduledAt }, { threadId: recent }]);
+    await backdateEnqueues(spool, queue);
     await here.fail(await here.dequeue(queue, { max: 2 }));
     const blocked = (await readNow(queue)).items.filter(({ kind }) => kind === 'blocked-thread');
     expect(blocked).toMatchObject([
@@ -170,6 +173,7 @@ describe('The problems', () => {
   it('have a queue that falls behind, with the time for its backlog', async () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, repeat(30, { scheduledAt: longAgo() }));
+    await backdateEnqueues(spool, queue);
     await here.complete(await here.dequeue(queue, { max: 15 }));
     await spool.call('GET', '/v1/workers');
     await addStats(
@@ -190,6 +194,7 @@ describe('The problems', () => {
       queue,
       repeat(2, { scheduledAt: new Date(Date.now() - 6 * minuteMs).toISOString() }),
     );
+    await backdateEnqueues(spool, queue);
     await here.complete([await here.takeOne(queue)]);
     await spool.call('GET', '/v1/workers');
     const [problem] = await untilKinds(queue, ['long-wait']);
@@ -302,6 +307,7 @@ describe('The problems', () => {
     for (const queue of [mine, other]) {
       await here.putQueue(queue);
       await here.enqueue(queue, { scheduledAt: longAgo() });
+      await backdateEnqueues(spool, queue);
     }
     await untilKinds(other, ['no-workers'], readCached);
     const call = await callerForQueues(spool, ['shop*'], ['read']);

@@ -1,10 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Cause, cause, type HealthProblemKind } from '@spool/contracts';
+import { Database } from '../../src/database/database.js';
+import { leaseBoundsOf } from '../../src/features/monitoring/lease-problems.js';
+import { WaitingWalk } from '../../src/store/overdue-members.js';
+import { readProblemFacts } from '../../src/store/problem-facts.js';
 import { testCaller } from '../support/callers.js';
 import { byHand } from '../support/database-faults.js';
+import { until } from '../support/eventually.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 import { freshName } from '../support/spool.js';
 import { hourMs, repeat, setUpReplica } from '../support/task-calls.js';
+import { backdateEnqueues } from '../support/waits.js';
 
 const { spool, here } = setUpReplica();
 const { alertsOf, problemsOf, service } = problemReadsOf(spool);
@@ -104,6 +110,7 @@ const makeStall = async ({ settings, before, stop }: Stall, ownQueue?: string) =
   await before?.(first, threadId);
   const head = await here.enqueue(first, { threadId, scheduledAt: ago(7) });
   const { id } = await here.enqueue(queue, { threadId, scheduledAt: ago(6), priority: 0 });
+  await backdateEnqueues(spool, first, queue);
   await stop?.(first, threadId);
   return { first, queue, threadId, id, headId: head.id };
 };
@@ -152,6 +159,38 @@ describe('A task behind a task of another queue', () => {
     expect(await problemsOf(queue)).toMatchObject([{ kind: 'blocked-thread', taskId: id }]);
   });
 
+  it.each([
+    ['are not due', -60],
+    ['are an ordinary backlog', 30],
+  ])('is found where both queues have over 1,000 tasks before it, which %s', async (_title, minutes) => {
+    const queue = await here.makeQueue();
+    const crowd = { threadId: freshName('crowd'), scheduledAt: ago(minutes), priority: 0 };
+    const before = async (first: string) => {
+      for (const count of [600, 500]) {
+        await here.enqueueBatch(queue, repeat(count, crowd));
+        await here.enqueueBatch(first, repeat(count, { scheduledAt: ago(8) }));
+      }
+    };
+    const { id, headId } = await makeStall({ ...unworked, before }, queue);
+    const blocked = (await problemsOf(queue)).filter(({ kind }) => kind === 'blocked-thread');
+    expect(blocked).toMatchObject([{ taskId: id }]);
+
+    // A walk with shorter pages reaches the task at a later read, and keeps it until the stall ends.
+    const walk = new WaitingWalk(1_000);
+    const isFound = async (): Promise<boolean> => {
+      const expected = { runP95Ms: new Map(), boundsOf: leaseBoundsOf };
+      const database = spool.application.app.get(Database);
+      const { stalls: found } = await database.read((sql) => readProblemFacts(sql, expected, walk));
+      return found.some(({ taskId }) => taskId === id);
+    };
+    expect(await isFound()).toBe(false);
+    expect(walk.isWhole).toBe(false);
+    await until('the stall', isFound);
+    expect([await isFound(), await isFound()]).toEqual([true, true]);
+    await here.delete([headId]);
+    expect(await isFound()).toBe(false);
+  });
+
   it('has no problem in its first five minutes, before it is due, or behind a run of the usual length', async () => {
     const [first, queue] = [await here.makeQueue(), await here.makeQueue()];
     await makeStall({ ...unworked, stop: (name) => runFor(name, 8) }, queue);
@@ -160,6 +199,7 @@ describe('A task behind a task of another queue', () => {
       await here.enqueue(first, { threadId, scheduledAt: ago(60) });
       await here.enqueue(queue, { threadId, scheduledAt: ago(minutes) });
     }
+    await backdateEnqueues(spool, first, queue);
     expect(await problemsOf(queue)).toEqual([]);
   });
 });
@@ -169,6 +209,7 @@ describe('A hold', () => {
     const [queue, threadId] = [await here.makeQueue(), freshName('customer')];
     await here.command(threadId, 'hold', { reason: 'audit' });
     await here.enqueue(queue, { threadId, scheduledAt: ago(6) });
+    await backdateEnqueues(spool, queue);
     expect(await alertsOf(queue)).toMatchObject([
       { problems: [{ message: expect.stringContaining('is blocked by a hold, which has lasted') }] },
     ]);

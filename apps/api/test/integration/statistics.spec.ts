@@ -18,6 +18,7 @@ import { callerForQueues } from '../support/callers.js';
 import { byHand, readRows } from '../support/database-faults.js';
 import { freshName } from '../support/spool.js';
 import { hourMs, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
+import { backdateEnqueues } from '../support/waits.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 
@@ -216,6 +217,7 @@ describe('The numbers of the database for metrics', () => {
     await here.fail([retried, dead]);
     const late = { scheduledAt: '2001-01-01T00:00:00Z' };
     await here.enqueueBatch(queue, [{ delayMs: hourMs }, { delayMs: hourMs }, late]);
+    await backdateEnqueues(spool, queue);
     // The list of workers writes the buffered calls.
     await spool.call('GET', '/v1/workers');
 

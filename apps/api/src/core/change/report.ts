@@ -2,6 +2,7 @@ import type { ItemRefusal, RunningResult } from '@spool/contracts';
 import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
+import { waitStartMsOf } from '../../shared/wait-start.js';
 import { lockEarliestOthers } from '../../store/earliest-members.js';
 import { type Lease, passLeases } from '../../store/leases.js';
 import { markClaimed } from '../../store/ready-index.js';
@@ -167,7 +168,7 @@ const beginMembers = (
       if (id === runningId || unfinishedIds.has(id)) countedIds.push(id);
       counters.add(task.queueId, 'waiting', -1);
       counters.add(task.queueId, 'inProgress', 1);
-      stats.addDuration(task.queueId, 'wait', nowMs - task.scheduledAtMs);
+      stats.addDuration(task.queueId, 'wait', nowMs - waitStartMsOf(task));
     }
   }
   markClaimed(sql, countedIds);

@@ -3,6 +3,7 @@ import { isExpiredAt, leaseExpiryMs, reservationMs } from '@spool/thread-engine'
 import { TransactionConflict } from '../../database/database-error.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
+import { waitStartMsOf } from '../../shared/wait-start.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
 import {
   type InsertedLeases,
@@ -205,7 +206,7 @@ const recordClaims = (
 ): void => {
   counters.add(queue.id, 'inProgress', tasks.length);
   for (const task of tasks) {
-    stats.addDuration(queue.id, 'wait', nowMs - task.scheduledAtMs);
+    stats.addDuration(queue.id, 'wait', nowMs - waitStartMsOf(task));
     if (task.traceparent !== null) steps.push(waitStepOf(queue, task, task.traceparent, nowMs));
   }
 };
@@ -309,6 +310,6 @@ const waitStepOf = (
   taskId: id,
   threadId,
   attempt: attempt + 1,
-  fromMs: Math.min(claimedAtMs, Math.max(enqueuedAtMs, scheduledAtMs)),
+  fromMs: Math.min(claimedAtMs, waitStartMsOf({ enqueuedAtMs, scheduledAtMs })),
   toMs: claimedAtMs,
 });

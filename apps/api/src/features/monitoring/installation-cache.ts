@@ -1,28 +1,43 @@
 import { Injectable } from '@nestjs/common';
 import type { HealthProblem } from '@spool/contracts';
-import { Database } from '../../database/database.js';
+import { Database, UrgentDatabase } from '../../database/database.js';
 import type { Caller } from '../../shared/caller.js';
 import { withDeadline } from '../../shared/time.js';
 import { type InstallationNumbers, readInstallationNumbers } from '../../store/installation-numbers.js';
+import { readClock } from '../../store/sql.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import { ProblemsService } from './problems.service.js';
 
 /** The database is read at most this often, for any number of scrapes. */
 const freshMs = 5_000;
-/** A scrape that waited this long gets the last numbers. */
-const readTimeoutMs = 400;
+/** While a scrape waits for its numbers, it asks this often whether the database still responds, and waits so long for that. */
+const probe = { everyMs: 200, timeoutMs: 400 } as const;
 /** Older numbers are left out of a scrape. */
 const longestAgeMs = 60_000;
+
+/** Each part is null when its last read is more than a minute ago. */
+interface Scraped {
+  readonly numbers: InstallationNumbers | null;
+  readonly problems: readonly HealthProblem[] | null;
+}
+
+const succeedsWithin = (work: Promise<unknown>, timeoutMs: number): Promise<boolean> =>
+  withDeadline(work, timeoutMs).then(
+    () => true,
+    () => false,
+  );
 
 /** The numbers of the installation, read from the database at scrapes and cached. */
 @Injectable()
 export class InstallationCache {
   private latest: { readonly numbers: InstallationNumbers; readonly atMs: number } | null = null;
   private reading: Promise<void> | null = null;
+  private probing: Promise<unknown> | null = null;
   private isReachable = true;
 
   constructor(
     private readonly database: Database,
+    private readonly urgent: UrgentDatabase,
     private readonly problems: ProblemsService,
     metrics: Metrics,
   ) {
@@ -35,15 +50,27 @@ export class InstallationCache {
     );
   }
 
-  /** The numbers, at most five seconds old while the database responds; null when they are older than a minute. */
-  async read(): Promise<InstallationNumbers | null> {
-    if (this.ageMs() > freshMs) await withDeadline(this.refresh(), readTimeoutMs).catch(() => undefined);
-    return this.ageMs() > longestAgeMs ? null : (this.latest?.numbers ?? null);
+  /**
+   * The numbers, and the problems that the caller may see. It waits for a slow read, but not for a silent database. After
+   * `waitMs` it returns those of the last read. Reading ahead instead would load an installation that nobody scrapes.
+   */
+  async read(caller: Caller, waitMs: number): Promise<Scraped> {
+    const reads = [this.problems.refresh(), ...(this.ageMs() > freshMs ? [this.refresh()] : [])];
+    await this.whileDatabaseResponds(succeedsWithin(Promise.allSettled(reads), waitMs));
+    return {
+      numbers: this.ageMs() > longestAgeMs ? null : (this.latest?.numbers ?? null),
+      problems: this.problems.lastWithin(longestAgeMs, caller),
+    };
   }
 
-  /** The problems that the caller may see; null when the database does not respond in time. */
-  readProblems(caller: Caller): Promise<readonly HealthProblem[] | null> {
-    return withDeadline(this.problems.all(caller), readTimeoutMs).catch(() => null);
+  private async whileDatabaseResponds(waiting: Promise<unknown>): Promise<void> {
+    while (!(await succeedsWithin(waiting, probe.everyMs))) {
+      // Scrapes share one probe, because it takes one of the few connections of keepalives.
+      this.probing ??= this.urgent.read(readClock).finally(() => {
+        this.probing = null;
+      });
+      if (!(await succeedsWithin(Promise.race([waiting, this.probing]), probe.timeoutMs))) return;
+    }
   }
 
   /** The last known queues, of any age: the metrics of this replica need only their names. */

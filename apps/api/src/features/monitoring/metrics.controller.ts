@@ -8,8 +8,9 @@ import { Metrics } from '../../telemetry/metrics.js';
 import { InstallationCache } from './installation-cache.js';
 import { metricText } from './metric-text.js';
 import { groupQueues, installationMetrics, problemMetrics, replicaMetrics } from './queue-metrics.js';
+import { scrapeWaitMsOf } from './scrape-wait.js';
 
-/** Serves scrapes of Prometheus, within a second also while the database does not respond. */
+/** Serves scrapes of Prometheus, within a second while the database does not respond. */
 @Controller()
 export class MetricsController {
   constructor(
@@ -24,10 +25,8 @@ export class MetricsController {
   async read({ caller, reply }: Call<typeof routes.metrics>): Promise<string> {
     reply.header('content-type', this.metrics.registry.contentType);
     const limit = this.config.metricsQueues;
-    const [numbers, problems] = await Promise.all([
-      this.installation.read(),
-      this.installation.readProblems(caller),
-    ]);
+    const waitMs = scrapeWaitMsOf(reply.request.headers['x-prometheus-scrape-timeout-seconds']);
+    const { numbers, problems } = await this.installation.read(caller, waitMs);
     const queues = this.installation.lastKnownQueues.filter(({ name }) => coversQueue(caller, name));
     const groups = groupQueues(queues, limit);
     return [

@@ -6,6 +6,7 @@ import { findOldestTransaction } from '../../database/server/open-transactions.j
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
+import { WaitingWalk } from '../../store/overdue-members.js';
 import {
   type ProblemFacts,
   type QueueFacts,
@@ -26,8 +27,13 @@ const usualRunsFreshMs = 300_000;
 /** Reads the facts that problems follow from, at most once a second and less often when they are costly. */
 @Injectable()
 export class ProblemFactsCache {
-  private latest: { readonly facts: ProblemFacts; readonly freshUntilMs: number } | null = null;
+  private latest: {
+    readonly facts: ProblemFacts;
+    readonly atMs: number;
+    readonly freshUntilMs: number;
+  } | null = null;
   private readonly invalidSchedules = new InvalidSchedules();
+  private readonly walk = new WaitingWalk();
   private reading: Promise<ProblemFacts> | null = null;
   private readonly usualRuns = new Map<
     number,
@@ -48,6 +54,11 @@ export class ProblemFactsCache {
     return await this.reading;
   }
 
+  /** The facts of the last read; null when that is longer ago. */
+  lastWithin(ageMs: number): ProblemFacts | null {
+    return this.latest !== null && performance.now() - this.latest.atMs <= ageMs ? this.latest.facts : null;
+  }
+
   private async readNow(): Promise<ProblemFacts> {
     await this.recorder.flushIfStale();
     const invalidSchedules = await this.invalidSchedules.read(this.database);
@@ -55,14 +66,14 @@ export class ProblemFactsCache {
     await this.refreshUsualRuns();
     const runP95Ms = new Map([...this.usualRuns].map(([id, { p95Ms }]) => [id, p95Ms]));
     const stored = await this.database.read((sql) =>
-      readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }),
+      readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }, this.walk),
     );
     const oldestTransaction =
       stored.slowQueues.length === 0 ? null : await findOldestTransaction(this.database, stored.nowMs);
     const facts = { ...stored, invalidSchedules, oldestTransaction };
     const endMs = performance.now();
     const freshMs = Math.max(freshBoundsMs.least, (endMs - startedMs) * freshFactor);
-    this.latest = { facts, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };
+    this.latest = { facts, atMs: endMs, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };
     return facts;
   }
 
@@ -143,8 +154,14 @@ export class ProblemsService {
     return { nowMs: facts.nowMs, problems: findProblems(facts), lastDeathsMs, lastCompletionsMs };
   }
 
-  /** All problems in the queues that the caller covers, for metrics. */
-  async all(caller: Caller): Promise<HealthProblem[]> {
-    return findProblems(visibleFacts(await this.cache.read(), caller, undefined));
+  /** Reads the facts again, unless they are fresh. */
+  async refresh(): Promise<void> {
+    await this.cache.read();
+  }
+
+  /** All problems of the last read in the queues that the caller covers, for metrics; null when that is longer ago. */
+  lastWithin(ageMs: number, caller: Caller): HealthProblem[] | null {
+    const facts = this.cache.lastWithin(ageMs);
+    return facts && findProblems(visibleFacts(facts, caller, undefined));
   }
 }

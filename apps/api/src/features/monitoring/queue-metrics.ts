@@ -71,7 +71,7 @@ export const installationMetrics = (
     ),
     gauge(
       'spool_queue_oldest_ready_age_seconds',
-      'For how long the oldest ready task has been due; 0 while nothing is ready.',
+      'For how long the oldest ready task has waited since it was enqueued and due; 0 while nothing is ready.',
       (queues) => Math.max(...queues.map(({ oldestReadyAgeMs }) => oldestReadyAgeMs)) / 1_000,
     ),
     gauge(
@@ -190,7 +190,7 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
     ),
     histogram(
       'spool_task_wait_seconds',
-      'Time from when a task was due (for a retry, from the end of its backoff) until a worker got it.',
+      'Time from when a task was enqueued and due (for a retry, from the end of its backoff) until a worker got it.',
       'wait',
     ),
     histogram('spool_task_run_seconds', 'Time that a worker spent on an attempt.', 'run'),

@@ -1,0 +1,13 @@
+import { secondMs } from '../../shared/time.js';
+
+const timeoutSeconds = { assumed: 5, most: 60 } as const;
+/** The rest of the scraper's time is for the response. */
+const waitedPart = 0.8;
+
+/** How long a scrape waits for its numbers, given the header in which Prometheus states its timeout. */
+export const scrapeWaitMsOf = (header: unknown): number => {
+  const seconds = Number(header);
+  return (
+    Math.min(seconds > 0 ? seconds : timeoutSeconds.assumed, timeoutSeconds.most) * secondMs * waitedPart
+  );
+};
