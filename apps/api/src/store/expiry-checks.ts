@@ -17,8 +17,10 @@ const upsertChecks =
   'INSERT INTO expiry_checks (task_id, check_at) VALUES ? ON DUPLICATE KEY UPDATE check_at = VALUES(check_at)';
 const deleteById = `
   DELETE /* any order */ c FROM ${idTable} j STRAIGHT_JOIN expiry_checks c FORCE INDEX (PRIMARY) ON c.task_id = j.id`;
-const selectDue = `
-  SELECT task_id AS id FROM expiry_checks FORCE INDEX (expiry_checks_by_time) WHERE check_at <= NOW(3) ORDER BY check_at LIMIT ?`;
+const selectDue = (order: 'ASC' | 'DESC'): string => `
+  SELECT c.task_id AS id, t.queue_id FROM expiry_checks c FORCE INDEX (expiry_checks_by_time)
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = c.task_id
+  WHERE c.check_at <= NOW(3) ORDER BY c.check_at ${order} LIMIT ?`;
 const updateTasksById = `
   UPDATE ${rowTable({ id: 'BIGINT', expires: 'DATETIME(3)' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.expiry = j.expires`;
@@ -53,6 +55,13 @@ export const updateExpiries = (sql: Sql, tasks: readonly TaskExpiry[]): void => 
   deleteChecks(sql, idsOf(tasks.filter(({ expiresAtMs }) => expiresAtMs === null)));
 };
 
-/** The tasks whose check is due, the earliest first; without a lock. */
-export const findDueChecks = async (sql: Sql, limit: number): Promise<string[]> =>
-  idsOf(await sql.rows<{ id: string }>(selectDue, [limit]));
+/** The tasks whose check is due, from one end; without a lock. A task that is gone has the queue 0. */
+export const findDueChecks = async (
+  sql: Sql,
+  end: 'earliest' | 'latest',
+  limit: number,
+): Promise<{ id: string; queueId: number }[]> => {
+  const statement = selectDue(end === 'earliest' ? 'ASC' : 'DESC');
+  const rows = await sql.rows<{ id: string; queue_id: number | null }>(statement, [limit]);
+  return rows.map((row) => ({ id: row.id, queueId: row.queue_id ?? 0 }));
+};

@@ -96,7 +96,7 @@ const insertedColumns =
 const insertRows = `INSERT INTO leases (${insertedColumns}) VALUES ?`;
 const insertReservingRows = `INSERT INTO leases (${insertedColumns}, reserved_ids, reserved_at) VALUES ?`;
 const selectLapsed = `
-  SELECT l.task_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
+  SELECT l.task_id, l.queue_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
   ORDER BY l.expires_at, l.slot LIMIT ?`;
 
@@ -237,7 +237,7 @@ export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {
 /** A position in the order of expiry. */
 export type LeasePosition = Pick<Lease, 'key' | 'expiresAtMs'>;
 
-export type LapsedLease = LeasePosition & Pick<Lease, 'taskId'>;
+export type LapsedLease = LeasePosition & Pick<Lease, 'taskId' | 'queueId'>;
 
 /** Leases that have lapsed by the database's clock, earliest expiry first, after a position; null for the first. */
 export const findLapsed = async (
@@ -251,6 +251,7 @@ export const findLapsed = async (
   return rows.map((row) => ({
     key: row.slot.toString('hex'),
     taskId: row.task_id,
+    queueId: row.queue_id,
     expiresAtMs: row.expires_at.getTime(),
   }));
 };

@@ -90,6 +90,7 @@ export interface ScheduleTurnUpdate extends Pick<
 /** A schedule whose time has come or comes soon, read without a lock. */
 export interface DueSchedule {
   readonly id: number;
+  readonly queueId: number;
   readonly runAtMs: number;
   readonly payloadBytes: number;
   /** Until its time, in milliseconds; 0 or less when it has come. */
@@ -118,7 +119,7 @@ const selectNamesOfQueue = `
   SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_queue)
   WHERE queue_id = ? AND name > ? ORDER BY name LIMIT ?`;
 const selectDue = `
-  SELECT s.id, s.run_at, s.payload_bytes, TIMESTAMPDIFF(MICROSECOND, NOW(3), s.run_at) / 1000 AS wait_ms
+  SELECT s.id, s.queue_id, s.run_at, s.payload_bytes, TIMESTAMPDIFF(MICROSECOND, NOW(3), s.run_at) / 1000 AS wait_ms
   FROM schedules s FORCE INDEX (schedules_by_run)
   WHERE s.run_at <= NOW(3) + INTERVAL 1 SECOND AND s.run_at >= ? AND (s.run_at > ? OR s.id > ?)
   ORDER BY s.run_at, s.id LIMIT ?`;
@@ -316,12 +317,16 @@ export const findDueSchedules = async (
   limit: number,
 ): Promise<DueSchedule[]> => {
   const from = new Date(after.runAtMs);
-  const rows = await sql.rows<{ id: number; run_at: Date; payload_bytes: number; wait_ms: string | number }>(
-    selectDue,
-    [from, from, after.id, limit],
-  );
+  const rows = await sql.rows<{
+    id: number;
+    queue_id: number;
+    run_at: Date;
+    payload_bytes: number;
+    wait_ms: string | number;
+  }>(selectDue, [from, from, after.id, limit]);
   return rows.map((row) => ({
     id: row.id,
+    queueId: row.queue_id,
     runAtMs: row.run_at.getTime(),
     payloadBytes: row.payload_bytes,
     waitMs: Number(row.wait_ms),

@@ -7,6 +7,8 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
+import { inTurns } from '../../scheduler/turns.js';
+import { batchesWithin } from '../../shared/collections.js';
 import {
   deleteJoinCounts,
   findCountedJoins,
@@ -21,6 +23,10 @@ import { Metrics } from '../../telemetry/metrics.js';
 const joinsPerRead = 500;
 const walkEveryMs = 500;
 const transactionsAtOnce = 4;
+/** After so many, a run looks for joins that have ended meanwhile. */
+const joinsPerRound = 100;
+
+type DueJoin = Pick<JoinRecord, 'id' | 'queueId' | 'finalQueueId'>;
 
 const isOver = ({ state, waitsForDead }: JoinRecord, totals: JoinTotals): boolean =>
   isJoinOver({ ...totals, waitsForDead: waitsForDead && state === 'open' });
@@ -54,11 +60,17 @@ export class CloseJoins implements Job {
   }
 
   async run(): Promise<void> {
-    const changedIds = this.changedIds;
-    this.changedIds = new Set();
-    const ids = [...new Set([...changedIds, ...(await this.walk())])];
-    for (let from = 0; from < ids.length; from += joinsPerRead)
-      await this.check(ids.slice(from, from + joinsPerRead));
+    for (const id of await this.walk()) this.changedIds.add(id);
+    const due = new Map<string, DueJoin>();
+    do {
+      const changedIds = this.changedIds;
+      this.changedIds = new Set();
+      for (const ids of batchesWithin(changedIds, joinsPerRead, () => 1))
+        for (const join of await this.findDue(ids)) due.set(join.id, join);
+      const round = inTurns(due.values()).slice(0, joinsPerRound);
+      await this.closeAll(round);
+      for (const { id } of round) due.delete(id);
+    } while (due.size > 0);
   }
 
   private async walk(): Promise<string[]> {
@@ -69,18 +81,21 @@ export class CloseJoins implements Job {
     return ids;
   }
 
-  private async check(ids: readonly string[]): Promise<void> {
+  private async findDue(ids: readonly string[]): Promise<DueJoin[]> {
     const [joins, totals] = await this.database.read((sql) =>
       Promise.all([readJoins(sql, ids), readJoinTotals(sql, ids)]),
     );
-    const due = [...totals]
-      .filter(([id, ofJoin]) => {
-        const join = joins.get(id);
-        return join?.closedAtMs !== null || isOver(join, ofJoin);
-      })
-      .values();
+    return [...totals].flatMap(([id, ofJoin]) => {
+      const join = joins.get(id);
+      if (join?.closedAtMs === null && !isOver(join, ofJoin)) return [];
+      return { id, queueId: join?.queueId ?? 0, finalQueueId: join?.finalQueueId ?? 0 };
+    });
+  }
+
+  private async closeAll(joins: readonly DueJoin[]): Promise<void> {
+    const left = joins.values();
     const closeEach = async (): Promise<void> => {
-      for (const [id] of due) await this.close(id, joins.get(id)?.finalQueueId ?? 0);
+      for (const { id, finalQueueId } of left) await this.close(id, finalQueueId);
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, closeEach));
   }

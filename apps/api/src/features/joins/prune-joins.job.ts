@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
+import { takeTurns, type Turn } from '../../scheduler/turns.js';
 import { deleteJoinTasks } from '../../store/join-tasks.js';
 import { findClosedJoins, findQueuesWithJoins, removeJoin } from '../../store/joins.js';
 import { readQueuesNow } from '../../store/queues.js';
@@ -17,20 +18,22 @@ export class PruneJoins implements Job {
 
   constructor(private readonly database: Database) {}
 
-  async run(): Promise<void> {
-    const queueIds = await this.database.read(findQueuesWithJoins);
-    if (queueIds.length === 0) return;
-    const { queues, nowMs } = await this.database.read((sql) => readQueuesNow(sql, queueIds));
-    for (const queueId of queueIds)
-      await this.prune(queueId, nowMs - (queues.get(queueId)?.configuration.retention.completedMs ?? 0));
+  run(): Promise<void> {
+    return takeTurns(() => this.findTurns(), this.intervalMs);
   }
 
-  private async prune(queueId: number, beforeMs: number): Promise<void> {
-    for (;;) {
-      const ids = await this.database.read((sql) => findClosedJoins(sql, queueId, beforeMs, joinsPerRead));
-      if (ids.length === 0) return;
-      await this.database.write((sql) => pruneSome(sql, ids));
-    }
+  private async findTurns(): Promise<Map<number, Turn>> {
+    const queueIds = await this.database.read(findQueuesWithJoins);
+    if (queueIds.length === 0) return new Map();
+    const { queues, nowMs } = await this.database.read((sql) => readQueuesNow(sql, queueIds));
+    const keptMsOf = (id: number): number => queues.get(id)?.configuration.retention.completedMs ?? 0;
+    return new Map(queueIds.map((id) => [id, () => this.prune(id, nowMs - keptMsOf(id))]));
+  }
+
+  private async prune(queueId: number, beforeMs: number): Promise<boolean> {
+    const ids = await this.database.read((sql) => findClosedJoins(sql, queueId, beforeMs, joinsPerRead));
+    if (ids.length > 0) await this.database.write((sql) => pruneSome(sql, ids));
+    return ids.length > 0;
   }
 }
 

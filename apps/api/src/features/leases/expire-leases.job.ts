@@ -33,7 +33,7 @@ const lapse: Failure = {
 
 const suspectsOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
 
-/** Turns leases whose keepalive timeout has passed into failed attempts (R7), the longest lapsed first. */
+/** Turns leases whose keepalive timeout has passed into failed attempts (R7). */
 @Injectable()
 export class ExpireLeases implements Job {
   readonly name = 'expire-leases';

@@ -1,6 +1,7 @@
 import { maxDelayMs } from '../../core/transaction/bookmarks.js';
 import { pauseFactor } from '../../core/transaction/type-walks.js';
 import type { Database } from '../../database/database.js';
+import { inTurns } from '../../scheduler/turns.js';
 import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases.js';
 import { withLapseStopper } from '../../store/stoppers.js';
 import { type Timed, timed } from '../../store/timed-reads.js';
@@ -26,16 +27,29 @@ export class LapseSearch {
     private readonly pageSize: number,
   ) {}
 
-  /** The leases that have lapsed, the longest lapsed first. */
+  /** The leases that have lapsed. Queues take turns, each with its longest lapsed first. */
   async *pages(): AsyncGenerator<LapsedLease[]> {
     const first = await this.firstPage();
-    let page = first.result;
-    while (page.length > 0) {
-      yield page;
-      const last = page[this.pageSize - 1];
-      page = last === undefined ? [] : (await this.read(last)).result;
+    let lapsed = first.result;
+    let last = lapsed.at(-1);
+    while (lapsed.length >= this.pageSize) {
+      const later = await this.readAllAfter(last);
+      last = later.at(-1) ?? last;
+      if (later.length > 0) lapsed = inTurns([...lapsed, ...later]);
+      yield lapsed.splice(0, this.pageSize);
     }
+    if (lapsed.length > 0) yield lapsed;
     this.searchedUntilMs = first.nowMs;
+  }
+
+  private async readAllAfter(position: LeasePosition | undefined): Promise<LapsedLease[]> {
+    const lapsed: LapsedLease[] = [];
+    for (let after = position; after !== undefined;) {
+      const { result: page } = await this.read(after);
+      lapsed.push(...page);
+      after = page[this.pageSize - 1];
+    }
+    return lapsed;
   }
 
   private get isSlow(): boolean {

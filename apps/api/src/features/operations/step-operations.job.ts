@@ -97,6 +97,8 @@ export class StepOperations implements Job {
   readonly intervalMs = 200;
   /** The position and the time of the next page of ended operations. */
   private verification = { afterId: '0', atMs: 0 };
+  /** Where a run ran out of time. The next one continues there, or else later operations would never have a turn. */
+  private steppedToId = '0';
 
   constructor(
     private readonly database: Database,
@@ -113,9 +115,10 @@ export class StepOperations implements Job {
     const deadline = performance.now() + longestRunMs;
     let steps = 0;
     for (;;) {
+      const isWholeRound = this.steppedToId === '0';
       const taken = await this.stepEach(deadline);
       steps += taken;
-      if (taken === 0 || performance.now() > deadline) break;
+      if ((taken === 0 && isWholeRound) || performance.now() > deadline) break;
     }
     if (performance.now() >= this.verification.atMs) await this.verifyPage();
     return steps;
@@ -129,17 +132,19 @@ export class StepOperations implements Job {
     for (const { id } of due) await this.stepper.verify(id);
   }
 
-  /** Takes one step of each operation; returns how many advanced. */
+  /** Takes one step of each operation that is left in this round; returns how many advanced. */
   private async stepEach(deadline: number): Promise<number> {
     let taken = 0;
-    for (let afterId = '0'; ;) {
+    for (;;) {
+      const afterId = this.steppedToId;
       const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.work, afterId));
       for (const { id, action } of due) {
         if (performance.now() > deadline) return taken;
+        this.steppedToId = id;
         if ((await this.stepper.stepGently(id, action)) !== 'idle') taken += 1;
       }
+      this.steppedToId = lastId ?? '0';
       if (lastId === undefined) return taken;
-      afterId = lastId;
     }
   }
 }

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { type Config, CONFIG } from '../../config/config.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
+import { takeTurns, type Turn } from '../../scheduler/turns.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
@@ -9,6 +10,7 @@ import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/c
 import { idsOf } from '../../shared/collections.js';
 import { pruneAudit } from '../../store/audit-log.js';
 import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { deletedQueuesOfCounters, removeCounters } from '../../store/counters.js';
 import { deleteDead, findExpiredDead } from '../../store/dead-tasks.js';
 import { pruneDedupKeys } from '../../store/dedup-keys.js';
 import { pruneGroupHours, pruneGroups } from '../../store/error-groups.js';
@@ -42,17 +44,21 @@ interface Expired {
   readonly queueId: number;
   readonly state: FinishedState | 'DEAD';
   readonly beforeMs: number;
+  readonly isQueueDeleted?: boolean;
 }
 
 /**
  * Deletes finished and dead tasks whose retention has ended, in small transactions. A run looks at the next hundred
- * queues with one packet; after the last queue it looks for tasks of deleted ones, and the next run starts over.
+ * queues with one packet; after the last queue it looks for tasks of deleted ones, and the next run starts over. The
+ * queues take turns, and a long run goes on to further queues at the usual interval.
  */
 @Injectable()
 export class PruneFinished implements Job {
   readonly name = 'prune-finished';
   readonly intervalMs = 5_000;
   private afterQueueId = 0;
+  /** A queue can be deleted while its tasks are pruned, and older releases count the tasks of deleted queues. */
+  private mayHaveStrayCounters = true;
 
   constructor(
     private readonly database: Database,
@@ -62,6 +68,13 @@ export class PruneFinished implements Job {
 
   /** Prunes what is due in the next queues; returns how many tasks. */
   async run(): Promise<number> {
+    const total = { pruned: 0 };
+    await takeTurns(() => this.findTurns(total), this.intervalMs);
+    if (this.mayHaveStrayCounters && this.afterQueueId === 0) await this.removeStrayCounters();
+    return total.pruned;
+  }
+
+  private async findTurns(total: { pruned: number }): Promise<Map<string, Turn>> {
     const { due, found, nextId } = await this.database.read(async (sql) => {
       const [queues, nowMs] = await Promise.all([
         listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
@@ -81,22 +94,36 @@ export class PruneFinished implements Job {
         nextId: isLastPage ? 0 : (queues.at(-1)?.id ?? 0),
       };
     });
-    let pruned = 0;
-    for (const [index, expired] of due.entries()) pruned += await this.prune(expired, found[index] ?? []);
     this.afterQueueId = nextId;
-    return pruned;
+    return new Map(
+      due.map((expired, index) => [
+        `${expired.queueId} ${expired.state}`,
+        this.turnOf(expired, found[index] ?? [], total),
+      ]),
+    );
   }
 
-  /** Deletes the first tasks, and those that are found after them. */
-  private async prune(expired: Expired, first: readonly TaggedTask[]): Promise<number> {
-    let pruned = 0;
-    for (let tasks = first; ; tasks = await this.database.read((sql) => findExpired(sql, expired))) {
-      if (tasks.length > 0) pruned += await this.pruneTogether(expired, tasks);
-      if (tasks.length < tasksPerTransaction) return pruned;
-    }
+  /** Each turn deletes the tasks that were found, and finds the next ones. */
+  private turnOf(expired: Expired, first: readonly TaggedTask[], total: { pruned: number }): Turn {
+    let tasks = first;
+    return async () => {
+      if (tasks.length === 0) return false;
+      total.pruned += await this.pruneTogether(expired, tasks);
+      this.mayHaveStrayCounters = true;
+      if (tasks.length < tasksPerTransaction) return false;
+      tasks = await this.database.read((sql) => findExpired(sql, expired));
+      return true;
+    };
   }
 
-  private pruneTogether({ queueId, state }: Expired, found: readonly TaggedTask[]): Promise<number> {
+  private async removeStrayCounters(): Promise<void> {
+    for (const queueId of await this.database.read(deletedQueuesOfCounters))
+      await this.database.write((sql) => removeCounters(sql, queueId));
+    this.mayHaveStrayCounters = false;
+  }
+
+  private pruneTogether(expired: Expired, found: readonly TaggedTask[]): Promise<number> {
+    const { queueId, state, isQueueDeleted = false } = expired;
     return this.transactions.run({ kind: 'prune' }, async ({ sql, counters }) => {
       const tasks = state === 'CANCELLED' ? await lockStillCancelled(sql, found) : found;
       const ids = idsOf(tasks);
@@ -104,7 +131,7 @@ export class PruneFinished implements Job {
       deleteFailedAttempts(sql, ids);
       deleteTags(sql, tasks);
       if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);
-      if (state === 'COMPLETED') counters.add(queueId, 'completed', -deleted);
+      if (state === 'COMPLETED' && !isQueueDeleted) counters.add(queueId, 'completed', -deleted);
       return deleted;
     });
   }
@@ -131,7 +158,10 @@ const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs
 
 /** All finished tasks of a deleted queue. */
 const allOf = (queueId: number, nowMs: number): Expired[] =>
-  finishedStates.map((state) => ({ queueId, state, beforeMs: nowMs + 1 }));
+  finishedStates.map((state) => ({ queueId, state, beforeMs: nowMs + 1, isQueueDeleted: true }));
+
+/** Deletes up to `limit` rows, and returns their number. */
+type Pruning = (sql: Sql, limit: number) => Promise<number>;
 
 const rowsPerTransaction = 1_000;
 /** Under an old snapshot, a search from the first marker takes seconds. */
@@ -156,7 +186,20 @@ export class PruneHousekeeping implements Job {
   /** Prunes everything that is due; returns how many rows. */
   async run(): Promise<number> {
     let pruned = 0;
-    for (const prune of [
+    const turnOf =
+      (prune: Pruning): Turn =>
+      async () => {
+        const rows = await this.database.write((sql) => prune(sql, rowsPerTransaction));
+        pruned += rows;
+        // A transaction deletes at most one operation, however few rows that has.
+        return rows >= (prune === pruneOperations ? 1 : rowsPerTransaction);
+      };
+    await takeTurns(() => new Map(this.prunings().map(turnOf).entries()), this.intervalMs);
+    return pruned;
+  }
+
+  private prunings(): Pruning[] {
+    return [
       pruneDedupKeys,
       pruneIdempotencyKeys,
       pruneAwaitedOutcomes,
@@ -170,25 +213,14 @@ export class PruneHousekeeping implements Job {
       pruneRecentAttempts,
       pruneSignInAttempts,
       pruneKnownAddresses,
-      (sql: Sql, limit: number) => pruneAudit(sql, this.config.auditRetentionDays, limit),
-    ])
-      pruned += await this.pruneAll(prune);
-    return pruned;
+      (sql, limit) => pruneAudit(sql, this.config.auditRetentionDays, limit),
+    ];
   }
 
-  private pruningOfMarkers(): typeof pruneCommitMarkers {
+  private pruningOfMarkers(): Pruning {
     const nowMs = performance.now();
     if (this.transactions.bookmarks.isPurgeBehind && nowMs < this.allMarkersAtMs) return pruneJustOldMarkers;
     this.allMarkersAtMs = nowMs + allMarkersEveryMs;
     return pruneCommitMarkers;
-  }
-
-  private async pruneAll(prune: (sql: Sql, limit: number) => Promise<number>): Promise<number> {
-    let pruned = 0;
-    for (;;) {
-      const rows = await this.database.write((sql) => prune(sql, rowsPerTransaction));
-      pruned += rows;
-      if (rows < rowsPerTransaction) return pruned;
-    }
   }
 }

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
 import type { Job } from '../../scheduler/job-scheduler.js';
+import { inTurns } from '../../scheduler/turns.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -39,7 +40,7 @@ export class RunSchedules implements Job {
     const deadlineMs = performance.now() + longestRunMs;
     for (let passed = 0; ;) {
       const { due, nextWaitMs } = await this.findDue();
-      const now = await this.runAll(due, deadlineMs);
+      const now = await this.runAll(inTurns(due), deadlineMs);
       passed += now;
       const isOver = performance.now() > deadlineMs;
       if (now > 0 && !isOver) continue;

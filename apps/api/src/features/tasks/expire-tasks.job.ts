@@ -13,6 +13,8 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
+import { workOffInTurns } from '../../scheduler/turns.js';
+import { idsOf } from '../../shared/collections.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
 import { deleteChecks, findDueChecks, storeChecks } from '../../store/expiry-checks.js';
 import { hasReserved } from '../../store/leases.js';
@@ -46,12 +48,13 @@ export class ExpireTasks implements Job {
     });
   }
 
-  async run(): Promise<void> {
-    for (;;) {
-      const ids = await this.database.read((sql) => findDueChecks(sql, tasksPerTransaction));
-      if (ids.length > 0) await this.check(ids);
-      if (ids.length < tasksPerTransaction) return;
-    }
+  run(): Promise<void> {
+    return workOffInTurns({
+      batchSize: tasksPerTransaction,
+      find: (end, limit) => this.database.read((sql) => findDueChecks(sql, end, limit)),
+      keyOf: ({ id }) => id,
+      work: (batch) => this.check(idsOf(batch)),
+    });
   }
 
   /** Checks tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */

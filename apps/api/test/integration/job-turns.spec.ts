@@ -1,0 +1,188 @@
+import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { Database } from '../../src/database/database.js';
+import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
+import { PruneJoins } from '../../src/features/joins/prune-joins.job.js';
+import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
+import { OperationStepper, StepOperations } from '../../src/features/operations/step-operations.job.js';
+import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/prune.job.js';
+import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
+import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
+import { JOBS } from '../../src/scheduler/job-scheduler.js';
+import { byHand, countRows, readRows } from '../support/database-faults.js';
+import { OperationCalls, workOff } from '../support/operation-calls.js';
+import { ScheduleCalls } from '../support/schedule-calls.js';
+import { enqueueMany, hourMs, repeat, setUpReplica } from '../support/task-calls.js';
+
+const { spool, here } = setUpReplica();
+const operations = new OperationCalls(spool.call);
+const get = (token) => spool.application.app.get(token);
+
+// Only the tests run the jobs.
+beforeAll(() => {
+  for (const job of get(JOBS)) job.run = () => Promise.resolve();
+});
+afterEach(() => void jest.restoreAllMocks());
+
+const run = (Job) => Job.prototype.run.call(get(Job));
+const makeQueues = async () => [await here.makeQueue(), await here.makeQueue()];
+const ofQueue = (queue: string): string => `queue_id = (SELECT id FROM queues WHERE name = '${queue}')`;
+
+/** Returns a function that moves the clock of the process ahead. */
+const takeClock = () => {
+  const now = performance.now.bind(performance);
+  let aheadMs = 0;
+  jest.spyOn(performance, 'now').mockImplementation(() => now() + aheadMs);
+  return (ms: number) => (aheadMs += ms);
+};
+
+/** Runs the transactions of a job one by one. The small queue must run out of `rows` before the large one. */
+const expectSmallFirst = async (Job, rows: string, [large, small]: string[], afterFirst = async () => {}) => {
+  const database = get(Database);
+  const write = database.write.bind(database);
+  const finished = new Set<string>();
+  let last: Promise<unknown> | undefined;
+  const spy = jest.spyOn(database, 'write').mockImplementation((...given) => {
+    const isFirst = last === undefined;
+    return (last = Promise.resolve(last).then(async () => {
+      const result = await write(...given);
+      if (isFirst) await afterFirst(write);
+      for (const queue of [large, small])
+        if ((await countRows(spool, `${rows} AND ${ofQueue(queue)}`)) === 0) finished.add(queue);
+      return result;
+    }));
+  });
+  await run(Job);
+  spy.mockRestore();
+  expect([...finished]).toEqual([small, large]);
+};
+
+const completeLongAgo = async (queue: string, count: number): Promise<void> => {
+  await here.enqueueBatch(queue, repeat(count));
+  await workOff(here, queue);
+  await byHand(spool, `UPDATE finished_tasks SET finished_at = '2020-01-01' WHERE ${ofQueue(queue)}`);
+};
+
+describe('A queue does not wait for the backlog of another', () => {
+  const expired = { expiresAt: '2020-01-01T00:00:00Z' };
+
+  it('in the expiry of tasks', async () => {
+    const [large, small] = await makeQueues();
+    await here.enqueueBatch(large, repeat(600, expired));
+    await here.enqueue(small, expired);
+    await expectSmallFirst(ExpireTasks, 'tasks WHERE TRUE', [large, small]);
+  });
+
+  it('when its task expires during the work on that backlog', async () => {
+    const [large, small] = await makeQueues();
+    for (const count of [600, 500]) await here.enqueueBatch(large, repeat(count, expired));
+    const { id } = await here.enqueue(small, { ttlMs: hourMs });
+    const pass = takeClock();
+    await expectSmallFirst(ExpireTasks, 'tasks WHERE TRUE', [large, small], async (write) => {
+      await write(async (sql) => {
+        await sql.change('UPDATE tasks SET expiry = NOW(3) WHERE id = ?', [id]);
+        await sql.change('UPDATE expiry_checks SET check_at = NOW(3) WHERE task_id = ?', [id]);
+      });
+      pass(10_000);
+    });
+  });
+
+  it('in the expiry of leases', async () => {
+    const [large, small] = await makeQueues();
+    await enqueueMany(here, large, { count: 600, threadOf: () => null });
+    await here.enqueue(small);
+    for (const queue of [large, large, small]) await here.dequeue(queue, { max: 300 });
+    await byHand(spool, 'UPDATE leases SET expires_at = expires_at - INTERVAL 1 DAY');
+    await expectSmallFirst(ExpireLeases, 'leases WHERE TRUE', [large, small]);
+  });
+
+  it('in retention', async () => {
+    const [large, small] = await makeQueues();
+    await completeLongAgo(large, 600);
+    await completeLongAgo(small, 1);
+    await expectSmallFirst(PruneFinished, 'finished_tasks WHERE TRUE', [large, small]);
+  });
+
+  it('in the runs of schedules', async () => {
+    const [large, small] = await makeQueues();
+    const specs = [{ everyMs: hourMs, anchor: new Date(Date.now() - 1_000).toISOString() }];
+    for (const queue of [...Array(101).fill(large), small])
+      await new ScheduleCalls(spool.call).make({ queue, specs });
+    await byHand(
+      spool,
+      'UPDATE schedules SET tick_at = tick_at - INTERVAL 1 HOUR, run_at = run_at - INTERVAL 1 HOUR',
+    );
+    // A run of this job ends after a second.
+    jest.spyOn(performance, 'now').mockReturnValue(performance.now());
+    await expectSmallFirst(RunSchedules, 'schedules WHERE run_at < NOW(3)', [large, small]);
+  });
+
+  const endJoins = async (count: number) => {
+    const [queues, final] = [await makeQueues(), await here.makeQueue()];
+    const body = { tasks: [{ payload: 1 }], join: { task: { queue: final, payload: 1 } } };
+    for (const queue of [...Array(count).fill(queues[0]), queues[1]])
+      await spool.call('POST', `/v1/queues/${queue}/tasks/batch`, body);
+    for (const queue of queues) await workOff(here, queue);
+    return queues;
+  };
+
+  it('in the closing of joins', async () => {
+    await expectSmallFirst(CloseJoins, 'joins WHERE closed_at IS NULL', await endJoins(10));
+  });
+
+  it('in the pruning of joins', async () => {
+    const queues = await endJoins(101);
+    await run(CloseJoins);
+    await byHand(spool, "UPDATE joins SET closed_at = '2020-01-01'");
+    await expectSmallFirst(PruneJoins, 'joins WHERE TRUE', queues);
+  });
+
+  it('in the steps of operations, although a run has time for only one step', async () => {
+    const ids: string[] = [];
+    for (const queue of await makeQueues()) {
+      await here.enqueue(queue);
+      ids.push((await operations.create({ action: 'cancel', filter: { queue } })).id);
+    }
+    const pass = takeClock();
+    const step = jest.spyOn(get(OperationStepper), 'stepGently').mockImplementation(async () => {
+      pass(1_001);
+      return {};
+    });
+    while (step.mock.calls.length < 4) await run(StepOperations);
+    expect(step.mock.calls.map(([id]) => id)).toEqual([...ids, ...ids]);
+  });
+});
+
+describe('Retention', () => {
+  const orphans = 'counters WHERE queue_id NOT IN (SELECT id FROM queues)';
+
+  it('goes on with the other queues when one fails', async () => {
+    const [broken, other] = await makeQueues();
+    for (const queue of [broken, other]) await completeLongAgo(queue, 1);
+    jest.spyOn(get(TaskTransactions), 'run').mockRejectedValueOnce(new Error('corrupt'));
+    await expect(run(PruneFinished)).rejects.toThrow('corrupt');
+    expect(await countRows(spool, `finished_tasks WHERE ${ofQueue(other)}`)).toBe(0);
+  });
+
+  it('prunes all old operations in one run', async () => {
+    const queue = await here.makeQueue();
+    for (const _ of [1, 2, 3]) await operations.create({ action: 'delete', filter: { queue } });
+    await byHand(spool, "UPDATE operations SET attention = 0, finished_at = '2020-01-01'");
+    await run(PruneHousekeeping);
+    expect(await readRows(spool, 'SELECT id FROM operations')).toEqual([]);
+  });
+
+  it('leaves no counters of a deleted queue', async () => {
+    const queue = await here.makeQueue();
+    await completeLongAgo(queue, 2);
+    await spool.call('DELETE', `/v1/queues/${queue}`);
+    expect(await run(PruneFinished)).toBeGreaterThanOrEqual(2);
+    expect(await countRows(spool, orphans)).toBe(0);
+  });
+
+  it('removes such counters that it finds at its start', async () => {
+    await byHand(spool, 'INSERT INTO counters VALUES (9999, 1, 0, 0, 0, 0, -2, NOW())');
+    await new PruneFinished(get(Database), get(TaskTransactions)).run();
+    expect(await countRows(spool, orphans)).toBe(0);
+  });
+});
