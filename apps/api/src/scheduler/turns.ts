@@ -1,6 +1,6 @@
 /** How a job shares its time, so that the backlog of one queue does not delay the others. */
 import { isDatabaseDown } from '../database/database-error.js';
-import { batchesWithin, groupBy, indexBy } from '../shared/collections.js';
+import { groupBy } from '../shared/collections.js';
 
 interface OfQueue {
   readonly queueId: number;
@@ -23,30 +23,38 @@ export interface Backlog<Item> {
   work(batch: Item[]): Promise<unknown>;
 }
 
-/** A larger backlog is read from both ends, because the items that have just become due are the latest. */
-const mostFound = { earliest: 100_000, latest: 10_000 } as const;
-/** The work between two searches takes this long, or twice as long as a search if that is more. */
-const searchEveryMs = 200;
+const mostFound = { earliest: 100_000, latest: 2_000 } as const;
+/** The work between two searches from the start takes this long, or twice as long as a search if that is more. */
+const searchEveryMs = 300;
 
-const search = async <Item>(backlog: Backlog<Item>): Promise<Item[]> => {
-  const earliest = await backlog.find('earliest', mostFound.earliest);
-  if (earliest.length < mostFound.earliest) return earliest;
-  const latest = await backlog.find('latest', mostFound.latest);
-  return [...indexBy([...earliest, ...latest.toReversed()], (item) => backlog.keyOf(item)).values()];
+/** Before each batch it reads the latest items, which finds those that have just become due for little cost. */
+const workUntil = async <Item extends OfQueue>(
+  backlog: Backlog<Item>,
+  found: readonly Item[],
+  endMs: number,
+): Promise<void> => {
+  const seen = new Set(found.map((item) => backlog.keyOf(item)));
+  let due = inTurns(found);
+  do {
+    const latest = await backlog.find('latest', mostFound.latest);
+    const added = latest.filter((item) => !seen.has(backlog.keyOf(item))).toReversed();
+    for (const item of added) seen.add(backlog.keyOf(item));
+    if (added.length > 0) due = inTurns([...due, ...added]);
+    await backlog.work(due.splice(0, backlog.batchSize));
+  } while (due.length > 0 && performance.now() < endMs);
 };
 
 /** Works a backlog off in batches of which each queue has an equal share. An empty backlog costs one read. */
 export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item>): Promise<void> => {
   for (;;) {
     const startedAtMs = performance.now();
-    const due = inTurns(await search(backlog));
-    const foundAtMs = performance.now();
-    const searchAtMs = foundAtMs + Math.max(searchEveryMs, 2 * (foundAtMs - startedAtMs));
-    for (const batch of batchesWithin(due, backlog.batchSize, () => 1)) {
-      await backlog.work(batch);
-      if (performance.now() >= searchAtMs) break;
+    const found = await backlog.find('earliest', mostFound.earliest);
+    if (found.length <= backlog.batchSize) {
+      if (found.length > 0) await backlog.work(found);
+      return;
     }
-    if (due.length < backlog.batchSize) return;
+    const nowMs = performance.now();
+    await workUntil(backlog, found, nowMs + Math.max(searchEveryMs, 2 * (nowMs - startedAtMs)));
   }
 };
 

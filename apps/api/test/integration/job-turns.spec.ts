@@ -73,17 +73,18 @@ describe('A queue does not wait for the backlog of another', () => {
     await expectSmallFirst(ExpireTasks, 'tasks WHERE TRUE', [large, small]);
   });
 
-  it('when its task expires during the work on that backlog', async () => {
+  it.each(['NOW(3)', "'2019-01-01'"])('when its task gets the expiry %s during that work', async (time) => {
     const [large, small] = await makeQueues();
     for (const count of [600, 500]) await here.enqueueBatch(large, repeat(count, expired));
     const { id } = await here.enqueue(small, { ttlMs: hourMs });
     const pass = takeClock();
     await expectSmallFirst(ExpireTasks, 'tasks WHERE TRUE', [large, small], async (write) => {
       await write(async (sql) => {
-        await sql.change('UPDATE tasks SET expiry = NOW(3) WHERE id = ?', [id]);
-        await sql.change('UPDATE expiry_checks SET check_at = NOW(3) WHERE task_id = ?', [id]);
+        await sql.change(`UPDATE tasks SET expiry = ${time} WHERE id = ?`, [id]);
+        await sql.change(`UPDATE expiry_checks SET check_at = ${time} WHERE task_id = ?`, [id]);
       });
-      pass(10_000);
+      // Only a search from the start is sure to find a time in the past.
+      if (time !== 'NOW(3)') pass(10_000);
     });
   });
 
