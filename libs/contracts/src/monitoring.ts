@@ -70,7 +70,7 @@ export const healthProblems = z.object({
   complete: z
     .boolean()
     .describe(
-      'False if there are more leases, late schedules or failing error groups than Spool checks, so that problems may be missing.',
+      'False if there are more waiting tasks, leases, late schedules or failing error groups than Spool has checked, so that problems may be missing.',
     ),
   checkedAt: timestampOut,
   failingChannels: z

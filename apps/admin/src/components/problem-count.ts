@@ -12,7 +12,7 @@ export const countProblems = ({ items, more, complete, failingChannels = [] }: H
     isHealthy: count === 0 && complete,
     problemsText: complete
       ? counted
-      : `${counted} found (Spool checked only some of the leases, schedules and errors)`,
+      : `${counted} found (Spool checked only some of the tasks, leases, schedules and errors)`,
     notesText: noteCount === 0 ? '' : `and ${formatCounted(noteCount, 'note')}`,
   };
 };

@@ -48,8 +48,9 @@ const idsAfter = (end: EndRow | undefined): bigint[] =>
 
 /** Walks over the waiting tasks of queues. Each read continues where the last one ended. */
 export class WaitingWalk {
-  /** Whether the last read covered all waiting tasks. */
+  /** Whether the walk has reached the end of each queue at least once. */
   isWhole = true;
+  private walkedIds = new Set<number>();
   private ends = new Map<number, EndRow>();
   private watchedIds: readonly string[] = [];
 
@@ -58,20 +59,19 @@ export class WaitingWalk {
 
   /** The members of the next page, and the watched ones, that have waited since before a time and may be stalled. */
   async next(sql: Sql, queueIds: readonly number[], before: Date): Promise<MemberRow[]> {
-    this.isWhole = !queueIds.some((id) => this.ends.has(id));
-    if (queueIds.length === 0) return [];
     const limit = Math.ceil(this.tasksPerRead / queueIds.length);
     const ofEach = (...rest: unknown[]): unknown[][] =>
       queueIds.map((id) => [id, ...idsAfter(this.ends.get(id)), ...rest]);
     const [ends, found, watched] = await Promise.all([
       selectEach<EndRow>(sql, selectPageEnd, ofEach(limit - 1)),
       selectEach<MemberRow>(sql, selectStalled, ofEach(limit, before)),
-      this.watchedIds.length === 0
+      queueIds.length === 0 || this.watchedIds.length === 0
         ? []
         : sql.rows<MemberRow>(selectStillOverdue, [idValues(this.watchedIds), before]),
     ]);
-    if (ends.length > 0) this.isWhole = false;
     this.ends = new Map(ends.map((end) => [end.queue_id, end]));
+    this.walkedIds = new Set(queueIds.filter((id) => this.walkedIds.has(id) || !this.ends.has(id)));
+    this.isWhole = this.walkedIds.size === queueIds.length;
     return [...found, ...watched];
   }
 

@@ -187,6 +187,7 @@ describe('A task behind a task of another queue', () => {
     expect(walk.isWhole).toBe(false);
     await until('the stall', isFound);
     expect([await isFound(), await isFound()]).toEqual([true, true]);
+    expect(walk.isWhole).toBe(true);
     await here.delete([headId]);
     expect(await isFound()).toBe(false);
   });

@@ -47,7 +47,7 @@ export const addProblems = (program: Command): void => {
         if (more > 0) output.note(`${more} further problems are not listed.`);
         if (!complete)
           output.note(
-            'The list may be incomplete: Spool checked only the oldest leases and the latest errors.',
+            'The list may be incomplete: Spool checked only some of the tasks, leases, schedules and errors.',
           );
       }),
     );
