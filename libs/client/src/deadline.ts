@@ -1,3 +1,4 @@
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { startTimer } from './durations.js';
 import { SpoolTimeoutError } from './errors.js';
 
@@ -16,7 +17,7 @@ export class Deadline {
     this.#endsAtMs = performance.now() + timeoutMs;
     this.#cancelTimer = startTimer(timeoutMs, () => this.#abort(new SpoolTimeoutError(timeoutMs)));
     if (callerSignal?.aborted === true) this.#follow();
-    callerSignal?.addEventListener('abort', this.#follow, { once: true });
+    else addAbortListener(callerSignal, this.#follow);
   }
 
   /** Fires with a SpoolTimeoutError, or with the reason of the caller's signal. */
@@ -40,7 +41,7 @@ export class Deadline {
   /** Removes the timer and the listener on the caller's signal. */
   clear(): void {
     this.#cancelTimer();
-    this.#callerSignal?.removeEventListener('abort', this.#follow);
+    removeAbortListener(this.#callerSignal, this.#follow);
   }
 
   #abort(reason: unknown): void {

@@ -41,7 +41,7 @@ export interface ProblemDescription {
   readonly errors: NonNullable<Problem['errors']>;
   /** The `Retry-After` of the response, in milliseconds; null if it has none. */
   readonly retryAfterMs: number | null;
-  /** The first task of the key of a `dedup_conflict`; null with other codes. */
+  /** The first task of the key of a `dedup_conflict`, or the task of a wait that has failed; otherwise null. */
   readonly taskId: string | null;
 }
 

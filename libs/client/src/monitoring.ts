@@ -1,6 +1,6 @@
 import { changeEvent, endEvent, routes, type ChangeEvent } from '@spool/contracts';
 import { isUnexpectedAnswer, SpoolConnectionError } from './errors.js';
-import { isTransient, jitteredDelayMs, wait } from './retry.js';
+import { isOutage, isTransient, jitteredDelayMs, wait } from './retry.js';
 import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
 
 /** One event of a stream of server-sent events. */
@@ -78,7 +78,7 @@ export class Events {
         if (isOver()) return;
         // A page in Spool's place passes like an outage, once the address has proved right.
         const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 300;
-        if (!isTransient(error) && !isPage) throw error;
+        if (!(hasConnected ? isOutage(error) : isTransient(error)) && !isPage) throw error;
       }
       failures += 1;
       await wait(jitteredDelayMs(failures, reconnectDelays, { random: Math.random() }), options.signal);

@@ -1,6 +1,7 @@
 import { routes, type Route } from '@spool/contracts';
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { duration, fromDigits, startTimer } from './durations.js';
-import { SpoolConnectionError, SpoolProblem } from './errors.js';
+import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
 import { isRecord } from './json.js';
 
 /** How idempotent calls are retried. A call never exceeds its timeout. */
@@ -60,12 +61,12 @@ export const wait = (delayMs: number, signal: AbortSignal | undefined): Promise<
   new Promise((resolve) => {
     const end = (): void => {
       cancelTimer();
-      signal?.removeEventListener('abort', end);
+      removeAbortListener(signal, end);
       resolve();
     };
     const cancelTimer = startTimer(delayMs, end);
     if (signal?.aborted === true) end();
-    else signal?.addEventListener('abort', end);
+    else addAbortListener(signal, end);
   });
 
 /** A lease token settles once, a dead task restarts once and a past time has one task, however often the call arrives (R9, R12, R19). */
@@ -126,6 +127,12 @@ const transientStatuses: ReadonlySet<number> = new Set([408, 429, 502, 503, 504]
 export const isTransient = (error: unknown): boolean =>
   error instanceof SpoolConnectionError ||
   (error instanceof SpoolProblem && transientStatuses.has(error.status));
+
+/** Whether a call that lasts long waits for an error to pass. A 501 says that the call does not exist. */
+export const isOutage = (error: unknown): boolean =>
+  isTransient(error) ||
+  error instanceof SpoolTimeoutError ||
+  (error instanceof SpoolProblem && error.status >= 500 && error.status !== 501);
 
 /** Whether a route enqueues tasks. */
 export const isEnqueue = (route: Route): boolean =>

@@ -1,13 +1,9 @@
-import { isLive, limits, routes, type EnqueuedTask } from '@spool/contracts';
-import { duration, fromDigits } from './durations.js';
+import { routes, type EnqueuedTask } from '@spool/contracts';
 import { EnqueueMerger } from './enqueue/merger.js';
-import { localProblem, SpoolTimeoutError } from './errors.js';
+import { localProblem } from './errors.js';
 import { isRecord, type Serializable } from './json.js';
-import { wait } from './retry.js';
 import { JsonBody, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
-
-/** A replica that drains responds to a waiting read at once. */
-const betweenWaitsMs = 100;
+import { namingTask, waitForEnd } from './waiting.js';
 
 type TaskRequest = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'>;
 type NullableMember = 'type' | 'threadId' | 'limitKey';
@@ -118,27 +114,14 @@ export class Tasks {
 
   /**
    * Waits for the end of a task, and returns it: COMPLETED with its `result`, or in another state such as DEAD.
-   * `timeoutMs` bounds the whole wait, which has no bound by default. Rejects with `task_not_found` after a deletion.
+   * `timeoutMs` bounds the whole wait, which has no bound by default and outlasts outages. Rejects with `task_not_found`
+   * after a deletion. Every error has the `taskId`, except the reason of the signal.
    */
-  async waitFor(id: string, { timeoutMs: given = Number.POSITIVE_INFINITY, ...options }: CallOptions = {}) {
-    const timeoutMs = duration('timeoutMs', fromDigits(given));
-    const endsAtMs = performance.now() + timeoutMs;
-    const request = { params: { id }, query: { waitMs: String(limits.waitMs) } };
-    const longestCallMs = this.transport.timeoutWithWait(limits.waitMs, {});
-    for (let leftMs = timeoutMs; leftMs > 0; leftMs = Math.ceil(endsAtMs - performance.now())) {
-      const call = { ...options, timeoutMs: Math.min(leftMs, longestCallMs) };
-      const task = await this.transport.call(routes.getTask, request, call).catch((error: unknown) => {
-        throw error instanceof SpoolTimeoutError
-          ? new SpoolTimeoutError(leftMs > longestCallMs ? longestCallMs : timeoutMs, id)
-          : error;
-      });
-      if (!isLive(task.state)) return task;
-      await wait(betweenWaitsMs, options.signal);
-    }
-    throw new SpoolTimeoutError(timeoutMs, id);
+  waitFor(id: string, options: CallOptions = {}) {
+    return namingTask(id, waitForEnd(this.transport, id, options), options.signal);
   }
 
-  /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. A timeout has its `taskId`. */
+  /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. */
   async enqueueAndWait<Payload>(queue: string, task: NewTask<Payload>, options?: CallOptions) {
     const { id } = await this.enqueue<unknown>(queue, { ...task, awaited: true }, options);
     return await this.waitFor(id, options);

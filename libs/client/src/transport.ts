@@ -10,6 +10,7 @@ import type { z } from 'zod';
 import { localProblem, problemFrom, SpoolConnectionError, unexpectedAnswer } from './errors.js';
 import { Deadline } from './deadline.js';
 import { fromDigits, positiveDuration } from './durations.js';
+import { Connections } from './http/connections.js';
 import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
 import { sendOnNode } from './http/node.js';
 import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
@@ -200,16 +201,6 @@ async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Pro
 
 const defaultTimeoutMs = 30_000;
 
-/** Rejects with the signal's reason after an abort, and else with a SpoolConnectionError. */
-const connected = async <Value>(signal: AbortSignal | Deadline | undefined, work: () => Promise<Value>) => {
-  try {
-    return await work();
-  } catch (cause) {
-    if (signal?.aborted === true) throw signal.reason;
-    throw new SpoolConnectionError('The connection to Spool failed.', { cause });
-  }
-};
-
 /**
  * Makes the calls of the route catalogue. Responses are typed by the contract, and checked only as far as it takes to
  * recognise them: full validation would cost workers more than parsing does.
@@ -226,6 +217,8 @@ export class Transport {
   readonly #middleware: readonly CallMiddleware[];
   readonly #logger: Logger;
   readonly #merging: boolean | 'unless-watched';
+  readonly #connections: Connections | null;
+  #hasReachedSpool = false;
 
   constructor(options: SpoolClientOptions) {
     this.#url = options.url.replace(/\/+$/, '');
@@ -233,7 +226,9 @@ export class Transport {
     this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
     const viaFetch = sendWithFetch(this.#fetch);
     const usesNodeFetch = options.fetch === undefined && isNodeFetch(globalThis.fetch);
-    this.#sendRequest = usesNodeFetch ? sendOnNode(viaFetch) : viaFetch;
+    this.#connections =
+      options.fetch === undefined || isNodeFetch(options.fetch) ? Connections.to(this.#url) : null;
+    this.#sendRequest = usesNodeFetch ? sendOnNode(viaFetch, Connections.to(this.#url)) : viaFetch;
     this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
@@ -242,6 +237,11 @@ export class Transport {
     this.#logger = options.logger ?? silentLogger;
     this.#merging =
       options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
+  }
+
+  /** Whether a call has succeeded, which proves the address right. */
+  get hasReachedSpool(): boolean {
+    return this.#hasReachedSpool;
   }
 
   /** Whether enqueues may share a request now. A key among the client's headers stands for one call. */
@@ -360,7 +360,7 @@ export class Transport {
       headers: this.#withDefaults({ ...this.#headers, ...options.headers }, false),
       signal: options.signal ?? null,
     };
-    const response = await connected(options.signal, () =>
+    const response = await this.#connected(options.signal, () =>
       this.#fetch(`${this.#url}${fillPath(route.path, {})}${queryString(query)}`, init),
     );
     if (!response.ok) throw problemFrom(response, await response.text());
@@ -413,7 +413,19 @@ export class Transport {
   }
 
   async #send(asked: Asked, request: HttpRequest, deadline: Deadline): Promise<unknown> {
-    const { head, text } = await connected(deadline, () => this.#sendRequest(request, deadline));
-    return resultOf(asked, head, text);
+    const { head, text } = await this.#connected(deadline, () => this.#sendRequest(request, deadline));
+    const result = resultOf(asked, head, text);
+    this.#hasReachedSpool = true;
+    return result;
+  }
+
+  /** Rejects with the signal's reason after an abort, and else with a SpoolConnectionError. */
+  async #connected<Value>(signal: AbortSignal | Deadline | undefined, send: () => Promise<Value>) {
+    try {
+      return await (this.#connections?.use(send) ?? send());
+    } catch (cause) {
+      if (signal?.aborted === true) throw signal.reason;
+      throw new SpoolConnectionError('The connection to Spool failed.', { cause });
+    }
   }
 }

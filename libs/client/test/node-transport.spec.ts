@@ -9,7 +9,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, SpoolTimeoutError, type SpoolClientOptions } from '../src/index.js';
 import { hadNoEffect } from '../src/retry.js';
 
@@ -47,6 +47,7 @@ const serve = async (respond: Respond, host?: string) => {
 };
 
 afterEach(() => {
+  jest.restoreAllMocks();
   for (const server of servers.splice(0)) server.close().closeAllConnections();
 });
 
@@ -222,6 +223,37 @@ describe('the connection of a call on Node', () => {
   it('is given up at the timeout', async () => {
     const { url } = await serve(() => undefined);
     await expect(enqueue({ url, timeoutMs: 20 })).rejects.toBeInstanceOf(SpoolTimeoutError);
+  });
+});
+
+describe('a process that was frozen', () => {
+  const burst = (options: SpoolClientOptions) => Promise.all([1, 2, 3].map(() => enqueue(options)));
+  const freeze = async (durationMs: number): Promise<void> => {
+    // A connection returns to its pool one turn after its response.
+    await new Promise((resolve) => setTimeout(resolve, 10));
+    jest.spyOn(Date, 'now').mockReturnValue(Date.now() + durationMs);
+  };
+
+  it.each([{}, { fetch }])(
+    'uses no connection that the server has closed meanwhile (%#)',
+    async (options) => {
+      const { server, url, requests } = await serve(succeed);
+      await burst({ url, ...options });
+      await freeze(6_000);
+      server.closeIdleConnections();
+      await burst({ url, ...options });
+      expect(requests).toHaveLength(6);
+    },
+  );
+
+  it('uses no connection that has been idle for a minute, although it looks open', async () => {
+    const sockets = new Set();
+    const { url } = await serve((response, { socket }) => sockets.add(socket) && response.end(json));
+    for (const count of [3, 6, 9]) {
+      await burst({ url });
+      expect(sockets.size).toBe(count);
+      await freeze(60_000);
+    }
   });
 });
 

@@ -1,3 +1,4 @@
+import { afterThisTurn } from '../turns.js';
 import type { PendingCall } from './pending-call.js';
 
 /** With two, the client prepares one request while Spool works on the other. */
@@ -11,12 +12,6 @@ const batchBytes = 256 * 1024;
 
 /** A smaller batch is not divided: a request costs more than the overlap gains. */
 const minShareCalls = 16;
-
-/** Node's own function, because a test may have replaced the global one. An import would keep the client out of browsers. */
-const afterThisTurn: (work: () => void) => unknown =
-  typeof process === 'object' && typeof process.getBuiltinModule === 'function'
-    ? process.getBuiltinModule('node:timers').setImmediate
-    : (work) => Promise.resolve().then(work);
 
 /** Sends calls as one request, and settles them. Returns the calls that must be sent again. */
 export type Deliver = (calls: readonly PendingCall[]) => Promise<readonly PendingCall[]>;

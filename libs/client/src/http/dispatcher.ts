@@ -36,13 +36,21 @@ export const isNodeFetch = (candidate: unknown): boolean =>
   typeof process.getBuiltinModule === 'function' &&
   Function.prototype.toString.call(candidate).includes('internal/deps/undici/undici');
 
+const hiddenMemberOf = (agent: Dispatcher, name: string): unknown => {
+  const key = Object.getOwnPropertySymbols(agent).find(({ description }) => description === name);
+  return key === undefined ? undefined : Reflect.get(agent, key);
+};
+
+/** An unconfigured agent with connections of its own. Undici keeps `factory` apart from the other options. */
+export const agentLike = (agent: Dispatcher): Dispatcher =>
+  Reflect.construct(agent.constructor, [{ factory: hiddenMemberOf(agent, 'factory') }]) as Dispatcher;
+
 const isUnconfiguredAgent = (dispatcher: Dispatcher): boolean => {
   if (dispatcher.constructor.name !== 'Agent') return false;
   // `compose` returns a proxy that differs only in this method.
   if (dispatcher.dispatch !== (Object.getPrototypeOf(dispatcher) as Dispatcher).dispatch) return false;
-  const key = Object.getOwnPropertySymbols(dispatcher).find(({ description }) => description === 'options');
-  if (key === undefined) return false;
-  const options = Reflect.get(dispatcher, key) as object;
+  const options = hiddenMemberOf(dispatcher, 'options');
+  if (typeof options !== 'object' || options === null) return false;
   return Object.values(options).every((value) => value === undefined || value === Number.POSITIVE_INFINITY);
 };
 

@@ -1,5 +1,6 @@
+import type { Connections } from './connections.js';
 import { decompress } from './decompress.js';
-import { defaultDispatcher, dispatch, fetchFailed } from './dispatcher.js';
+import { dispatch, fetchFailed } from './dispatcher.js';
 import { followRedirect, redirectStatuses } from './redirect.js';
 import type { HttpRequest, Send } from './send.js';
 
@@ -61,9 +62,9 @@ const textOf = (bytes: Uint8Array): string => {
  * keeps its connections, timeouts, errors and diagnostics. Whatever is unusual goes to `viaFetch` (ADR 46).
  */
 export const sendOnNode =
-  (viaFetch: Send): Send =>
+  (viaFetch: Send, connections: Connections): Send =>
   async (request, deadline) => {
-    const dispatcher = defaultDispatcher();
+    const { dispatcher } = connections;
     const url = dispatcher && plainUrlOf(request.url);
     const headers = url && plainHeadersOf(request.headers, url);
     if (dispatcher === undefined || url === undefined || headers === undefined || deadline.aborted)
