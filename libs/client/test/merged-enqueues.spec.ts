@@ -171,7 +171,7 @@ describe('Concurrent enqueues', () => {
 describe('A merged request', () => {
   const withKeys = { retry: { ...quick, idempotencyKeys: true } };
 
-  it.each([400, 403, 404, 409, 413])(
+  it.each([400, 403, 404, 405, 406, 409, 413, 418, 422, 451, 499])(
     'is sent again as separate calls, in order, after a page of status %i',
     async (status) => {
       replyToBatches(json(status, 'A gateway refuses this.'));
@@ -194,6 +194,22 @@ describe('A merged request', () => {
       expect([first, second]).toEqual([expect.any(errorClass), expect.any(errorClass)]);
       expect(first).not.toBe(second);
       expect(sent()).toEqual([[0], [1, 2]]);
+    },
+  );
+
+  it.each([200, 401, 408, 429, 500, 502, 503])(
+    'with dedup keys fails only the call whose body keeps getting a %i',
+    async (status) => {
+      server.respondWith((response, request) =>
+        (tasksOf(request).some(({ payload }) => payload === 2) ? json(status, 'No.') : store)(
+          response,
+          request,
+        ),
+      );
+      const client = clientWith({ retry: { ...quick, retries: 5 } });
+      const results = await burst(client, 4, (index) => ({ dedupKey: `k${index}`, ...inThread() }));
+      expect(results).toMatchObject([0, 1, { status }, 3]);
+      expect(server.requests.filter(isBatch).length).toBeLessThanOrEqual(3);
     },
   );
 

@@ -133,6 +133,34 @@ describe('An outbox', () => {
     },
   );
 
+  it.each([200, 400, 401, 406, 413, 429, 500, 503])(
+    'holds back only the thread of a row whose body gets a %p from a gateway',
+    async (status) => {
+      const { pool, outbox, client } = shop();
+      const queue = await makeQueue();
+      const other = freshName('thread');
+      for (const type of 'abc') {
+        await outbox.enqueue(pool, queue, { type, threadId: queue, payload: type === 'b' && '<script>' });
+        await outbox.enqueue(pool, queue, { type, threadId: other, payload: null });
+      }
+      const behindGateway = client.child({
+        fetch: async (address, init) =>
+          typeof init?.body === 'string' && init.body.includes('<script>')
+            ? new Response('<html>', { status })
+            : await fetch(address, init),
+      });
+      const relay = outbox.relay({ client: behindGateway, logger: makeLogger() });
+
+      await relay.flush();
+      expect([await typesIn(queue), await typesIn(other)]).toEqual([['a'], ['a', 'b', 'c']]);
+      const refused = await outbox.refused();
+      expect(refused).toMatchObject([{ refusal: expect.stringContaining(String(status)) }]);
+      await outbox.discard(refused[0]?.id ?? '');
+      await relay.flush();
+      expect(await typesIn(queue)).toEqual(['a', 'c']);
+    },
+  );
+
   it('refuses options out of range, and a task that is not safe to send twice', async () => {
     await expect(
       shop().outbox.enqueue(shop().pool, 'orders', { payload: 1, dedupMode: 'replace' }),

@@ -1,11 +1,21 @@
 import { routes } from '@spool/contracts';
 import { SpoolConnectionError, SpoolProblem } from '../errors.js';
+import { isRefusal, mayConcernBody } from '../refusals.js';
 import { hadNoEffect, wait } from '../retry.js';
 import type { Transport } from '../transport.js';
 import type { PendingCall } from './pending-call.js';
 
-/** After these a batch has stored nothing, and one call may be the cause. */
-const refusalStatuses: ReadonlySet<number> = new Set([400, 403, 404, 409, 413]);
+/** A batch that is safe to repeat is split after so many failures that one of its tasks may have caused. */
+const failuresBeforeSplit = 3;
+
+/** More requests would only add to the load of a Spool that calls itself unavailable. */
+const mayConcernOneTask = (error: unknown): boolean =>
+  mayConcernBody(error) && !(error instanceof SpoolProblem && error.code === 'unavailable');
+
+const separate = (calls: readonly PendingCall[]): readonly PendingCall[] => {
+  for (const call of calls) call.isSeparated = true;
+  return calls;
+};
 
 /** Callers add to their errors, so no two share one. */
 const copyOf = (error: unknown): unknown => {
@@ -38,8 +48,7 @@ const afterRefusal = (
     const isAboutAll = refusal.code === 'forbidden' || refusal.code === 'queue_not_found';
     return rejectAll(calls, isAboutAll ? refusal : doubt);
   }
-  for (const call of calls) call.isSeparated = true;
-  return calls;
+  return separate(calls);
 };
 
 const deliverBatch = async (
@@ -49,13 +58,16 @@ const deliverBatch = async (
   { deadline, task: { hasDedupKey } }: PendingCall,
 ): Promise<readonly PendingCall[]> => {
   let doubt: unknown = null;
+  let failures = 0;
   let pause: Promise<void> | undefined;
   const mayRetry = (error: unknown, delayMs: number): boolean => {
     if (!hadNoEffect(error)) doubt ??= error;
     const late = calls.filter((call) => !call.deadline.hasTimeFor(delayMs));
     rejectAll(late, error);
+    if (hasDedupKey && mayConcernOneTask(error)) failures += 1;
+    if (failures === failuresBeforeSplit) separate(calls);
     // A call that was told of no effect must not be stored later. After a doubt, the key needs the same body.
-    if (late.length === 0 || doubt !== null) return true;
+    else if (late.length === 0 || doubt !== null) return true;
     pause = wait(delayMs, undefined);
     return false;
   };
@@ -67,8 +79,11 @@ const deliverBatch = async (
     return [];
   } catch (error) {
     if (pause !== undefined) return await pause.then(() => calls);
-    const isRefusal = error instanceof SpoolProblem && refusalStatuses.has(error.status);
-    return isRefusal ? afterRefusal(calls, error, doubt) : rejectAll(calls, error);
+    if (error instanceof SpoolProblem && isRefusal(error)) return afterRefusal(calls, error, doubt);
+    // Separate calls would go at once, against a `Retry-After`.
+    const isSplit =
+      hasDedupKey && error instanceof SpoolProblem && mayConcernOneTask(error) && error.retryAfterMs === null;
+    return isSplit ? separate(calls) : rejectAll(calls, error);
   }
 };
 

@@ -2,14 +2,16 @@ import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
 import { z } from 'zod';
 import { captureContext } from '../async-context.js';
 import { positiveDuration } from '../durations.js';
-import { isUnexpectedAnswer, SpoolProblem, type SpoolProblemCode } from '../errors.js';
+import { SpoolProblem } from '../errors.js';
 import { assertSerializableBody, isRecord } from '../json.js';
 import type { Logger } from '../logger.js';
+import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
 import type { NewTask } from '../tasks.js';
 import { wholeNumber } from '../worker/options.js';
 import type { OutboxDriver } from './drivers.js';
+import { BatchSender } from './sending.js';
 import { OutboxTable, pageRows, type OutboxRow, type OutboxStatus, type RefusedTask } from './table.js';
 
 /** The options of an outbox. */
@@ -88,7 +90,7 @@ export class Outbox<Transaction> {
     return this.#table.readStatus();
   }
 
-  /** The first 100 tasks that Spool refuses. Each holds back the later tasks of its thread. */
+  /** The first 100 tasks that Spool or a gateway refuses. Each holds back the later tasks of its thread. */
   refused(): Promise<RefusedTask[]> {
     return this.#table.readRefused();
   }
@@ -130,21 +132,6 @@ const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
   return batches;
 };
 
-/** These concern a task or its queue. Other errors concern every task. */
-const refusalCodes: ReadonlySet<SpoolProblemCode> = new Set([
-  'validation_failed',
-  'forbidden',
-  'queue_not_found',
-  'dedup_conflict',
-  'payload_too_large',
-]);
-
-const isRefusal = (error: unknown): error is SpoolProblem =>
-  error instanceof SpoolProblem && refusalCodes.has(error.code);
-
-/** A gateway may take smaller requests than Spool does. */
-const isTooLargeForGateway = (error: unknown): boolean => isUnexpectedAnswer(error) && error.status === 413;
-
 const failureDelays = { initialMs: 200, maxMs: 5_000 };
 
 /**
@@ -154,6 +141,7 @@ const failureDelays = { initialMs: 200, maxMs: 5_000 };
 export class OutboxRelay {
   readonly #options: Required<RelayOptions>;
   readonly #stopping = new AbortController();
+  readonly #sender: BatchSender;
   #running: Promise<void> | null = null;
 
   /** Throws a RangeError for an option out of range. */
@@ -161,6 +149,7 @@ export class OutboxRelay {
     private readonly table: Pick<OutboxTable<unknown>, 'readDue' | 'markRefused' | 'delete'>,
     { client, pollMs = 200, refusedRetryMs = 30_000, logger = console }: RelayOptions,
   ) {
+    this.#sender = new BatchSender(client, this.#stopping.signal);
     this.#options = {
       client,
       logger,
@@ -218,29 +207,27 @@ export class OutboxRelay {
 
   /** A batch is all or nothing, so the rows of a refused one are sent one by one. */
   async #send({ queue, rows: all }: Batch, heldThreads: Set<unknown>, blocked: unknown[]): Promise<void> {
-    const { client, logger, refusedRetryMs } = this.#options;
+    const { logger, refusedRetryMs } = this.#options;
     const rows = all.filter(({ task }) => !heldThreads.has(task.threadId));
     const [first] = rows;
     if (first === undefined) return;
-    try {
-      await client.tasks.enqueueBatch(
-        queue,
-        rows.map(({ task }) => task),
-        { signal: this.#stopping.signal },
-      );
-      await this.table.delete(rows.map(({ id }) => id));
-    } catch (error) {
-      if (rows.length > 1 && (isRefusal(error) || isTooLargeForGateway(error))) {
-        for (const row of rows) await this.#send({ queue, rows: [row] }, heldThreads, blocked);
-        return;
-      }
-      if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
-      // Spool has not seen the row, so it is not marked. The other threads go on before the flush fails.
-      if (isTooLargeForGateway(error)) return void blocked.push(error);
-      if (!isRefusal(error)) throw error;
-      const retryAtMs = Math.min(Math.ceil(Date.now() + refusedRetryMs), Number.MAX_SAFE_INTEGER);
-      await this.table.markRefused(first.id, `${error.code}: ${error.detail}`, retryAtMs);
-      logger.error({ err: error, outboxId: first.id, queue }, 'Spool refuses a task of the outbox.');
+    const rejection = await this.#sender.send(
+      queue,
+      rows.map(({ task }) => task),
+    );
+    if (rejection === null) return await this.table.delete(rows.map(({ id }) => id));
+    const { error, concernsTasks } = rejection;
+    if (rows.length > 1) {
+      for (const row of rows) await this.#send({ queue, rows: [row] }, heldThreads, blocked);
+      return;
     }
+    if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
+    // The row is not the cause, so it is not marked. The other threads go on before the flush fails.
+    if (!concernsTasks) return void blocked.push(error);
+    const retryAtMs = Math.min(Math.ceil(Date.now() + refusedRetryMs), Number.MAX_SAFE_INTEGER);
+    const reason = error instanceof SpoolProblem ? `${error.code}: ${error.detail}` : String(error);
+    await this.table.markRefused(first.id, reason, retryAtMs);
+    const refuser = mayBeFromGateway(error) ? 'A gateway' : 'Spool';
+    logger.error({ err: error, outboxId: first.id, queue }, `${refuser} refuses a task of the outbox.`);
   }
 }

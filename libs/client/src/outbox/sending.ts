@@ -1,0 +1,67 @@
+import { isUnexpectedAnswer, SpoolProblem, SpoolTimeoutError, type SpoolProblemCode } from '../errors.js';
+import { isRefusal, mayConcernBody } from '../refusals.js';
+import { isTransient } from '../retry.js';
+import type { SpoolClient } from '../spool-client.js';
+import type { NewTask } from '../tasks.js';
+
+/** Why a batch was not stored. */
+export interface Rejection {
+  readonly error: unknown;
+  /** False if a gateway refuses the queue's requests whatever they hold. */
+  readonly concernsTasks: boolean;
+}
+
+/** A single failure may be the last moment of an outage. */
+const triesOfBody = 3;
+
+const hasCode = (error: unknown, code: SpoolProblemCode): boolean =>
+  error instanceof SpoolProblem && error.code === code;
+const statusOf = (error: unknown): number | null => (error instanceof SpoolProblem ? error.status : null);
+const isRefusedBySpool = (error: unknown): boolean =>
+  isRefusal(error) && !isUnexpectedAnswer(error) && !hasCode(error, 'not_found');
+
+/** Sends the batches of a relay, and tells a refused body from an outage. */
+export class BatchSender {
+  /** The client's own retries would repeat a body that gets a 503 until the timeout. */
+  readonly #once: SpoolClient;
+
+  constructor(
+    private readonly client: SpoolClient,
+    private readonly signal: AbortSignal,
+  ) {
+    this.#once = client.child({ retry: false });
+  }
+
+  /** Returns null when Spool has the tasks. Rejects in an outage that outlasts the client's retries. */
+  async send(queue: string, tasks: readonly NewTask[]): Promise<Rejection | null> {
+    let sender = this.#once;
+    for (let failures = 0; ;) {
+      try {
+        await sender.tasks.enqueueBatch(queue, tasks, { signal: this.signal });
+        return null;
+      } catch (error) {
+        if (isRefusedBySpool(error)) return { error, concernsTasks: true };
+        if (await this.#concernsBody(queue, error)) {
+          sender = this.#once;
+          failures += 1;
+          if (tasks.length > 1 || failures === triesOfBody) return { error, concernsTasks: true };
+        } else if (isRefusal(error)) return { error, concernsTasks: false };
+        else if (isTransient(error) && sender !== this.client) sender = this.client;
+        else throw error;
+      }
+    }
+  }
+
+  /** Asks with an empty batch, which takes the same route, and which Spool refuses with 400. */
+  async #concernsBody(queue: string, error: unknown): Promise<boolean> {
+    // Spool can refuse the empty batch while its database is away.
+    if (!mayConcernBody(error) || hasCode(error, 'unavailable') || error instanceof SpoolTimeoutError)
+      return false;
+    return await this.#once.tasks.enqueueBatch(queue, [], { signal: this.signal }).then(
+      () => true,
+      // A gateway may put its own page in the place of Spool's refusal.
+      (answer: unknown) =>
+        isRefusedBySpool(answer) || (isRefusal(error) && statusOf(answer) === 400 && statusOf(error) !== 400),
+    );
+  }
+}
