@@ -5,9 +5,11 @@ import { assertSerializable, isRecord } from './json.js';
 import type { SpoolClient } from './spool-client.js';
 import type { FinalTask, FollowUp, NewJoin, NewTask } from './tasks.js';
 import type { CallOptions } from './transport.js';
+import { namingTask } from './waiting.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
 import { storedResultOf } from './worker/stored-values.js';
+import { declareResultNeed } from './worker/worker-task.js';
 
 /** The schemas of one type of task, of any library that implements Standard Schema. */
 export interface JobDefinition {
@@ -112,6 +114,8 @@ export class JobValidationError extends NonRetryableError {
   }
 
   override readonly name: string = 'JobValidationError';
+  /** Set when the error ends a wait for that task. */
+  declare readonly taskId?: string;
 
   constructor(
     readonly type: string,
@@ -129,6 +133,8 @@ export class JobFailedError extends Error {
   }
 
   override readonly name = 'JobFailedError';
+  /** Set when the error ends a wait for that task. */
+  declare readonly taskId?: string;
 
   constructor(readonly task: Task) {
     super(`Task ${task.id} is ${task.state}${task.error === undefined ? '.' : `: ${task.error.message}`}`);
@@ -204,7 +210,13 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   #validating(type: string, handle: Handler): Handler {
     const hasResult = this.#definitionOf(type).result !== undefined;
     if (!this.#validatesInWorker) return handle;
+    const needsResult = () =>
+      this.#parse(type, 'result', undefined).then(
+        () => false,
+        () => true,
+      );
     return async (task) => {
+      if (hasResult) declareResultNeed(task, needsResult);
       // A copy would read `signal`, and the worker would check a lease that no handler watches.
       const result = await handle(
         Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
@@ -318,7 +330,8 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     options?: CallOptions,
   ): Promise<ValueOf<Definitions[Type], 'result', 'output'>> {
     const task = await this.jobs.task({ ...fields, type, payload });
-    return this.jobs.resultOf(type, await this.client.tasks.enqueueAndWait(this.name, task, options));
+    const ended = await this.client.tasks.enqueueAndWait(this.name, task, options);
+    return namingTask(ended.id, this.jobs.resultOf(type, ended));
   }
 
   /** Waits for the result of a job. Rejects with a JobFailedError when its task ends without one. */
@@ -327,6 +340,6 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     id: string,
     options?: CallOptions,
   ): Promise<ValueOf<Definitions[Type], 'result', 'output'>> {
-    return this.jobs.resultOf(type, await this.client.tasks.waitFor(id, options));
+    return namingTask(id, this.jobs.resultOf(type, await this.client.tasks.waitFor(id, options)));
   }
 }

@@ -138,3 +138,33 @@ describe('Workers behind a faulty gateway, which stop at any moment,', () => {
     },
   );
 });
+
+describe('A worker behind a firewall', () => {
+  it.each([0, 20])(
+    'completes every task, and drops only the refused result (lookahead %i)',
+    async (lookahead) => {
+      const direct = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+      const { name: queue } = await direct.queues.put(freshName('queue'), { lookahead });
+      const results = ['a', 'b', '<script>', 'c', 'd'];
+      const threadId = lookahead === 0 ? null : queue;
+      const { tasks } = await direct.tasks.enqueueBatch(
+        queue,
+        results.map((payload) => ({ payload, threadId })),
+      );
+      const client = direct.child({
+        fetch: async (address, init) =>
+          typeof init?.body === 'string' && init.body.includes('<script>')
+            ? new Response('<html>', { status: 406 })
+            : await fetch(address, init),
+      });
+      const worker = new Worker({ client, queue, handlers: ({ payload }) => payload });
+      for (const name of ['error', 'resultDropped'] as const) worker.on(name, () => undefined);
+      await worker.start();
+      const ended = await Promise.all(tasks.map(({ id }) => direct.tasks.waitFor(id))).finally(() =>
+        worker.stop(),
+      );
+      expect(ended.map(({ state, result }) => result ?? state)).toEqual(['a', 'b', 'COMPLETED', 'c', 'd']);
+      expect(ended.map(({ attempt }) => attempt)).toEqual([1, 1, 1, 1, 1]);
+    },
+  );
+});

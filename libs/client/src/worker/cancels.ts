@@ -4,14 +4,14 @@ import { hadNoEffect, isTransient, jitteredDelayMs, wait } from '../retry.js';
 import type { WorkerSettings } from './options.js';
 
 /** Whether Spool itself refused a call, and would refuse it again. */
-const isRefusal = (error: unknown): boolean =>
+const isRefusedBySpool = (error: unknown): boolean =>
   error instanceof SpoolProblem &&
   error.code !== 'unexpected_answer' &&
   error.status < 500 &&
   !isTransient(error);
 
 /** Whether a dequeue that failed may have leased tasks. */
-export const mayHaveLeased = (error: unknown): boolean => !isRefusal(error) && !hadNoEffect(error);
+export const mayHaveLeased = (error: unknown): boolean => !isRefusedBySpool(error) && !hadNoEffect(error);
 
 const growth = { initialMs: 100, maxMs: 1_000 };
 const callTimeoutMs = 5_000;
@@ -78,7 +78,7 @@ export class Cancels {
         timeoutMs: callTimeoutMs,
       });
     } catch (error) {
-      return isRefusal(error);
+      return isRefusedBySpool(error);
     }
     for (const { onConfirmed } of batch) onConfirmed?.();
     return true;

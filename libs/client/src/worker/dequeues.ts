@@ -5,6 +5,7 @@ import type { HeldTask, HeldTasks } from './held-task.js';
 import { leaseEndAfterWaitMs, type CallTimes, type Leases } from './leases.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
 import type { Reservations } from './lookahead/reservations.js';
+import type { LoopWatch } from './loop-watch.js';
 import type { WorkerSettings } from './options.js';
 
 export interface DequeueParts {
@@ -12,6 +13,7 @@ export interface DequeueParts {
   readonly held: HeldTasks;
   readonly leases: Leases;
   readonly events: WorkerEmitter;
+  readonly loopWatch: LoopWatch;
   readonly sizer: DequeueSizer;
   readonly reservations: Reservations;
   /** The expected duration of a run; null while it is unknown. */
@@ -66,16 +68,22 @@ export class Dequeues {
   }
 
   /** Holds the tasks of a response. */
-  take(tasks: readonly LeasedTask[], times: CallTimes, sentTimeoutMs: number): void {
-    const { held, leases, reservations, events, isStopping, onTaken } = this.parts;
+  take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number): void {
+    const { held, leases, reservations, events, loopWatch, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
     const [first] = tasks;
     if (first === undefined) return;
     // A service that has used the queue's timeout names it. Any other has used the timeout that was sent.
     const timeoutMs = first.keepaliveTimeoutMs ?? sentTimeoutMs;
     const now = { wallMs: Date.now(), monotonicMs: performance.now() };
+    const arrivedAtMs = loopWatch.arrivalMs(read.sentAtMs, now.monotonicMs);
+    const unreadMs = now.monotonicMs - arrivedAtMs;
+    const times = { sentAtMs: read.sentAtMs, respondedAtMs: Math.min(read.respondedAtMs, arrivedAtMs) };
+    // These leases may end before their first keepalive. A release costs no attempt, and is worth sending while they may last.
+    const isStale = unreadMs > timeoutMs / 2;
     const grant = {
-      endsAtMs: leaseEndAfterWaitMs(times, timeoutMs),
+      endsAtMs: isStale ? now.monotonicMs + timeoutMs : leaseEndAfterWaitMs(times, timeoutMs),
+      unreadMs,
       timeoutMs,
       isTakenAtStop: isStopping(),
       clockOffsetMs: clockOffsetMsOf(first, timeoutMs, times, now),
@@ -85,6 +93,7 @@ export class Dequeues {
     );
     leases.watchUntil(grant.endsAtMs);
     events.emit('taken', { tasks: taken.map(({ task }) => task) });
+    if (isStale) for (const stale of taken) stale.release();
     onTaken(taken);
   }
 }

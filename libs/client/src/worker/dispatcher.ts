@@ -13,6 +13,9 @@ export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly runs: Runs;
 }
 
+/** So many settlements that fail for their own content take no slot from other tasks. */
+const maxSetAside = 32;
+
 const pendingOf = ({ bytes, followUps, isSentAlone, settled }: Report): PendingResult => ({
   bytes,
   followUps,
@@ -80,7 +83,7 @@ export class Dispatcher {
 
   #settleOrPoll(lastReports: readonly Report[], keepaliveTimeoutMs: number): boolean {
     const { held, reservations, sizer, isStopping } = this.parts;
-    const unsent = [...held.in('unsent')];
+    const unsent = [...held.in('unsent')].filter(({ failedSendings }) => failedSendings?.isDelayed !== true);
     const next = nextRequest({
       capacity: this.#capacity + this.#limitedTypes.held,
       held: this.#occupied,
@@ -127,8 +130,14 @@ export class Dispatcher {
   get #occupied(): number {
     const { held, runs } = this.parts;
     let refused = 0;
+    let blamed = 0;
     for (const stage of ['unsent', 'unreported', 'sending'] as const)
-      for (const { isSentAlone } of held.in(stage)) if (isSentAlone) refused += 1;
-    return held.in('waiting').size + runs.busySlots + refused;
+      for (const task of held.in(stage)) {
+        // The members of a reservation share one slot.
+        if (!task.isSentAlone || (task.reservation?.members[0] ?? task) !== task) continue;
+        refused += 1;
+        if ((task.failedSendings?.blames ?? 0) > 0) blamed += 1;
+      }
+    return held.in('waiting').size + runs.busySlots + refused - Math.min(blamed, maxSetAside);
   }
 }

@@ -25,7 +25,10 @@ export const clockOffsetMsOf = (
 const justArrivedMs = 5;
 
 /** Whether a waiting task may have expired at a time of the worker's monotonic clock. */
-export const hasExpiredWaiting = ({ task, clockOffsetMs, takenAtMs }: HeldTask, nowMs: number): boolean =>
+export const hasExpiredWaiting = (
+  { task, clockOffsetMs, takenAtMs, unreadMs }: HeldTask,
+  nowMs: number,
+): boolean =>
   task.expiresAt !== undefined &&
-  nowMs - takenAtMs >= justArrivedMs &&
+  nowMs - takenAtMs + unreadMs >= justArrivedMs &&
   nowMs + clockOffsetMs >= Date.parse(task.expiresAt);

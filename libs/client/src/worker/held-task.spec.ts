@@ -35,7 +35,13 @@ describe('A held task', () => {
 });
 
 describe('The stage of a held task', () => {
-  const reservation = { next: undefined, begin: () => null, finish: () => undefined, close: () => undefined };
+  const reservation = {
+    members: [],
+    next: undefined,
+    begin: () => null,
+    finish: () => undefined,
+    close: () => undefined,
+  };
   const steps = {
     start: (held) => held.start(),
     release: (held) => held.release(),

@@ -1,5 +1,6 @@
 import type { LeasedTask } from '@spool/contracts';
 import type { LeaseLostError } from './errors.js';
+import type { FailedSendings } from './failed-sendings.js';
 import { release, type Settlement } from './settlement.js';
 
 /** See {@link HeldTask}. */
@@ -16,12 +17,16 @@ export interface Grant {
   readonly timeoutMs: number;
   /** Whether it arrived during the stop, whose cancel may release the task before the worker does. */
   readonly isTakenAtStop?: boolean;
+  /** How long its response may have waited for a blocked event loop. */
+  readonly unreadMs?: number;
   /** Spool's clock minus the worker's monotonic clock. */
   readonly clockOffsetMs: number;
 }
 
 /** A lease with several members (`lookahead/reservation.ts`), as their runs see it. */
 export interface SharedLease {
+  /** The members that have begun, and are neither settled nor lost. */
+  readonly members: readonly HeldTask[];
   /** The member that starts next. */
   readonly next: LeasedTask | undefined;
   /** The next member, which the caller must start at once; null if none may start. */
@@ -58,9 +63,14 @@ export class HeldTask {
   readonly takenAtMs = performance.now();
   readonly timeoutMs: number;
   readonly isTakenAtStop: boolean;
+  readonly unreadMs: number;
   readonly clockOffsetMs: number;
   /** The duration of its run, once that has ended. */
   runMs = 0;
+  /** Null until a request with its settlement has failed. */
+  failedSendings: FailedSendings | null = null;
+  /** Set by a typed job, whose schema may require a result. */
+  needsResult: (() => Promise<boolean>) | null = null;
   readonly #byStage: TasksByStage;
   readonly #controller = new AbortController();
   #stage: Stage = 'waiting';
@@ -83,6 +93,7 @@ export class HeldTask {
   ) {
     this.timeoutMs = grant.timeoutMs;
     this.isTakenAtStop = grant.isTakenAtStop ?? false;
+    this.unreadMs = grant.unreadMs ?? 0;
     this.clockOffsetMs = grant.clockOffsetMs;
     this.#leaseEndsAtMs = grant.endsAtMs;
     this.#byStage = byStage;
@@ -158,7 +169,7 @@ export class HeldTask {
     return this.#settlement;
   }
 
-  /** Replaces a settlement that Spool has refused, while its request is still under way. */
+  /** Replaces a settlement that was refused, while its request is still under way. */
   replaceSettlement(settlement: Settlement): void {
     if (this.#stage === 'sending') this.#settlement = settlement;
   }
@@ -239,6 +250,7 @@ export class HeldTask {
     return this.#cancelReason;
   }
 
+  /** Replaces the earlier listener. */
   onCancel(listener: () => void): void {
     this.#onCancel = listener;
   }

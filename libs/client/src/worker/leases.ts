@@ -4,6 +4,7 @@ import { LeaseLostError, type LeaseLoss } from './errors.js';
 import type { WorkerEmitter } from './events.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
 import type { WorkerSettings } from './options.js';
+import { ProgressSender } from './progress.js';
 
 /** When a call was sent and answered, by the worker's monotonic clock. */
 export interface CallTimes {
@@ -40,7 +41,7 @@ export class Leases {
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
-  #isSendingProgress = false;
+  readonly progress: ProgressSender;
   readonly #ending = new AbortController();
 
   /** `onLost` is called after each lost lease. */
@@ -49,7 +50,9 @@ export class Leases {
     private readonly held: HeldTasks,
     private readonly events: WorkerEmitter,
     private readonly onLost: () => void,
-  ) {}
+  ) {
+    this.progress = new ProgressSender(held, (tasks) => this.#extend(tasks, { withProgress: true }));
+  }
 
   /** Starts the keepalives of leases with this timeout. */
   start(timeoutMs: number): void {
@@ -90,17 +93,10 @@ export class Leases {
     this.onLost();
   }
 
-  /** Sends new progress at once, or after the progress that is being sent. */
-  async sendProgress(): Promise<void> {
-    if (this.#isSendingProgress) return;
-    this.#isSendingProgress = true;
-    try {
-      let tasks = this.#withProgress();
-      while (tasks.length > 0 && (await this.#extend(tasks, { withProgress: true })))
-        tasks = this.#withProgress();
-    } finally {
-      this.#isSendingProgress = false;
-    }
+  /** Whether Spool confirms a lease now. A refused lease is lost. Only its reports can tell about a reservation. */
+  async verify(held: HeldTask): Promise<boolean> {
+    if (held.reservation !== null || (await this.#extend([held])) !== null) return false;
+    return !held.isLost && (held.stage === 'waiting' || held.stage === 'running');
   }
 
   #clearExpiry(): void {
@@ -142,16 +138,6 @@ export class Leases {
     if (reported.length > 0) await this.#extend(reported);
   }
 
-  #withProgress(): HeldTask[] {
-    return this.held
-      .leased()
-      .filter(
-        ({ stage, progress, reservation }) =>
-          stage === 'running' && progress !== null && reservation === null,
-      )
-      .slice(0, limits.batchItems);
-  }
-
   /** Never puts off a keepalive that is scheduled. */
   #scheduleKeepalive(hasFailed: boolean): void {
     if (this.#ending.signal.aborted) return;
@@ -170,16 +156,19 @@ export class Leases {
   async #extendAll(): Promise<void> {
     this.#keepaliveAtMs = Number.POSITIVE_INFINITY;
     const batches = inBatches(this.held.leased().filter(({ reservation }) => reservation === null));
-    const succeeded = await Promise.all(batches.map((batch) => this.#extend(batch)));
-    this.#scheduleKeepalive(succeeded.includes(false));
-    void this.sendProgress();
+    const failures = await Promise.all(batches.map((batch) => this.#extend(batch)));
+    this.#scheduleKeepalive(failures.some((failure) => failure !== null));
+    this.progress.sendAll();
   }
 
   /**
-   * Extends the leases of a batch; returns false if no response arrived. The regular keepalives carry no progress, for
+   * Extends the leases of a batch; returns null if Spool has responded. The regular keepalives carry no progress, for
    * which a gateway might refuse them.
    */
-  async #extend(batch: readonly HeldTask[], { withProgress = false } = {}): Promise<boolean> {
+  async #extend(
+    batch: readonly HeldTask[],
+    { withProgress = false } = {},
+  ): Promise<{ readonly error: unknown } | null> {
     const sentAtMs = performance.now();
     const sent = batch.map(({ progress }) => progress);
     const items = batch.map(({ task: { id, leaseToken }, progress, timeoutMs }) => ({
@@ -198,11 +187,11 @@ export class Leases {
       }
       const durationMs = performance.now() - sentAtMs;
       this.events.measure({ name: 'keepalive', leases: batch.length, refused, durationMs });
-      return true;
+      return null;
     } catch (error) {
       if (!hadNoEffect(error)) for (const held of batch) held.noteUnconfirmedExtension(performance.now());
       if (!this.#ending.signal.aborted) this.events.reportError(error, 'keeping alive');
-      return false;
+      return { error };
     }
   }
 

@@ -1,4 +1,6 @@
 import { limits, logLevel, type LogLevel, type NewLogLine } from '@spool/contracts';
+import { isUnexpectedAnswer } from '../errors.js';
+import { isRefusal } from '../refusals.js';
 import type { WorkerEmitter } from './events.js';
 import type { HeldTask } from './held-task.js';
 import type { WorkerSettings } from './options.js';
@@ -6,6 +8,8 @@ import type { WorkerSettings } from './options.js';
 const gatherMs = 500;
 /** The settlement of a task waits for its last lines, but not for long. */
 const sendTimeoutMs = 5_000;
+/** After the signal of the run has fired, as at the end of a grace period, the time that is left belongs to the outcome. */
+const cancelledWaitMs = 500;
 
 /** JavaScript can log any value, and a log line must never fail its task. */
 const textOf = (message: unknown): string => {
@@ -25,6 +29,7 @@ export class RunLog {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #sending: Promise<void> | null = null;
   #isClosed = false;
+  #givingUp: AbortController | undefined;
 
   constructor(
     private readonly held: HeldTask,
@@ -47,7 +52,22 @@ export class RunLog {
   close(): Promise<void> | null {
     this.#isClosed = true;
     this.#startSending();
-    return this.#sending;
+    return this.#sending === null ? null : this.#awaitLast(this.#sending);
+  }
+
+  async #awaitLast(sending: Promise<void>): Promise<void> {
+    const timers: ReturnType<typeof setTimeout>[] = [];
+    const isLate = await new Promise<boolean>((resolve) => {
+      const endAfter = (delayMs: number): void => void timers.push(setTimeout(() => resolve(true), delayMs));
+      endAfter(this.held.cancelReason === null ? sendTimeoutMs : cancelledWaitMs);
+      this.held.onCancel(() => endAfter(cancelledWaitMs));
+      void sending.then(() => resolve(false));
+    });
+    for (const timer of timers) clearTimeout(timer);
+    if (isLate)
+      this.#givingUp?.abort(
+        new Error('The last lines of a log are dropped, because the outcome of their task cannot wait.'),
+      );
   }
 
   #startSending(): void {
@@ -58,16 +78,22 @@ export class RunLog {
 
   async #sendAfter(earlier: Promise<void> | null): Promise<void> {
     await earlier;
+    const unsent = this.#lines.splice(0);
+    while (unsent.length > 0) await this.#send(unsent.splice(0, limits.logLinesPerCall));
+  }
+
+  /** A second sending could double the lines, so only those of a refused call go again. */
+  async #send(lines: NewLogLine[]): Promise<void> {
     const { settings, events } = this.parts;
     const { id, leaseToken } = this.held.task;
-    const unsent = this.#lines.splice(0);
+    const { signal } = (this.#givingUp ??= new AbortController());
+    if (this.held.isLost || signal.aborted) return;
     try {
-      while (unsent.length > 0 && !this.held.isLost) {
-        const lines = unsent.splice(0, limits.logLinesPerCall);
-        await settings.client.tasks.log(id, { leaseToken, lines }, { timeoutMs: sendTimeoutMs });
-      }
+      await settings.client.tasks.log(id, { leaseToken, lines }, { signal, timeoutMs: sendTimeoutMs });
     } catch (error) {
-      events.reportError(error, 'logging');
+      if (lines.length > 1 && isUnexpectedAnswer(error) && isRefusal(error))
+        for (const line of lines) await this.#send([line]);
+      else events.reportError(error, 'logging');
     }
   }
 }

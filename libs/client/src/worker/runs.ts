@@ -3,9 +3,11 @@ import type { InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
 import { errorOf, HandlerTimeoutError, NoHandlerError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
+import { Exclusion } from './exclusion.js';
 import { hasExpiredWaiting } from './expiry.js';
 import { FollowUps } from './follow-ups.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
+import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
 import type { WorkerSettings } from './options.js';
 import { RunLog } from './run-log.js';
@@ -51,6 +53,7 @@ const endingNames = { complete: 'completed', fail: 'failed', release: 'released'
 interface RunParts {
   readonly settings: WorkerSettings;
   readonly held: HeldTasks;
+  readonly leases: Leases;
   readonly reservations: Reservations;
   readonly events: WorkerEmitter;
   readonly inContext: InContext;
@@ -60,27 +63,6 @@ interface RunParts {
   readonly schedule: () => void;
 }
 
-/** A thread, or a task without one. No run starts beside an abandoned run with the same key. */
-const exclusionKeyOf = ({ id, threadId }: LeasedTask): string =>
-  threadId === null ? `task ${id}` : `thread ${threadId}`;
-
-/** The exclusion keys of the abandoned runs that have not returned, for all workers of the process. */
-const occupiedKeys = new Map<string, number>();
-/** Called once when one of those runs returns. */
-const awaitingKeys = new Set<() => void>();
-
-const occupyKey = (exclusionKey: string): (() => void) => {
-  occupiedKeys.set(exclusionKey, (occupiedKeys.get(exclusionKey) ?? 0) + 1);
-  return () => {
-    const remaining = (occupiedKeys.get(exclusionKey) ?? 1) - 1;
-    if (remaining > 0) occupiedKeys.set(exclusionKey, remaining);
-    else occupiedKeys.delete(exclusionKey);
-    const awaiting = [...awaitingKeys];
-    awaitingKeys.clear();
-    for (const wake of awaiting) wake();
-  };
-};
-
 /** Runs handlers on the held tasks, at most `concurrency` at once. */
 export class Runs {
   #averageMs: number | null = null;
@@ -88,8 +70,11 @@ export class Runs {
   /** The handlers that have not returned, of each type with a concurrency of its own. */
   readonly #runningByType = new Map<string, number>();
   #sliceEndsAtMs = 0;
+  readonly #exclusion: Exclusion;
 
-  constructor(private readonly parts: RunParts) {}
+  constructor(private readonly parts: RunParts) {
+    this.#exclusion = new Exclusion(parts.leases, parts.schedule);
+  }
 
   /** The moving average of the runs' durations, in milliseconds; null before the first. */
   get averageMs(): number | null {
@@ -106,28 +91,26 @@ export class Runs {
     return this.parts.held.in('running').size + this.parts.reservations.paused.length + this.#overdue;
   }
 
-  /** The waiting tasks that another worker could run: all but those behind an abandoned run of their thread. */
+  /** The waiting tasks that another worker could run: all but those behind a run of their thread. */
   get releasable(): HeldTask[] {
-    return [...this.parts.held.in('waiting')].filter(({ task }) => !occupiedKeys.has(exclusionKeyOf(task)));
+    return [...this.parts.held.in('waiting')].filter((held) => !this.#exclusion.isBlocked(held));
   }
 
   /**
-   * Starts waiting tasks while there are free slots, but none whose exclusion key an abandoned run occupies. A task that
+   * Starts waiting tasks while there are free slots, but none beside a handler of the same thread. A task that
    * has expired while it waited is released, so that Spool expires it (E1).
    */
   start(): void {
-    const { held, reservations, settings, schedule } = this.parts;
+    const { held, reservations, settings } = this.parts;
     this.#sliceEndsAtMs = performance.now() + sliceMs;
     for (const reservation of reservations.paused) this.#startMember(reservation);
     let free = settings.concurrency - this.busySlots;
     for (const next of held.in('waiting')) {
       if (free <= 0) return;
-      if (occupiedKeys.size > 0 && occupiedKeys.has(exclusionKeyOf(next.task))) {
-        awaitingKeys.add(schedule);
-        continue;
-      }
-      if (this.#isTypeFull(next.task)) continue;
-      if (hasExpiredWaiting(next, performance.now())) {
+      if (!this.#exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
+      const nowMs = performance.now();
+      // The handler before it may have blocked the event loop, and with it the timer that finds lapsed leases.
+      if (next.leaseEndsAtMs <= nowMs || hasExpiredWaiting(next, nowMs)) {
         next.release();
         continue;
       }
@@ -142,8 +125,7 @@ export class Runs {
   #startMember(reservation: SharedLease): boolean {
     const { next } = reservation;
     if (next === undefined) return false;
-    if (this.#isTypeFull(next) || (occupiedKeys.size > 0 && occupiedKeys.has(exclusionKeyOf(next))))
-      reservation.close();
+    if (this.#isTypeFull(next) || this.#exclusion.isRunning(next)) reservation.close();
     const member = reservation.begin(performance.now());
     if (member === null) return false;
     member.start();
@@ -154,11 +136,16 @@ export class Runs {
 
   async #run(held: HeldTask): Promise<void> {
     const startedAtMs = performance.now();
-    const ending = await this.#handle(held);
+    const log = new RunLog(held, this.parts);
+    const ending = await this.#handle(held, log);
+    // A stop that finds the handler finished and its log under way changes nothing about the outcome.
+    const { cancelReason } = held;
+    const lastLines = log.close();
+    if (lastLines !== null) await lastLines;
     const durationMs = performance.now() - startedAtMs;
     const averageMs = this.#averageMs ?? durationMs;
     this.#averageMs = averageMs + (durationMs - averageMs) * weightOfLatestRun;
-    this.#endRun(held, ending, durationMs);
+    this.#endRun(held, ending, held.isLost ? held.cancelReason : cancelReason, durationMs);
     this.parts.onReturn(held);
     const { reservation } = held;
     reservation?.finish();
@@ -166,11 +153,10 @@ export class Runs {
     this.parts.schedule();
   }
 
-  async #handle(held: HeldTask): Promise<RunEnding> {
+  async #handle(held: HeldTask, log: RunLog): Promise<RunEnding> {
     const { settings, onProgress, inContext } = this.parts;
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
-    const log = new RunLog(held, this.parts);
     const followUps = new FollowUps(held.task.id);
     const task = workerTaskOf(held, onProgress, settings.logger, { log, followUps });
     let openHandlers = 0;
@@ -188,14 +174,14 @@ export class Runs {
       }
     };
     const run = async () => await settings.onRun(task, handle);
+    const leave = this.#exclusion.enter(held);
     const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
     const added = followUps.close();
     const areIncomplete = openHandlers > 0;
-    const lastLines = log.close();
-    if (lastLines !== null) await lastLines;
-    if (ending.kind === 'abandoned') this.#keepSlot(held, running);
+    if (ending.kind === 'abandoned') this.#keepSlot(held, running, leave);
+    else leave();
     if (ending.kind !== 'returned' || added.length === 0) return ending;
     if (!areIncomplete) return { ...ending, followUps: added };
     const thrown = new Error('Middleware returned before the handler, whose follow-ups may be incomplete.');
@@ -216,15 +202,14 @@ export class Runs {
     running.then(end, end);
   }
 
-  /** Keeps the slot and the exclusion key of an abandoned run until it returns. */
-  #keepSlot({ task }: HeldTask, running: Promise<unknown>): void {
+  /** Keeps the slot and the thread of an abandoned run until it returns. */
+  #keepSlot({ task }: HeldTask, running: Promise<unknown>, leave: () => void): void {
     const { events, schedule } = this.parts;
-    const freeKey = occupyKey(exclusionKeyOf(task));
     const startedAtMs = performance.now();
     this.#overdue += 1;
     const end = (): void => {
       this.#overdue -= 1;
-      freeKey();
+      leave();
       events.emit('returnedLate', { task, lateMs: performance.now() - startedAtMs });
       schedule();
     };
@@ -232,9 +217,9 @@ export class Runs {
     events.reportOverdue(task);
   }
 
-  #endRun(held: HeldTask, ending: RunEnding, durationMs: number): void {
+  #endRun(held: HeldTask, ending: RunEnding, cancelReason: Error | null, durationMs: number): void {
     const { events } = this.parts;
-    const { task, cancelReason } = held;
+    const { task } = held;
     const settlement = settlementOf(ending, cancelReason);
     held.runMs = durationMs;
     held.endRun(settlement);

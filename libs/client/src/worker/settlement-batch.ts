@@ -1,11 +1,9 @@
 import type { ItemRefusal, routes } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
 import type { AnswerOf, BodyOf, CallOptions } from '../transport.js';
-import type { Backoff } from './backoff.js';
-import { FollowUpRefusedError } from './errors.js';
-import type { WorkerEmitter } from './events.js';
+import { errorOf, FollowUpRefusedError } from './errors.js';
 import type { HeldTask } from './held-task.js';
-import type { Leases } from './leases.js';
+import { failedForBody, failInstead, isInvalidRequest, keep, resend, type BatchParts } from './resending.js';
 import { fail, followUpCountOf } from './settlement.js';
 
 type ExchangeBody = BodyOf<typeof routes.exchange>;
@@ -18,16 +16,6 @@ export interface ExchangeItems {
 
 /** The result of one settlement. */
 type ItemResult = { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' } | ItemRefusal;
-
-/** Whether the request itself is invalid, so that sending it again would fail too. */
-export const isInvalidRequest = (error: unknown): boolean =>
-  error instanceof SpoolProblem && (error.code === 'validation_failed' || error.code === 'payload_too_large');
-
-/** The statuses with which a gateway refuses a request for its size or its content. */
-const contentStatuses: ReadonlySet<number> = new Set([400, 403, 413]);
-
-export const isRefusedForContent = (error: unknown): boolean =>
-  error instanceof SpoolProblem && contentStatuses.has(error.status);
 
 /** The refusals of an item that concern its lease or its report. Any other concerns its follow-ups (F3). */
 const leaseCodes: ReadonlySet<string> = new Set([
@@ -46,14 +34,6 @@ const followUpIssueOf = ({ errors }: SpoolProblem, index: number): string | null
     ? `${issue.message} The service is older than follow-ups: upgrade it.`
     : `/followUps${issue.path.slice(member.length)}: ${issue.message}`;
 };
-
-export interface BatchParts {
-  readonly leases: Leases;
-  readonly events: WorkerEmitter;
-  readonly backoff: Backoff;
-  /** Fires when the worker has ended, and aborts the calls that settle. */
-  readonly ended: AbortSignal;
-}
 
 /** A call that settles leaves time for a second try before the lease ends. */
 export const settlingOptions = (ended: AbortSignal, keepaliveTimeoutMs: number): CallOptions => ({
@@ -110,7 +90,7 @@ export class SettlementBatch {
     this.parts.backoff.recordSuccess();
     for (const [index, held] of this.#completed.entries()) {
       const result = response.complete[index];
-      if (keepsConflicts && result?.status === 'error' && result.code === 'conflict') this.#keep(held);
+      if (keepsConflicts && result?.status === 'error' && result.code === 'conflict') keep(held, this.parts);
       else if (
         result?.status === 'error' &&
         followUpCountOf(held.settlement) > 0 &&
@@ -132,7 +112,7 @@ export class SettlementBatch {
    * tasks fail, and the other settlements are sent again at once. Returns false for any other error.
    */
   failRefusedFollowUps(error: unknown): boolean {
-    if (!(error instanceof SpoolProblem) || !(isInvalidRequest(error) || error.status === 413)) return false;
+    if (!(error instanceof SpoolProblem) || !isInvalidRequest(error)) return false;
     const refused = this.#completed.flatMap((held, index) => {
       if (followUpCountOf(held.settlement) === 0) return [];
       const reason = followUpIssueOf(error, index) ?? (this.itemCount === 1 ? error.detail : null);
@@ -141,16 +121,21 @@ export class SettlementBatch {
     if (refused.length === 0) return false;
     for (const { held, reason } of refused)
       this.#failInstead(held, new FollowUpRefusedError(error.code, reason));
-    for (const held of [...this.#completed, ...this.#failed]) this.#keep(held);
+    for (const held of [...this.#completed, ...this.#failed]) keep(held, this.parts);
     return true;
   }
 
-  retryExchange(error: unknown): void {
-    this.#retry([...this.#completed, ...this.#failed], error);
+  /** Returns whether the settlements were the cause of the failure, and now go one by one. */
+  async retryExchange(error: unknown): Promise<boolean> {
+    const sent = [...this.#completed, ...this.#failed];
+    const isForBody = await failedForBody(sent, error, this.parts);
+    await resend(sent, { error, isForBody }, this.parts);
+    return isForBody;
   }
 
-  retryReleases(error: unknown): void {
-    this.#retry(this.#released, error);
+  /** A release has no content for which it could be refused. */
+  retryReleases(error: unknown): Promise<void> {
+    return resend(this.#released, { error, isForBody: false }, this.parts);
   }
 
   #apply(held: HeldTask, result: ItemResult | undefined): void {
@@ -162,34 +147,22 @@ export class SettlementBatch {
     }
     const outcome = result?.outcome ?? (held.settlement?.kind === 'release' ? 'released' : 'completed');
     held.confirm();
+    if (held.failedSendings !== null) this.#announceSubstitute(held, outcome === 'completed');
     this.parts.events.emit('settled', { task: held.task, outcome });
   }
 
   /** A completion without its follow-ups would lose them silently. */
   #failInstead(held: HeldTask, error: FollowUpRefusedError): void {
-    if (held.stage !== 'sending') return;
-    held.replaceSettlement(fail(error));
-    this.#keep(held);
-    this.parts.events.emit('failed', { task: held.task, error, durationMs: held.runMs });
+    failInstead(held, fail(error), this.parts);
   }
 
-  /** Queues settlements again after a failed request, whose effect is unknown. */
-  #retry(sent: readonly HeldTask[], error: unknown): void {
-    const { leases, backoff, events, ended } = this.parts;
-    if (ended.aborted) return;
-    const isHopeless = isInvalidRequest(error) && sent.length === 1;
-    for (const held of sent) {
-      if (isRefusedForContent(error)) held.isolate();
-      this.#keep(held);
-      if (isHopeless && held.reservation === null) leases.lose(held, 'refused');
-    }
-    backoff.recordFailure(error);
-    events.reportError(error, 'settling');
-  }
-
-  /** Keeps a settlement for a later request, while its lease lasts. */
-  #keep(held: HeldTask): void {
-    held.keep();
-    this.parts.leases.watchUntil(held.leaseEndsAtMs);
+  /** A substitute counts only once Spool has taken it. */
+  #announceSubstitute({ task, settlement, failedSendings, runMs }: HeldTask, isCompleted: boolean): void {
+    const { events } = this.parts;
+    if (failedSendings?.original.kind !== 'complete' || settlement === failedSendings.original) return;
+    if (settlement?.kind === 'complete' && settlement.loss !== null)
+      events.reportDroppedResult(task, settlement.loss);
+    else if (settlement?.kind === 'fail' && !isCompleted)
+      events.emit('failed', { task, error: errorOf(settlement.thrown), durationMs: runMs });
   }
 }

@@ -4,16 +4,13 @@ import type { HeldTask } from './held-task.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
 import type { Report } from './lookahead/reservation.js';
 import type { Reservations } from './lookahead/reservations.js';
-import type { WorkerSettings } from './options.js';
-import { SettlementBatch, settlingOptions, type BatchParts, type ExchangeItems } from './settlement-batch.js';
+import type { BatchParts } from './resending.js';
+import { SettlementBatch, settlingOptions, type ExchangeItems } from './settlement-batch.js';
 
 export interface SettlerParts extends BatchParts {
-  readonly settings: WorkerSettings;
   readonly cancels: Cancels;
   readonly sizer: DequeueSizer;
   readonly reservations: Reservations;
-  /** Asks for a turn of the worker's loop. */
-  readonly schedule: () => void;
 }
 
 /** Sends the settlements that end leases, and dequeues in the same round trip. */
@@ -72,8 +69,7 @@ export class Settler {
       events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
     } catch (error) {
       if (batch.failRefusedFollowUps(error)) return;
-      reservations.failReports(reports, error);
-      batch.retryExchange(error);
+      await reservations.failReports(reports, error, batch);
     } finally {
       reservations.endReports(reports);
     }
@@ -105,7 +101,7 @@ export class Settler {
       const options = settlingOptions(ended, keepaliveTimeoutMs);
       batch.applyReleases((await settings.client.tasks.releaseBatch(items, options)).results);
     } catch (error) {
-      batch.retryReleases(error);
+      await batch.retryReleases(error);
     }
   }
 }

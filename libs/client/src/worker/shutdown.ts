@@ -6,6 +6,7 @@ import { WorkerStoppedError } from './errors.js';
 import type { HeldTasks } from './held-task.js';
 import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
+import type { LoopWatch } from './loop-watch.js';
 import type { WaitLimit } from './prefetch.js';
 import { abortGraceMs } from './runs.js';
 
@@ -20,6 +21,7 @@ export interface ShutdownParts {
   readonly dispatcher: Dispatcher;
   readonly cancels: Cancels;
   readonly backoff: Backoff;
+  readonly loopWatch: LoopWatch;
   readonly waitLimit: WaitLimit;
   readonly reservations: Reservations;
   /** Asks for a turn of the worker's loop. */
@@ -42,7 +44,7 @@ export interface ShutdownParts {
  * - The worker emits `leaseLost`, and sends nothing more for the task, not even a release.
  * - A task that does not run is `done` at once.
  * - A running handler gets a LeaseLostError, unless its signal has fired already. Its task is `done` when the handler
- *   returns, or half a second after the signal, and its log has no call in flight. The result is dropped.
+ *   returns, or half a second after the signal, and its log has ended. The result is dropped.
  * - The stop goes on for the other tasks. If this task was the last, the stop ends before its grace period does.
  *
  * A task that arrives during the stop is released twice: by the cancel of its poll, and by the worker. The refusal of
@@ -109,7 +111,8 @@ export class Shutdown {
   }
 
   #end(): void {
-    const { leases, dispatcher, backoff, reservations } = this.parts;
+    const { leases, dispatcher, backoff, reservations, loopWatch } = this.parts;
+    loopWatch.stop();
     dispatcher.end();
     leases.stop();
     reservations.stop();

@@ -18,11 +18,21 @@ class LazySignal {
   declare readonly signal: AbortSignal;
   readonly #held: HeldTask;
 
+  static heldOf(task: object): HeldTask | null {
+    return #held in task ? task.#held : null;
+  }
+
   constructor(held: HeldTask) {
     this.#held = held;
     Object.defineProperty(this, 'signal', LazySignal.#property);
   }
 }
+
+/** Tells the worker how to find out whether a task may complete without its result. */
+export const declareResultNeed = (task: object, needsResult: () => Promise<boolean>): void => {
+  const held = LazySignal.heldOf(task);
+  if (held !== null) held.needsResult = needsResult;
+};
 
 /** The task that a handler gets. */
 export const workerTaskOf = (

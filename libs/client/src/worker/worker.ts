@@ -10,6 +10,7 @@ import { Leases } from './leases.js';
 import { logEvents } from './logging.js';
 import { DequeueSizer } from './lookahead/dequeue-sizer.js';
 import { Reservations } from './lookahead/reservations.js';
+import { LoopWatch } from './loop-watch.js';
 import { workerSettingsOf, type WorkerOptions, type WorkerSettings } from './options.js';
 import { WaitLimit } from './prefetch.js';
 import { Runs } from './runs.js';
@@ -44,6 +45,7 @@ export class Worker {
   readonly #settings: WorkerSettings;
   readonly #events: WorkerEmitter;
   readonly #held = new HeldTasks();
+  readonly #loopWatch = new LoopWatch();
   readonly #backoff = new Backoff(() => this.#schedule());
   readonly #waitLimit = new WaitLimit(
     () => this.#runs.releasable,
@@ -81,7 +83,8 @@ export class Worker {
     const leases = new Leases(settings, held, events, schedule);
     const reservations = new Reservations(held, leases, schedule);
     const cancels = new Cancels(settings);
-    const shared = { settings, events, held, leases, reservations, backoff, cancels, schedule };
+    const loopWatch = this.#loopWatch;
+    const shared = { settings, loopWatch, events, held, leases, reservations, backoff, cancels, schedule };
     this.#settings = settings;
     this.#events = events;
     this.#leases = leases;
@@ -90,7 +93,7 @@ export class Worker {
     this.#runs = new Runs({
       ...shared,
       inContext,
-      onProgress: () => void inContext(() => leases.sendProgress()),
+      onProgress: () => inContext(() => leases.progress.send()),
       onReturn: ({ settlement }) => {
         waitLimit.noteEndOfRun();
         this.#sizer.noteRun(followUpCountOf(settlement) > 0);
@@ -136,6 +139,7 @@ export class Worker {
     if (this.#isStarted) return this.#startup.ended;
     this.#isStarted = true;
     this.#inContext = captureContext();
+    this.#loopWatch.start();
     const { keepaliveTimeoutMs } = this.#settings;
     if (keepaliveTimeoutMs !== null) this.#startLeases(keepaliveTimeoutMs);
     this.#schedule();

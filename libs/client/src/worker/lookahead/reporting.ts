@@ -1,17 +1,14 @@
 import type { ItemRefusal, RunningResult } from '@spool/contracts';
 import type { HeldTask } from '../held-task.js';
-import type { WorkerSettings } from '../options.js';
-import { SettlementBatch, settlingOptions, type BatchParts } from '../settlement-batch.js';
+import type { BatchParts } from '../resending.js';
+import { SettlementBatch, settlingOptions } from '../settlement-batch.js';
 import type { DequeueSizer } from './dequeue-sizer.js';
 import type { Report } from './reservation.js';
 import type { Reservations } from './reservations.js';
 
 export interface ReporterParts extends BatchParts {
-  readonly settings: WorkerSettings;
   readonly sizer: DequeueSizer;
   readonly reservations: Reservations;
-  /** Asks for a turn of the worker's loop. */
-  readonly schedule: () => void;
 }
 
 /** A report that names a running member, and so keeps its lease. */
@@ -52,8 +49,7 @@ export class Reporter {
       const counts = { settled: batch.itemCount, asked: 0, taken: 0 };
       events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
     } catch (error) {
-      reservations.failReports(reports, error);
-      batch.retryExchange(error);
+      await reservations.failReports(reports, error, batch);
     } finally {
       reservations.endReports(reports);
       this.#inFlight -= 1;
@@ -78,6 +74,6 @@ export class Reporter {
     if (!handBack || (reservation.current ?? running) !== running) return;
     const hasFinished = running.stage === 'unreported';
     reservations.dissolve(reservation, running);
-    if (!hasFinished && running.progress !== null) void leases.sendProgress();
+    if (!hasFinished && running.progress !== null) leases.progress.send();
   }
 }

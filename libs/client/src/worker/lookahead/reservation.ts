@@ -119,6 +119,8 @@ export class Reservation implements SharedLease {
   /** When its next report is due. Members that will all start in time need none until their end. */
   dueAtMs(averageRunMs: number): number {
     if (this.#isReporting) return Number.POSITIVE_INFINITY;
+    if (this.#isSentAlone && this.members[0]?.failedSendings?.isDelayed === true)
+      return Number.POSITIVE_INFINITY;
     if (this.hasEnded) return Number.NEGATIVE_INFINITY;
     const staleAtMs = this.#confirmedAtMs + freshMs;
     const endsInTime = this.#lastStartMs + this.#ahead.length * averageRunMs < staleAtMs;

@@ -1,8 +1,10 @@
 import type { LeasedTask } from '@spool/contracts';
+import { isRefusal } from '../../refusals.js';
 import { hadNoEffect } from '../../retry.js';
 import type { Grant, HeldTask, HeldTasks } from '../held-task.js';
 import type { Leases } from '../leases.js';
-import { isInvalidRequest, isRefusedForContent } from '../settlement-batch.js';
+import { isInvalidRequest } from '../resending.js';
+import type { SettlementBatch } from '../settlement-batch.js';
 import { Reservation, type Report, type Reserved } from './reservation.js';
 
 /** The reservations of a worker, until their last reports. */
@@ -89,14 +91,16 @@ export class Reservations {
   }
 
   /** Closes the reservations of a failed request. Their reports are repeated, with the members that finish until then. */
-  failReports(reports: readonly Report[], error: unknown): void {
+  async failReports(reports: readonly Report[], error: unknown, batch: SettlementBatch): Promise<void> {
+    for (const { reservation } of reports) reservation.close();
+    const isRefused = (await batch.retryExchange(error)) || isRefusal(error);
+    const mayHaveExtended = !isRefused && !hadNoEffect(error);
     for (const { reservation, running, isSentAlone } of reports) {
-      reservation.close();
-      if (isRefusedForContent(error)) reservation.isolate();
+      if (isRefused) reservation.isolate();
       for (const member of reservation.members) {
         // No member can be settled without those before it.
         if (isSentAlone && isInvalidRequest(error)) this.leases.lose(member, 'refused');
-        else if (running !== null && !hadNoEffect(error)) member.noteUnconfirmedExtension(performance.now());
+        else if (running !== null && mayHaveExtended) member.noteUnconfirmedExtension(performance.now());
       }
     }
   }

@@ -1,0 +1,79 @@
+import type { LeasedTask } from '@spool/contracts';
+import type { HeldTask } from './held-task.js';
+import type { Leases } from './leases.js';
+
+/** A handler that has not returned. */
+interface OpenRun {
+  readonly held: HeldTask;
+  /** Those of its own worker. */
+  readonly leases: Leases;
+  /** Wake the workers that wait for its end. */
+  awaiting?: Set<() => void>;
+  /** The waiting tasks whose leases were compared with its own. `distinct` where both held. */
+  compared?: WeakMap<HeldTask, 'pending' | 'distinct'>;
+}
+
+const compareAgainMs = 500;
+
+/** A thread, or a task without one. */
+const keyOf = ({ id, threadId }: LeasedTask): string => (threadId === null ? id : `thread ${threadId}`);
+
+/** For all workers of the process. */
+const openRuns = new Map<string, readonly OpenRun[]>();
+
+const blocks = ({ compared }: OpenRun, next: HeldTask): boolean => compared?.get(next) !== 'distinct';
+
+/**
+ * Keeps a task from starting beside a handler of the same thread in this process. A thread has one lease (R1), so one of
+ * the two is lost, unless they belong to different installations.
+ */
+export class Exclusion {
+  constructor(
+    private readonly leases: Leases,
+    private readonly schedule: () => void,
+  ) {}
+
+  /** Notes the start of a handler. Returns the function to call when the handler has returned. */
+  enter(held: HeldTask): () => void {
+    const key = keyOf(held.task);
+    const run: OpenRun = { held, leases: this.leases };
+    openRuns.set(key, openRuns.get(key)?.concat(run) ?? [run]);
+    return () => {
+      const others = openRuns.get(key)?.filter((other) => other !== run) ?? [];
+      if (others.length === 0) openRuns.delete(key);
+      else openRuns.set(key, others);
+      for (const wake of run.awaiting ?? []) wake();
+    };
+  }
+
+  isRunning(task: LeasedTask): boolean {
+    return openRuns.has(keyOf(task));
+  }
+
+  isBlocked(next: HeldTask): boolean {
+    return openRuns.get(keyOf(next.task))?.some((run) => blocks(run, next)) === true;
+  }
+
+  /** Whether a waiting task may start. If not, its worker gets a turn when that may have changed. */
+  admits(next: HeldTask): boolean {
+    const blocking = openRuns.get(keyOf(next.task))?.filter((run) => blocks(run, next));
+    if (blocking === undefined) return true;
+    for (const run of blocking) {
+      (run.awaiting ??= new Set()).add(this.schedule);
+      if (run.held.cancelReason === null) void this.#compare(run, next);
+    }
+    return blocking.length === 0;
+  }
+
+  async #compare(run: OpenRun, next: HeldTask): Promise<void> {
+    const compared = (run.compared ??= new WeakMap());
+    if (compared.has(next)) return;
+    compared.set(next, 'pending');
+    const holds = await Promise.all([run.leases.verify(run.held), this.leases.verify(next)]);
+    if (holds.includes(false)) {
+      await new Promise((resolve) => setTimeout(resolve, compareAgainMs).unref());
+      compared.delete(next);
+    } else compared.set(next, 'distinct');
+    if (next.stage === 'waiting') this.schedule();
+  }
+}

@@ -1,0 +1,123 @@
+/** What follows a failed request with settlements. An outage delays every request, and a refused body only its own. */
+import { SpoolProblem } from '../errors.js';
+import { isRefusal, mayConcernBody } from '../refusals.js';
+import { boundedRetryAfterMs, wait } from '../retry.js';
+import type { Backoff } from './backoff.js';
+import { errorOf } from './errors.js';
+import type { WorkerEmitter } from './events.js';
+import { FailedSendings } from './failed-sendings.js';
+import type { HeldTask } from './held-task.js';
+import type { Leases } from './leases.js';
+import type { WorkerSettings } from './options.js';
+import type { Settlement } from './settlement.js';
+import { substitutesOf } from './substitutes.js';
+
+export interface BatchParts {
+  readonly settings: WorkerSettings;
+  readonly leases: Leases;
+  readonly events: WorkerEmitter;
+  readonly backoff: Backoff;
+  /** Fires when the worker has ended, and aborts the calls that settle. */
+  readonly ended: AbortSignal;
+  /** Asks for a turn of the worker's loop. */
+  readonly schedule: () => void;
+}
+
+/** Whether the request itself is invalid, so that sending it again would fail too. */
+export const isInvalidRequest = (error: unknown): boolean =>
+  error instanceof SpoolProblem && (error.code === 'validation_failed' || error.code === 'payload_too_large');
+
+const unusedId = String(Number.MAX_SAFE_INTEGER);
+/** The completion of a task that does not exist takes the way of a real one up to the database, and changes nothing. */
+const probe = { complete: [{ id: unusedId, leaseToken: unusedId }], fail: [] };
+const probeTimeoutMs = 2_000;
+const firstDelayMs = 100;
+const maxDelayMs = 2_000;
+
+/** Whether an exchange has failed for its settlements, as probes show that pass. */
+export const failedForBody = async (
+  sent: readonly HeldTask[],
+  error: unknown,
+  { settings: { client, queue }, ended }: BatchParts,
+): Promise<boolean> => {
+  if (sent.length === 0 || !mayConcernBody(error)) return false;
+  if (isInvalidRequest(error) || (isRefusal(error) && sent.length > 1)) return true;
+  const failures = Math.max(...sent.map(({ failedSendings }) => failedSendings?.count ?? 0));
+  if (failures === 0 && !isRefusal(error)) return false;
+  try {
+    // With a fixed number, a balancer that takes turns could give its one broken replica every real request.
+    for (let left = 1 + (failures % 2); left > 0; left -= 1)
+      await client.tasks.exchange(queue, probe, { signal: ended, timeoutMs: probeTimeoutMs });
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+const substituteFor = async (held: HeldTask, failed: FailedSendings, error: unknown) => {
+  // A failure would undo the members that have run behind it (A3).
+  const mayFail = (held.reservation?.members.at(-1) ?? held) === held;
+  const needsResult = mayFail && (await held.needsResult?.()) === true;
+  const substitute = substitutesOf(failed.original, error, needsResult)[failed.substituteIndex];
+  if (substitute === undefined) failed.returnToOriginal();
+  return substitute;
+};
+
+const delay = async (
+  held: HeldTask,
+  failed: FailedSendings,
+  error: unknown,
+  parts: BatchParts,
+): Promise<void> => {
+  const delayMs = Math.min(maxDelayMs, firstDelayMs * 2 ** (failed.blames - 1)) + boundedRetryAfterMs(error);
+  failed.isDelayed = true;
+  // A reservation gets no keepalives, so all tries must fit into its lease.
+  await wait(held.reservation === null ? delayMs : Math.min(delayMs, held.timeoutMs / 16), parts.ended);
+  failed.isDelayed = false;
+  parts.schedule();
+};
+
+/** Keeps a settlement for a later request, while its lease lasts. */
+export const keep = (held: HeldTask, { leases }: BatchParts): void => {
+  held.keep();
+  leases.watchUntil(held.leaseEndsAtMs);
+};
+
+/** Replaces a completion for good. */
+export const failInstead = (held: HeldTask, failure: Settlement, parts: BatchParts): void => {
+  if (held.stage !== 'sending' || failure.kind !== 'fail') return;
+  held.replaceSettlement(failure);
+  held.failedSendings = null;
+  keep(held, parts);
+  parts.events.emit('failed', { task: held.task, error: errorOf(failure.thrown), durationMs: held.runMs });
+};
+
+/** Queues settlements again after a failed request, whose effect is unknown. */
+export const resend = async (
+  sent: readonly HeldTask[],
+  { error, isForBody }: { readonly error: unknown; readonly isForBody: boolean },
+  parts: BatchParts,
+): Promise<void> => {
+  if (parts.ended.aborted) return;
+  const isAlone = sent.length === 1;
+  const isBlamed = isForBody && isAlone;
+  const isSplit = isForBody && sent.some(({ isSentAlone }) => !isSentAlone);
+  if (!isBlamed && !isSplit) parts.backoff.recordFailure(error);
+  for (const held of sent) {
+    if (held.settlement === null) continue;
+    const failed = (held.failedSendings ??= new FailedSendings(held.settlement, held.leaseEndsAtMs));
+    failed.add(error, isBlamed, held.leaseEndsAtMs);
+    const substitute = failed.substituteIndex < 0 ? undefined : await substituteFor(held, failed, error);
+    // After any other error, the cause may still be an outage of writes, so the original is kept.
+    if (isRefusal(error) && substitute?.kind === 'fail' && failed.original.kind === 'complete')
+      failInstead(held, substitute, parts);
+    else held.replaceSettlement(substitute ?? failed.original);
+    if (isForBody || isRefusal(error)) held.isolate();
+    keep(held, parts);
+    if (held.reservation === null && isAlone && isInvalidRequest(error)) parts.leases.lose(held, 'refused');
+    else if (substitute !== undefined) continue;
+    else if (held.reservation === null && failed.isHopeless) parts.leases.lose(held, 'lapsed');
+    else if (isBlamed) void delay(held, failed, error, parts);
+  }
+  parts.events.reportError(error, 'settling');
+};

@@ -1,0 +1,37 @@
+import { SpoolProblem } from '../errors.js';
+import { FollowUpRefusedError, UnusableResultError } from './errors.js';
+import { fail, type Settlement } from './settlement.js';
+
+/**
+ * What to send in the place of a settlement that a gateway refuses, the smallest loss first. The last has no text of the
+ * handler or of the gateway.
+ */
+export const substitutesOf = (original: Settlement, error: unknown, needsResult: boolean): Settlement[] => {
+  const how = error instanceof SpoolProblem ? `with the status ${error.status}` : 'by closing the connection';
+  const refuses = (part: string): string => `A gateway before Spool refuses ${part} ${how}.`;
+  if (original.kind === 'release') return [];
+  if (original.kind === 'fail') {
+    const { message, type } = original.failure.error;
+    return [
+      { message, type },
+      { message: `${refuses('the error of the handler')} See the log of the worker.`, type: 'ERROR_REFUSED' },
+    ].map((sent) => ({ ...original, failure: { ...original.failure, error: sent } }));
+  }
+  const loss = new Error(refuses('the result'));
+  const withoutResult =
+    original.result === undefined || needsResult ? [] : [{ ...original, result: undefined, loss }];
+  if (original.followUps !== undefined)
+    return [
+      ...withoutResult,
+      failPlainly(new FollowUpRefusedError('unexpected_answer', refuses('the completion'))),
+    ];
+  return needsResult ? [failPlainly(new UnusableResultError(loss))] : withoutResult;
+};
+
+/** Firewalls also refuse stack traces. */
+const failPlainly = (thrown: Error): Settlement => ({
+  kind: 'fail',
+  failure: { error: { message: thrown.message, type: thrown.name }, retryable: false },
+  thrown,
+  bytes: fail(thrown).bytes,
+});

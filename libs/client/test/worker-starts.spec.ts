@@ -1,0 +1,105 @@
+import { describe, expect, it, jest } from '@jest/globals';
+import type { WorkerTask } from '../src/index.js';
+import { block, pass } from './fake-clock.js';
+import { page, setUpGateways, sleep } from './gateway.js';
+
+jest.setTimeout(30_000);
+const behind = setUpGateways();
+
+describe('A task whose thread or id is running in the process', () => {
+  const recording = () => {
+    const steps: string[] = [];
+    const tasks: WorkerTask[] = [];
+    const handle = async (task: WorkerTask) => {
+      tasks.push(task);
+      steps.push('start');
+      await sleep(4_000);
+      steps.push(task.signal.aborted ? 'aborted' : 'end');
+    };
+    return { steps, tasks, handle };
+  };
+
+  it.each([
+    { threadId: null, slots: [2], lookahead: 0 },
+    { threadId: 'ann', slots: [2], lookahead: 0 },
+    { threadId: 'ann', slots: [1, 1], lookahead: 0 },
+    { threadId: 'ann', slots: [2], lookahead: 5 },
+  ])('starts after the run that has lost its lease (%j)', async ({ threadId, slots, lookahead }) => {
+    const { client, work, enqueue } = behind(undefined, { lookahead });
+    const { steps, tasks, handle } = recording();
+    await enqueue(threadId === null ? 1 : 2, { threadId });
+    for (const concurrency of slots) work(handle, { concurrency });
+    await pass(20);
+    const [{ id, leaseToken }] = tasks;
+    await (threadId === null ? client.tasks.release(id, { leaseToken }) : client.tasks.delete(id));
+    await pass(9_000);
+    expect(steps).toEqual(['start', 'aborted', 'start', 'end']);
+  });
+
+  it('waits, and aborts nothing, while the leases cannot be checked', async () => {
+    const { client, work, enqueue } = behind(({ url }) =>
+      url.endsWith('/keepalive') ? page(502) : undefined,
+    );
+    const { steps, handle } = recording();
+    const [id] = await enqueue(2, { threadId: 'ann' });
+    work(handle);
+    await pass(20);
+    await client.tasks.delete(id);
+    await pass(9_000);
+    expect(steps).toEqual(['start', 'end', 'start', 'end']);
+  });
+
+  it.each([null, 'ann'])('runs beside a task of another installation (thread %p)', async (threadId) => {
+    const { steps, handle } = recording();
+    for (const { work, enqueue } of [behind(), behind(), behind()]) {
+      await enqueue(1, { threadId });
+      work(handle);
+    }
+    await pass(4_100);
+    expect(steps).toEqual(['start', 'start', 'start', 'end', 'end', 'end']);
+  });
+});
+
+describe('A handler that blocks the event loop beyond the leases', () => {
+  it('lets no other task of its response start', async () => {
+    const { memory, work, enqueue } = behind(undefined, { maxAttempts: 1 });
+    const handle = jest.fn(() => {
+      block(30_001);
+      memory.advance(30_001);
+    });
+    await enqueue(3);
+    work(handle);
+    await pass(100);
+    expect(handle).toHaveBeenCalledTimes(1);
+  });
+});
+
+describe('A response that waits for a blocked event loop', () => {
+  it.each([
+    { route: '/dequeue', ttlMs: 500, blockMs: 5_000, ran: [0] },
+    { route: '/exchange', ttlMs: 500, blockMs: 5_000, ran: [0] },
+    { route: '/dequeue', ttlMs: 9_000, blockMs: 5_000, ran: [0, 'late'] },
+    { route: '/dequeue', ttlMs: undefined, blockMs: 30_001, ran: [0] },
+    { route: '/exchange', ttlMs: undefined, blockMs: 30_001, ran: [0] },
+  ])('starts no task after its expiry or its lease (%j)', async ({ route, ttlMs, blockMs, ran }) => {
+    const { memory, work, enqueue } = behind(
+      async ({ url, send }) => {
+        const response = await send();
+        const text = await response.text();
+        if (url.endsWith(route) && text.includes('"late"')) {
+          block(blockMs);
+          memory.advance(blockMs);
+        }
+        return new Response(text, response);
+      },
+      { maxAttempts: 1 },
+    );
+    const payloads: unknown[] = [];
+    await enqueue(1);
+    work(({ payload }) => payloads.push(payload) && sleep(50), { concurrency: 1, prefetch: 0 });
+    await pass(route === '/dequeue' ? 200 : 20);
+    await enqueue(1, { payload: 'late', ttlMs });
+    await pass(500);
+    expect(payloads).toEqual(ran);
+  });
+});
