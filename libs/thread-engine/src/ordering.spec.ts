@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { compareMembers, compareTaskIds } from './ordering.js';
+import { compareMembers, compareTaskIds, scheduleRetryInFront } from './ordering.js';
 
 describe('The order of members', () => {
   it.each([
@@ -19,5 +19,17 @@ describe('The order of members', () => {
     expect(compareMembers(early, late)).toBeLessThan(0);
     expect(compareMembers(late, early)).toBeGreaterThan(0);
     expect(compareMembers(late, { ...early, scheduledAtMs: 2 })).toBeLessThan(0);
+  });
+});
+
+describe('R23: a retry in front at the time 10', () => {
+  it.each([
+    [5, null, 5],
+    [99, null, 10],
+    [99, 3, 10],
+    [5, 10, 5],
+    [99, 11, 11],
+  ])('of a task for %p, requested for %p, is scheduled at %p', (scheduledAtMs, requestedAtMs, expected) => {
+    expect(scheduleRetryInFront(requestedAtMs, { id: '1', scheduledAtMs }, 10)).toBe(expected);
   });
 });

@@ -49,9 +49,12 @@ export const scheduleArrival = (arrival: Arrival): ScheduledArrival => {
 export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): number =>
   Math.max(requestedAtMs ?? nowMs, nowMs);
 
-/** Schedules the restart of the task whose death holds its thread (R23): it keeps its time, unless a future one is requested. */
+/**
+ * Schedules the restart of the task whose death holds its thread (R23): it is due at once, unless a future time is
+ * requested. It keeps its old time only if that has come, because a task can expire before it is due.
+ */
 export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member, nowMs: number): number =>
-  requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : dead.scheduledAtMs;
+  requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : Math.min(dead.scheduledAtMs, nowMs);
 
 /** How a queue orders its eligible tasks. */
 export type Ordering = 'scheduled' | 'fair';
