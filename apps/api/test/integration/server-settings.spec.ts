@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { OperationCalls } from '../support/operation-calls.js';
 import { limits, type Problem } from '@spool/contracts';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
@@ -184,6 +185,13 @@ describe('A server whose settings change what statements do', () => {
     });
 
     const { tasks } = replica;
+    const pair = await tasks.makePair();
+    for (const retryAfterMs of [120_000, 60_000])
+      await tasks.fail([await tasks.takeOne(pair.queue)], { retryAfterMs });
+    await new OperationCalls(tasks.call).run({ action: 'retry-now', filter: { queue: pair.queue } });
+    const timeOf = async (id: string) => Date.parse((await tasks.task(id)).scheduledAt);
+    expect((await timeOf(pair.second)) - (await timeOf(pair.first))).toBe(1);
+
     const queue = await tasks.makeQueue();
     // Each quote is escaped in JSON, and each byte of that in the statement.
     const payload = '"'.repeat(limits.payloadBytes / 2 - 8);

@@ -18,7 +18,7 @@ it.each([
     'SELECT t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
     'SELECT /*+ USE_NL(t) */ t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
   ],
-  ['SELECT NOW(3) + INTERVAL ? MICROSECOND', 'SELECT NOW(3) + INTERVAL ? / 1000000 SECOND'],
+  ['SELECT NOW(3) + INTERVAL ? MICROSECOND', 'SELECT NOW(3) + INTERVAL ? * 0.000001 SECOND'],
   ['a TEXT CHARACTER SET ascii COLLATE ascii_bin', 'a TEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin'],
 ])('translates %j for OceanBase', (statement, translated) => {
   expect(toOceanBase(statement)).toBe(translated);

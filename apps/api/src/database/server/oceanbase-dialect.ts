@@ -32,4 +32,4 @@ export const toOceanBase = (statement: string): string =>
     .replaceAll('CHARACTER SET ascii', 'CHARACTER SET utf8mb4')
     .replaceAll('ascii_bin', 'utf8mb4_bin')
     // The number of an interval has 32 bits, which are 36 minutes of microseconds.
-    .replaceAll('INTERVAL ? MICROSECOND', 'INTERVAL ? / 1000000 SECOND');
+    .replaceAll('INTERVAL ? MICROSECOND', 'INTERVAL ? * 0.000001 SECOND');

@@ -54,7 +54,7 @@ export const isRunningStatement = async (
  * - lower_case_table_names: all names are in lower case. sql_quote_show_create, lc_messages: no name or message is parsed
  * - foreign_key_checks, check_constraint_checks, explicit_defaults_for_timestamp, default_week_format, event_scheduler,
  *   max_recursive_iterations, sql_if_exists, old_mode: the schema and the statements have nothing that they concern
- * - div_precision_increment: the one quotient is rounded to milliseconds
+ * - div_precision_increment: every quotient is a whole number
  * - sql_require_primary_key, innodb_force_primary_key: every table has a primary key
  * - auto_increment_increment and auto_increment_offset: read with every insert. innodb_autoinc_lock_mode: inserts whose
  *   ids are used name all their rows, so their ids are consecutive in every mode

@@ -255,7 +255,8 @@ const writeTimes: FieldWrite = (transaction, locked, changes) =>
     changes.map(({ task: { id, attempt }, value }) => ({
       kind: 'returned',
       id,
-      scheduledAtMs: value,
+      // Release 0.3.0 may have selected or replaced a time before 1970, which no claim finds.
+      scheduledAtMs: Math.max(0, value),
       attempt,
     })),
   );
