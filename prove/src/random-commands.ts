@@ -12,6 +12,7 @@ import {
   type SentTask,
 } from './history.js';
 import type { JoinRequest } from './join-comparison.js';
+import type { RetryFilter } from './retry-comparison.js';
 import { dayMs, hourMs, minuteMs } from './time.js';
 
 /** The dead tasks that an operation covers. */
@@ -28,6 +29,7 @@ export type Action =
   | { readonly kind: 'call'; readonly request: CallRequest }
   | { readonly kind: 'configure'; readonly queue: string; readonly change: Partial<Queue> }
   | { readonly kind: 'operate'; readonly action: 'restart' | 'delete'; readonly filter: OperationFilter }
+  | { readonly kind: 'retry-now'; readonly filter: RetryFilter }
   | { readonly kind: 'hold'; readonly queue: string; readonly threadId: string; readonly isHeld: boolean }
   | { readonly kind: 'open-join'; readonly request: JoinRequest }
   | { readonly kind: 'delete-join'; readonly choice: number }
@@ -375,6 +377,16 @@ const operate = fc
     };
   });
 
+const retryQueue = (queue: number): RandomCommand => ({
+  name: 'retry a queue now',
+  toAction: (world) => ({ kind: 'retry-now', filter: { queue: world.queue(queue) } }),
+});
+
+const retryTasks = choices.map((chosen): RandomCommand => ({
+  name: 'retry tasks now',
+  toAction: (world) => ({ kind: 'retry-now', filter: { ids: idsIn(world, chosen, 'ENQUEUED') } }),
+}));
+
 const undo = choice.map((one): RandomCommand => ({
   name: 'undo',
   toAction: () => ({ kind: 'undo', choice: one }),
@@ -435,6 +447,7 @@ const usualCommands = [
   { weight: 4, arbitrary: restart },
   { weight: 2, arbitrary: operate },
   { weight: 2, arbitrary: undo },
+  { weight: 1, arbitrary: fc.oneof(choice.map(retryQueue), retryTasks) },
   { weight: 1, arbitrary: pauseOrResume },
   { weight: 2, arbitrary: holdOrRelease },
   { weight: 1, arbitrary: configure },
@@ -605,6 +618,35 @@ const overtakenRetry = fc
     ];
   });
 
+/** Several members wait in backoff, perhaps behind one at the start of 1970, and are retried: too rare among single commands. */
+const backlogOfRetries = fc
+  .record({
+    queue: choice,
+    thread: fc.nat(2),
+    offsets: fc.tuple(offset, offset),
+    earlyMs: fc.constantFrom(null, 0, 1, 2),
+  })
+  .map(({ queue, thread, offsets: offsetsMs, earlyMs }): RandomCommand[] => {
+    const enqueueAt = (time: () => { scheduledAtMs?: number }): RandomCommand => ({
+      name: 'enqueue 1',
+      toAction: (world) =>
+        call({
+          queue: world.queue(queue),
+          sent: [{ marker: newMarker(), threadId: world.thread(thread), maxAttempts: 3, ...time() }],
+        }),
+    });
+    return [
+      ...offsetsMs.map((offsetMs) => enqueueAt(() => timeAfter(offsetMs))),
+      ...[dayMs, hourMs].flatMap((retryAfterMs) => [
+        dequeueFour(queue),
+        failAll({ retryable: true, retryAfterMs, errorType: 'Timeout' }),
+      ]),
+      ...(earlyMs === null ? [] : [enqueueAt(() => ({ scheduledAtMs: earlyMs }))]),
+      retryQueue(queue),
+      dequeueFour(queue),
+    ];
+  });
+
 /** Commands and reports meet a reservation within its second: too rare among single commands. */
 const hotThread = fc
   .record({
@@ -648,6 +690,7 @@ const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbit
     { weight: 2, arbitrary: ledger },
     { weight: 2, arbitrary: overtakenRetry },
     { weight: 2, arbitrary: hotThread },
+    { weight: 1, arbitrary: backlogOfRetries },
   );
   return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());
 };

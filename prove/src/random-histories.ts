@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { OperationTask, TaskDetail, TaskSummary } from '@spool/contracts';
 import { threadName } from '@spool/oracle/enqueue.js';
 import { tasksToExpire } from '@spool/oracle/expiry.js';
+import { firstTokenOfDead } from '@spool/oracle/first-runs.js';
 import { setHeld } from '@spool/oracle/holds.js';
 import {
   headOf,
@@ -39,6 +40,7 @@ import {
   steppedHistory,
 } from './random-commands.js';
 import { Random } from './random.js';
+import { retryNow } from './retry-comparison.js';
 import type { Stage, StageContext, StageResult } from './stage.js';
 import * as fc from 'fast-check';
 
@@ -212,7 +214,7 @@ class HistoryRun {
 
   private async step({ name, toAction }: RandomCommand): Promise<readonly string[] | 'too-slow'> {
     const action = toAction(this.world);
-    const isLong = action.kind === 'operate' || action.kind === 'undo';
+    const isLong = action.kind === 'operate' || action.kind === 'undo' || action.kind === 'retry-now';
     await this.untilQuiet(isLong ? operationGuardMs : guardMs, action);
     if (this.isOrderUnknown) return 'too-slow';
     const fromMs = nowMs();
@@ -254,6 +256,9 @@ class HistoryRun {
         this.log.push(name);
         await deleteJoin(this.world, this.reader, action.choice);
         return [];
+      case 'retry-now':
+        this.log.push(`${name}: ${JSON.stringify(action.filter)}`);
+        return await retryNow(this.world, this.reader, action.filter);
       case 'undo':
         return await this.undo(action.choice);
       case 'step-clock':
@@ -315,6 +320,7 @@ class HistoryRun {
     const { model } = this.world;
     const { request, response } = entry;
     const disorder = this.findDisorder(restartsIn(request.items, response?.results ?? []));
+    this.fixFirstTokens(restartsIn(request.items, response?.results ?? []));
     const expected = performOnModel(this.world, entry, instants);
     const times = compareTimes(model, entry, expected);
     this.adjustExpiries(entry);
@@ -327,6 +333,13 @@ class HistoryRun {
       ...compareResponse(model, response, expected),
       ...times,
     ];
+  }
+
+  /** The model restarts the items of a call one by one, but a task that never ran gets its token from all of them (R29). */
+  private fixFirstTokens(restarts: readonly { readonly id: number }[]): void {
+    const { model } = this.world;
+    for (const task of model.tasks)
+      if (restarts.some(({ id }) => id === task.id)) task.firstToken ??= firstTokenOfDead(model, task);
   }
 
   private findDisorder(restarts: Parameters<typeof findRestartDisorder>[1]): string | null {
@@ -447,7 +460,8 @@ class HistoryRun {
       const arrivedAtMs = Date.parse(found.enqueuedAt);
       task.scheduledAtMs = Math.max(arrivedAtMs, restartTimes.get(task.id) ?? arrivedAtMs);
       const dead = model.tasks.find(({ id }) => task.isPinned && id === task.restartedFrom);
-      if (dead !== undefined && task.scheduledAtMs === arrivedAtMs) task.scheduledAtMs = dead.scheduledAtMs;
+      if (dead !== undefined && task.scheduledAtMs === arrivedAtMs)
+        task.scheduledAtMs = Math.min(dead.scheduledAtMs, arrivedAtMs);
       const isFair = queueNamed(model, task.queue).ordering === 'fair';
       task.eligibleAtMs = Math.max(task.scheduledAtMs, isFair ? arrivedAtMs : 0);
       if (Math.abs(arrivedAtMs - nowMs()) > arrivalTimeoutMs)

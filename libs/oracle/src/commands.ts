@@ -95,6 +95,7 @@ export type Command =
   | { kind: 'expire'; ids?: readonly number[] }
   | { kind: 'delete'; ids: readonly number[] }
   | { kind: 'reschedule'; id: number; scheduledAtMs: number }
+  | { kind: 'retry-now'; ids: readonly number[] }
   | { kind: 'delete-dead'; ids: readonly number[] }
   | { kind: 'restart'; ids: readonly number[]; scheduledAtMs?: number; payload?: unknown }
   | { kind: 'revert'; ids: readonly number[] }

@@ -1,7 +1,7 @@
 import { deleteTasks } from './administration.js';
 import { applyChange, applyItems, arrive } from './changes.js';
 import type { ItemResult } from './commands.js';
-import { firstTokenOf, inOrderOfFirstRuns } from './first-runs.js';
+import { firstTokenOfDead, inOrderOfFirstRuns } from './first-runs.js';
 import { endHold, holdAfterDeath } from './holds.js';
 import { type Installation, openJoinOf, visibleTask } from './installation.js';
 
@@ -36,10 +36,10 @@ export function restart(
       });
       if (installation.holds.some(({ deadId }) => deadId === id)) {
         restarted.isPinned = true;
-        if (restarted.scheduledAtMs === nowMs) restarted.scheduledAtMs = dead.scheduledAtMs;
+        if (restarted.scheduledAtMs === nowMs) restarted.scheduledAtMs = Math.min(dead.scheduledAtMs, nowMs);
         endHold(installation, thread);
       }
-      dead.firstToken = firstTokenOf(installation, dead);
+      dead.firstToken = firstTokenOfDead(installation, dead);
       dead.state = 'RESTARTED';
       dead.countsAs = null;
       dead.replacedBy = newId;
@@ -66,6 +66,7 @@ export function revert(installation: Installation, newIds: readonly number[], no
     dead.state = 'DEAD';
     dead.countsAs = 'dead';
     dead.replacedBy = null;
+    if (dead.failures.length === 0) dead.firstToken = null;
     dead.retainedFromMs = dead.endedAtMs;
     return { id, status: 'ok' };
   });

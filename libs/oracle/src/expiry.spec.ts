@@ -46,6 +46,34 @@ describe('expiry', () => {
     expect(play(modelWith(settings), table)).toEqual(rowsOf(table));
   });
 
+  it('R23: a task that expired before it was due is retried at once, in front', () => {
+    const model = newInstallation([{ name: 'q', onDeath: 'hold' }]);
+    perform(
+      model,
+      { kind: 'enqueue', tasks: [{ queue: 'q', threadId: 'T', scheduledAtMs: 99, expiresAtMs: 5 }] },
+      0,
+    );
+    perform(model, { kind: 'expire' }, 5);
+    perform(model, { kind: 'restart', ids: [1] }, 6);
+    expect(model.tasks[1]).toMatchObject({ scheduledAtMs: 6, isPinned: true });
+  });
+
+  it('R29: a task that never ran is restarted before the dead tasks with larger ids', () => {
+    const model = newInstallation([{ name: 'q', maxAttempts: 1 }]);
+    const tasks = [99, 1, 99, 1].map((ttlMs) => ({ queue: 'q', threadId: 'T', ttlMs }));
+    perform(model, { kind: 'enqueue', tasks }, 0);
+    perform(model, { kind: 'expire' }, 1);
+    for (const proof of [
+      { id: 1, token: 1 },
+      { id: 3, token: 2 },
+    ]) {
+      perform(model, { kind: 'dequeue', queue: 'q', max: 1, workerId: 'w' }, 1);
+      perform(model, { kind: 'fail', items: [proof] }, 1);
+    }
+    perform(model, { kind: 'restart', ids: [4, 3, 2, 1] }, 2);
+    expect(model.tasks.flatMap(({ restartedFrom }) => restartedFrom ?? [])).toEqual([1, 2, 3, 4]);
+  });
+
   it('E4: members of a strict thread die one at a time, each in its turn', () => {
     const model = newInstallation([{ name: 'q', onDeath: 'hold', ttlMs: 5 }]);
     const dueAfter = (command: Command): number[] => {

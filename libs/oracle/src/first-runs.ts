@@ -6,6 +6,31 @@ export function firstTokenOf(installation: Installation, task: Task): number | n
   return restarted?.firstToken ?? task.firstToken;
 }
 
+/** R29: the same for a dead task. One that never ran goes before the dead tasks of its thread that have larger ids. */
+export function firstTokenOfDead(installation: Installation, task: Task): number | null {
+  const own = firstTokenOf(installation, task);
+  if (own !== null || task.thread === null) return own;
+  const later = installation.tasks
+    .filter(
+      ({ id, thread, state, failures }) =>
+        thread === task.thread && state === 'DEAD' && id > task.id && failures.length > 0,
+    )
+    .flatMap((other) => firstTokenOf(installation, other) ?? []);
+  return later.length === 0 ? null : Math.min(...later);
+}
+
+interface Run {
+  id: number;
+  token: number | null;
+}
+
+/** R29: by token, then by id. A task without a token comes last. */
+export function byFirstRun(left: Run, right: Run): number {
+  return left.token === right.token
+    ? left.id - right.id
+    : (left.token ?? Infinity) - (right.token ?? Infinity);
+}
+
 /** R29: changes dead tasks in the order of their first runs, and returns the results in the order of the ids. */
 export function inOrderOfFirstRuns<Result>(
   installation: Installation,
@@ -15,9 +40,9 @@ export function inOrderOfFirstRuns<Result>(
   return ids
     .map((id, place) => {
       const task = visibleTask(installation, id);
-      return { id, place, token: task === undefined ? null : firstTokenOf(installation, task) };
+      return { id, place, token: task === undefined ? null : firstTokenOfDead(installation, task) };
     })
-    .sort((left, right) => (left.token ?? 0) - (right.token ?? 0))
+    .sort(byFirstRun)
     .map(({ id, place }) => ({ place, result: change(id) }))
     .sort((left, right) => left.place - right.place)
     .map(({ result }) => result);

@@ -7,6 +7,7 @@ import type { Installation } from './installation.js';
 import { closeJoin, deleteJoin, openJoin } from './joins.js';
 import { dequeue, keepalive } from './leases.js';
 import { lapse, report } from './reports.js';
+import { retryNow } from './retry-now.js';
 
 /**
  * Performs a command on the model, in place, at an instant of the database's clock, and returns the results that
@@ -60,6 +61,8 @@ export function perform(installation: Installation, command: Command, nowMs: num
       return deleteTasks(installation, command.ids, nowMs);
     case 'reschedule':
       return reschedule(installation, command, nowMs);
+    case 'retry-now':
+      return retryNow(installation, command.ids, nowMs);
     case 'delete-dead':
       return deleteDead(installation, command.ids, nowMs);
     case 'restart':

@@ -125,7 +125,7 @@ function reportItems(text: string): ReportItem[] {
  * `enqueue T,T,- at 5 attempts 3 key k type mail into r`, `dequeue 10 of mail,- ahead 5 from r`, `complete 1#1 2#2`, `fail 1#1 after 60000`,
  * `fail 1#1 for good`, `release 1#1 after 5`, `undo 1#1`, `keepalive 1#1`, `lapse`, `delete 1 2`,
  * `delete-dead 1 2`, `reschedule 1 to 5`, `restart 1 at 9`, `revert 3`, `prune`, `pause r`, `resume r`. A proof is `id#token`.
- * `enqueue T ttl 5`, `enqueue T until 9`, `expire`.
+ * `enqueue T ttl 5`, `enqueue T until 9`, `expire`, `retry-now 1 2`.
  * `open-join T,- waiting`, `close-join` and `delete-join` are about one join, whose final task is in the thread `F`.
  */
 function parseCommand(text: string): Command {
@@ -175,6 +175,7 @@ function parseCommand(text: string): Command {
       return { kind };
     case 'delete':
     case 'delete-dead':
+    case 'retry-now':
     case 'revert':
       return { kind, ids: ids(text) };
     case 'restart':

@@ -691,6 +691,7 @@ export class MemoryStore {
       case 'close-join':
       case 'delete-join':
       case 'expire':
+      case 'retry-now':
         throw new Error(`The prover compares ${command.kind} with the oracle, through the service.`);
       case 'pause':
       case 'resume': {

@@ -1,6 +1,6 @@
 import type { Command, ItemResult as ModelResult } from '@spool/oracle/commands.js';
 import { retryDelayMs } from '@spool/oracle/failures.js';
-import { firstTokenOf } from '@spool/oracle/first-runs.js';
+import { byFirstRun, firstTokenOfDead } from '@spool/oracle/first-runs.js';
 import { type Installation, isLive, membersOf, type Task, visibleTask } from '@spool/oracle/installation.js';
 import { perform } from '@spool/oracle/model.js';
 import type { Item, ServiceResult } from '../history.js';
@@ -239,7 +239,11 @@ const replayBatch = (
 };
 
 /** Whether a record of one of the task's earlier lives may be gone, so that its first run is not certain. */
-const hasDoubtfulPast = (model: Installation, task: Task, isExpired: (id: number) => boolean): boolean => {
+export const hasDoubtfulPast = (
+  model: Installation,
+  task: Task,
+  isExpired: (id: number) => boolean,
+): boolean => {
   if (task.restartedFrom === null) return false;
   const earlier = visibleTask(model, task.restartedFrom);
   return earlier === undefined || isExpired(earlier.id) || hasDoubtfulPast(model, earlier, isExpired);
@@ -257,13 +261,15 @@ export const findRestartDisorder = (
   const dead = restarts.flatMap(({ id, newId }) => {
     const task = model.tasks.find((one) => one.id === id && one.state === 'DEAD');
     if (task === undefined || task.thread === null || hasDoubtfulPast(model, task, isExpired)) return [];
-    // A task that expired before its first run has no token to compare.
-    const token = firstTokenOf(model, task);
-    return token === null && task.hasExpired === true ? [] : [{ task, newId, token: token ?? 0 }];
+    return [{ id, task, newId, token: firstTokenOfDead(model, task) }];
   });
   for (const first of dead)
     for (const later of dead)
-      if (first.task.thread === later.task.thread && first.token < later.token && later.newId < first.newId)
+      if (
+        first.task.thread === later.task.thread &&
+        byFirstRun(first, later) < 0 &&
+        later.newId < first.newId
+      )
         return `R29: task ${later.task.id} was restarted before task ${first.task.id}, which first ran before it`;
   return null;
 };
