@@ -158,6 +158,24 @@ export const selectAudit = async (sql: Sql, selection: AuditSelection): Promise<
   return rows.map(recordOf);
 };
 
+/** Reads the entries of calls on several tasks that list a task. No index has their ids, so only the latest are searched. */
+export const selectAuditOfBatches = async (
+  sql: Sql,
+  taskId: string,
+  selection: AuditSelection,
+): Promise<AuditRecord[]> => {
+  const conditions = conditionsOf({ ...selection, target: undefined });
+  const rows = await sql.rows<Record<string, unknown>>(
+    `SELECT /* scan: the latest entries about several tasks */ ${auditRows.select('a')} FROM (
+       SELECT id FROM audit_log FORCE INDEX (audit_log_by_target) WHERE target = 'task'
+       ORDER BY at DESC, id DESC LIMIT ${limits.auditBatchesSearched}) b
+     STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
+     WHERE JSON_CONTAINS(a.after_state, ?, '$.ids') AND ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
+    [JSON.stringify(taskId), ...valuesOf(conditions), selection.rows],
+  );
+  return rows.map(recordOf);
+};
+
 /** The part of an entry that tells whom it concerns. */
 export type AuditHead = Pick<AuditRecord, 'id' | 'atMs' | 'action' | 'target' | 'queue'>;
 

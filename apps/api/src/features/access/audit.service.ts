@@ -6,7 +6,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
-import { type AuditRecord, selectAudit } from '../../store/audit-log.js';
+import { type AuditRecord, selectAudit, selectAuditOfBatches } from '../../store/audit-log.js';
 import { selectOperationsOfTask } from '../../store/operation-tasks.js';
 
 /** Reads the audit log. */
@@ -25,11 +25,13 @@ export class AuditService {
     const before = page.after && { atMs: page.after[0], id: page.after[1] };
     const found = await this.database.read(async (sql) => {
       const targets = await targetsOf(sql, query.target);
-      const selections = actorsOf(query.actor).flatMap((actor) =>
-        targets.map((target) => ({ actor, target })),
-      );
+      const taskId = taskIdOf(query.target);
       return await Promise.all(
-        selections.map((selection) => selectAudit(sql, { ...query, ...selection, before, rows })),
+        actorsOf(query.actor).flatMap((actor) => {
+          const selection = { ...query, actor, before, rows };
+          const reads = targets.map((target) => selectAudit(sql, { ...selection, target }));
+          return taskId === undefined ? reads : [...reads, selectAuditOfBatches(sql, taskId, selection)];
+        }),
       );
     });
     const newest = found.flat().toSorted(newestFirst).slice(0, rows);
@@ -43,12 +45,14 @@ const actorsOf = (actor: string | undefined): readonly (string | undefined)[] =>
     ? [actor]
     : [`operator:${actor}`, `key:${actor}`];
 
+const taskIdOf = (target = ''): string | undefined => /^task:([0-9]{1,19})$/.exec(target)?.[1];
+
 /** The most operations whose entries are listed with a task. Each costs a statement. */
 const mostOperations = 20;
 
 /** The targets that a filter matches: a task also matches the entries of the operations that covered it. */
 const targetsOf = async (sql: Sql, target: string | undefined): Promise<readonly (string | undefined)[]> => {
-  const [, id] = /^task:([0-9]{1,19})$/.exec(target ?? '') ?? [];
+  const id = taskIdOf(target);
   if (id === undefined) return [target];
   const operations = await selectOperationsOfTask(sql, id, mostOperations);
   return [target, ...operations.map((operation) => `operation:${operation}`)];
