@@ -5,6 +5,7 @@ import { paging } from './paging.js';
 import { queueLimits, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import { priority, queueName, taskId, threadId } from './scalars.js';
+import { sideEffects } from './side-effects.js';
 import { cause, taskIds, taskSummary } from './task.js';
 import { resolution, threadSummary } from './thread.js';
 import { timestampIn, timestampOut } from './time.js';
@@ -106,6 +107,9 @@ export const forecast = z.object({
   queues: z
     .array(z.object({ queue: queueName, ...orders }))
     .describe('For `priority` and `limits`: the tasks that a dequeue would get.'),
+  sideEffects: sideEffects
+    .optional()
+    .describe('What the change of these tasks would do to expiries and joins.'),
 });
 export type Forecast = z.infer<typeof forecast>;
 

@@ -24,6 +24,7 @@ export * from './scalars.js';
 export * from './schedule.js';
 export * from './search.js';
 export * from './session.js';
+export * from './side-effects.js';
 export * from './spreadsheet.js';
 export * from './task.js';
 export * from './thread.js';

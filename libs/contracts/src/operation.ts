@@ -5,6 +5,7 @@ import { pageOf, paging } from './paging.js';
 import { pauseRequest, queueParams } from './queue.js';
 import { listQuery, noMembers, route, type AuditAction } from './route.js';
 import { decimalId, priority, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
+import { sideEffects } from './side-effects.js';
 import { deathHold, liveTaskFilter, taskPhase } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 
@@ -223,6 +224,9 @@ export const operation = z.object({
   createdBy: z.string(),
   finishedAt: timestampOut.nullable(),
   verifiedAt: timestampOut.nullable(),
+  sideEffects: sideEffects
+    .optional()
+    .describe('What the operation does to expiries and joins, as counted at its creation.'),
 });
 export type Operation = z.infer<typeof operation>;
 
@@ -375,6 +379,9 @@ export const operationPreview = z.object({
     .describe(
       'Warns of threads in which a selected task would run again while an earlier task stays dead. `sample` has the earlier task for up to ten threads. Only the first page for `restart` and `retry-now` has this field.',
     ),
+  sideEffects: sideEffects
+    .optional()
+    .describe('What the operation would do to expiries and joins. Only the first page has this field.'),
 });
 export type OperationPreview = z.infer<typeof operationPreview>;
 

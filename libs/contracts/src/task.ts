@@ -181,6 +181,12 @@ export const taskSummary = z.object({
     ),
   ...shownAttributes,
   ...taskTimes,
+  expiresBeforeDue: z
+    .boolean()
+    .optional()
+    .describe(
+      'True if the task is ENQUEUED and its `expiresAt` is not after its `scheduledAt`. The task will expire instead of running.',
+    ),
   finishedAt: timestampOut
     .optional()
     .describe(

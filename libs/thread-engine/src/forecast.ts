@@ -25,7 +25,7 @@ export interface ThreadCopy {
   readonly deadTaskId: string | null;
 }
 
-/** A change that is played on a copy. */
+/** A change that is played on a copy. The tasks of a restart are in the order in which they return (R29). */
 export type Proposal =
   | { readonly kind: 'hold' | 'release' | 'nothing' }
   | { readonly kind: 'delete'; readonly tasks: readonly Member[] }
@@ -43,7 +43,7 @@ export interface ThreadForecast {
 
 /** Plays a change on a copy of a thread, with the decision that the real change uses. */
 export const forecastThread = (copy: ThreadCopy, proposal: Proposal, nowMs: number): ThreadForecast => {
-  const restarted = proposal.kind === 'restart' ? proposal.tasks.toSorted(compareMembers) : [];
+  const restarted = proposal.kind === 'restart' ? proposal.tasks : [];
   const endsHold = proposal.kind === 'release' || restarted.some(({ id }) => id === copy.deadTaskId);
   const isHeld = proposal.kind === 'hold' || (copy.isHeld && !endsHold);
   const before = orderAfter(copy, [], restarted);
@@ -58,7 +58,7 @@ const changesOf = ({ deadTaskId }: ThreadCopy, proposal: Proposal, nowMs: number
     case 'reschedule':
       return proposal.tasks.map(({ id }) => ({ kind: 'returns', id, scheduledAtMs: proposal.scheduledAtMs }));
     case 'restart':
-      return proposal.tasks.toSorted(compareMembers).map((dead, arrival) => {
+      return proposal.tasks.map((dead, arrival) => {
         const { requestedAtMs } = proposal;
         const isPinned = dead.id === deadTaskId;
         const scheduledAtMs = isPinned

@@ -65,6 +65,15 @@ export const usePreview = (operation: NewOperation) => {
   });
 };
 
+/** The first page of a preview, read anew whenever it is shown. */
+export const useFreshPreview = (operation: NewOperation) =>
+  useQuery({
+    queryKey: ['operations', 'fresh-preview', operation],
+    queryFn: ({ signal }) => client.operations.preview(operation, { limit: 1 }, { signal }),
+    gcTime: 0,
+    meta: { isLive: false },
+  });
+
 /** Creates an operation. It runs on the server. */
 export const useCreateOperation = () =>
   useChange((operation: NewOperation) => client.operations.create(operation));
@@ -118,8 +127,14 @@ export interface RestartRequest {
 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
-  useChange(async ({ ids, earlier }: RestartRequest): Promise<RestartResult | EarlierDead> => {
-    if (earlier === 'ask') return (await findEarlierDead(ids)) ?? (await restart(ids));
+  useChange(async ({ ids, earlier }: RestartRequest): Promise<RestartResult | OperationPreview> => {
+    if (earlier === 'ask') {
+      const preview = await client.operations.preview(
+        { action: 'restart', filter: { ids: [...ids] } },
+        { limit: 1 },
+      );
+      return (preview.earlierDead ?? preview.sideEffects) === undefined ? await restart(ids) : preview;
+    }
     return await restart(earlier === 'ignore' ? ids : await withWholeThreads(ids, earlier));
   });
 

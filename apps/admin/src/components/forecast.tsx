@@ -1,5 +1,11 @@
 import type { BodyOf } from '@spool/client';
-import type { LaterTask, routes, TaskSummary, ThreadForecast } from '@spool/contracts';
+import {
+  describeSideEffects,
+  type LaterTask,
+  type routes,
+  type TaskSummary,
+  type ThreadForecast,
+} from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { useNextTasks } from '../api/queues.js';
 import { useForecast } from '../api/threads.js';
@@ -7,6 +13,7 @@ import { formatCount } from '../format.js';
 import { DialogAction } from './buttons.js';
 import { TaskLink, ThreadLink } from './links.js';
 import { PartResult } from './query-result.js';
+import { SideEffectsWarning } from './side-effects.js';
 import { UntrustedText } from './text.js';
 import { RelativeTime } from './time.js';
 
@@ -46,18 +53,21 @@ const ThreadOrder = ({ thread }: { readonly thread: ThreadForecast }) => (
 export const Forecast = ({ request }: { readonly request: BodyOf<typeof routes.forecast> }) => (
   <div className="forecast">
     <PartResult query={useForecast(request)} name="Forecast">
-      {({ threads, queues }) => (
-        <ul aria-label="Forecast">
-          {queues.map(({ queue, before, after }) => (
-            <li key={queue}>
-              Now queue {queue} hands out {describeOrder(before)}.{' '}
-              <strong>Afterwards: {describeOrder(after)}.</strong>
-            </li>
-          ))}
-          {queues.length === 0 &&
-            threads.map((thread) => <ThreadOrder key={thread.threadId} thread={thread} />)}
-          {queues.length + threads.length === 0 && <li>The order within threads does not change.</li>}
-        </ul>
+      {({ threads, queues, ...change }) => (
+        <>
+          <SideEffectsWarning sentences={describeSideEffects(change)} />
+          <ul aria-label="Forecast">
+            {queues.map(({ queue, before, after }) => (
+              <li key={queue}>
+                Now queue {queue} hands out {describeOrder(before)}.{' '}
+                <strong>Afterwards: {describeOrder(after)}.</strong>
+              </li>
+            ))}
+            {queues.length === 0 &&
+              threads.map((thread) => <ThreadOrder key={thread.threadId} thread={thread} />)}
+            {queues.length + threads.length === 0 && <li>The order within threads does not change.</li>}
+          </ul>
+        </>
       )}
     </PartResult>
   </div>

@@ -21,6 +21,7 @@ import { Forecast } from './forecast.js';
 import { PageActions } from './page.js';
 import { PartResult } from './query-result.js';
 import { awaitsRetry, RetryNowAction } from './retry-now.js';
+import { SideEffectsNotice } from './side-effects.js';
 import { TakeBackAction } from './take-back.js';
 import { RestartButton, RestartedTask } from './task-restart.js';
 import { TimeField, type TypedTime } from './time-field.js';
@@ -257,24 +258,30 @@ const DeleteAction = ({ task: { id, state, holds }, onDeleted }: TaskActionsProp
   );
 };
 
-const CancelOrRestoreAction = ({ task: { id, state } }: TaskProps) => {
+const CancelOrRestoreAction = ({ task: { id, state, joinId, expiresAt } }: TaskProps) => {
   const missing = useMissingPermission('operate');
   const change = useCancelOrRestore(id);
   if (state !== 'ENQUEUED' && state !== 'CANCELLED') return null;
   const action = state === 'CANCELLED' ? 'restore' : 'cancel';
   const { done } = actionTraits[action];
+  const button = {
+    label: action === 'cancel' ? 'Cancel task' : 'Restore',
+    disabledReason: missing,
+    isBusy: change.isPending,
+  };
+  const run = (close?: () => void) =>
+    change.run(action, {
+      onSuccess: () => close?.(),
+      notify: () => showSuccess(`Task ${id} is ${done}`),
+      notifyFailure: (error) => showFailure(`Task ${id} was not ${done}`, error),
+    });
+  // Only a join or an expiry can make the change irreversible.
+  if ((joinId ?? expiresAt) === undefined) return <ActionButton {...button} onClick={() => run()} />;
+  const name = `${action === 'cancel' ? 'Cancel' : 'Restore'} task ${id}`;
   return (
-    <ActionButton
-      label={action === 'cancel' ? 'Cancel task' : 'Restore'}
-      disabledReason={missing}
-      isBusy={change.isPending}
-      onClick={() =>
-        change.run(action, {
-          notify: () => showSuccess(`Task ${id} is ${done}`),
-          notifyFailure: (error) => showFailure(`Task ${id} was not ${done}`, error),
-        })
-      }
-    />
+    <ConfirmedAction key={action} {...button} title={`${name}?`} confirmLabel={name} onConfirm={run}>
+      <SideEffectsNotice operation={{ action, filter: { ids: [id] } }} />
+    </ConfirmedAction>
   );
 };
 

@@ -1,8 +1,7 @@
 import { Button, Group, Modal } from '@mantine/core';
-import type { Operation } from '@spool/contracts';
+import { describeSideEffects, type Operation, type OperationPreview } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import type { EarlierDead } from '../api/earlier-dead.js';
 import {
   undoOperation,
   useRestartTasks,
@@ -15,6 +14,7 @@ import { ActionButton, type ActionButtonProps } from './buttons.js';
 import { EarlierDeadWarning } from './earlier-dead.js';
 import { TaskLink } from './links.js';
 import { restoreFocusAfterDialog } from './page.js';
+import { SideEffectsWarning } from './side-effects.js';
 import { showFailure, showUndoable } from './toasts.js';
 
 const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): string => {
@@ -55,25 +55,65 @@ const showRestart = (restart: RestartResult): void =>
     undo: async () => describeUndo(await undoOperation(restart.operation.id), restart.ids),
   });
 
+interface RestartQuestionProps {
+  readonly preview: OperationPreview;
+  readonly subject: string;
+  readonly isBusy: boolean;
+  readonly onChoose: (choice: RestartRequest['earlier']) => void;
+  readonly onClose: () => void;
+}
+
+const RestartQuestion = ({ preview, subject, isBusy, onChoose, onClose }: RestartQuestionProps) => {
+  const { earlierDead: earlier } = preview;
+  return (
+    <>
+      <SideEffectsWarning sentences={describeSideEffects(preview)} />
+      {earlier !== undefined && (
+        <>
+          <EarlierDeadWarning earlier={earlier} hasLinks={false} />
+          <p className="dialog-text">
+            “Restart all in order” restarts every dead task of{' '}
+            {earlier.threadCount === 1 ? 'that thread' : 'those threads'}, in the order in which they first
+            ran.
+          </p>
+        </>
+      )}
+      <Group justify="flex-end" gap="xs" mt="md">
+        <Button variant="default" onClick={onClose}>
+          Cancel
+        </Button>
+        {earlier !== undefined && (
+          <Button variant="default" disabled={isBusy} onClick={() => onChoose('ignore')}>
+            Restart only {subject}
+          </Button>
+        )}
+        <Button loading={isBusy} onClick={() => onChoose(earlier ?? 'ignore')}>
+          {earlier === undefined ? 'Restart anyway' : 'Restart all in order'}
+        </Button>
+      </Group>
+    </>
+  );
+};
+
 interface RestartButtonProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size' | 'isHidden'> {
   readonly ids: readonly string[];
   readonly label?: string;
   readonly onRestarted?: () => void;
 }
 
-/** Restarts a few dead tasks; the toast offers an undo. It asks only when an earlier task of a thread would stay dead. */
+/** Restarts a few dead tasks; the toast offers an undo. It asks only when the preview has a warning. */
 export const RestartButton = ({ ids, onRestarted, ...button }: RestartButtonProps) => {
   const missing = useMissingPermission('operate');
   const restart = useRestartTasks();
-  const [earlier, setEarlier] = useState<EarlierDead | null>(null);
+  const [preview, setPreview] = useState<OperationPreview | null>(null);
   const subject = ids.length === 1 ? `task ${ids.join()}` : formatCounted(ids.length, 'task');
-  const close = () => setEarlier(null);
+  const close = () => setPreview(null);
   const run = (choice: RestartRequest['earlier']) =>
     restart.run(
       { ids, earlier: choice },
       {
         onSuccess: (result) => {
-          setEarlier('sample' in result ? result : null);
+          setPreview('operation' in result ? null : result);
           if ('operation' in result) onRestarted?.();
         },
         notify: (result) => 'operation' in result && showRestart(result),
@@ -94,32 +134,20 @@ export const RestartButton = ({ ids, onRestarted, ...button }: RestartButtonProp
         onClick={() => run('ask')}
       />
       <Modal
-        opened={earlier !== null}
+        opened={preview !== null}
         onClose={close}
         onExitTransitionEnd={restoreFocusAfterDialog}
-        title={`Restart ${subject} out of order?`}
+        title={`Restart ${subject}${preview?.earlierDead === undefined ? '' : ' out of order'}?`}
         size="lg"
       >
-        {earlier !== null && (
-          <>
-            <EarlierDeadWarning earlier={earlier} hasLinks={false} />
-            <p className="dialog-text">
-              “Restart all in order” restarts every dead task of{' '}
-              {earlier.threadCount === 1 ? 'that thread' : 'those threads'}, in the order in which they first
-              ran.
-            </p>
-            <Group justify="flex-end" gap="xs" mt="md">
-              <Button variant="default" onClick={close}>
-                Cancel
-              </Button>
-              <Button variant="default" disabled={restart.isPending} onClick={() => run('ignore')}>
-                Restart only {subject}
-              </Button>
-              <Button loading={restart.isPending} onClick={() => run(earlier)}>
-                Restart all in order
-              </Button>
-            </Group>
-          </>
+        {preview !== null && (
+          <RestartQuestion
+            preview={preview}
+            subject={subject}
+            isBusy={restart.isPending}
+            onChoose={run}
+            onClose={close}
+          />
         )}
       </Modal>
     </>

@@ -13,6 +13,7 @@ import type {
   TaskSummary,
   ThreadHold,
 } from '@spool/contracts';
+import { isExpiredAt } from '@spool/thread-engine';
 import type { Confirmation } from '../core/change/report.js';
 import type { ClaimedTask } from '../core/claim/claim.js';
 import { type Caller, coversQueue } from '../shared/caller.js';
@@ -85,6 +86,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   scheduledAt: isoTime(task.scheduledAtMs),
   enqueuedAt: isoTime(task.enqueuedAtMs),
   ...toAttributesResponse(task),
+  expiresBeforeDue: (task.state === 'ENQUEUED' && isExpiredAt(task, task.scheduledAtMs)) || undefined,
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
   ...optional('error', task.error),
   ...optional('refundedAttempts', task.refundedAttempts || null),

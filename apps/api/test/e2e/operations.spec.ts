@@ -236,3 +236,44 @@ describe('an operation on threads', () => {
     await expectShown(status(page).getByText('Verified: 2 completed.'));
   });
 });
+
+describe('the side effects of a change', () => {
+  const warning = (page: Page, text: string) =>
+    page.getByRole('region', { name: 'Side effects' }).getByText(text);
+
+  it('are shown before a postponement, a cancel and its undo', async () => {
+    const queue = await calls.makeQueue();
+    const { tasks } = await stage.client.tasks.enqueueJoin(queue, [{ payload: 1, ttlMs: 3_600_000 }], {
+      task: { payload: 2 },
+    });
+    const plan = await stage.open(`/operations/plan?action=reschedule&queue=${queue}`);
+    await plan.getByLabel('Run at').fill('2100-01-01T00:00');
+    await expectShown(warning(plan, '1 task will expire before the new time'));
+    await expectGone(warning(plan, 'join'));
+
+    const task = await stage.open(`/tasks/${tasks[0]?.id}`);
+    await action(task, 'Reschedule').click();
+    await task.getByLabel('Run at').fill('2100-01-01T00:00');
+    await expectShown(warning(task, '1 task will expire before the new time'));
+    await task.keyboard.press('Escape');
+    await action(task, 'Cancel task').click();
+    await expectShown(warning(task, '1 join will close'));
+
+    const page = await stage.open(`/operations/plan?action=cancel&queue=${queue}`);
+    await expectShown(warning(page, '1 join will close'));
+    await action(page, 'Cancel 1 task').click();
+    await action(page, 'Undo').click();
+    await expectShown(page.getByRole('dialog').getByText('1 task will belong to no join'));
+  });
+
+  it('are confirmed before an expired task is restarted', async () => {
+    const { id } = await calls.enqueue(await calls.makeQueue(), { expiresAt: new Date(0).toISOString() });
+    await until('the expiry', async () => (await calls.task(id)).state === 'DEAD');
+    const page = await stage.open(`/tasks/${id}`);
+    await action(page, 'Restart').click();
+    await expectShown(warning(page, '1 expired task will run'));
+    expect(await calls.task(id)).toMatchObject({ state: 'DEAD' });
+    await page.getByRole('button', { name: 'Restart anyway' }).click();
+    await until('the restart', async () => (await calls.task(id)).state === 'RESTARTED');
+  });
+});

@@ -73,6 +73,30 @@ describe('The command line: the DLQ and operations', () => {
     expect(await cli.run(['dead', 'restart', first])).toMatchObject({ code: 0, stderr: '' });
   });
 
+  it('E5: warns of tasks that expire first, lose their expiry, or run although they have expired', async () => {
+    const queue = await tasks.makeQueue({ onDeath: 'hold' });
+    const { id } = await tasks.enqueue(queue, { ttlMs: 3_600_000 });
+    const warningOf = async (line: string) => (await cli.run(line.split(' '))).stderr;
+    expect(await warningOf(`tasks reschedule ${id} +2h`)).toContain(
+      `1 task will expire before the new time, and will not run: ${id}.`,
+    );
+    expect(await warningOf(`bulk cancel -q ${queue} --dry-run`)).toContain(
+      'After an undo, 1 task will have no expiry',
+    );
+    const cancel = await cli.json<Operation>('bulk', 'cancel', '-q', queue, '--yes');
+    expect(await warningOf(`operations undo ${cancel.id}`)).toContain('1 task will have no expiry');
+    const stale = { threadId: queue, expiresAt: new Date(0).toISOString() };
+    for (const lineOf of [
+      (deadId: string) => `dead restart ${deadId}`,
+      () => `threads resolve ${queue} retry`,
+    ]) {
+      const code = await tasks.enqueue(queue, stale);
+      await until('the expiry', async () => (await tasks.task(code.id)).state === 'DEAD');
+      expect(await warningOf(lineOf(code.id))).toContain('1 expired task will run');
+      await tasks.complete([await tasks.takeOne(queue)]);
+    }
+  });
+
   it('R30: retries the tasks of a queue now', async () => {
     const { queue, first } = await tasks.makePair();
     await tasks.fail([await tasks.takeOne(queue)], { retryAfterMs: 3_600_000 });

@@ -3,6 +3,7 @@ import type { queueConfiguration } from '@spool/contracts';
 import type { z } from 'zod';
 import { callerForQueues } from '../support/callers.js';
 import { byHand } from '../support/database-faults.js';
+import { until } from '../support/eventually.js';
 import { makeDead, OperationCalls, setUpOperations } from '../support/operation-calls.js';
 import { freshName } from '../support/spool.js';
 import { hourMs, idsOf, okOf, repeat } from '../support/task-calls.js';
@@ -129,6 +130,8 @@ describe('R29: dead tasks of a thread', () => {
     const preview = await operations.preview({ action: 'restart', filter: { queue } });
     expect(idsOf(preview.threads.items[0]?.tasks ?? [])).toEqual([create, pay, ship]);
     expect(preview.earlierDead).toBeUndefined();
+    const forecast = await here.call('POST', '/v1/forecast', { action: 'restart', filter: { queue } });
+    expect(forecast.body).toMatchObject({ threads: [{ after: [create, pay, ship] }] });
     expect(idsOf(await exported(`queue=${queue}`))).toEqual([create, pay, ship]);
     expect(idsOf(await exported(`ids=${ship},${create}`))).toEqual([create, ship]);
   });
@@ -160,6 +163,46 @@ describe('R29: dead tasks of a thread', () => {
     expect(idsOf(threads.items[0]?.tasks ?? [])).toEqual([pay, create]);
     await operations.run({ action: 'restart', filter: { queue } });
     expect(await typesRun(queue)).toEqual(['pay', 'ship', 'create']);
+  });
+});
+
+describe('R23: a task that expired before it was due, and holds its thread,', () => {
+  const expiredHead = async () => {
+    const queue = await here.makeQueue({ retryOrder: 'block', onDeath: 'hold' });
+    const threadId = freshName('order');
+    const { id } = await here.enqueue(queue, {
+      threadId,
+      type: 'create',
+      delayMs: hourMs,
+      expiresAt: longAgo(0),
+    });
+    await until('the expiry', async () => (await here.task(id)).state === 'DEAD');
+    await here.enqueue(queue, { threadId, type: 'pay', scheduledAt: longAgo(0) });
+    return { queue, threadId, id };
+  };
+
+  it.each<[string, (head: Awaited<ReturnType<typeof expiredHead>>) => Promise<unknown>]>([
+    ['a retry', ({ threadId }) => here.command(threadId, 'resolve', { action: 'retry' })],
+    ['a restart', ({ id }) => here.restart({ ids: [id] })],
+    ['a bulk retry', ({ queue }) => operations.run({ action: 'retry', filter: { queue } })],
+  ])('runs at once and first after %s', async (_way, bringBack) => {
+    const head = await expiredHead();
+    await bringBack(head);
+    expect(await typesRun(head.queue)).toEqual(['create', 'pay']);
+  });
+
+  it('does not postpone the later steps of a bulk restart', async () => {
+    const [first, second] = [await expiredHead(), await expiredHead()];
+    await here.command(second.threadId, 'resolve', { action: 'skip' });
+    const { id } = await operations.create({
+      action: 'restart',
+      filter: { ids: [first.id, second.id] },
+      canary: 1,
+    });
+    await operations.untilState(id, 'canary');
+    await operations.command(id, 'resume');
+    await operations.untilState(id, 'completed');
+    expect(await typesRun(second.queue)).toEqual(['pay', 'create']);
   });
 });
 
@@ -302,6 +345,35 @@ describe('R30: retry now', () => {
       id: first,
       promoted: second,
     });
+  });
+
+  it.each([0, 1, 2, 3])('runs them before a member that is scheduled %i ms into 1970', async (ms) => {
+    const { queue, threadId, create } = await failedThread();
+    await here.enqueue(queue, { threadId, type: 'mail', scheduledAt: new Date(ms).toISOString() });
+    await retryNow({ queue });
+    expect(await here.task(create)).toMatchObject({ scheduledAt: new Date(0).toISOString() });
+    await retryNow({ queue });
+    expect(await typesRun(queue)).toEqual([...steps, 'mail']);
+  });
+
+  it('keeps the order of first runs at the start of 1970, where the ids have another order', async () => {
+    const { queue, create, ship } = await failedThread();
+    await reschedule(create, longAgo(0));
+    await here.fail([await here.takeOne(queue)]);
+    await here.restart({ ids: [create] });
+    await reschedule(ship, new Date(0).toISOString());
+    await retryNow({ queue });
+    expect(await here.task(ship)).toMatchObject({ scheduledAt: new Date(1).toISOString() });
+    expect(await typesRun(queue)).toEqual(steps);
+  });
+
+  it('frees a thread with a stored time before 1970, and no undo brings that time back', async () => {
+    const { queue, pay } = await failedThread();
+    const time = new Date(-1).toISOString().slice(0, -1);
+    await byHand(spool, 'UPDATE tasks SET scheduled_at = ?, ready_at = ? WHERE id = ?', [time, time, pay]);
+    await operations.undo((await retryNow({ queue })).id);
+    expect(await here.task(pay)).toMatchObject({ scheduledAt: new Date(0).toISOString() });
+    expect(await typesRun(queue)).toEqual(['pay']);
   });
 
   it('is undone to the old times', async () => {

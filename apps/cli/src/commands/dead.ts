@@ -20,6 +20,7 @@ import {
   withVerifyOptions,
   type RunOptions,
 } from './operations.js';
+import { warnOfSideEffects } from './side-effects.js';
 import { printResults, showTask } from './tasks.js';
 
 interface DeadFilterOptions {
@@ -150,7 +151,9 @@ const addRestart = (dead: Command): void => {
         if (options.dryRun === true)
           return await runOperation(context, { action: 'restart', filter: { ids } }, options);
         const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
-        warnOfEarlierDead(context, await context.client.operations.preview(restart, { limit: 1 }));
+        const preview = await context.client.operations.preview(restart, { limit: 1 });
+        warnOfEarlierDead(context, preview);
+        warnOfSideEffects(context.output, preview);
         const request = { ids: [...ids], scheduledAt, payload };
         const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');
@@ -187,6 +190,10 @@ const addDelete = (dead: Command): void => {
       if (Object.keys(filter).length > 0 || options.all === true) await warnOfHolds(context, filter);
       if (ids.length === 0 || options.dryRun === true)
         return await runOperation(context, { action: 'delete', filter }, options);
+      warnOfSideEffects(
+        context.output,
+        await context.client.operations.preview({ action: 'delete', filter }, { limit: 1 }),
+      );
       await context.output.confirm(`Delete ${formatCounted(ids.length, 'dead task')} for good?`, options);
       const { results } = await context.client.deadTasks.delete(ids);
       await printResults(context, results, 'deleted');

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { NewOperation } from '@spool/client';
 import {
   actionTraits,
+  describeUndoEffects,
   filterNames,
   operationAction,
   operationOutcome,
@@ -36,6 +37,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../terminal.js';
+import { ifReadable, warnOfSideEffects } from './side-effects.js';
 
 /** Describes a filter: `queue=orders errorType=HTTP_503`. */
 const describeFilter = (filter: Operation['filter']): string =>
@@ -245,6 +247,9 @@ const addControlCommands = (operations: Command): void => {
     .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, id: string, options: ConfirmOptions) => {
+        const operation = await ifReadable(context.client.operations.get(id));
+        for (const sentence of operation === null ? [] : describeUndoEffects(operation))
+          context.output.warning(sentence);
         const question = `Cancel operation ${id} and revert what it did, as far as possible?`;
         await context.output.confirm(question, options);
         await context.client.operations.undo(id);
@@ -329,6 +334,7 @@ export const runOperation = async (
   const subjects = `${formatCounted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
   for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
   warnOfEarlierDead(context, preview);
+  warnOfSideEffects(output, preview);
   if (options.dryRun === true) return await output.result(preview, `This would ${doing} ${subjects}.`);
   if (eligible === 0) return await output.result(preview, 'There are none.');
   const verb = doing.charAt(0).toUpperCase() + doing.slice(1);

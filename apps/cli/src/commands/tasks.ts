@@ -31,6 +31,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../terminal.js';
+import { warnOfSideEffects } from './side-effects.js';
 
 /** The columns of a list of tasks. */
 export const taskColumns: readonly Column<TaskSummary>[] = [
@@ -306,6 +307,11 @@ const addChangeCommands = (tasks: Command): void => {
     .action(
       withContext(async ({ client, output }, id: string, time: string) => {
         const task = await client.tasks.reschedule(id, time);
+        if (task.expiresBeforeDue === true)
+          warnOfSideEffects(output, {
+            action: 'reschedule',
+            sideEffects: { expireBeforeDue: { count: 1, sample: [id] } },
+          });
         await output.result(task, `Task ${id} is scheduled for ${formatTime(task.scheduledAt)}.`);
       }),
     );

@@ -12,6 +12,7 @@ import { Argument, Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../arguments.js';
 import { withContext } from '../context.js';
 import { formatTime, type Column } from '../terminal.js';
+import { ifReadable, warnOfSideEffects } from './side-effects.js';
 import { describeNextStep, taskColumns } from './tasks.js';
 
 interface ScopeOptions {
@@ -158,6 +159,10 @@ const addHoldCommands = (threads: Command): void => {
     )
     .action(
       withContext(async ({ client, output }, id: string, action: Resolution, options: ScopeOptions) => {
+        const forecast = await ifReadable(
+          client.threads.forecast({ action, threadId: id, queue: options.queue }),
+        );
+        if (forecast !== null) warnOfSideEffects(output, forecast);
         const resolved = await client.threads.resolve(id, { action, ...options });
         await output.result(
           resolved,

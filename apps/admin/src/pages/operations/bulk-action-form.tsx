@@ -1,9 +1,11 @@
 import { zodResolver } from '@hookform/resolvers/zod';
 import { NativeSelect, Textarea, TextInput } from '@mantine/core';
+import { useDebouncedValue } from '@mantine/hooks';
 import {
   actionTraits,
   issueMessage,
   limits,
+  timestampIn,
   unitOf,
   type ActionTraits,
   type OperationPreview,
@@ -16,6 +18,7 @@ import { useQueueNames } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
 import { Section } from '../../components/page.js';
+import { SideEffectsNotice } from '../../components/side-effects.js';
 import { priorityChoices } from '../../components/task-actions.js';
 import { incompleteTimeText, TimeField } from '../../components/time-field.js';
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
@@ -120,8 +123,26 @@ const ValueField = ({ parameter, control }: ValueFieldProps) => {
   );
 };
 
+const typingPauseMs = 300;
+
+/** Which tasks expire first depends on the typed time, so the preview of the page cannot say it. */
+const ExpiringTasks = ({
+  operation,
+  control,
+}: Pick<ValueFieldProps, 'control'> & { readonly operation: NewOperation }) => {
+  const [value] = useDebouncedValue(useWatch({ control, name: 'value' }), typingPauseMs);
+  const { scheduledAt } = parameterOf(actionTraits.reschedule, value);
+  return (
+    timestampIn.safeParse(scheduledAt).success && (
+      <SideEffectsNotice operation={{ ...operation, scheduledAt }} />
+    )
+  );
+};
+
 const describeNoMatch = ({ action }: NewOperation): string =>
   `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
+
+const reversibleText = 'The operation continues if you close this tab. You can pause, cancel or undo it.';
 
 interface BulkActionFormProps {
   readonly operation: NewOperation;
@@ -188,13 +209,10 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
             isDestructive={isFinal}
             onClick={() => void submit()}
           />
-          <span className="faint">
-            {isFinal
-              ? 'The deletion is permanent.'
-              : 'The operation continues if you close this tab. You can pause, cancel or undo it.'}
-          </span>
+          <span className="faint">{isFinal ? 'The deletion is permanent.' : reversibleText}</span>
         </div>
       </form>
+      {action === 'reschedule' && <ExpiringTasks operation={operation} control={control} />}
     </Section>
   );
 };

@@ -1,6 +1,7 @@
 import { Button } from '@mantine/core';
 import {
   actionTraits,
+  describeSideEffects,
   unitOf,
   type OperationAction,
   type OperationPreview,
@@ -15,6 +16,7 @@ import { ChoiceFilter } from '../../components/filters.js';
 import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
 import { ErrorNotice, FactSkeletons } from '../../components/query-result.js';
+import { SideEffectsWarning } from '../../components/side-effects.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
@@ -287,7 +289,8 @@ const Subjects = ({
 
 /** The form has the value that an action sets. An action without a value selects the same tasks, and stands in. */
 const previewedAs = (operation: NewOperation): NewOperation =>
-  actionTraits[operation.action].subject === 'enqueued task' && operation.action !== 'retry-now'
+  actionTraits[operation.action].subject === 'enqueued task' &&
+  actionTraits[operation.action].parameter !== undefined
     ? { ...operation, action: 'cancel' }
     : operation;
 
@@ -315,6 +318,7 @@ export const BulkActionPage = () => {
         <>
           <Section title="2. Preview">
             <PreviewSummary preview={{ ...preview, action }} />
+            {preview.action === action && <SideEffectsWarning sentences={describeSideEffects(preview)} />}
             {preview.heldThreads !== undefined && (
               <HeldThreadsWarning held={preview.heldThreads} search={search} />
             )}

@@ -1,5 +1,6 @@
 import {
   actionTraits,
+  describeUndoEffects,
   operationOutcome,
   unitOf,
   type Operation,
@@ -22,6 +23,7 @@ import { ChoiceFilter } from '../../components/filters.js';
 import { queueColumn, QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
 import { QueryResult } from '../../components/query-result.js';
+import { SideEffectsWarning } from '../../components/side-effects.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
 import { ErrorSummary, IsolatedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime } from '../../components/time.js';
@@ -95,6 +97,7 @@ const UndoAction = ({ operation }: OperationProps) => {
       {!isFinished(operation) &&
         pending > 0 &&
         ` ${formatCounted(pending, `pending ${unitOf(action)}`)} will not be ${doneWord(action)}.`}
+      <SideEffectsWarning sentences={describeUndoEffects(operation)} />
     </ConfirmedAction>
   );
 };

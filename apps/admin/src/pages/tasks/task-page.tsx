@@ -82,7 +82,12 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Priority: task.priority,
         'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
         Scheduled: <PreciseTime at={task.scheduledAt} />,
-        Expiry: task.expiresAt !== undefined && <PreciseTime at={task.expiresAt} />,
+        Expiry: task.expiresAt !== undefined && (
+          <>
+            <PreciseTime at={task.expiresAt} />
+            {task.expiresBeforeDue === true && ' (before it is due, so it will not run)'}
+          </>
+        ),
         Enqueued: <PreciseTime at={task.enqueuedAt} />,
         Finished: task.finishedAt !== undefined && <PreciseTime at={task.finishedAt} />,
         Worker: lease !== undefined && <CopiedId label="worker" text={lease.workerId} />,

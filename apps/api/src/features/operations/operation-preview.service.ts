@@ -8,6 +8,7 @@ import {
   type PreviewedThread,
   type PreviewPaging,
 } from '@spool/contracts';
+import { predictSideEffects } from '../../core/change/side-effects.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Caller } from '../../shared/caller.js';
@@ -58,6 +59,7 @@ export class OperationPreviewService {
         takenAt: isoTime(nowMs),
         ...toTotals(action, await countByQueue(sql, selection)),
         earlierDead: page.after === null ? await findEarlierDead(sql, selection) : undefined,
+        sideEffects: page.after === null ? await predictSideEffects(sql, request, selection) : undefined,
       };
       if (actionTraits[action].subject !== 'dead task')
         return { ...totals, ...(await previewSample(sql, selection)) };

@@ -15,6 +15,7 @@ import {
   unitOf,
 } from '@spool/contracts';
 import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
+import { predictSideEffects } from '../../core/change/side-effects.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -212,7 +213,11 @@ const toFilterResponse = ({ from, to, ...filters }: OperationFilter): OperationF
   ...(to === undefined ? {} : { to: isoTime(to) }),
 });
 
-const toParametersResponse = ({ scheduledAt, until, ...others }: OperationParameters) => ({
+const toParametersResponse = ({
+  scheduledAt,
+  until,
+  ...others
+}: OperationParameters & Pick<Operation, 'sideEffects'>) => ({
   ...others,
   ...(scheduledAt === undefined ? {} : { scheduledAt: isoTime(scheduledAt) }),
   ...(until === undefined ? {} : { until: isoTime(until) }),
@@ -289,7 +294,9 @@ const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
-  const { dryRun: _dryRun, ...parameters } = rest;
+  const { dryRun: _dryRun, ...given } = rest;
+  // Stored with the parameters, so that the responses and the audit entry of the operation show them.
+  const parameters = { ...given, sideEffects: await predictSideEffects(sql, request, selection) };
   const id = await insertOperation(sql, {
     action,
     filter,

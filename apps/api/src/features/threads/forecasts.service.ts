@@ -8,6 +8,7 @@ import {
   type ThreadForecast,
 } from '@spool/contracts';
 import {
+  compareFirstRuns,
   compareMembers,
   comparePositions,
   forecastThread,
@@ -18,6 +19,7 @@ import {
   type ReadyPosition,
 } from '@spool/thread-engine';
 import { Allowances } from '../../core/claim/allowances.js';
+import { predictSideEffects } from '../../core/change/side-effects.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
@@ -42,6 +44,7 @@ import { readClock } from '../../store/sql.js';
 import { searchTasks } from '../../store/task-search.js';
 import { readTask, selectLiveTasks, selectThreadMembers, type TaskRecord } from '../../store/task-views.js';
 import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
+import { readFirstTokens } from '../../store/first-runs.js';
 import { hasMemberIn } from '../../store/thread-views.js';
 import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads.js';
 
@@ -75,10 +78,25 @@ export class ForecastsService {
           ...(await playLimits(sql, request, caller)),
           ...(await playPriority(sql, request, tasks, copies)),
         ],
+        sideEffects: await sideEffectsOf(sql, request, tasks),
       };
     });
   }
 }
+
+const sideEffectsOf = async (
+  sql: Sql,
+  { action, scheduledAt }: ForecastRequest,
+  tasks: readonly TaskRecord[],
+): Promise<Forecast['sideEffects']> => {
+  if (action === 'limits' || action === 'priority' || tasks.length === 0) return undefined;
+  // A forecast deletes live tasks, which an operation calls a purge.
+  return await predictSideEffects(
+    sql,
+    { action: action === 'delete' ? 'purge' : action, scheduledAt },
+    { taskIds: idsOf(tasks) },
+  );
+};
 
 /** A thread that a request names, with the tasks that it selects there. */
 interface SelectedThread extends Pick<ThreadForecast, 'threadId' | 'queue'> {
@@ -105,7 +123,7 @@ const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promi
     tasks.map(({ queueId }) => queueId),
   );
   // A restart joins the thread that its id names now.
-  const members = tasks.flatMap((task) => {
+  const members = (action === 'restart' ? await inOrderOfFirstRuns(sql, tasks) : tasks).flatMap((task) => {
     const queue = queues.get(task.queueId);
     if (task.threadId === null || queue === undefined) return [];
     const scope = threadScopeOf(queue);
@@ -120,6 +138,11 @@ const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promi
     ofThread[0] === undefined ? [] : { ...ofThread[0], tasks: ofThread.map(({ task }) => task) },
   );
   return { tasks, threads, complete: isSearched && found.length <= most };
+};
+
+const inOrderOfFirstRuns = async (sql: Sql, dead: readonly TaskRecord[]): Promise<TaskRecord[]> => {
+  const tokens = await readFirstTokens(sql, idsOf(dead));
+  return dead.map((task) => ({ firstToken: tokens.get(task.id) ?? null, ...task })).sort(compareFirstRuns);
 };
 
 /** The tasks that an action applies to. A slow search ends early. */

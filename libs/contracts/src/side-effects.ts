@@ -1,0 +1,84 @@
+import { z } from 'zod';
+import { joinId, taskId } from './scalars.js';
+
+const count = z.int().min(1);
+
+/** What a change does to expiries (E5) and joins (J3). A member that would count nothing is absent. */
+export const sideEffects = z.object({
+  expireBeforeDue: z
+    .object({ count, sample: z.array(taskId) })
+    .optional()
+    .describe(
+      'The tasks that expire at or before their new time, and so never run. `sample` has up to ten ids.',
+    ),
+  leaveJoin: count.optional().describe('How many tasks their joins stop waiting for.'),
+  closedJoins: z
+    .object({ count, sample: z.array(joinId) })
+    .optional()
+    .describe('The joins that close, so that Spool enqueues their final tasks. `sample` has up to ten ids.'),
+  returnWithoutJoin: count
+    .optional()
+    .describe(
+      'How many tasks come back without their join, because it has ended. For `cancel`, this applies to an undo.',
+    ),
+  returnWithoutExpiry: count
+    .optional()
+    .describe('How many tasks come back without their expiry. For `cancel`, this applies to an undo.'),
+  returnExpired: count
+    .optional()
+    .describe('How many of the tasks in `returnWithoutExpiry` have already expired.'),
+});
+export type SideEffects = z.infer<typeof sideEffects>;
+
+const counted = (number: number, noun: string): string =>
+  `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+
+const listed = (some: { readonly count: number; readonly sample: readonly string[] }): string =>
+  `${some.sample.join(', ')}${some.count > some.sample.length ? ', …' : ''}`;
+
+const describeReturn = ({ returnExpired, returnWithoutExpiry, returnWithoutJoin }: SideEffects): string[] =>
+  [
+    returnExpired && `${counted(returnExpired, 'expired task')} will run.`,
+    returnWithoutExpiry && `${counted(returnWithoutExpiry, 'task')} will have no expiry any more.`,
+    returnWithoutJoin &&
+      `${counted(returnWithoutJoin, 'task')} will belong to no join, because a join never opens again.`,
+  ].filter((sentence) => typeof sentence === 'string');
+
+/** A preview, a forecast or an operation. */
+export interface ChangeWithSideEffects {
+  readonly action: string;
+  readonly sideEffects?: SideEffects | undefined;
+}
+
+/** The warnings of the console and the command line before a change. */
+export const describeSideEffects = ({
+  action,
+  sideEffects: effects = {},
+}: ChangeWithSideEffects): string[] => {
+  const { expireBeforeDue: expiring, leaveJoin, closedJoins: closed } = effects;
+  return [
+    expiring &&
+      `${counted(expiring.count, 'task')} will expire before the new time, and will not run: ${listed(expiring)}. A reschedule does not move the expiry.`,
+    leaveJoin && `${counted(leaveJoin, 'task')} will count as removed in a join, which can then close.`,
+    closed &&
+      `${counted(closed.count, 'join')} will close, and Spool will enqueue ${closed.count === 1 ? 'its final task: join' : 'their final tasks: joins'} ${listed(closed)}. You cannot undo that.`,
+    ...describeReturn(effects).map((sentence) =>
+      action === 'cancel' ? `After an undo, ${sentence}` : sentence,
+    ),
+  ].filter((sentence) => typeof sentence === 'string');
+};
+
+/** The warnings before the undo of an operation. Its counts are those of its start, so more joins may have closed. */
+export const describeUndoEffects = ({
+  action,
+  sideEffects: effects = {},
+}: ChangeWithSideEffects): string[] => {
+  if (action !== 'cancel') return [];
+  const uncertain = (effects.leaveJoin ?? 0) - (effects.returnWithoutJoin ?? 0);
+  return [
+    ...describeReturn(effects),
+    ...(uncertain > 0
+      ? [`${counted(uncertain, 'task')} will return to a join only if that join is still open.`]
+      : []),
+  ];
+};
