@@ -1,5 +1,5 @@
 import type { ItemRefusal, LeasedTask, Queue, Task, TaskDetail, TaskSummary } from '@spool/contracts';
-import { phaseOf } from '@spool/thread-engine';
+import { isExpiredAt, phaseOf } from '@spool/thread-engine';
 import { Refusal } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
 
@@ -51,6 +51,7 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
       state === 'ENQUEUED' ? phaseOf({ ...task, isQueuePaused: task.queue.pause !== null, nowMs }) : null,
     reserved: reserver !== null && store.reservedIds(reserver.task).includes(task.id) ? true : undefined,
     possiblyRun: task.isPossiblyRun ? true : undefined,
+    expiresBeforeDue: (state === 'ENQUEUED' && isExpiredAt(task, task.scheduledAtMs)) || undefined,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
     error: (task.expiryError ?? task.history.at(-1)?.error) && lastErrorOf(task),
     lease:

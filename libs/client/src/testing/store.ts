@@ -90,7 +90,7 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
-  /** The token of its first failed attempt, or that of the task which it restarts (R29). */
+  /** The token of its first failed attempt, or once it is RESTARTED the token that it passes on (R29). */
   firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;

@@ -17,6 +17,7 @@ import {
   scheduleRetryInFront,
   type DedupRequest,
 } from '@spool/thread-engine';
+import { firstTokenOf } from './first-runs.js';
 import { holdsOf, lastErrorOf, toDetail, toItemResult, toSummary, toTask } from './responses.js';
 import { pageOf, Refusal, requireSupported, Unsupported, type RouteHandlers } from './router.js';
 import { isoTime, type QueueRecord, type Store, type TaskRecord } from './store.js';
@@ -94,7 +95,7 @@ export const insert = (
     eligibleAtMs: null,
     lease: null,
     isPossiblyRun: false,
-    firstToken: store.tasks.get(links.restartedFrom ?? '')?.firstToken ?? null,
+    firstToken: null,
     end: null,
     history: [],
     log: { lines: [], dropped: 0 },
@@ -239,13 +240,14 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
     dead.thread?.hold?.deadTaskId === id
       ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
       : scheduleRestart(requestedAtMs, store.nowMs);
-  const { followsFrom, join } = dead.links;
+  const { followsFrom, join, deadLetter } = dead.links;
+  dead.firstToken = firstTokenOf(store, id);
   dead.state = 'RESTARTED';
   dead.links.restartedAs = insert(
     store,
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
-    { restartedFrom: id, followsFrom, join, joinId: store.openJoinOf(dead)?.id },
+    { restartedFrom: id, followsFrom, join, deadLetter, joinId: store.openJoinOf(dead)?.id },
   ).id;
   return dead.links.restartedAs;
 };
@@ -253,7 +255,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
 /** Tasks come back in the order of their first runs, whatever the order of the ids is (R29). */
 const restartAll = (store: Store, { ids, ...request }: RestartRequest) =>
   ids
-    .map((id, index) => ({ id, index, firstToken: store.find(id)?.firstToken ?? null }))
+    .map((id, index) => ({ id, index, firstToken: firstTokenOf(store, id) }))
     .sort(compareFirstRuns)
     .map(({ id, index }) => ({
       index,
