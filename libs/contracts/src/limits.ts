@@ -115,7 +115,7 @@ export const limits = {
   minPasswordCharacters: 8,
   passwordCharacters: 1_000,
   auditIds: 100,
-  auditBatchesSearched: 2_000,
+  auditEntriesSearched: 2_000,
   attempts: 1_000,
   delayMs: 400 * 86_400_000,
   maxRunMs: 30 * 86_400_000,

@@ -158,20 +158,31 @@ export const selectAudit = async (sql: Sql, selection: AuditSelection): Promise<
   return rows.map(recordOf);
 };
 
-/** Reads the entries of calls on several tasks that list a task. No index has their ids, so only the latest are searched. */
-export const selectAuditOfBatches = async (
+const latestWith = (column: 'target' | 'action', value: string): string => `(
+  SELECT id FROM audit_log FORCE INDEX (audit_log_by_${column}) WHERE ${column} = '${value}'
+  ORDER BY at DESC, id DESC LIMIT ${limits.auditEntriesSearched})`;
+const mayMentionTasks = [
+  latestWith('target', 'task'),
+  latestWith('action', 'thread.resolve'),
+  latestWith('action', 'thread.release'),
+].join(' UNION ALL ');
+
+/**
+ * Reads the entries that name a task without having it as their target: calls on several tasks, and the end of the hold
+ * that its death caused. No index has these ids, so only the latest entries of each kind are searched.
+ */
+export const selectAuditMentions = async (
   sql: Sql,
   taskId: string,
   selection: AuditSelection,
 ): Promise<AuditRecord[]> => {
   const conditions = conditionsOf({ ...selection, target: undefined });
   const rows = await sql.rows<Record<string, unknown>>(
-    `SELECT /* scan: the latest entries about several tasks */ ${auditRows.select('a')} FROM (
-       SELECT id FROM audit_log FORCE INDEX (audit_log_by_target) WHERE target = 'task'
-       ORDER BY at DESC, id DESC LIMIT ${limits.auditBatchesSearched}) b
-     STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
-     WHERE JSON_CONTAINS(a.after_state, ?, '$.ids') AND ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
-    [JSON.stringify(taskId), ...valuesOf(conditions), selection.rows],
+    `SELECT /* scan: the latest entries that may name a task */ ${auditRows.select('a')}
+     FROM (${mayMentionTasks}) b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
+     WHERE (JSON_CONTAINS(a.after_state, ?, '$.ids') OR JSON_CONTAINS(a.before_state, ?, '$.deadTaskId'))
+       AND ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
+    [JSON.stringify(taskId), JSON.stringify(taskId), ...valuesOf(conditions), selection.rows],
   );
   return rows.map(recordOf);
 };

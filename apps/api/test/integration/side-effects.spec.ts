@@ -130,13 +130,18 @@ describe('The audit history of a task', () => {
     (await here.read(pageOf(auditEntry), `/v1/audit?target=task:${id}`)).items;
 
   it.each([
-    ['drop', 'dead-task.delete'],
-    ['retry', 'dead-task.restart'],
-  ])('has the %s that resolved its thread', async (resolution, action) => {
-    const { queue, threadId, first } = await here.makePair({ onDeath: 'hold' });
+    ['resolve', { action: 'drop' }],
+    ['resolve', { action: 'retry' }],
+    ['resolve', { action: 'skip' }],
+    ['release', {}],
+  ] as const)('has the %s %j of the thread that it held', async (command, body) => {
+    const { queue, threadId, first, second } = await here.makePair({ onDeath: 'hold' });
     await here.fail([await here.takeOne(queue)], { retryable: false });
-    await here.command(threadId, 'resolve', { action: resolution, reason: 'checked' });
-    expect(await historyOf(first)).toMatchObject([{ action, queue, reason: 'checked', after: { threadId } }]);
+    await here.command(threadId, command, { reason: 'checked', ...body });
+    expect(await historyOf(first)).toMatchObject([
+      { action: `thread.${command}`, queue, reason: 'checked', target: { id: threadId } },
+    ]);
+    expect(await historyOf(second)).toEqual([]);
   });
 
   it('has a call that changed several tasks, while that is among the latest such calls', async () => {
@@ -149,7 +154,7 @@ describe('The audit history of a task', () => {
       byHand(spool, 'INSERT INTO audit_log (at, actor, actor_type, actor_name, action, target) VALUES ?', [
         Array.from({ length }, () => later),
       ]);
-    await add(limits.auditBatchesSearched - 1);
+    await add(limits.auditEntriesSearched - 1);
     expect(await historyOf(id)).toHaveLength(1);
     await add(1);
     expect(await historyOf(id)).toEqual([]);

@@ -6,7 +6,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
-import { type AuditRecord, selectAudit, selectAuditOfBatches } from '../../store/audit-log.js';
+import { type AuditRecord, selectAudit, selectAuditMentions } from '../../store/audit-log.js';
 import { selectOperationsOfTask } from '../../store/operation-tasks.js';
 
 /** Reads the audit log. */
@@ -30,7 +30,7 @@ export class AuditService {
         actorsOf(query.actor).flatMap((actor) => {
           const selection = { ...query, actor, before, rows };
           const reads = targets.map((target) => selectAudit(sql, { ...selection, target }));
-          return taskId === undefined ? reads : [...reads, selectAuditOfBatches(sql, taskId, selection)];
+          return taskId === undefined ? reads : [...reads, selectAuditMentions(sql, taskId, selection)];
         }),
       );
     });

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import type {
-  AuditAction,
   HeldThreadPage,
   HeldThreadQuery,
   HoldRequest,
@@ -26,7 +25,7 @@ import {
 import { Cursors, hexValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError, threadNotFound, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { type AuditedAction, recordAudit, recordAuditOfTasks } from '../../store/audit-log.js';
+import { type AuditedAction, recordAudit } from '../../store/audit-log.js';
 import { markChanged } from '../../store/changes.js';
 import { readGoneDeadTasks } from '../../store/death-holds.js';
 import {
@@ -109,7 +108,7 @@ export class ThreadHoldsService {
   resolve(request: ThreadName & ResolveRequest, audit: AuditContext): Promise<HoldResult> {
     return this.transactions.run({ kind: 'hold' }, async (transaction) => {
       const thread = await findThread(transaction.sql, request, audit.caller);
-      const retried = await resolveDeath(transaction, thread, request, audit);
+      const retried = await resolveDeath(transaction, thread, request);
       const change = { key: thread.key, before: thread.hold, after: null };
       await recordChanges(transaction.sql, audit, [{ thread, change }], {
         reason: request.reason ?? null,
@@ -190,8 +189,7 @@ const changeHold = async (
 const resolveDeath = async (
   transaction: TaskTransaction,
   thread: NamedThread,
-  { action, deadTaskId: meantId, reason = null }: ResolveRequest,
-  audit: AuditContext,
+  { action, deadTaskId: meantId }: ResolveRequest,
 ): Promise<Pick<HoldResult, 'newId'>> => {
   const id = thread.hold?.deadTaskId ?? null;
   if (id === null)
@@ -206,22 +204,7 @@ const resolveDeath = async (
   const returns =
     action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
   await changeHold(transaction, thread, (present) => (returns ? present : null));
-  // The entry of the thread is not part of the task's history.
-  const recordOnTask = (name: AuditAction, after: AuditedAction['after'] = {}): void =>
-    recordAuditOfTasks(
-      transaction.sql,
-      { ...audit, action: name },
-      {
-        ids: [...dead.keys()],
-        queues: [...queues.values()].map((queue) => queue.name),
-        reason,
-        after: { threadId: thread.threadId, ...after },
-      },
-    );
-  if (action === 'drop') {
-    await deleteDeadTasks(transaction, [...dead.values()]);
-    recordOnTask('dead-task.delete');
-  }
+  if (action === 'drop') await deleteDeadTasks(transaction, [...dead.values()]);
   if (action !== 'retry') return {};
   if (dead.size === 0)
     throw new SpoolError(
@@ -232,7 +215,6 @@ const resolveDeath = async (
     requestedAtMs: null,
     payload: null,
   });
-  recordOnTask('dead-task.restart', { newIds: [restarted?.newId] });
   return { newId: restarted?.newId };
 };
 
