@@ -2,7 +2,7 @@ import { limits } from '@spool/contracts';
 import { comparePositions, rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { traitsOf } from '../database/server/kinds.js';
-import { groupBy, idsOf } from '../shared/collections.js';
+import { idsOf } from '../shared/collections.js';
 import { isUnexpired } from './expiry-checks.js';
 import { leaseKeyOfTask } from './leases.js';
 import { type Condition, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
@@ -88,13 +88,11 @@ export interface ReadyEntry extends ReadyPosition {
 
 /** A ready task that is locked for a claim and has no lease yet. */
 export interface ReadyTask extends LiveTask, ReadyEntry {
-  readonly enqueuedAtMs: number;
   readonly payload: string;
 }
 
 interface ReadyRow extends LiveTaskRow {
   ready_at: Date;
-  enqueued_at: Date;
   payload: string;
 }
 
@@ -119,12 +117,12 @@ const selectReadyTypes = (step: ReadyStep): string => `
     FROM (${stepEntries(step)}) r GROUP BY r.type, r.ready_priority)
   UNION ALL ${stepEnd(step, 'NULL, ready_priority, ready_at, ready_at, id')}`;
 const lockReadyById = `
-  SELECT /* any order */ ${liveColumns}, t.enqueued_at, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
 /** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
 const lockEntries = (selectEntries: string, id: string): string => `
   SELECT r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at, r.payload_bytes AS entry_bytes,
-    ${liveColumns}, t.enqueued_at, t.payload FROM (${selectEntries}) r
+    ${liveColumns}, t.payload FROM (${selectEntries}) r
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = ${id} AND t.queue_id = ?
     AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
 const withTotals = (selectEntries: string): string => `
@@ -137,16 +135,10 @@ const selectWait = `
     SELECT ready_at ${fromMainLane} AND ${isDueSoon}
     ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
   FROM queues q WHERE q.id = ?`;
-const selectFirstFromPriority = `
-  (SELECT queue_id, ${positionColumns} ${fromMainLane} AND ${isDue} AND ready_priority >= ?
-    ORDER BY ${positionColumns} LIMIT 1)
-  UNION ALL (SELECT queue_id, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
-    WHERE queue_id = ? AND ready_priority >= ? ORDER BY ${positionColumns} LIMIT 1)`;
 
 const readyTaskOf = (row: ReadyRow): ReadyTask =>
   Object.assign(liveTaskOf(row), {
     rank: rankOf(row.ready_priority, row.ready_at.getTime()),
-    enqueuedAtMs: row.enqueued_at.getTime(),
     payload: row.payload,
   });
 
@@ -343,29 +335,6 @@ export const readWaits = async (
     queueIds.map((id) => [id, aheadMs * 1_000, id]),
   );
   return new Map(rows.map((row) => [row.queue_id, waitOf(row)]));
-};
-
-/** Since when the oldest ready task of each queue is ready. It reads the first task and lane of each priority in use. */
-export const readOldestReady = async (
-  sql: Sql,
-  queueIds: readonly number[],
-): Promise<Map<number, number>> => {
-  const oldestMs = new Map<number, number>();
-  let unread = queueIds.map((id) => ({ id, priority: 0 }));
-  while (unread.length > 0) {
-    const rows = await selectEach<PositionRow & { queue_id: number }>(
-      sql,
-      selectFirstFromPriority,
-      unread.map(({ id, priority }) => [id, priority, id, priority]),
-    );
-    for (const { queue_id: id, ready_at: readyAt } of rows)
-      oldestMs.set(id, Math.min(readyAt.getTime(), oldestMs.get(id) ?? Infinity));
-    unread = [...groupBy(rows, (row) => row.queue_id)].map(([id, firsts]) => ({
-      id,
-      priority: Math.min(...firsts.map((row) => row.ready_priority)) + 1,
-    }));
-  }
-  return oldestMs;
 };
 
 /** The main lane's tasks `t` of one priority; its parameters are the queue's id and the priority. */

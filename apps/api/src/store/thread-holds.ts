@@ -40,9 +40,9 @@ const upsertHolds = `
   INSERT INTO thread_holds (${columns}) VALUES ?
   ON DUPLICATE KEY UPDATE ${changingColumns.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
 const selectByKey = `SELECT ${columns} FROM thread_holds FORCE INDEX (PRIMARY) WHERE thread_key IN (?)`;
-const selectExpired = `
-  SELECT ${columns} FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
-  WHERE expires_at <= NOW(3) ORDER BY expires_at LIMIT ?`;
+const selectExpired = (order: 'ASC' | 'DESC'): string => `
+  SELECT thread_key, thread_id, scope_queue_id, queue_id FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
+  WHERE expires_at <= NOW(3) ORDER BY expires_at ${order} LIMIT ?`;
 const selectOfScope = `
   SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
 const countByQueue = `
@@ -51,11 +51,18 @@ const countByQueue = `
   FROM thread_holds FORCE INDEX (thread_holds_by_queue) GROUP BY queue_id`;
 const deleteByKey = deletionByKey('thread_holds', 'thread_key');
 
-const recordOf = (row: HoldRow): HoldRecord => ({
+type HeldThread = ThreadIdentity & Pick<HoldRecord, 'queueId'>;
+type HeldThreadRow = Pick<HoldRow, 'thread_key' | 'thread_id' | 'scope_queue_id' | 'queue_id'>;
+
+const heldThreadOf = (row: HeldThreadRow): HeldThread => ({
   key: row.thread_key.toString('hex'),
   threadId: row.thread_id.toString('utf8'),
   scopeQueueId: row.scope_queue_id,
   queueId: row.queue_id,
+});
+
+const recordOf = (row: HoldRow): HoldRecord => ({
+  ...heldThreadOf(row),
   reason: row.reason,
   heldBy: row.held_by.toString('utf8'),
   heldAtMs: row.held_at.getTime(),
@@ -101,9 +108,15 @@ export const readHolds = async (sql: Sql, keys: readonly string[]): Promise<Map<
   return new Map(rows.map(recordOf).map((hold) => [hold.key, hold]));
 };
 
-/** The holds whose time has come, without a lock. */
-export const findExpiredHolds = async (sql: Sql, limit: number): Promise<HoldRecord[]> =>
-  (await sql.rows<HoldRow>(selectExpired, [limit])).map(recordOf);
+/** The threads whose hold has reached its end, without a lock. */
+export const findExpiredHolds = async (
+  sql: Sql,
+  end: 'earliest' | 'latest',
+  limit: number,
+): Promise<HeldThread[]> =>
+  (await sql.rows<HeldThreadRow>(selectExpired(end === 'earliest' ? 'ASC' : 'DESC'), [limit])).map(
+    heldThreadOf,
+  );
 
 /** A page of holds. A filter that is null matches all. */
 export interface HoldSelection {

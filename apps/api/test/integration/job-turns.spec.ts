@@ -8,6 +8,7 @@ import { OperationStepper, StepOperations } from '../../src/features/operations/
 import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
+import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
 import { JOBS } from '../../src/scheduler/job-scheduler.js';
 import { byHand, countRows, readRows } from '../support/database-faults.js';
 import { OperationCalls, workOff } from '../support/operation-calls.js';
@@ -95,6 +96,21 @@ describe('A queue does not wait for the backlog of another', () => {
     for (const queue of [large, large, small]) await here.dequeue(queue, { max: 300 });
     await byHand(spool, 'UPDATE leases SET expires_at = expires_at - INTERVAL 1 DAY');
     await expectSmallFirst(ExpireLeases, 'leases WHERE TRUE', [large, small]);
+  });
+
+  it('in the expiry of holds', async () => {
+    const [large, small] = await makeQueues();
+    for (const [queue, count] of [
+      [large, 201],
+      [small, 1],
+    ]) {
+      await enqueueMany(here, queue, { count, threadOf: (index) => `${queue}-${index}` });
+      await operations.create({ action: 'hold', filter: { queue }, reason: 'audit' });
+      while ((await countRows(spool, `thread_holds WHERE ${ofQueue(queue)}`)) < count)
+        await run(StepOperations);
+    }
+    await byHand(spool, 'UPDATE thread_holds SET expires_at = held_at');
+    await expectSmallFirst(ExpireHolds, 'thread_holds WHERE TRUE', [large, small]);
   });
 
   it('in retention', async () => {

@@ -114,7 +114,7 @@ export const toQueue = (store: Store, queue: QueueRecord): Queue => {
   const placeOf = (task: TaskRecord) =>
     task.state === 'ENQUEUED' ? phaseOf({ ...task, isQueuePaused: false, nowMs }) : task.state;
   const at = (place: ReturnType<typeof placeOf>) => tasks.filter((task) => placeOf(task) === place);
-  const readyTimesMs = at('ready').flatMap(({ eligibleAtMs }) => eligibleAtMs ?? []);
+  const readyTimesMs = at('ready').map((task) => Math.max(task.eligibleAtMs ?? 0, task.enqueuedAtMs));
   return {
     name: queue.name,
     ...queue.configuration,

@@ -16,6 +16,7 @@ import { TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse } from '../../http/task-presenter.js';
+import { workOffInTurns } from '../../scheduler/turns.js';
 import {
   type AuditContext,
   type Caller,
@@ -119,13 +120,13 @@ export class ThreadHoldsService {
   }
 
   /** Ends the holds whose time has come by the database's clock. */
-  async releaseExpired(): Promise<void> {
-    for (;;) {
-      const expired = await this.database.read((sql) => findExpiredHolds(sql, holdsPerTransaction));
-      if (expired.length > 0)
-        await this.transactions.run({ kind: 'hold' }, (transaction) => expire(transaction, expired));
-      if (expired.length < holdsPerTransaction) return;
-    }
+  releaseExpired(): Promise<void> {
+    return workOffInTurns({
+      batchSize: holdsPerTransaction,
+      find: (end, limit) => this.database.read((sql) => findExpiredHolds(sql, end, limit)),
+      keyOf: ({ key }) => key,
+      work: (batch) => this.transactions.run({ kind: 'hold' }, (transaction) => expire(transaction, batch)),
+    });
   }
 
   private change(
@@ -218,7 +219,7 @@ const resolveDeath = async (
   return { newId: restarted?.newId };
 };
 
-const expire = async (transaction: TaskTransaction, seen: readonly HoldRecord[]): Promise<void> => {
+const expire = async (transaction: TaskTransaction, seen: readonly ThreadIdentity[]): Promise<void> => {
   const changes = await changeHolds(transaction, seen, (present, _thread, nowMs) =>
     present !== null && hasExpired(present, nowMs) ? null : present,
   );
