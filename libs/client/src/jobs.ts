@@ -76,10 +76,13 @@ export type JobHandlers<Definitions> = {
     | (HandlerLimits & { readonly handle: JobHandler<Definitions, Definitions[Type]> });
 };
 
-/** Tests call these handlers with tasks of their own, which need `followUp` only if the handler uses it. */
-type ValidatingHandler = (
-  task: Omit<WorkerTask, 'followUp'> & Partial<Pick<WorkerTask, 'followUp'>>,
-) => unknown;
+/**
+ * Tests call these handlers with tasks of their own, which need `followUp` only if the handler uses it. The parameter of a
+ * method is compared both ways, so any `Handler` can also be assigned to this type.
+ */
+type ValidatingHandler = {
+  handle(task: Omit<WorkerTask, 'followUp'> & Partial<Pick<WorkerTask, 'followUp'>>): unknown;
+}['handle'];
 type ValidatingHandlers = Readonly<
   Record<string, ValidatingHandler | (HandlerLimits & { readonly handle: ValidatingHandler })>
 >;

@@ -47,3 +47,22 @@ describe('The README of the client', () => {
     expect(lifetimes).toEqual([300_000, 60_000]);
   });
 });
+
+it('A test of handlers compiles with a built task, and with the types of every release', async () => {
+  await terminal.save(
+    'handlers.mts',
+    `import { defineJobs, type HandlersByType, type TaskOf, type WorkerTask } from 'spool/client';
+    import { createTestTask } from 'spool/client/testing';
+    import { z } from 'zod';
+    const jobs = defineJobs({ ship: { payload: z.object({ by: z.enum(['air', 'sea']) }) } });
+    const ship = (task: TaskOf<typeof jobs, 'ship'>) => task.payload.by;
+    ship(createTestTask({ payload: { by: 'air' } }));
+    // @ts-expect-error The payload keeps its type.
+    ship(createTestTask({ payload: 1 }));
+    declare const [others, withoutFollowUp]: [HandlersByType, Omit<WorkerTask, 'followUp'>];
+    let handlers = jobs.handlers({ ship });
+    if (typeof handlers.ship !== 'function') handlers.ship.handle(withoutFollowUp);
+    handlers = others;`,
+  );
+  expect(await terminal.compile('handlers.mts')).toBe('');
+});

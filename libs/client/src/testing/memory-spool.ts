@@ -12,6 +12,8 @@ import { fetchOf, validate } from './router.js';
 import { Store, type TaskRecord } from './store.js';
 import { taskHandlers } from './tasks.js';
 
+export { createTestTask, type TestTask } from './task-for-test.js';
+
 /** The state in which a Spool in memory begins. */
 export interface MemorySpoolOptions {
   /** The configurations of its queues by name, created in this order. */

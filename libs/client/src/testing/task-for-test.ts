@@ -1,0 +1,53 @@
+import { defaultPriority, queueConfiguration, type LogLevel } from '@spool/contracts';
+import { silentLogger } from '../logger.js';
+import type { FollowUp } from '../tasks.js';
+import { FollowUps } from '../worker/follow-ups.js';
+import type { WorkerTask } from '../worker/options.js';
+import { storedProgressOf } from '../worker/stored-values.js';
+
+/** A task for the unit test of a handler. */
+export interface TestTask<Payload = unknown> extends WorkerTask<Payload> {
+  /** What the handler has passed to `followUp`, `log` and `progress`, in order. */
+  readonly recorded: {
+    readonly followUps: FollowUp[];
+    readonly logs: { readonly message: string; readonly level: LogLevel }[];
+    readonly progress: unknown[];
+  };
+}
+
+/**
+ * Builds a task with which a test calls a handler directly. Every field but the payload has a default, so the test keeps
+ * compiling when tasks gain fields. `followUp` and `progress` refuse what they refuse in a worker.
+ */
+export const createTestTask = <Payload>(
+  fields: Partial<WorkerTask<Payload>> & { readonly payload: Payload },
+): TestTask<Payload> => {
+  const { id = '1' } = fields;
+  const { maxAttempts, keepaliveTimeoutMs } = queueConfiguration.parse({});
+  const now = new Date();
+  const checked = new FollowUps(id);
+  const recorded: TestTask['recorded'] = { followUps: [], logs: [], progress: [] };
+  return {
+    id,
+    queue: 'test',
+    threadId: null,
+    type: null,
+    attempt: 1,
+    maxAttempts,
+    priority: defaultPriority,
+    enqueuedAt: now.toISOString(),
+    scheduledAt: now.toISOString(),
+    leaseToken: '1',
+    leaseExpiresAt: new Date(now.getTime() + keepaliveTimeoutMs).toISOString(),
+    logger: silentLogger,
+    signal: new AbortController().signal,
+    log: (message, level = 'info') => void recorded.logs.push({ message, level }),
+    progress: (value) => void recorded.progress.push(storedProgressOf(value)),
+    followUp: (task) => {
+      checked.add(task);
+      recorded.followUps.push(JSON.parse(JSON.stringify(task)) as FollowUp);
+    },
+    ...fields,
+    recorded,
+  };
+};
