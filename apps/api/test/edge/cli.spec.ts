@@ -78,6 +78,11 @@ describe('The command line: address and credentials', () => {
     });
   });
 
+  it('does not wait for a task for ever at a wrong address', async () => {
+    const nowhere = `http://127.0.0.1:${await findFreePort()}`;
+    expect((await cli.run(['--url', nowhere, 'tasks', 'wait', '1'])).code).toBe(3);
+  });
+
   it('has an exit code for no response', async () => {
     const nowhere = `http://127.0.0.1:${await findFreePort()}`;
     const message = `Spool cannot be reached at ${nowhere}. Is it running at that address?`;

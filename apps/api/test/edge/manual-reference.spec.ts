@@ -87,9 +87,10 @@ describe('docs/reference/client.md', () => {
       const called = routesIn(methods.get(name) ?? '');
       return !calls.every((call) => called.includes(call));
     });
-    // These two reach their routes through other methods.
+    // These reach their routes through other functions.
     expect(others).toEqual([
       { name: 'tasks.enqueueAndWait', calls: routesIn('routes.enqueueTask routes.getTask') },
+      { name: 'tasks.waitFor', calls: routesIn('routes.getTask') },
       { name: 'events.follow', calls: routesIn('routes.streamEvents') },
     ]);
   });

@@ -49,6 +49,9 @@ describe('E5: a postponement beyond the expiry', () => {
     const { id } = await here.enqueue(queue, { ttlMs: hourMs });
     await here.fail([await here.takeOne(queue)], { retryAfterMs: 2 * hourMs });
     expect(await here.task(id)).toMatchObject({ expiresBeforeDue: true });
+    expect(await here.enqueue(queue, { expiresAt: inHours(1), delayMs: 2 * hourMs })).toMatchObject({
+      expiresBeforeDue: true,
+    });
   });
 
   it('is counted by the preview, the forecast and the operation, which name ten tasks', async () => {

@@ -1,3 +1,4 @@
+import { SpoolProblem } from '@spool/client';
 import {
   errorSummary,
   taskPhase,
@@ -254,6 +255,11 @@ const waitForTask = async (
   id: string,
   { timeout }: { timeout?: number },
 ): Promise<void> => {
+  // A wait outlasts outages, so without a timeout it would never report a wrong address.
+  if (timeout === undefined)
+    await context.client.tasks.get(id).catch((error: unknown) => {
+      if (!(error instanceof SpoolProblem)) throw error;
+    });
   const task = await context.client.tasks.waitFor(id, {
     signal: context.signal,
     timeoutMs: timeout ?? Infinity,

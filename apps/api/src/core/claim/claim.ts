@@ -64,6 +64,7 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   /** The lease lasts at least until then, by the same clock. */
   readonly leaseEndsAtMs: number;
   readonly queueVersion: number;
+  readonly queueId: number;
   /** The keepalive timeout that its queue had at the claim. */
   readonly queueTimeoutMs: number;
 }
@@ -237,6 +238,7 @@ const claimedOf = (
     confirmedAtMs,
     leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs,
     queueVersion: origin.queue.version,
+    queueId: origin.queue.id,
     queueTimeoutMs: origin.queue.configuration.keepaliveTimeoutMs,
   };
 };

@@ -99,9 +99,9 @@ export class QueuePusher implements SlotHost {
     for (const { endpoint } of this.sending.values()) endpoint.close();
   }
 
-  async receiverFor({ attributes, queueVersion }: ClaimedTask): Promise<Receiver | null> {
+  async receiverFor({ queueId, queueVersion }: ClaimedTask): Promise<Receiver | null> {
     // Slots dequeue by name, and a new queue can have the name of a deleted one.
-    if ('queueId' in attributes && attributes.queueId !== this.receiver.queue.id) void this.stop();
+    if (queueId !== this.receiver.queue.id) void this.stop();
     try {
       await this.follow(queueVersion);
       return this.isStopped ? null : this.receiver;

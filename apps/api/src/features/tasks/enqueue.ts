@@ -1,5 +1,5 @@
 import type { EnqueuedTask, NewJoin, NewTask } from '@spool/contracts';
-import { phaseOf } from '@spool/thread-engine';
+import { phaseOf, isExpiredAt } from '@spool/thread-engine';
 import {
   type Arrival,
   arrivalOf,
@@ -198,6 +198,7 @@ const toEnqueuedResponse = (
   scheduledAt: isoTime(scheduledAtMs),
   enqueuedAt: isoTime(enqueuedAtMs),
   payload: new RawJson(payload),
+  expiresBeforeDue: isExpiredAt(attributes, scheduledAtMs) || undefined,
   ...toAttributesResponse(attributes),
 });
 
