@@ -1,0 +1,122 @@
+import { SpoolProblem } from '@spool/client';
+import type {
+  Queue,
+  QueueConfiguration,
+  QueueDetail,
+  QueueLimits,
+  RecentError,
+  UnhandledType,
+} from '@spool/contracts';
+import type { CommandContext } from '../context.js';
+import { formatCounted, formatDuration, formatError, formatTime, type Column } from '../terminal.js';
+import { pushDetails } from './push.js';
+import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
+
+/** A narrower terminal has no room for the time of the oldest ready task. */
+const wideColumns = 110;
+
+export const queueColumns = (room: number | null): readonly Column<Queue>[] => [
+  { title: 'QUEUE', value: ({ name }) => name },
+  ...(['ready', 'scheduled', 'backoff', 'waiting', 'inProgress', 'dead', 'completed'] as const).map(
+    (count): Column<Queue> => ({
+      title: count === 'inProgress' ? 'RUNNING' : count.toUpperCase(),
+      value: ({ counts }) => counts[count],
+      align: 'right',
+    }),
+  ),
+  ...(room !== null && room < wideColumns
+    ? []
+    : [{ title: 'OLDEST READY', value: ({ oldestReadyAt }: Queue) => formatTime(oldestReadyAt) }]),
+  { title: 'PAUSED', value: ({ paused, pauseReason }) => (paused ? (pauseReason ?? 'yes') : '') },
+];
+
+const describeBackoff = ({
+  type,
+  initialMs,
+  factor,
+  maxMs,
+  jitter,
+}: QueueConfiguration['backoff']): string => {
+  const growth = type === 'fixed' ? 'always' : `times ${factor} each, ${formatDuration(maxMs)} at most;`;
+  return `${formatDuration(initialMs)} ${growth} jitter ${jitter}`;
+};
+
+const describeLimit = ({ maxInProgress, rate }: QueueLimits = {}): string =>
+  [
+    ...(maxInProgress === undefined ? [] : [`${maxInProgress} in progress`]),
+    ...(rate === undefined ? [] : [`${rate.tasks} in ${formatDuration(rate.perMs)}, burst ${rate.burst}`]),
+  ].join('; ') || 'none';
+
+const describeUnhandled = (types: readonly UnhandledType[]): string =>
+  types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
+
+const describeRecentError = ({ error, count, lastAt, taskId }: RecentError): string =>
+  `${formatError(error.type, error.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
+
+/** An older service does not have the route. */
+export const readRecentErrors = async (
+  { client, output }: CommandContext,
+  queue: string,
+): Promise<RecentError[]> => {
+  try {
+    return output.isJson ? [] : (await client.problems.recentErrors({ queue })).items;
+  } catch (error) {
+    if (error instanceof SpoolProblem && error.status === 404) return [];
+    throw error;
+  }
+};
+
+export const showQueue = async (
+  { output }: CommandContext,
+  queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
+  errors: readonly RecentError[] = [],
+): Promise<void> => {
+  if (output.isJson) return await output.document(queue);
+  const { counts, deadLetter, unhandledTypes = [] } = queue;
+  await output.details([
+    ['queue', queue.name],
+    ['description', queue.description],
+    ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
+    ['breaker state', describeBreakerStatus(queue)],
+    ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
+    ['  ready', counts.ready],
+    ['  scheduled', counts.scheduled],
+    ['  in backoff', counts.backoff],
+    ['  waiting', counts.waiting],
+    ['in progress', counts.inProgress],
+    ['dead', counts.dead],
+    ['completed', counts.completed],
+    ['oldest ready', formatTime(queue.oldestReadyAt)],
+    ...(unhandledTypes.length === 0
+      ? []
+      : [['types without a worker', describeUnhandled(unhandledTypes)] as const]),
+    ...errors.map((one) => ['recent error', describeRecentError(one)] as const),
+    ['attempts', queue.maxAttempts],
+    ['backoff', describeBackoff(queue.backoff)],
+    ['keepalive timeout', formatDuration(queue.keepaliveTimeoutMs)],
+    ['longest run', queue.maxRunMs === 0 ? 'unbounded' : formatDuration(queue.maxRunMs)],
+    [
+      'dead letter',
+      deadLetter.queue === undefined ? deadLetter.mode : `${deadLetter.mode} to ${deadLetter.queue}`,
+    ],
+    ['keeps completed', formatDuration(queue.retention.completedMs)],
+    ['keeps dead', formatDuration(queue.retention.deadMs)],
+    ['keeps cancelled', formatDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)],
+    ['dedup window', formatDuration(queue.dedupWindowMs)],
+    // An older service has neither setting.
+    ['time to live', typeof queue.ttlMs === 'number' ? formatDuration(queue.ttlMs) : 'none'],
+    ['on expiry', queue.onExpiry],
+    ['ordering', queue.ordering],
+    ['retry order', queue.retryOrder],
+    ['on death', queue.onDeath],
+    ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
+    ['lookahead', queue.lookahead],
+    ['limit', describeLimit(queue.limits)],
+    ['limit of a key', describeLimit(queue.limits.perKey)],
+    ['breaker', describeBreaker(queue)],
+    ...pushDetails(queue),
+    ['thread scope', queue.threadScope],
+    ['version', queue.version],
+    ['changed', formatTime(queue.updatedAt)],
+  ]);
+};
