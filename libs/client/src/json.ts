@@ -1,4 +1,4 @@
-import { limits } from '@spool/contracts';
+import { limits, newTask } from '@spool/contracts';
 import { NotSerializableError } from './errors.js';
 
 type NeverJson =
@@ -80,12 +80,17 @@ export const assertSerializable = (value: unknown, path: string): void => {
 /** The members of requests and responses that hold the application's own values. */
 const isDataName = (name: string): boolean => name === 'payload' || name === 'result' || name === 'progress';
 
+/** Released programs may pass an infinite `dedupWindowMs`, which gives a task the window of its queue. */
+const taskDurations = new Set(
+  Object.keys(newTask.shape).filter((name) => name.endsWith('Ms') && name !== 'dedupWindowMs'),
+);
+
 /**
  * JSON writes these as null, which Spool reads as "none". That is the meaning of an infinite limit, but not of a delay.
  * A task without `ttlMs` gets that of its queue.
  */
 const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean => {
-  if ((name === 'delayMs' || (name === 'ttlMs' && isOfTask)) && typeof value === 'number')
+  if (typeof value === 'number' && (name === 'delayMs' || (isOfTask && taskDurations.has(name))))
     return !Number.isFinite(value);
   if (name.endsWith('Ms')) return Number.isNaN(value);
   return name.endsWith('At') && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));

@@ -2,8 +2,10 @@ import { z } from 'zod';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { queuePush, queuePushRequest } from './push.js';
+import { withOptionalNewSettings } from './queue-generations.js';
 import { listQuery, noMembers, route } from './route.js';
 import { orDefault, orUnset, queueName, wholeNumber } from './scalars.js';
+import { patchShapeOf } from './schema-members.js';
 import { keepaliveTimeoutMs, timestampOut, ttlMs } from './time.js';
 
 /** The delays between the attempts of a task. Every part has a default. */
@@ -151,7 +153,7 @@ export const breakerStatus = z.object({
 });
 export type BreakerStatus = z.infer<typeof breakerStatus>;
 
-/** A queue's configuration. Every setting has a default. */
+/** A queue's configuration. Every setting has a default. CONTRIBUTING.md says how to add one. */
 export const queueConfiguration = z.strictObject({
   maxAttempts: wholeNumber(1, limits.attempts)
     .default(5)
@@ -244,25 +246,9 @@ export type QueueConfiguration = z.output<typeof queueConfiguration>;
 /** A partial configuration. It is merged with the current one (RFC 7396), and the result is validated as a whole. */
 export const queuePatch = z
   .strictObject({
-    maxAttempts: z.unknown(),
-    backoff: z.record(z.string(), z.unknown()).optional(),
-    keepaliveTimeoutMs: z.unknown(),
-    maxRunMs: z.unknown(),
-    deadLetter: z.record(z.string(), z.unknown()).optional(),
-    retention: z.record(z.string(), z.unknown()).optional(),
-    dedupWindowMs: z.unknown(),
-    ordering: z.unknown(),
-    retryOrder: z.unknown(),
-    onDeath: z.unknown(),
-    ttlMs: z.unknown(),
-    onExpiry: z.unknown(),
-    limits: z.record(z.string(), z.unknown()).nullable().optional(),
-    breaker: z.record(z.string(), z.unknown()).nullable().optional(),
-    inheritPriority: z.unknown(),
-    lookahead: z.unknown(),
-    push: z.record(z.string(), z.unknown()).nullable().optional(),
-    threadScope: z.unknown(),
-    description: z.unknown(),
+    ...patchShapeOf(queueConfiguration.shape),
+    // Null removes every limit.
+    limits: z.record(z.string(), z.unknown()).nullable(),
   })
   .partial();
 export type QueuePatch = z.output<typeof queuePatch>;
@@ -282,7 +268,7 @@ export type QueueCounts = z.infer<typeof queueCounts>;
 /** A queue: its configuration, whether it is paused, and its counts. */
 export const queue = z.object({
   name: queueName,
-  ...queueConfiguration.shape,
+  ...withOptionalNewSettings(queueConfiguration.shape),
   push: queuePush.nullable().default(null),
   paused: z.boolean(),
   pauseReason: z.string().nullable(),

@@ -5,6 +5,7 @@ import { pageOf, paging } from './paging.js';
 import { backoff } from './queue.js';
 import { noMembers, route } from './route.js';
 import { orUnset, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
+import { patchShapeOf } from './schema-members.js';
 import { givenAttributes, taskState } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 
@@ -116,21 +117,7 @@ export type ScheduleConfiguration = z.output<typeof scheduleConfiguration>;
 export type ScheduleConfigurationInput = z.input<typeof scheduleConfiguration>;
 
 /** A partial configuration. It is merged with the current one (RFC 7396), and the result is validated as a whole. */
-export const schedulePatch = z
-  .strictObject({
-    queue: z.unknown(),
-    task: z.record(z.string(), z.unknown()).optional(),
-    specs: z.unknown(),
-    startAt: z.unknown(),
-    endAt: z.unknown(),
-    jitterMs: z.unknown(),
-    overlap: z.unknown(),
-    catchUp: z.unknown(),
-    catchUpWindowMs: z.unknown(),
-    paused: z.unknown(),
-    note: z.unknown(),
-  })
-  .partial();
+export const schedulePatch = z.strictObject(patchShapeOf(scheduleConfiguration.shape)).partial();
 export type SchedulePatch = z.output<typeof schedulePatch>;
 
 /** The result of one time of a schedule (R16 to R18). */

@@ -1,4 +1,4 @@
-import type { QueueConfiguration } from '@spool/contracts';
+import { defaultsOfStoredQueues, type QueueConfiguration, withoutUnusedSettings } from '@spool/contracts';
 import { isLimiting } from '@spool/thread-engine';
 import { Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
@@ -8,37 +8,11 @@ import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from './
 import { readClock } from './sql.js';
 import { threadKeyOf, type ThreadScope } from './threads.js';
 
+const laterDefaults = defaultsOfStoredQueues();
+
 /** A configuration of an earlier version lacks the settings that came later. */
 const withLaterSettings = (stored: unknown): QueueConfiguration =>
-  Object.assign(
-    {
-      limits: {},
-      breaker: null,
-      inheritPriority: false,
-      retryOrder: 'compete',
-      onDeath: 'advance',
-      lookahead: 0,
-      push: null,
-      ttlMs: null,
-      onExpiry: 'die',
-    },
-    stored as QueueConfiguration,
-  );
-
-/** A replica of an older release refuses to patch a configuration with a setting that it does not know. */
-const withoutUnusedSettings = ({
-  lookahead,
-  push,
-  ttlMs,
-  onExpiry,
-  ...others
-}: QueueConfiguration): object => ({
-  ...others,
-  ...(lookahead === 0 ? {} : { lookahead }),
-  ...(push === null ? {} : { push }),
-  ...(ttlMs === null ? {} : { ttlMs }),
-  ...(onExpiry === 'die' ? {} : { onExpiry }),
-});
+  Object.assign({}, laterDefaults, stored as QueueConfiguration);
 
 /** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>

@@ -1,4 +1,4 @@
-import { exportColumns, newTask, unmarkText } from '@spool/contracts';
+import { exportColumns, memberPaths, newTask, unmarkText } from '@spool/contracts';
 import { CsvSplitter, delimiters, type CsvRow } from '../input/csv.js';
 import { parseJson } from '../input/json.js';
 import { isOneTag } from '../input/settings.js';
@@ -79,7 +79,8 @@ const tagsOf = (text: string): Cell => {
 };
 
 const jsonColumns = new Set(['payload', 'tags', 'backoff']);
-const numberColumns = new Set(['priority', 'maxAttempts', 'delayMs', 'ttlMs', 'dedupWindowMs']);
+const numberColumns = new Set(memberPaths(newTask, 'integer'));
+const booleanColumns = new Set(memberPaths(newTask, 'boolean'));
 const wholeNumber = /^\d+(?:[.,]0+)?$/;
 const thousands = /^[1-9]\d{0,2}[.,]000$/;
 
@@ -96,7 +97,8 @@ const valueOf = (name: string, cell: string, columns: Columns): Cell => {
   if (name === 'payload') return payloadOf(text, columns);
   if (name === 'tags') return tagsOf(text);
   if (name === 'backoff') return parseJson(text);
-  if (name === 'awaited' && /^(?:true|false)$/i.test(text)) return { value: text.toLowerCase() === 'true' };
+  if (booleanColumns.has(name) && /^(?:true|false)$/i.test(text))
+    return { value: text.toLowerCase() === 'true' };
   if (name.endsWith('Ms') && thousands.test(text))
     return {
       issue: `${text} is ambiguous, because the separator may mark decimals or thousands: write digits only.`,

@@ -3,6 +3,8 @@ import {
   isObject,
   queueConfiguration,
   queueName,
+  settingsOfQueue,
+  withoutUnusedSettings,
   type Queue,
   type QueueConfiguration,
   type QueuePush,
@@ -20,9 +22,7 @@ export const readQueues = (file: ApplyFile): WantedQueue[] =>
 
 /** The settings of a queue, without its state. */
 export const configurationOf = (queue: Queue): QueueConfiguration =>
-  queueConfiguration.parse(
-    Object.fromEntries(Object.entries(queue).filter(([name]) => name in queueConfiguration.shape)),
-  );
+  queueConfiguration.parse(settingsOfQueue(queue));
 
 const withoutSecrets = (
   { secret = hiddenValue, ...push }: QueuePushRequest,
@@ -83,10 +83,6 @@ const withoutKeptSecret = (wanted: QueueConfiguration, present: Queue | undefine
     ? { ...wanted, push: { ...wanted.push, secret: undefined } }
     : wanted;
 
-/** A put gives a missing setting its default, and the service of an earlier release refuses these members. */
-const withoutDefaultExpiry = ({ ttlMs, onExpiry, ...others }: QueueConfiguration) =>
-  ttlMs === null && onExpiry === 'die' ? others : { ...others, ttlMs, onExpiry };
-
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
   /** The configuration of every queue after the file is applied. */
@@ -101,7 +97,7 @@ export class QueueApply {
     prune: boolean,
   ) {
     this.#present = new Map(current.map((queue) => [queue.name, queue]));
-    if (!prune) for (const queue of current) this.result.set(queue.name, queue);
+    if (!prune) for (const queue of current) this.result.set(queue.name, settingsOfQueue(queue));
     for (const { name, settings } of wanted) this.result.set(name, settings);
     this.#unwanted = current.filter(({ name }) => !this.result.has(name));
   }
@@ -156,7 +152,7 @@ export class QueueApply {
       chainOf(name, this.result).filter((target) => this.result.has(target)),
     );
     const { warnings, unchangedSecrets } = await check.ask(describe, () =>
-      queues.check(name, { configuration: withoutDefaultExpiry(wanted), assumedQueues }),
+      queues.check(name, { configuration: withoutUnusedSettings(wanted), assumedQueues }),
     );
     for (const warning of warnings) check.warn(describe([], warning));
     const settings =
@@ -165,7 +161,7 @@ export class QueueApply {
     // The queue is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const run = () => queues.put(name, withoutDefaultExpiry(wanted), { condition });
+    const run = () => queues.put(name, withoutUnusedSettings(wanted), { condition });
     return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
   }
 
@@ -179,7 +175,7 @@ export class QueueApply {
 }
 
 /** The queues to which the dead tasks of a queue go, one after the other. */
-const chainOf = (name: string, queues: ReadonlyMap<string, QueueConfiguration>): string[] => {
+const chainOf = (name: string, queues: ReadonlyMap<string, Pick<Queue, 'deadLetter'>>): string[] => {
   const chain: string[] = [];
   let next = queues.get(name)?.deadLetter.queue;
   for (; next !== undefined && !chain.includes(next); next = queues.get(next)?.deadLetter.queue)

@@ -8,7 +8,14 @@ import type {
   UnhandledType,
 } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
-import { formatCounted, formatDuration, formatError, formatTime, type Column } from '../terminal.js';
+import {
+  formatCounted,
+  formatDuration,
+  formatError,
+  formatTime,
+  type Column,
+  type Detail,
+} from '../terminal.js';
 import { pushDetails } from './push.js';
 import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
 
@@ -66,31 +73,10 @@ export const readRecentErrors = async (
   }
 };
 
-export const showQueue = async (
-  { output }: CommandContext,
-  queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
-  errors: readonly RecentError[] = [],
-): Promise<void> => {
-  if (output.isJson) return await output.document(queue);
-  const { counts, deadLetter, unhandledTypes = [] } = queue;
-  await output.details([
-    ['queue', queue.name],
-    ['description', queue.description],
-    ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
-    ['breaker state', describeBreakerStatus(queue)],
-    ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
-    ['  ready', counts.ready],
-    ['  scheduled', counts.scheduled],
-    ['  in backoff', counts.backoff],
-    ['  waiting', counts.waiting],
-    ['in progress', counts.inProgress],
-    ['dead', counts.dead],
-    ['completed', counts.completed],
-    ['oldest ready', formatTime(queue.oldestReadyAt)],
-    ...(unhandledTypes.length === 0
-      ? []
-      : [['types without a worker', describeUnhandled(unhandledTypes)] as const]),
-    ...errors.map((one) => ['recent error', describeRecentError(one)] as const),
+/** The lines of `queues show` for every setting but the description. */
+export const settingDetails = (queue: Queue): Detail[] => {
+  const { deadLetter } = queue;
+  return [
     ['attempts', queue.maxAttempts],
     ['backoff', describeBackoff(queue.backoff)],
     ['keepalive timeout', formatDuration(queue.keepaliveTimeoutMs)],
@@ -116,6 +102,35 @@ export const showQueue = async (
     ['breaker', describeBreaker(queue)],
     ...pushDetails(queue),
     ['thread scope', queue.threadScope],
+  ];
+};
+
+export const showQueue = async (
+  { output }: CommandContext,
+  queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
+  errors: readonly RecentError[] = [],
+): Promise<void> => {
+  if (output.isJson) return await output.document(queue);
+  const { counts, unhandledTypes = [] } = queue;
+  await output.details([
+    ['queue', queue.name],
+    ['description', queue.description],
+    ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
+    ['breaker state', describeBreakerStatus(queue)],
+    ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
+    ['  ready', counts.ready],
+    ['  scheduled', counts.scheduled],
+    ['  in backoff', counts.backoff],
+    ['  waiting', counts.waiting],
+    ['in progress', counts.inProgress],
+    ['dead', counts.dead],
+    ['completed', counts.completed],
+    ['oldest ready', formatTime(queue.oldestReadyAt)],
+    ...(unhandledTypes.length === 0
+      ? []
+      : [['types without a worker', describeUnhandled(unhandledTypes)] as const]),
+    ...errors.map((one) => ['recent error', describeRecentError(one)] as const),
+    ...settingDetails(queue),
     ['version', queue.version],
     ['changed', formatTime(queue.updatedAt)],
   ]);

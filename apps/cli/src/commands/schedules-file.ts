@@ -23,19 +23,7 @@ export const isNoteIgnored = (
   present: Schedule | undefined,
 ): boolean => typeof note === 'string' && !(paused ?? present?.paused ?? false);
 
-const settingNames = [
-  'queue',
-  'task',
-  'specs',
-  'startAt',
-  'endAt',
-  'jitterMs',
-  'overlap',
-  'catchUp',
-  'catchUpWindowMs',
-  'paused',
-  'note',
-] as const;
+const settingNames = scheduleConfiguration.keyof().options;
 
 const isoTime = (ms: number): string => new Date(ms).toISOString();
 const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null : isoTime(ms));

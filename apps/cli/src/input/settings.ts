@@ -1,4 +1,11 @@
-import { durationText, isObject } from '@spool/contracts';
+import {
+  durationText,
+  isObject,
+  memberPaths,
+  newTask,
+  queueConfiguration,
+  scheduleConfiguration,
+} from '@spool/contracts';
 
 export type Path = readonly (string | number)[];
 
@@ -13,8 +20,11 @@ export interface SettingsReader {
 const textSetting =
   /^(?:(?:task\.)?(?:threadId|type|limitKey|dedupKey|tags\.\d+)|(?:deadLetter\.)?queue|description|note|breaker\.errorTypes\.\d+|push\.headers\.[^.]+)$/;
 const durationSetting = /^(?!push\.headers\.).*Ms$/;
-const countSetting =
-  /^(?:(?:task\.)?(?:priority|maxAttempts)|lookahead|push\.concurrency|breaker\.minAttempts|limits\.(?:perKey\.)?(?:maxInProgress|rate\.tasks|rate\.burst))$/;
+const countSettings = new Set(
+  [newTask, queueConfiguration, scheduleConfiguration]
+    .flatMap((schema) => memberPaths(schema, 'integer'))
+    .filter((name) => !durationSetting.test(name)),
+);
 const tagsSetting = /^(?:task\.)?tags$/;
 const payloadSetting = /^(?:task\.)?payload$/;
 /** The deepest settings are such as `limits.perKey.rate.perMs`. */
@@ -37,7 +47,7 @@ export const readSettings = (written: unknown, reader: SettingsReader, path: Pat
   const isText = isTags || textSetting.test(name);
   const read = typeof value === 'number' && isText ? (reader.textOf(value, path) ?? value) : value;
   if (typeof read !== 'string') return read;
-  if (countSetting.test(name) && /^(?:0|[1-9]\d{0,14})$/.test(read)) return Number(read);
+  if (countSettings.has(name) && /^(?:0|[1-9]\d{0,14})$/.test(read)) return Number(read);
   if (isTags && isOneTag(read)) return [read];
   return durationSetting.test(name) ? (durationText.safeParse(read).data ?? read) : read;
 };

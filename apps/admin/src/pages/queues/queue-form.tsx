@@ -1,6 +1,6 @@
 import { TextInput } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
-import { queueName, type Queue } from '@spool/contracts';
+import { queueName, settingsOfQueue, type Queue } from '@spool/contracts';
 import { useEffect, useRef, useState } from 'react';
 import { FormProvider, useFormContext, useWatch } from 'react-hook-form';
 import { useConfigureQueue, useCreateQueue } from '../../api/queues.js';
@@ -9,6 +9,7 @@ import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { SidePanel } from '../../components/page.js';
 import { describeError } from '../../components/query-result.js';
 import { showSuccess } from '../../components/toasts.js';
+import { keepUnshown } from '../../components/unshown-settings.js';
 import { ConfigurationFields, type Field } from './queue-fields.js';
 import {
   configurationForm,
@@ -43,21 +44,20 @@ interface ConfigurePanelProps {
 }
 
 /** Changes a queue's configuration; refused when it was changed since the panel was opened. */
-export const ConfigurePanel = ({ queue: { name, version, ...queue }, onClose }: ConfigurePanelProps) => {
-  const { form, submit } = useSchemaForm(configurationForm, formValuesOf(queue));
+export const ConfigurePanel = ({ queue, onClose }: ConfigurePanelProps) => {
+  const { name, version } = queue;
+  const stored = settingsOfQueue(queue);
+  const fields = formValuesOf(stored);
+  const { form, submit } = useSchemaForm(configurationForm, fields);
   const [openedVersion] = useState(version);
   const configure = useConfigureQueue(name, openedVersion);
   const save = submit((configuration) =>
-    // The form has no fields for push, and a configuration without it would remove it.
-    configure.run(
-      { ...configuration, push: queue.push },
-      {
-        onSuccess: onClose,
-        notify: () => showSuccess(`Changed ${name}`),
-        onError: (error) =>
-          fieldErrorsOf(error).forEach(({ name: field, message }) => form.setError(field, { message })),
-      },
-    ),
+    configure.run(keepUnshown(configuration, stored, fields), {
+      onSuccess: onClose,
+      notify: () => showSuccess(`Changed ${name}`),
+      onError: (error) =>
+        fieldErrorsOf(error).forEach(({ name: field, message }) => form.setError(field, { message })),
+    }),
   );
   return (
     <SidePanel label={`Configuration of ${name}`} title="Configuration" onClose={onClose}>

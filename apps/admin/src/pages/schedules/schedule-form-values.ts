@@ -2,6 +2,7 @@ import { defaultPriority, scheduleConfiguration, scheduleName, type Schedule } f
 import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../components/task-actions.js';
+import { keepUnshown } from '../../components/unshown-settings.js';
 import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../format.js';
 import { duration, number, optionalDuration } from '../queues/queue-form-values.js';
 
@@ -61,6 +62,19 @@ export const windowForm = (stored: Schedule | undefined, zone: TimeZone) =>
     endAt: timeField(stored?.endAt ?? null, zone),
   });
 
+/** A request without `paused` and `note` leaves the pause as it is. */
+const settingNames = scheduleConfiguration.keyof().exclude(['paused', 'note']).options;
+
+const withUnshown = (draft: ScheduleDraft, stored: Schedule): ScheduleDraft => {
+  const fields = newValues();
+  const settings = Object.fromEntries(settingNames.map((name) => [name, stored[name]]));
+  return {
+    ...draft,
+    settings: keepUnshown(draft.settings, settings, fields),
+    task: keepUnshown(draft.task, stored.task, fields.task),
+  };
+};
+
 /** A schedule as texts of a form. The fields have the paths of the request, so that each issue finds its place. */
 export const scheduleForm = (stored: Schedule | undefined, zone: TimeZone) =>
   z
@@ -92,10 +106,9 @@ export const scheduleForm = (stored: Schedule | undefined, zone: TimeZone) =>
         ...attributes,
         ...(priority !== defaultPriority && { priority }),
         ...(tags.length > 0 && { tags }),
-        // The form has no fields for it.
-        backoff: stored?.task.backoff,
       },
-    }));
+    }))
+    .transform((draft): ScheduleDraft => (stored === undefined ? draft : withUnshown(draft, stored)));
 export type ScheduleValues = z.input<ReturnType<typeof scheduleForm>>;
 
 const specValuesOf = (spec: Schedule['specs'][number]): SpecValues =>

@@ -1,12 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
   isObject,
+  type LaterSetting,
   type Page,
   type Queue,
   queueConfiguration,
   type QueueConfiguration,
   type QueueDetail,
   type QueuePatch,
+  usedLaterSettings,
 } from '@spool/contracts';
 import { Allowances } from '../../core/claim/allowances.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
@@ -44,7 +46,7 @@ import {
   storePaused,
 } from '../../store/queues.js';
 import { removeRecentAttempts } from '../../store/recent-attempts.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
+import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import { deleteHoldsOfScope } from '../../store/thread-holds.js';
 import { readUnhandledTypes } from '../../store/workers.js';
 import { checkPushUrl, separateSecrets } from './push-settings.js';
@@ -307,10 +309,17 @@ const insertQueue = async (sql: Sql, name: string, configuration: QueueConfigura
   raiseFloorFor(sql, configuration);
 };
 
-const raiseFloorFor = (sql: Sql, { lookahead, push, ttlMs, onExpiry }: QueueConfiguration): void => {
-  if (ttlMs !== null || onExpiry !== 'die') requireReplicasWith(sql, 'expiry');
-  if (push !== null) requireReplicasWith(sql, 'push');
-  if (lookahead > 0) requireReplicasWith(sql, 'lookahead');
+/** What every replica must know once a queue uses a setting. Null if an older replica may ignore the setting. */
+const featureOfSetting: Readonly<Record<LaterSetting, Feature | null>> = {
+  lookahead: 'lookahead',
+  push: 'push',
+  ttlMs: 'expiry',
+  onExpiry: 'expiry',
+};
+
+const raiseFloorFor = (sql: Sql, configuration: QueueConfiguration): void => {
+  const features = usedLaterSettings(configuration).flatMap((name) => featureOfSetting[name] ?? []);
+  for (const feature of new Set(features)) requireReplicasWith(sql, feature);
 };
 
 /** Throws `conflict` when live tasks would lose their threads. */
@@ -336,36 +345,39 @@ const recordConfiguration = (
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
 export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
-  const { backoff, deadLetter, retention, limits: limitsPatch = {}, breaker, push, ...others } = patch;
+  const { backoff, deadLetter, retention, limits: limitsPatch = {}, push, ...others } = patch;
+  const merged = Object.entries(others).map(([name, value]): [string, unknown] => [
+    name,
+    mergeMembers(Reflect.get(current, name), value),
+  ]);
   return validate(queueConfiguration, {
     ...current,
-    ...others,
+    ...Object.fromEntries(merged),
     backoff: { ...current.backoff, ...backoff },
     deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
     retention: { ...current.retention, ...retention },
-    limits: mergeLimits(current.limits, limitsPatch) ?? {},
-    breaker: breaker === undefined ? current.breaker : mergeLimits(current.breaker, breaker),
+    limits: mergeMembers(current.limits, limitsPatch) ?? {},
     push: push === undefined ? current.push : mergePush(current.push, push),
   });
 };
 
-/** `limits`, `perKey`, `rate`. */
-const limitLevels = 3;
+/** The deepest setting has `limits`, `perKey` and `rate`. */
+const maxLevels = 3;
 
-/** Merges limits member by member; null removes one (RFC 7396). */
-const mergeLimits = (current: unknown, patch: unknown, levels = limitLevels): unknown => {
+/** Merges a setting member by member; null removes one (RFC 7396). */
+const mergeMembers = (current: unknown, patch: unknown, levels = maxLevels): unknown => {
   if (!isObject(patch) || levels === 0) return patch;
   const merged = new Map(Object.entries(isObject(current) ? current : {}));
   for (const [name, value] of Object.entries(patch)) {
     if (value === null) merged.delete(name);
-    else merged.set(name, mergeLimits(merged.get(name), value, levels - 1));
+    else merged.set(name, mergeMembers(merged.get(name), value, levels - 1));
   }
   return Object.fromEntries(merged);
 };
 
 /** Absent headers would keep the stored ones, so `"headers": null` leaves an empty map. */
 const mergePush = (current: QueueConfiguration['push'], patch: Record<string, unknown> | null): unknown => {
-  const merged = mergeLimits(current, patch);
+  const merged = mergeMembers(current, patch);
   return isObject(merged) ? { headers: {}, ...merged } : merged;
 };
 
