@@ -76,6 +76,23 @@ const refusals = `
     jobs.handlers({ ship: () => '2026-01-01' });
     // @ts-expect-error The result is a day.
     jobs.handlers({ ship: () => 7 });
+    const ship = { type: 'ship', payload: { on: '2026-01-01' } } as const;
+    orders.enqueueJoin([ship], { task: ship });
+    // @ts-expect-error The day of the final task is a text.
+    orders.enqueueJoin([ship], { task: { type: 'ship', payload: { on: 1 } } });
+    // @ts-expect-error There is no such job.
+    orders.enqueueJoin([ship], { task: { type: 'shop', payload: ship.payload } });
+    jobs.handlers({
+      ship: (task) => {
+        task.followUp({ queue: 'mail', type: 'ship', payload: ship.payload });
+        // @ts-expect-error The day of the follow-up is a text.
+        task.followUp({ queue: 'mail', type: 'ship', payload: { on: 1 } });
+        task.followUp({ queue: 'mail', type: 'shop', payload: ship.payload });
+        // @ts-expect-error A type that is no job needs a queue.
+        task.followUp({ type: 'shop', payload: ship.payload });
+        return '2026-01-01';
+      },
+    });
   };
   console.log(Object.keys(jobs.definitions).join());`;
 

@@ -163,7 +163,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
 const withoutMethod = ['metrics', 'openapi', 'streamEvents', 'exportDeadTasks'];
 
 describe('The client and the route catalogue', () => {
-  it('have a method for every call of programs', () => {
+  it('have a method for every route: add it to the client, and to everyCall in this file', () => {
     expect([...Object.keys(everyCall), ...withoutMethod].sort()).toEqual(Object.keys(routes).sort());
   });
 

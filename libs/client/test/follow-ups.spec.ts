@@ -306,9 +306,7 @@ describe('The follow-up of a typed job', () => {
       charge: (task) => {
         task.followUp({ queue: 'mail', type: 'receipt', payload: task.payload });
         if (task.payload === 0) task.followUp({ type: 'ship', payload: {} });
-        // @ts-expect-error The payload is wrong.
         if (task.payload === 1) task.followUp({ queue: 'mail', type: 'ship', payload: { parcels: 'two' } });
-        // @ts-expect-error No job has this type.
         if (task.payload === 2) task.followUp({ type: 'shop', payload: {} });
         if (task.payload >= 3) task.followUp({ type: 'insure', payload: task.payload - 3 });
       },

@@ -160,11 +160,9 @@ describe('enqueueJoin', () => {
     const jobs = defineJobs({ bill: { payload: z.int() }, sum: { payload: z.string(), result: z.int() } });
     const invoices = jobs.queue(memory.client, 'invoices');
     const bills = [{ type: 'bill', payload: 1 }] as const;
-    // @ts-expect-error The payload is wrong.
     await expect(invoices.enqueueJoin(bills, { task: { type: 'sum', payload: 3 } })).rejects.toThrow(
       JobValidationError,
     );
-    // @ts-expect-error No job has this type.
     await expect(invoices.enqueueJoin(bills, { task: { type: 'some', payload: 3 } })).rejects.toThrow(
       RangeError,
     );

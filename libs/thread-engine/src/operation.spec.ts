@@ -6,6 +6,7 @@ import {
   newRateLimit,
   consumeRate,
   countWaiting,
+  operationCommands,
   type OperationCommand,
   type OperationState,
   type OperationSnapshot,
@@ -149,6 +150,10 @@ describe('A command', () => {
         [command, states[index], outcome] as [OperationCommand, OperationState, string | null],
     ),
   );
+
+  it('each have a row in the table of this test', () => {
+    expect(Object.keys(becomes)).toEqual(operationCommands);
+  });
 
   it.each(cases)('%s turns %s into %s', (command, state, outcome) => {
     const expected = outcome === null ? refused : { state: outcome };

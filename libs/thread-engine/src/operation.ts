@@ -34,8 +34,9 @@ export type OperationStep =
   | { readonly kind: 'await-canary' | 'pass-canary' | 'fail-canary' | 'verify' | 'wait' }
   | { readonly kind: 'finish'; readonly state: 'completed' | 'failed' };
 
-/** A command of an operator. */
-export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
+/** The commands of an operator. */
+export const operationCommands = ['pause', 'resume', 'cancel', 'undo'] as const;
+export type OperationCommand = (typeof operationCommands)[number];
 
 /** The changes that a command makes to an operation, or the reason why it is refused. */
 export type CommandResult =

@@ -2,7 +2,16 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import { Controller, Get, Module } from '@nestjs/common';
 import { ModulesContainer, NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { permission, type Permission, type Problem, type Role, type Route, routes } from '@spool/contracts';
+import {
+  changesSomething,
+  permission,
+  type Permission,
+  type Problem,
+  role as roles,
+  type Role,
+  type Route,
+  routes,
+} from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { AccessControl, LastKnownCallers } from '../../src/http/access-control.js';
 import { useHooks } from '../../src/http/admission.js';
@@ -12,7 +21,15 @@ import { Redaction } from '../../src/http/redaction.js';
 import { OpenConnections } from '../../src/http/server.js';
 import { UnknownRoutes } from '../../src/http/unknown-routes.js';
 import { callerForQueues, callerWithCookie, signIn, signInAdmin, signInNew } from '../support/callers.js';
-import { addressOf, catalogue, type CatalogueEntry, encoded, sampleAddress } from '../support/route-calls.js';
+import {
+  addressOf,
+  catalogue,
+  type CatalogueEntry,
+  encoded,
+  preparations,
+  sampleAddress,
+  sampleRequests,
+} from '../support/route-calls.js';
 import { adminPassword, setUpSpool } from '../support/spool.js';
 import { makeListFixtures, TaskCalls } from '../support/task-calls.js';
 
@@ -112,6 +129,25 @@ const rights: Readonly<Record<Role, readonly Permission[]>> = {
   admin: ['enqueue', 'work', 'read', 'operate', 'admin'],
 };
 
+describe('The tables of these tests', () => {
+  it('have each route in sampleRequests of route-calls.ts: add a valid request for a new route', () => {
+    expect(Object.keys(sampleRequests).toSorted()).toEqual(Object.keys(routes).toSorted());
+  });
+
+  it('have each changing route in preparations of route-calls.ts: add a call that succeeds', () => {
+    // These need an identity provider, and the tests of that sign-in check their audit.
+    const atProvider = ['beginProviderSignIn', 'finishProviderSignIn'];
+    const changing = Object.entries(routes).filter(
+      ([name, route]) => changesSomething(route) && !atProvider.includes(name),
+    );
+    expect(Object.keys(preparations).toSorted()).toEqual(changing.map(([name]) => name).toSorted());
+  });
+
+  it('have the rights of each role', () => {
+    expect(Object.keys(rights)).toEqual(roles.options);
+  });
+});
+
 const closed = catalogue.filter(({ route }) => route.permission !== 'public');
 /** The routes that take one of some permissions. */
 const byPermission = catalogue.flatMap((entry) => {
@@ -173,19 +209,16 @@ describe('Every route that takes a permission', () => {
     },
   );
 
-  it.each<Role>(['viewer', 'operator', 'admin'])(
-    'accepts %s sessions exactly where their role is allowed',
-    async (role) => {
-      const { call } = await signInNew(spool, { role });
-      for (const entry of byPermission) {
-        const may = entry.needed.some((one) => rights[role].includes(one));
-        expect([entry.name, await outcomeOf(call, entry)]).toEqual([
-          entry.name,
-          may ? 'allowed' : '403 forbidden',
-        ]);
-      }
-    },
-  );
+  it.each(roles.options)('accepts %s sessions exactly where their role is allowed', async (role) => {
+    const { call } = await signInNew(spool, { role });
+    for (const entry of byPermission) {
+      const may = entry.needed.some((one) => rights[role].includes(one));
+      expect([entry.name, await outcomeOf(call, entry)]).toEqual([
+        entry.name,
+        may ? 'allowed' : '403 forbidden',
+      ]);
+    }
+  });
 
   it('names the missing permission', async () => {
     const call = await callerForQueues(spool, ['*'], ['work']);

@@ -1,7 +1,8 @@
 import { SpoolClient } from '@spool/client';
-import { type ChangingRoute, hiddenValue, type OwnSession, type Route, routes } from '@spool/contracts';
+import { hiddenValue, type OwnSession, type Route, routes } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { callerForQueues, makeOperator, operatorPassword, signInNew } from './callers.js';
+import { everyQueueSetting } from './every-setting.js';
 import { makeDead, OperationCalls } from './operation-calls.js';
 import { startReceiver } from './push-receiver.js';
 import { freshName, type TestSpool } from './spool.js';
@@ -49,7 +50,10 @@ const newTask = {
   tags: ['order:4711'],
   traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
 };
+// Most installations of the tests allow no push.
+const { push: _push, ...settingsWithoutPush } = everyQueueSetting;
 const configuration = {
+  ...settingsWithoutPush,
   maxAttempts: 3,
   backoff,
   keepaliveTimeoutMs: 30_000,
@@ -93,8 +97,8 @@ const bySchedule = { name: 'nightly' };
 const byChannel = { name: 'on-call' };
 const channel = { type: 'webhook', url: hiddenValue, minSeverity: 'critical', queues: ['orders*'], to: [] };
 
-/** One for each route; the type requires new ones. */
-const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
+/** One for each route, which `routes.spec.ts` checks. */
+export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>> = {
   putQueue: { params: { queue: 'scratch' }, body: configuration },
   patchQueue: { params: { queue: 'scratch' }, body: configuration },
   listQueues: { query: paged },
@@ -359,17 +363,6 @@ export const addressOf = (
 export const sampleAddress = ({ route, sample }: CatalogueEntry): string =>
   addressOf(route, encoded(sample.params), encoded(sample.query));
 
-type Routes = typeof routes;
-
-/** Needs a provider: another spec tests the audit of these routes. */
-type AtProvider = 'beginProviderSignIn' | 'finishProviderSignIn';
-
-/** The names of the routes that change something. */
-export type ChangingRouteName = Exclude<
-  { [Name in keyof Routes]: Routes[Name] extends ChangingRoute ? Name : never }[keyof Routes],
-  AtProvider
->;
-
 /** A prepared call with one effect. */
 export interface PreparedCall {
   readonly params?: Readonly<Record<string, string>>;
@@ -465,8 +458,8 @@ const oneItem = ({ id, leaseToken }: { id: string; leaseToken: string }, fields:
   items: [{ id, leaseToken, ...fields }],
 });
 
-/** One for each changing route; the type requires new ones. */
-const preparations: Readonly<Record<ChangingRouteName, (given: Preparation) => Promise<PreparedCall>>> = {
+/** One for each changing route, which `routes.spec.ts` checks. */
+export const preparations: Readonly<Record<string, (given: Preparation) => Promise<PreparedCall>>> = {
   putQueue: async () => ({ params: { queue: freshName('audited') }, body: {} }),
   patchQueue: async (given) => ({ params: { queue: await given.queue() }, body: { maxAttempts: 2 } }),
   pauseQueue: async (given) => ({ params: { queue: await given.queue() }, body: { reason: 'repairs' } }),

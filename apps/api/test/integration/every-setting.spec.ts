@@ -1,0 +1,147 @@
+import { isDeepStrictEqual } from 'node:util';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { MemorySpool } from '@spool/client/testing';
+import { memberPaths, queueConfiguration, schedule, scheduleConfiguration } from '@spool/contracts';
+import {
+  everyQueueSetting,
+  everyScheduleSetting,
+  pushEnvironment,
+  secretSettings,
+  valueAt,
+} from '../support/every-setting.js';
+import { setUpSpool } from '../support/spool.js';
+
+const spool = setUpSpool({ environment: pushEnvironment });
+
+beforeAll(async () => {
+  for (const name of ['parked', 'plain']) await spool.call('PUT', `/v1/queues/${name}`, {});
+});
+
+const unsetPaths = (paths: string[], sample: object, defaults: object): string[] =>
+  paths.filter((path) =>
+    [undefined, valueAt(defaults, path)].some((unset) => isDeepStrictEqual(valueAt(sample, path), unset)),
+  );
+
+const storedIn = async (table: string, name: string): Promise<unknown> => {
+  const [row] = await spool.database.read((sql) =>
+    sql.rows<{ configuration: string }>(`SELECT configuration FROM ${table} WHERE name = ?`, [name]),
+  );
+  return JSON.parse(row?.configuration ?? 'null');
+};
+
+describe('Every setting of a queue', () => {
+  const rate = { tasks: 1, perMs: 1 };
+  const groups = { limits: { rate }, breaker: {}, push: { url: 'http://127.0.0.1:9/' } };
+
+  it('is in everyQueueSetting of every-setting.ts: add a value that is not the default', () => {
+    const unset = unsetPaths(
+      memberPaths(queueConfiguration),
+      everyQueueSetting,
+      queueConfiguration.parse(groups),
+    );
+    expect(unset).toEqual(secretSettings);
+  });
+
+  it('is set by a PUT, kept by a PATCH that does not name it, and reset by a PUT without it', async () => {
+    expect((await spool.call('PUT', '/v1/queues/whole', everyQueueSetting)).body).toMatchObject(
+      everyQueueSetting,
+    );
+    const emptyGroups = memberPaths(queueConfiguration)
+      .filter((path) => path.includes('.'))
+      .map((path) => [path.split('.')[0], {}]);
+    expect(
+      (await spool.call('PATCH', '/v1/queues/whole', Object.fromEntries(emptyGroups))).body,
+    ).toMatchObject(everyQueueSetting);
+    expect((await spool.call('PUT', '/v1/queues/whole', {})).body).toMatchObject(
+      queueConfiguration.parse({}),
+    );
+  });
+
+  it('is set by a PATCH', async () => {
+    await spool.call('PUT', '/v1/queues/patched', {});
+    expect((await spool.call('PATCH', '/v1/queues/patched', everyQueueSetting)).body).toMatchObject(
+      everyQueueSetting,
+    );
+  });
+
+  // Older replicas refuse to patch a row with any other member, so these expectations never grow.
+  it('is stored by default only if older replicas know it: give a new member of a group no default', async () => {
+    const known = {
+      maxAttempts: 5,
+      backoff: { type: 'exponential', initialMs: 1_000, factor: 2, maxMs: 3_600_000, jitter: 0 },
+      keepaliveTimeoutMs: 30_000,
+      maxRunMs: 0,
+      deadLetter: { mode: 'retain' },
+      retention: { completedMs: 86_400_000, deadMs: 2_592_000_000 },
+      dedupWindowMs: 600_000,
+      ordering: 'scheduled',
+      retryOrder: 'compete',
+      onDeath: 'advance',
+      limits: {},
+      breaker: null,
+      inheritPriority: false,
+      threadScope: 'installation',
+      description: '',
+    };
+    expect(await storedIn('queues', 'plain')).toEqual(known);
+    await spool.call('PUT', '/v1/queues/groups', groups);
+    expect(await storedIn('queues', 'groups')).toEqual({
+      ...known,
+      limits: { rate: { ...rate, burst: 0 } },
+      breaker: {
+        minAttempts: 20,
+        failureRatio: 0.5,
+        windowMs: 10_000,
+        probeEveryMs: 5_000,
+        rampMs: 0,
+        refundAttempts: true,
+        errorTypes: [],
+      },
+      push: { ...groups.push, timeoutMs: 30_000, graceMs: 5_000, concurrency: 10, headers: {} },
+    });
+  });
+
+  it('works in MemorySpool: add it to supportedOptions in testing/queues.ts, or to the refused ones here', async () => {
+    const { queues } = new MemorySpool().client;
+    await queues.put('parked');
+    const refused: string[] = [];
+    for (const [name, value] of Object.entries(everyQueueSetting))
+      await queues.put(name, { [name]: value }).catch(() => refused.push(name));
+    expect(refused.toSorted()).toEqual(['breaker', 'inheritPriority', 'push']);
+  });
+});
+
+describe('Every setting of a schedule', () => {
+  const plain = { queue: 'plain', task: { payload: 0 }, specs: [{ cron: '@daily', timeZone: 'UTC' }] };
+  const paths = memberPaths(scheduleConfiguration);
+
+  it('is in everyScheduleSetting of every-setting.ts: add a value that is not the default', () => {
+    expect(unsetPaths(paths, everyScheduleSetting, scheduleConfiguration.parse(plain))).toEqual([]);
+  });
+
+  it('is in the response: add it to schedule in the contracts, as an optional member', () => {
+    expect(paths.filter((path) => !memberPaths(schedule).includes(path))).toEqual([]);
+  });
+
+  it('is set by a PATCH, and kept by a PATCH that does not name it', async () => {
+    await spool.call('PUT', '/v1/schedules/patched', plain);
+    for (const patch of [everyScheduleSetting, { task: {} }])
+      expect((await spool.call('PATCH', '/v1/schedules/patched', patch)).body).toMatchObject(
+        everyScheduleSetting,
+      );
+  });
+
+  it('is stored by default only if older replicas know it: give a new setting no default', async () => {
+    await spool.call('PUT', '/v1/schedules/plain', plain);
+    expect(await storedIn('schedules', 'plain')).toEqual({
+      task: { type: null, threadId: null },
+      specs: plain.specs,
+      startAt: null,
+      endAt: null,
+      jitterMs: 0,
+      overlap: 'skip',
+      catchUp: 'all',
+      catchUpWindowMs: 3_600_000,
+    });
+  });
+});
