@@ -4,7 +4,8 @@ import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { noMembers, route } from './route.js';
 import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
-import { deathHold, deleteResult, resultsOf, taskAttempt, taskError, taskIds, taskSummary } from './task.js';
+import { deleteResult, resultsOf, taskIds } from './batch-results.js';
+import { deathHold, taskAttempt, taskError, taskSummary } from './task.js';
 import { timeRange, timestampIn, timestampOut } from './time.js';
 
 /** A dead task, with its last error and its error group. */

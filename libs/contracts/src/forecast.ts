@@ -6,7 +6,9 @@ import { queueLimits, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import { priority, queueName, taskId, threadId } from './scalars.js';
 import { sideEffects } from './side-effects.js';
-import { cause, taskIds, taskSummary } from './task.js';
+import { taskIds } from './batch-results.js';
+import { cause } from './explanation.js';
+import { taskSummary } from './task.js';
 import { resolution, threadSummary } from './thread.js';
 import { timestampIn, timestampOut } from './time.js';
 

@@ -4,16 +4,10 @@ import { limits } from './limits.js';
 import { queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import { leaseToken, orDefault, orUnset, taskId, taskType, wholeNumber, workerId } from './scalars.js';
-import {
-  followUp,
-  itemRefusal,
-  possiblyRun,
-  resultsOf,
-  shownAttributes,
-  taskIdentity,
-  taskParams,
-  taskTimes,
-} from './task.js';
+import { itemRefusal, resultsOf } from './batch-results.js';
+import { followUp } from './new-task.js';
+import { taskParams } from './task-routes.js';
+import { possiblyRun, shownAttributes, taskIdentity, taskTimes } from './task.js';
 import { delayMs, keepaliveTimeoutMs, timestampIn, timestampOut } from './time.js';
 
 const typesToDequeue = z

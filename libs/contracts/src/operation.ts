@@ -6,7 +6,8 @@ import { pauseRequest, queueParams } from './queue.js';
 import { listQuery, noMembers, route, type AuditAction } from './route.js';
 import { decimalId, priority, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
 import { sideEffects } from './side-effects.js';
-import { deathHold, liveTaskFilter, taskPhase } from './task.js';
+import { liveTaskFilter } from './task-query.js';
+import { deathHold, taskPhase } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 
 /** An operation's id: a decimal string. */

@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import { limits } from './limits.js';
 import { issueMessage } from './problem.js';
 import { queueConfiguration } from './queue.js';
-import { newTaskBatch } from './task.js';
+import { newTaskBatch } from './new-task.js';
 
 const dayMs = 86_400_000;
 

@@ -15,7 +15,8 @@ import { recentErrorRoutes } from './recent-errors.js';
 import { scheduleRoutes } from './schedule.js';
 import { savedViewRoutes, searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
-import { taskLogRoutes, taskRoutes } from './task.js';
+import { taskLogRoutes } from './task-log.js';
+import { taskRoutes } from './task-routes.js';
 import { threadHoldRoutes, threadRoutes } from './thread.js';
 
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */

@@ -6,7 +6,8 @@ import { backoff } from './queue.js';
 import { noMembers, route } from './route.js';
 import { orUnset, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
 import { patchShapeOf } from './schema-members.js';
-import { givenAttributes, taskState } from './task.js';
+import { givenAttributes } from './new-task.js';
+import { taskState } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 
 /** A schedule's name, unique in the installation. */

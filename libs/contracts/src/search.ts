@@ -14,7 +14,8 @@ import {
   viewName,
   workerId,
 } from './scalars.js';
-import { taskSummary, type TaskQuery, type TaskState } from './task.js';
+import type { TaskQuery } from './task-query.js';
+import { taskSummary, type TaskState } from './task.js';
 
 /** One part of a filter: `state:dead`, or a word. */
 export interface FilterPart {

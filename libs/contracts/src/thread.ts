@@ -4,7 +4,8 @@ import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
 import { queueName, taskId, threadId } from './scalars.js';
-import { deadTaskGone, nextStep, taskAttempt, taskError, taskSummary } from './task.js';
+import { nextStep } from './explanation.js';
+import { deadTaskGone, taskAttempt, taskError, taskSummary } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 
 /** A member in a queue that the caller may not read. */

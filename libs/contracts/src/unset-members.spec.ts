@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { dequeueRequest, exchangeRequest, failOne, keepaliveOne, releaseOne } from './lease.js';
 import { scheduledTask } from './schedule.js';
-import { newTask } from './task.js';
+import { newTask } from './new-task.js';
 
 const lease = { leaseToken: '1' };
 

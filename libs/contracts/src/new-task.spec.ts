@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { dequeueRequest } from './lease.js';
 import { limits } from './limits.js';
-import { newTask, newTaskBatch } from './task.js';
+import { newTask, newTaskBatch } from './new-task.js';
 
 const issuePaths = (given: unknown): string[] | undefined =>
   newTask.safeParse(given).error?.issues.map(({ path }) => path.join('/'));

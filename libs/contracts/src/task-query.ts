@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import { limits } from './limits.js';
+import { paging } from './paging.js';
+import {
+  joinId,
+  limitKey,
+  priority,
+  priorityText,
+  queueName,
+  tag,
+  taskId,
+  taskType,
+  threadId,
+  workerId,
+} from './scalars.js';
+import { taskState, type TaskState, taskPhase } from './task.js';
+import { timeRange } from './time.js';
+
+/** States in a query: separated by commas, or as a repeated parameter. */
+const taskStates = z
+  .custom<TaskState | readonly TaskState[]>()
+  .transform((given, context): TaskState[] => {
+    const names = String(given).split(',');
+    const states = taskState.options.filter((state) => names.includes(state));
+    if (states.length < names.length)
+      context.addIssue(`This must be one or more of ${taskState.options.join(', ')}, each once.`);
+    return states;
+  })
+  .meta({
+    type: 'array',
+    items: { type: 'string', enum: taskState.options },
+    minItems: 1,
+    uniqueItems: true,
+  });
+
+/** The filter of a list of tasks; `from` and `to` bound `enqueuedAt`. */
+export const taskQuery = z.strictObject({
+  queue: queueName.optional(),
+  state: taskStates.optional(),
+  phase: taskPhase.optional(),
+  threadId: threadId.optional(),
+  type: taskType.optional(),
+  workerId: workerId.optional(),
+  priority: priorityText.optional(),
+  limitKey: limitKey.optional(),
+  tag: tag.optional(),
+  joinId: joinId.optional(),
+  ...timeRange,
+  ...paging,
+});
+export type TaskQuery = z.output<typeof taskQuery>;
+
+/** The ENQUEUED tasks that a bulk change is about: the filters of their list, or ids. */
+export const liveTaskFilter = taskQuery
+  .omit({ state: true, workerId: true, joinId: true, limit: true, cursor: true })
+  .extend({ priority: priority.optional(), ids: z.array(taskId).min(1).max(limits.batchItems).optional() });
