@@ -392,10 +392,7 @@ it('refuses priorities, keys and limits out of their bounds, by their paths', as
 
 it('a queue without limits finds fewer tasks than are wanted with one packet, and reads no limit', async () => {
   const queue = await makeQueue();
-  const packets = countStatements(
-    spool.database,
-    /t\.enqueued_at, t\.payload FROM|leases_by_queue|INTO lanes/,
-  );
+  const packets = countStatements(spool.database, /, t\.payload FROM|leases_by_queue|INTO lanes/);
   await here.enqueue(queue, { limitKey: 'a' });
   await here.complete(await here.dequeue(queue, { max: 10 }));
   expect(packets()).toBe(1);
