@@ -1,13 +1,13 @@
-import { swcOptions } from './tools/jest/source-hooks.mjs';
-import { readTestServers } from './tools/test-run.mjs';
-import { findPresentServers } from './tools/test-servers.mjs';
+import { swcOptions } from './tools/testing/jest/source-hooks.mjs';
+import { readTestServers } from './tools/testing/test-run.mjs';
+import { findPresentServers } from './tools/testing/test-servers.mjs';
 
 /**
  * One configuration for every project: ES modules, compiled by SWC, libraries read from their sources. A project that
  * needs a database exists once for each server. Jest runs its global setup only when one of its files is selected.
  */
 const common = {
-  testEnvironment: '<rootDir>/tools/jest/environment.mjs',
+  testEnvironment: '<rootDir>/tools/testing/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@spool/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
   moduleNameMapper: {
@@ -19,7 +19,7 @@ const common = {
   modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/dist/', '<rootDir>/.nx/', '<rootDir>/.data/'],
 };
 
-const shared = { ...common, runtime: '<rootDir>/tools/jest/shared-runtime.mjs' };
+const shared = { ...common, runtime: '<rootDir>/tools/testing/jest/shared-runtime.mjs' };
 
 /** These tests replace timers or modules, which needs Jest's sandbox (ADR 44). */
 const sandboxed = [
@@ -54,8 +54,8 @@ const onServers = (name, { kinds, setup }, testMatch) =>
     testMatch,
     globals: { serverKind },
     ...(started.length === 0 && {
-      globalSetup: `<rootDir>/tools/jest/set-up-${setup}.mjs`,
-      globalTeardown: '<rootDir>/tools/jest/tear-down.mjs',
+      globalSetup: `<rootDir>/tools/testing/jest/set-up-${setup}.mjs`,
+      globalTeardown: '<rootDir>/tools/testing/jest/tear-down.mjs',
     }),
   }));
 
@@ -111,10 +111,10 @@ export default {
       '<rootDir>/apps/api/test/edge/**/*.spec.ts',
       '<rootDir>/apps/api/test/compatibility/!(*.integration).spec.ts',
     ]),
-    ...onServers('e2e', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/apps/api/test/e2e/**/*.spec.ts']),
+    ...onServers('e2e', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/apps/admin/test/**/*.spec.ts']),
     ...onServers('package', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/tools/package/*.spec.ts']),
     ...onServers('languages', { kinds: oneServer, setup: 'languages' }, [
-      '<rootDir>/apps/api/test/languages/*.spec.ts',
+      '<rootDir>/examples/test/languages/*.spec.ts',
     ]),
     ...onServers('size', { kinds: eachServer, setup: 'servers' }, [
       '<rootDir>/apps/api/test/size/**/*.spec.ts',

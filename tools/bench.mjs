@@ -2,16 +2,16 @@
  * `npm run bench`: measures Spool and its peers. Prepares packages and build, starts the databases, then runs the program
  * in `bench/`.
  */
-import './system-check.mjs';
+import './system/system-check.mjs';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { formatDocument, prepareProject } from './prepare.mjs';
+import { formatDocument, prepareProject } from './build/prepare.mjs';
 import { startDisposableDatabase } from './private-database/disposable-database.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
-import { listenForStop, runVisibly } from './processes.mjs';
-import { startSeekdb } from './seekdb/server.mjs';
+import { listenForStop, runVisibly } from './system/processes.mjs';
+import { startSeekdb } from './testing/seekdb/server.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const project = path.join(root, 'bench');

@@ -1,11 +1,11 @@
 /** `npm run prove`: tests Spool's guarantees under faults. Prepares packages and build, then runs the program in `prove/`. */
-import './system-check.mjs';
+import './system/system-check.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { formatDocument, prepareProject } from './prepare.mjs';
+import { formatDocument, prepareProject } from './build/prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
-import { listenForStop, runVisibly } from './processes.mjs';
-import { makeTestDirectory, removeTestDirectory } from './test-directory.mjs';
+import { listenForStop, runVisibly } from './system/processes.mjs';
+import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const project = path.join(root, 'prove');

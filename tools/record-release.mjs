@@ -8,7 +8,7 @@ if (checkout === undefined || name === undefined) {
   process.exit(2);
 }
 
-register('./jest/source-hooks.mjs', import.meta.url);
+register('./testing/jest/source-hooks.mjs', import.meta.url);
 /** @type {unknown} */
 const loaded = await import(new URL('../apps/api/test/compatibility/record.ts', import.meta.url).href);
 const { recordRelease } =

@@ -1,10 +1,10 @@
 /** `npm start`: installs packages and builds where that is needed, then does what `spool server` does. */
-import './system-check.mjs';
+import './system/system-check.mjs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runServer } from './launcher/server.mjs';
 import { withSettingsFile } from './launcher/settings-file.mjs';
-import { prepareBuild } from './prepare.mjs';
+import { prepareBuild } from './build/prepare.mjs';
 
 const directory = fileURLToPath(new URL('..', import.meta.url));
 

@@ -6,17 +6,17 @@
  *
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
  */
-import './system-check.mjs';
+import './system/system-check.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
-import { findBrowser } from './find-program.mjs';
-import { prepareLanguages } from './languages/install.mjs';
-import { prepareBuild, preparePackages } from './prepare.mjs';
+import { findBrowser } from './system/find-program.mjs';
+import { prepareLanguages } from './testing/languages/install.mjs';
+import { prepareBuild, preparePackages } from './build/prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
-import { listenForStop } from './processes.mjs';
-import { oceanBaseParts, testOceanBase } from './seekdb/test.mjs';
-import { makeTestDirectory, removeTestDirectory } from './test-directory.mjs';
+import { listenForStop } from './system/processes.mjs';
+import { oceanBaseParts, testOceanBase } from './testing/seekdb/test.mjs';
+import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
 import {
   formatFailures,
   formatParts,
@@ -25,12 +25,12 @@ import {
   runJest,
   runProver,
   sumParts,
-} from './test-run.mjs';
-import { describeCoverage, preparedFolders, serverAdvice, startDatabases } from './test-servers.mjs';
+} from './testing/test-run.mjs';
+import { describeCoverage, preparedFolders, serverAdvice, startDatabases } from './testing/test-servers.mjs';
 
-/** @typedef {import('./test-run.mjs').Context} Context */
-/** @typedef {import('./test-run.mjs').FileResult} FileResult */
-/** @typedef {import('./test-run.mjs').PartResult} PartResult */
+/** @typedef {import('./testing/test-run.mjs').Context} Context */
+/** @typedef {import('./testing/test-run.mjs').FileResult} FileResult */
+/** @typedef {import('./testing/test-run.mjs').PartResult} PartResult */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const usualParts = ['checks', 'unit', 'deployment', 'integration', 'edge', 'e2e', 'prove'];

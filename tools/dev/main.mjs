@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { findPortProblem } from '../launcher/api-process.mjs';
 import { openInstallation } from '../launcher/installation.mjs';
 import { withSettingsFile } from '../launcher/settings-file.mjs';
-import { preparePackages } from '../prepare.mjs';
-import { listenForStop } from '../processes.mjs';
+import { preparePackages } from '../build/prepare.mjs';
+import { listenForStop } from '../system/processes.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const sources = ['apps/api', 'libs/contracts', 'libs/thread-engine'].map((name) =>

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { transform } from '@swc/core';
 import { rolldown } from 'rolldown';
-import { swcOptions } from '../jest/source-hooks.mjs';
+import { swcOptions } from '../testing/jest/source-hooks.mjs';
 
 /** @typedef {import('node:child_process').ChildProcess} ChildProcess */
 

@@ -1,6 +1,6 @@
 /** `node maintain.mjs backup | check | migrate | reset-admin | restore [options]`: runs that program on the database of this folder. */
 import { existsSync } from 'node:fs';
-import { listenForStop } from '../processes.mjs';
+import { listenForStop } from '../system/processes.mjs';
 import { runProgram } from './api-process.mjs';
 import { hasPrivateDatabase, namesDatabase, openInstallation } from './installation.mjs';
 

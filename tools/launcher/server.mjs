@@ -1,6 +1,6 @@
 /** `spool server`: runs the service, with a private database unless the settings name another. */
-import '../system-check.mjs';
-import { listenForStop } from '../processes.mjs';
+import '../system/system-check.mjs';
+import { listenForStop } from '../system/processes.mjs';
 import { findPortProblem, runApi, runProgram } from './api-process.mjs';
 import { namesDatabase, openInstallation } from './installation.mjs';
 import { whenStarterEnds } from './starter.mjs';

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { identifyProcess, isAlive } from '../processes.mjs';
+import { identifyProcess, isAlive } from '../system/processes.mjs';
 
 /** @typedef {{ pid: number, command: string }} Ancestor */
 

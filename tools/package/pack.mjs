@@ -1,5 +1,5 @@
 /** `npm run package`: writes the tarballs of all packages to `dist/packages`, or to the folder that it is given. */
-import '../system-check.mjs';
+import '../system/system-check.mjs';
 import {
   cpSync,
   existsSync,
@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { prepareBuild } from '../prepare.mjs';
-import { listenForStop, runQuietly } from '../processes.mjs';
+import { prepareBuild } from '../build/prepare.mjs';
+import { listenForStop, runQuietly } from '../system/processes.mjs';
 import { embedClient, withEmbeddedClient } from './embed-client.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

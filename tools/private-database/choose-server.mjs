@@ -1,7 +1,7 @@
 /** Chooses the server of the private database. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { unpackPackages } from '../debian-packages.mjs';
+import { unpackPackages } from '../system/debian-packages.mjs';
 import { createData } from './create-data.mjs';
 import { findServers, findUnpackedServer, serverKinds, unpackServer } from './find-server.mjs';
 import { isOfOlderLine, lineOf, nameOf, upgradeOf } from './server-versions.mjs';

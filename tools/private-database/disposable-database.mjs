@@ -1,7 +1,7 @@
 /** Private database servers for tests and benchmarks: root has no password, commits are durable. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { startSeekdb } from '../seekdb/server.mjs';
+import { startSeekdb } from '../testing/seekdb/server.mjs';
 import { createData } from './create-data.mjs';
 import { findTestServers } from './find-server.mjs';
 import { killServer, startServer, stopServer } from './server-process.mjs';

@@ -16,8 +16,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { unpackedEnvironment, unpackPackages } from '../debian-packages.mjs';
-import { withExclusiveLock } from '../processes.mjs';
+import { unpackedEnvironment, unpackPackages } from '../system/debian-packages.mjs';
+import { withExclusiveLock } from '../system/processes.mjs';
 import { nameOf, upgradeOf } from './server-versions.mjs';
 
 const serverNames = ['mariadbd', 'mysqld'];

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { identifyProcess, isAlive, withExclusiveLock } from '../processes.mjs';
+import { identifyProcess, isAlive, withExclusiveLock } from '../system/processes.mjs';
 import { chooseServer, noteServer } from './choose-server.mjs';
 import { isGreeting, startServer, stopServer } from './server-process.mjs';
 import { nameOf } from './server-versions.mjs';

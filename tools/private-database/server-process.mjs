@@ -15,7 +15,7 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { identifyProcess, isAlive } from '../processes.mjs';
+import { identifyProcess, isAlive } from '../system/processes.mjs';
 import { commonOptions, createData } from './create-data.mjs';
 import { causeInLog } from './server-log.mjs';
 

@@ -3,10 +3,10 @@ import { mkdtempSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { findPackageFile } from '../../../tools/find-program.mjs';
+import { findPackageFile } from '../../../tools/system/find-program.mjs';
 
 /** Programs of installed or unpacked packages. */
-export { findPackageFile, findProgram } from '../../../tools/find-program.mjs';
+export { findPackageFile, findProgram } from '../../../tools/system/find-program.mjs';
 
 const architectures: Readonly<Record<string, string>> = { x64: 'x86_64', arm64: 'aarch64' };
 /** The thread-safe build: with the other, one of a thousand concurrent reads of the clock lacks the offset. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
-import { testCaller } from '../../test/support/callers.js';
+import { testCaller } from '../../test/support/test-caller.js';
 import { logResponse } from './request-log.js';
 
 interface Line {

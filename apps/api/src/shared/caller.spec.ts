@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Route, routes } from '@spool/contracts';
-import { testCaller } from '../../test/support/callers.js';
+import { testCaller } from '../../test/support/test-caller.js';
 import { authorize, type Caller, coversQueue } from './caller.js';
 import { SpoolError } from './spool-error.js';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
+import { commandLine } from '@spool/cli/test/support/command-line.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { settingsTable } from '../../src/config/settings-table.js';
 import { readTracingSettings } from '../../src/config/tracing-settings.js';
 import { spoolVersion } from '../../src/config/version.js';
-import { commandLine } from '../support/command-line.js';
-import { setUpSpool } from '../support/spool.js';
 import { commandBreaks, readCommands } from './commands.js';
 import { declarationBreaks, readDeclarations, repository } from './declarations.js';
 import { unexpected } from './exceptions.js';

@@ -2,13 +2,13 @@ import { afterEach, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { createConnection } from 'mysql2/promise';
 import { Webhook } from 'standardwebhooks';
+import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { startMailServer } from '@spool/test-bed/support/mail-server.js';
+import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import { createTestDatabase } from '@spool/test-bed/support/spool.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication } from '../../src/create-application.js';
 import { ConvertSecrets } from '../../src/features/encryption/convert-secrets.job.js';
-import { setUpFolder } from '../support/eventually.js';
-import { startMailServer } from '../support/mail-server.js';
-import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
-import { createTestDatabase } from '../support/spool.js';
 import { readReleases } from './releases.js';
 
 const { dump, stored } = readReleases().find(({ name }) => name === 'ec917450');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { auditEntry, operation, pageOf } from '@spool/contracts';
-import { callerForQueues, signInNew } from '../support/callers.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { callerForQueues, signInNew } from '@spool/test-bed/support/callers.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);

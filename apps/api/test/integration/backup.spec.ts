@@ -4,15 +4,20 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import {
+  createTestDatabase,
+  freshName,
+  setUpSpool,
+  type TestDatabase,
+} from '@spool/test-bed/support/spool.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createApplication } from '../../src/create-application.js';
 import { backUp } from '../../src/database/backup/back-up.js';
 import { firstIdAfterRestore, restore } from '../../src/database/backup/restore.js';
 import { Database } from '../../src/database/database.js';
 import { readReleases } from '../compatibility/releases.js';
-import { expectConsistent } from '../support/consistency.js';
-import { setUpFolder } from '../support/eventually.js';
-import { createTestDatabase, freshName, setUpSpool, type TestDatabase } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
 import { SteadyLoad } from '../support/traffic.js';
 
 const spool = setUpSpool();

@@ -7,9 +7,9 @@ import {
   type Problem,
   type QueueBreaker,
 } from '@spool/contracts';
-import { byHand, countStatements } from '../support/database-faults.js';
-import { eventually, lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
-import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '../support/task-calls.js';
+import { byHand, countStatements } from '@spool/test-bed/support/database-faults.js';
+import { eventually, lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 

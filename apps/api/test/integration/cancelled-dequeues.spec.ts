@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
-import { expectConsistent } from '../support/consistency.js';
-import { holdOpen } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
-import { setUpReplicas } from '../support/task-calls.js';
 
 const { spool, sibling, here } = setUpReplicas();
 const callsAt = ({ url }: { readonly url: string }) => new SpoolClient({ url, apiKey: spool.apiKey }).tasks;

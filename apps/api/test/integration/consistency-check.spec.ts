@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { checkConsistency, findPage, runCheck, walks } from '../../src/store/consistency-check.js';
 import { threadKeyOf } from '../../src/store/threads.js';
-import { setUpStore } from '../support/bare-store.js';
-import { readRows } from '../support/database-faults.js';
 import { countRowsLookedAt, statementsOf } from '../support/query-plan.js';
 
 type Name = 'first' | 'second' | 'head' | 'behind' | 'free' | 'done';

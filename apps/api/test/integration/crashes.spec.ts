@@ -2,14 +2,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
-import { expectConsistent, watchSingleFlight } from '../support/consistency.js';
-import { countRows, readRows } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
-import { makeDead, OperationCalls, workOff } from '../support/operation-calls.js';
-import { ReplicaGroup } from '../support/replicas.js';
+import { expectConsistent, watchSingleFlight } from '@spool/test-bed/support/consistency.js';
+import { countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead, OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
+import { ReplicaGroup } from '@spool/test-bed/support/replicas.js';
+import { forAllTests } from '@spool/test-bed/support/spool.js';
+import { hourMs, idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
-import { forAllTests } from '../support/spool.js';
-import { hourMs, idsOf, noBackoff, TaskCalls } from '../support/task-calls.js';
 
 /** Replicas in processes of their own over a server of their own, of which one runs at the start. */
 const setUpInstallation = () =>

@@ -1,11 +1,15 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { workOff } from '@spool/test-bed/support/operation-calls.js';
+import { type FaultyReplica, startFaultyReplica, stopJobs } from '@spool/test-bed/support/replicas.js';
+import { freshName, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { SpoolApplication } from '../../src/create-application.js';
 import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
 import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
-import { expectConsistent } from '../support/consistency.js';
-import { holdOpen } from '../support/database-faults.js';
 import {
   InterruptionStage,
   type Operation,
@@ -13,11 +17,7 @@ import {
   type Scene,
   type Via,
 } from '../support/interruptions.js';
-import { workOff } from '../support/operation-calls.js';
-import { type FaultyReplica, startFaultyReplica, stopJobs } from '../support/replicas.js';
 import { makeDue, ScheduleCalls } from '../support/schedule-calls.js';
-import { freshName, startSpool, type TestSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
 
 let spool: TestSpool;
 let faulty: FaultyReplica;

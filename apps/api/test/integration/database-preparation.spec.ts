@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
+import { ResettingProxy } from '@spool/test-bed/support/database-faults.js';
+import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { prepareDatabase } from '../../src/database/prepare-database.js';
-import { ResettingProxy } from '../support/database-faults.js';
-import { setUpFolder } from '../support/eventually.js';
-import { createTestDatabase, forAllTests } from '../support/spool.js';
 
 const folder = setUpFolder();
 const database = forAllTests(createTestDatabase, (created) => created.drop());

@@ -4,6 +4,10 @@ import type { Problem } from '@spool/contracts';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { NetworkProxy } from '@spool/test-bed/database-proxies.js';
 import type { QueryRunner } from 'typeorm';
+import { byHand, countRows, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { forAllTests, freshName } from '@spool/test-bed/support/spool.js';
+import { idsOf, leasesOf, repeat, setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
@@ -11,10 +15,6 @@ import { LivenessProbe } from '../../src/database/liveness.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from '../../src/database/server/commit-markers.js';
 import { MigrationLock } from '../../src/database/server/schema.js';
-import { byHand, countRows, holdOpen, readRows } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
-import { forAllTests, freshName } from '../support/spool.js';
-import { idsOf, leasesOf, repeat, setUpReplica, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 

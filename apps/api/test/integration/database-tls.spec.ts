@@ -5,6 +5,8 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
+import { runProgram } from '@spool/test-bed/support/replicas.js';
+import { adminPassword } from '@spool/test-bed/support/spool.js';
 import { type Config, readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import {
@@ -17,8 +19,6 @@ import { ConnectionSilent, errorKindOf } from '../../src/database/database-error
 import { Database, UrgentDatabase, withDatabase } from '../../src/database/database.js';
 import { LivenessProbe } from '../../src/database/liveness.js';
 import { underMigrationLock } from '../../src/database/prepare-database.js';
-import { runProgram } from '../support/replicas.js';
-import { adminPassword } from '../support/spool.js';
 
 type Environment = Readonly<Record<string, string>>;
 

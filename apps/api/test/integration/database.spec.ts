@@ -1,19 +1,19 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { newTask } from '@spool/contracts';
-import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
-import { Database } from '../../src/database/database.js';
-import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
-import { testAuditContext } from '../support/callers.js';
-import { expectConsistent, readCounter } from '../support/consistency.js';
+import { expectConsistent, readCounter } from '@spool/test-bed/support/consistency.js';
 import {
   countRows,
   FrozenTransactions,
   holdOpen,
   prepareEveryUse,
   readRows,
-} from '../support/database-faults.js';
-import { idsOf, noBackoff, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+} from '@spool/test-bed/support/database-faults.js';
+import { idsOf, noBackoff, repeat, setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
+import { Database } from '../../src/database/database.js';
+import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
+import { testAuditContext } from '../support/test-caller.js';
 import { MixedTraffic } from '../support/traffic.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();

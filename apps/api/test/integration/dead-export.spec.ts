@@ -2,11 +2,11 @@ import { get, type IncomingMessage } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { auditEntry, createdApiKey, exportedTask, limits, pageOf } from '@spool/contracts';
-import { callerForQueues } from '../support/callers.js';
-import { until } from '../support/eventually.js';
-import { makeDead } from '../support/operation-calls.js';
-import { setUpSpool } from '../support/spool.js';
-import { idsOf, parseResponse, TaskCalls } from '../support/task-calls.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, parseResponse, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const spool = setUpSpool({ environment: { SPOOL_REDACTED_PATHS: '/card' } });
 const here = new TaskCalls(spool.call);

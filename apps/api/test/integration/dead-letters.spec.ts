@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { deadTask, limits, pageOf, type Problem } from '@spool/contracts';
-import { expectConsistent } from '../support/consistency.js';
-import { byHand } from '../support/database-faults.js';
-import { expireLeases, sweepOnce } from '../support/eventually.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '../support/task-calls.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { expireLeases, sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

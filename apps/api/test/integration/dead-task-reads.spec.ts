@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { deadTaskHistogram, heldThreadPage, operationPreview } from '@spool/contracts';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { readDeathWindow } from '../../src/store/death-counts.js';
-import { callerForQueues } from '../support/callers.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { idsOf, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);

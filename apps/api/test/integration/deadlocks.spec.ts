@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
+import { countRows } from '@spool/test-bed/support/database-faults.js';
+import { makeSignal, until } from '@spool/test-bed/support/eventually.js';
+import type { TestSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
-import { countRows } from '../support/database-faults.js';
-import { makeSignal, until } from '../support/eventually.js';
-import type { TestSpool } from '../support/spool.js';
-import { idsOf, setUpReplica } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 

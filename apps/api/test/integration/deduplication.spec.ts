@@ -1,12 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
 import { enqueuedTask, limits, type NewTaskInput, type Problem } from '@spool/contracts';
 import { z } from 'zod';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  hourMs,
+  idsOf,
+  parseResponse,
+  setUpReplicas,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 import { deletionOfExpired } from '../../src/store/sql.js';
-import { callerForQueues } from '../support/callers.js';
-import { byHand } from '../support/database-faults.js';
-import { sweepOnce } from '../support/eventually.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, parseResponse, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -1,8 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
-import { byHand, countRows, holdOpen } from '../support/database-faults.js';
-import { expireLeases, sweepOnce, until } from '../support/eventually.js';
-import { freshName } from '../support/spool.js';
-import { idsOf, noBackoff, okOf, repeat, setUpReplicas, type TaskLease } from '../support/task-calls.js';
+import { byHand, countRows, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { expireLeases, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  idsOf,
+  noBackoff,
+  okOf,
+  repeat,
+  setUpReplicas,
+  type TaskLease,
+} from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -1,12 +1,19 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';
+import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { workOff } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  hourMs,
+  idsOf,
+  okOf,
+  repeat,
+  setUpReplicas,
+  untilWaiting,
+} from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
-import { byHand, countStatements, holdOpen } from '../support/database-faults.js';
 import { openRequest } from '../support/fuzz-requests.js';
-import { workOff } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, okOf, repeat, setUpReplicas, untilWaiting } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -4,6 +4,11 @@ import { SpoolClient } from '@spool/client';
 import { hiddenValue, limits } from '@spool/contracts';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { Webhook } from 'standardwebhooks';
+import { eventually, setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import { adminPassword, createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';
+import { recordStatements, withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication } from '../../src/create-application.js';
 import { Database } from '../../src/database/database.js';
@@ -14,11 +19,6 @@ import { ConvertSecrets } from '../../src/features/encryption/convert-secrets.jo
 import { describeSurvey, surveySecrets } from '../../src/features/encryption/secret-survey.js';
 import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { Keyring } from '../../src/shared/keyring.js';
-import { eventually, setUpFolder } from '../support/eventually.js';
-import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
-import { adminPassword, createTestDatabase, forAllTests } from '../support/spool.js';
-import { recordStatements, withoutRecording } from '../support/statement-recorder.js';
-import { TaskCalls } from '../support/task-calls.js';
 
 const newKey = () => randomBytes(32).toString('base64');
 const newSecret = (bytes = 32) => `whsec_${randomBytes(bytes).toString('base64')}`;

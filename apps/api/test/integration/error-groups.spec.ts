@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { deadTaskGroup, type DeadTaskGroup, pageOf } from '@spool/contracts';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
-import { callerForQueues } from '../support/callers.js';
-import { expectConsistent } from '../support/consistency.js';
-import { holdOpen } from '../support/database-faults.js';
-import { freshName } from '../support/spool.js';
-import { setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 let queue: string;

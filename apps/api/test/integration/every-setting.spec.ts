@@ -8,8 +8,8 @@ import {
   pushEnvironment,
   secretSettings,
   valueAt,
-} from '../support/every-setting.js';
-import { setUpSpool } from '../support/spool.js';
+} from '@spool/test-bed/support/every-setting.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
 
 const spool = setUpSpool({ environment: pushEnvironment });
 

@@ -1,4 +1,8 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { readThreadTasks } from '../../src/store/dead-task-export.js';
 import { findEarlierDead } from '../../src/store/earlier-dead.js';
@@ -6,10 +10,6 @@ import { readFirstTokens } from '../../src/store/first-runs.js';
 import { coverSelected } from '../../src/store/operation-subjects.js';
 import { selectFirstOfThreads } from '../../src/store/restart-previews.js';
 import { threadKeyOf } from '../../src/store/threads.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { makeDead, OperationCalls } from '../support/operation-calls.js';
-import { setUpSpool } from '../support/spool.js';
-import { idsOf, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);

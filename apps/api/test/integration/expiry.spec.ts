@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
+import { hourMs, idsOf, noBackoff, okOf, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
-import { setUpStore } from '../support/bare-store.js';
-import { eventually } from '../support/eventually.js';
-import { makeDead, OperationCalls } from '../support/operation-calls.js';
 import { problemReadsOf } from '../support/problem-reads.js';
-import { freshName } from '../support/spool.js';
-import { withoutRecording } from '../support/statement-recorder.js';
-import { hourMs, idsOf, noBackoff, okOf, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const operations = new OperationCalls(spool.call);

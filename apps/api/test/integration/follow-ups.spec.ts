@@ -1,8 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { createdApiKey, limits } from '@spool/contracts';
-import { expireLeases } from '../support/eventually.js';
-import { freshName } from '../support/spool.js';
-import { idsOf, okOf, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { expireLeases } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  idsOf,
+  okOf,
+  parseResponse,
+  repeat,
+  setUpReplicas,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const traceparent = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01';

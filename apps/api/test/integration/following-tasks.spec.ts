@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient, SpoolTimeoutError } from '@spool/client';
 import { limits, taskDetail } from '@spool/contracts';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import type { TestSibling } from '@spool/test-bed/support/spool.js';
+import { idsOf, parseResponse, setUpReplicas, type TaskLease } from '@spool/test-bed/support/task-calls.js';
 import { EndWaiters } from '../../src/features/tasks/task-wait.service.js';
-import { callerForQueues } from '../support/callers.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { sweepOnce, until } from '../support/eventually.js';
-import type { TestSibling } from '../support/spool.js';
-import { idsOf, parseResponse, setUpReplicas, type TaskLease } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 const client = (): SpoolClient => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });

@@ -1,14 +1,14 @@
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { createHash } from 'node:crypto';
 import { newTask, type NewTaskInput } from '@spool/contracts';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { startFaultyReplica, stopJobs } from '@spool/test-bed/support/replicas.js';
+import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { SpoolApplication } from '../../src/create-application.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 import { writeJson } from '../../src/http/json.js';
-import { testAuditContext } from '../support/callers.js';
-import { expectConsistent } from '../support/consistency.js';
-import { startFaultyReplica, stopJobs } from '../support/replicas.js';
-import { forAllTests, setUpSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
+import { testAuditContext } from '../support/test-caller.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { enqueueOnce } from '../../src/features/tasks/enqueue-once.js';
 

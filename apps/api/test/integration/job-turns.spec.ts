@@ -1,4 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
+import { enqueueMany, hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { Database } from '../../src/database/database.js';
 import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
@@ -10,10 +13,7 @@ import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js'
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
 import { JOBS } from '../../src/scheduler/job-scheduler.js';
-import { byHand, countRows, readRows } from '../support/database-faults.js';
-import { OperationCalls, workOff } from '../support/operation-calls.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
-import { enqueueMany, hourMs, repeat, setUpReplica } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 const operations = new OperationCalls(spool.call);

@@ -1,15 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { join as joinSchema, pageOf, routes } from '@spool/contracts';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { eventually, sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
+import { idsOf, okOf, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
 import { PruneJoins } from '../../src/features/joins/prune-joins.job.js';
 import { RecountJoins } from '../../src/features/joins/recount-joins.job.js';
-import { callerForQueues } from '../support/callers.js';
-import { eventually, sweepOnce } from '../support/eventually.js';
-import { OperationCalls } from '../support/operation-calls.js';
 import { problemReadsOf } from '../support/problem-reads.js';
-import { freshName } from '../support/spool.js';
-import { withoutRecording } from '../support/statement-recorder.js';
-import { idsOf, okOf, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 const operations = new OperationCalls(spool.call);

@@ -1,11 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
 import { type AuditEntry, type LeasedTask, type Page, pageOf, type Problem, worker } from '@spool/contracts';
+import { callerForQueues, signInNew } from '@spool/test-bed/support/callers.js';
+import { byHand, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { eventually, expireLeases, lapseAtOnce, until } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  hourMs,
+  idsOf,
+  noBackoff,
+  okOf,
+  setUpReplicas,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
-import { callerForQueues, signInNew } from '../support/callers.js';
-import { byHand, holdOpen } from '../support/database-faults.js';
-import { eventually, expireLeases, lapseAtOnce, until } from '../support/eventually.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, noBackoff, okOf, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 

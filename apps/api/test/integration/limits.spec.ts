@@ -1,17 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Problem } from '@spool/contracts';
 import * as fc from 'fast-check';
-import { findInconsistencies } from '../../src/core/change/find-inconsistencies.js';
-import { repair } from '../../src/core/change/repair.js';
-import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import { checkConsistency } from '../../src/store/consistency-check.js';
-import { countQueues } from '../../src/store/counters.js';
-import { walkEligible } from '../../src/store/installation-numbers.js';
-import { findQueue } from '../../src/store/queues.js';
-import { searchTasks } from '../../src/store/task-search.js';
-import { countStatements } from '../support/database-faults.js';
-import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
-import { freshName } from '../support/spool.js';
+import { countStatements } from '@spool/test-bed/support/database-faults.js';
+import { lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
 import {
   hourMs,
   idsOf,
@@ -20,7 +12,15 @@ import {
   repeat,
   setUpReplicas,
   untilWaiting,
-} from '../support/task-calls.js';
+} from '@spool/test-bed/support/task-calls.js';
+import { findInconsistencies } from '../../src/core/change/find-inconsistencies.js';
+import { repair } from '../../src/core/change/repair.js';
+import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { checkConsistency } from '../../src/store/consistency-check.js';
+import { countQueues } from '../../src/store/counters.js';
+import { walkEligible } from '../../src/store/installation-numbers.js';
+import { findQueue } from '../../src/store/queues.js';
+import { searchTasks } from '../../src/store/task-search.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -1,17 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
 import { createdApiKey, heldThreadPage, operation, type Problem } from '@spool/contracts';
-import { callerForQueues } from '../support/callers.js';
-import { byHand } from '../support/database-faults.js';
-import { sweepOnce, until } from '../support/eventually.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import {
   makeDead,
   OperationCalls,
   type OperationInput,
   setUpOperations,
   workOff,
-} from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, parseResponse, repeat } from '../support/task-calls.js';
+} from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, idsOf, parseResponse, repeat } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, operations, elsewhere } = setUpOperations();
 

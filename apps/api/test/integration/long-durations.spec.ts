@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
+import { signInAdmin } from '@spool/test-bed/support/callers.js';
+import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, okOf, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/prune.job.js';
-import { signInAdmin } from '../support/callers.js';
-import { byHand, countRows, readRows } from '../support/database-faults.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, okOf, setUpReplica } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 

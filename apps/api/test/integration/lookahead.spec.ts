@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { callerForQueues } from '../support/callers.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { expireLeases } from '../support/eventually.js';
-import { OperationCalls } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { expireLeases } from '@spool/test-bed/support/eventually.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
 import {
   hourMs,
   idsOf,
@@ -15,7 +15,7 @@ import {
   setUpReplicas,
   TaskCalls,
   untilWaiting,
-} from '../support/task-calls.js';
+} from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const operations = new OperationCalls(spool.call);

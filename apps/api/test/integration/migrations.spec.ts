@@ -1,14 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
 import type { DataSource, QueryRunner } from 'typeorm';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import {
+  createTestDatabase,
+  startSpool,
+  type TestDatabase,
+  type TestSpool,
+} from '@spool/test-bed/support/spool.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { migrateDown, migrateUp } from '../../src/database/prepare-database.js';
 import { leaseKeyOf } from '../../src/store/leases.js';
 import { threadKeyOf } from '../../src/store/threads.js';
-import { expectConsistent } from '../support/consistency.js';
-import { createTestDatabase, startSpool, type TestDatabase, type TestSpool } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
 import { SteadyLoad } from '../support/traffic.js';
 
 let database: TestDatabase;

@@ -1,5 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { expectConsistent, readCounter } from '@spool/test-bed/support/consistency.js';
+import { eventually, until } from '@spool/test-bed/support/eventually.js';
+import { freshName, type TestSibling } from '@spool/test-bed/support/spool.js';
+import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
+import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { type Database, withDatabase } from '../../src/database/database.js';
@@ -8,13 +14,7 @@ import { MoveBookmarks } from '../../src/features/leases/move-bookmarks.job.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { findQueue } from '../../src/store/queues.js';
 import { indexStart } from '../../src/store/ready-index.js';
-import { setUpStore } from '../support/bare-store.js';
-import { expectConsistent, readCounter } from '../support/consistency.js';
-import { eventually, until } from '../support/eventually.js';
 import { problemReadsOf } from '../support/problem-reads.js';
-import { freshName, type TestSibling } from '../support/spool.js';
-import { withoutRecording } from '../support/statement-recorder.js';
-import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '../support/task-calls.js';
 
 const none = indexStart.map(() => Infinity);
 const at = (msAgo: number): string => new Date(Date.now() - msAgo).toISOString();

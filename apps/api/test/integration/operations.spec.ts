@@ -1,19 +1,19 @@
 import { describe, expect, it } from '@jest/globals';
 import type { NewTaskInput, Problem } from '@spool/contracts';
-import { threadKeyOf } from '../../src/store/threads.js';
-import { callerForQueues } from '../support/callers.js';
-import { byHand, countRows } from '../support/database-faults.js';
-import { EventListener } from '../support/event-stream.js';
-import { sweepOnce, until } from '../support/eventually.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand, countRows } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import {
   makeDead,
   OperationCalls,
   type OperationInput,
   setUpOperations,
   workOff,
-} from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { type FailureOptions, hourMs, idsOf, okOf, repeat } from '../support/task-calls.js';
+} from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { type FailureOptions, hourMs, idsOf, okOf, repeat } from '@spool/test-bed/support/task-calls.js';
+import { threadKeyOf } from '../../src/store/threads.js';
+import { EventListener } from '../support/event-stream.js';
 
 const { spool, sibling, here, operations, elsewhere } = setUpOperations();
 

@@ -1,13 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, jest } from '@jest/globals';
 import { limits } from '@spool/contracts';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { repeat, TaskCalls, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
-import { expectConsistent } from '../support/consistency.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
-import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
-import { setUpSpool } from '../support/spool.js';
-import { repeat, TaskCalls, untilWaiting } from '../support/task-calls.js';
 
 const spool = setUpSpool({
   environment: { ...loopbackAllowed, SPOOL_EXPIRE_LEASES_INTERVAL_MS: '10', SPOOL_LOG_LEVEL: 'silent' },

@@ -1,5 +1,10 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
 import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
@@ -16,12 +21,7 @@ import { Cursors } from '../../src/shared/cursor.js';
 import { selectDeadById } from '../../src/store/dead-tasks.js';
 import { readWholeTask } from '../../src/store/task-views.js';
 import { WorkersSeen } from '../../src/store/workers.js';
-import { setUpStore } from '../support/bare-store.js';
-import { testAuditContext, testCaller } from '../support/callers.js';
-import { expectConsistent } from '../support/consistency.js';
-import { OperationCalls } from '../support/operation-calls.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { idsOf, noBackoff, TaskCalls } from '../support/task-calls.js';
+import { testAuditContext, testCaller } from '../support/test-caller.js';
 
 const spool = setUpSpool();
 const store = setUpStore();

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { startFaultyReplica, stopJobs } from '../support/replicas.js';
-import { forAllTests, setUpSpool } from '../support/spool.js';
-import { idsOf, leasesOf, TaskCalls } from '../support/task-calls.js';
+import { startFaultyReplica, stopJobs } from '@spool/test-bed/support/replicas.js';
+import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, leasesOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const spool = setUpSpool();
 const faulty = forAllTests(

@@ -2,18 +2,19 @@ import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { type HealthProblem, healthProblems, type HealthProblems, type Problem } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { makeDeadBatch } from '@spool/test-bed/support/picture.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { idsOf, parseResponse, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { Database } from '../../src/database/database.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
 import { addStatistics, bucketOf, emptyHistogram, type StatisticsRow } from '../../src/store/queue-stats.js';
-import { callerForQueues, testCaller } from '../support/callers.js';
-import { byHand } from '../support/database-faults.js';
-import { eventually } from '../support/eventually.js';
-import { makeDeadBatch } from '../support/picture.js';
-import { freshName } from '../support/spool.js';
-import { idsOf, parseResponse, repeat, setUpReplica } from '../support/task-calls.js';
-import { backdateEnqueues } from '../support/waits.js';
+import { testCaller } from '../support/test-caller.js';
 
 const { spool, here } = setUpReplica();
 

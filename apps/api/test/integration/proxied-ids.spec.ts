@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { expect, it } from '@jest/globals';
+import { createTestDatabase } from '@spool/test-bed/support/spool.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { LivenessProbe } from '../../src/database/liveness.js';
-import { createTestDatabase } from '../support/spool.js';
 
 const headerBytes = 4;
 

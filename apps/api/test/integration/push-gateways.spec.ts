@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from '@jest/globals';
-import { byHand } from '../support/database-faults.js';
-import { eventually, until } from '../support/eventually.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { eventually, until } from '@spool/test-bed/support/eventually.js';
+import { loopbackAllowed } from '@spool/test-bed/support/push-receiver.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { hourMs, idsOf, repeat, TaskCalls, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { setUpPushes } from '../support/push-calls.js';
-import { loopbackAllowed } from '../support/push-receiver.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { hourMs, idsOf, repeat, TaskCalls, untilWaiting } from '../support/task-calls.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const here = new TaskCalls(spool.call);

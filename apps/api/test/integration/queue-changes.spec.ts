@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { TypeFilter } from '../../src/core/transaction/type-walks.js';
 import { EndWaiters } from '../../src/features/tasks/task-wait.service.js';
-import { until } from '../support/eventually.js';
-import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const { waitMs } = limits;

@@ -1,9 +1,15 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type LeasedTask, type Problem, queue as queueSchema } from '@spool/contracts';
-import { callerForQueues } from '../support/callers.js';
-import { holdOpen } from '../support/database-faults.js';
-import { freshName } from '../support/spool.js';
-import { noBackoff, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  noBackoff,
+  parseResponse,
+  repeat,
+  setUpReplicas,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits, pushResponses, recentErrors } from '@spool/contracts';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { commandLineOf } from '@spool/cli/test/support/command-line.js';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { hourMs, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
-import { callerForQueues } from '../support/callers.js';
-import { commandLineOf } from '../support/command-line.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { eventually } from '../support/eventually.js';
-import { loopbackAllowed, startReceiver } from '../support/push-receiver.js';
-import { freshName, setUpSibling, setUpSpool } from '../support/spool.js';
-import { hourMs, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const sibling = setUpSibling(spool);

@@ -1,15 +1,15 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { pino } from 'pino';
 import { z } from 'zod';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { readRows } from '@spool/test-bed/support/database-faults.js';
+import { idsOf } from '@spool/test-bed/support/task-calls.js';
 import { repair, repairReady } from '../../src/core/change/repair.js';
 import { errorKindOf } from '../../src/database/database-error.js';
 import { ReconcileThreads } from '../../src/features/threads/reconcile-threads.job.js';
 import { threadKeyOf } from '../../src/store/threads.js';
 import { Metrics } from '../../src/telemetry/metrics.js';
-import { setUpStore } from '../support/bare-store.js';
-import { expectConsistent } from '../support/consistency.js';
-import { readRows } from '../support/database-faults.js';
-import { idsOf } from '../support/task-calls.js';
 
 const store = setUpStore();
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { queueConfiguration } from '@spool/contracts';
 import type { z } from 'zod';
-import { callerForQueues } from '../support/callers.js';
-import { byHand } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
-import { makeDead, OperationCalls, setUpOperations } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, okOf, repeat } from '../support/task-calls.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead, OperationCalls, setUpOperations } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, idsOf, okOf, repeat } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, operations } = setUpOperations();
 

@@ -3,9 +3,9 @@ import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { ModulesContainer } from '@nestjs/core';
 import * as contracts from '@spool/contracts';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { JOBS } from '../../src/scheduler/job-scheduler.js';
-import { setUpSpool } from '../support/spool.js';
 
 const spool = setUpSpool();
 

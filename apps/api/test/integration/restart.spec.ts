@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
-import { byHand } from '../support/database-faults.js';
-import { sweepOnce } from '../support/eventually.js';
-import { makeDead, workOff } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { idsOf, noBackoff, okOf, setUpReplicas, TaskCalls } from '../support/task-calls.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { makeDead, workOff } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { idsOf, noBackoff, okOf, setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -7,6 +7,13 @@ import {
   scheduleConfiguration,
 } from '@spool/contracts';
 import { pino } from 'pino';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { stopJobs } from '@spool/test-bed/support/replicas.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { hourMs, parseResponse, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
@@ -16,14 +23,7 @@ import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js'
 import { findQueue } from '../../src/store/queues.js';
 import type { TransactionPurpose } from '../../src/telemetry/transaction-kinds.js';
 import { readClock } from '../../src/store/sql.js';
-import { setUpStore } from '../support/bare-store.js';
-import { callerForQueues } from '../support/callers.js';
-import { expectConsistent } from '../support/consistency.js';
-import { byHand, countRows, readRows } from '../support/database-faults.js';
-import { stopJobs } from '../support/replicas.js';
 import { eachMinute, makeDue, minuteMs, ScheduleCalls } from '../support/schedule-calls.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { hourMs, parseResponse, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const store = setUpStore();

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { expect, it } from '@jest/globals';
+import { readRows } from '@spool/test-bed/support/database-faults.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { serverTypeOf } from '../../src/database/data-source.js';
 import { groupBy } from '../../src/shared/collections.js';
-import { readRows } from '../support/database-faults.js';
-import { setUpSpool } from '../support/spool.js';
 
 const spool = setUpSpool();
 const file = new URL('../../schema.sql', import.meta.url);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
+import { createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';
 import { withDatabase } from '../../src/database/database.js';
 import { underMigrationLock, whenDatabaseWorks } from '../../src/database/prepare-database.js';
 import { MigrationLock } from '../../src/database/server/schema.js';
 import { type Rewrite, throughRewritingProxy } from '../support/rewriting-proxy.js';
-import { createTestDatabase, forAllTests } from '../support/spool.js';
 
 const untouched = forAllTests(createTestDatabase, (created) => created.drop());
 const database = forAllTests(createTestDatabase, (created) => created.drop());

@@ -2,19 +2,19 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { OperationCalls } from '../support/operation-calls.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { limits, type Problem } from '@spool/contracts';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { type Connection, createConnection } from 'mysql2/promise';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { runProgram } from '@spool/test-bed/support/replicas.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
 import { Database } from '../../src/database/database.js';
-import { expectConsistent } from '../support/consistency.js';
-import { runProgram } from '../support/replicas.js';
-import { freshName } from '../support/spool.js';
-import { TaskCalls } from '../support/task-calls.js';
 
 /** MariaDB applies its `init_connect` to this account, and neither server lets it write while it is read-only. */
 const account = { user: 'plain', password: 'plain-password' };

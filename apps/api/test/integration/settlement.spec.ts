@@ -1,8 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';
 import * as fc from 'fast-check';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, leasesOf, noBackoff, setUpReplica, type TaskLease } from '../support/task-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  hourMs,
+  idsOf,
+  leasesOf,
+  noBackoff,
+  setUpReplica,
+  type TaskLease,
+} from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import { auditEntry, forecast, join as joinSchema, limits, pageOf, routes } from '@spool/contracts';
-import { byHand } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
-import { makeDead, OperationCalls, type OperationInput } from '../support/operation-calls.js';
-import { expectConsistent } from '../support/consistency.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { hourMs, idsOf, parseResponse, repeat, TaskCalls } from '../support/task-calls.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead, OperationCalls, type OperationInput } from '@spool/test-bed/support/operation-calls.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { hourMs, idsOf, parseResponse, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const here = new TaskCalls(spool.call);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { LeasedTask } from '@spool/contracts';
-import { expireLeases } from '../support/eventually.js';
-import { workOff } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { idsOf, noBackoff, okOf, setUpReplicas } from '../support/task-calls.js';
+import { expireLeases } from '@spool/test-bed/support/eventually.js';
+import { workOff } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { idsOf, noBackoff, okOf, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

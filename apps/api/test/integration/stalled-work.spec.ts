@@ -1,16 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Cause, cause, type HealthProblemKind } from '@spool/contracts';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../src/database/database.js';
 import { leaseBoundsOf } from '../../src/features/monitoring/lease-problems.js';
 import { WaitingWalk } from '../../src/store/overdue-members.js';
 import { readProblemFacts } from '../../src/store/problem-facts.js';
-import { testCaller } from '../support/callers.js';
-import { byHand } from '../support/database-faults.js';
-import { until } from '../support/eventually.js';
+import { testCaller } from '../support/test-caller.js';
 import { problemReadsOf } from '../support/problem-reads.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, repeat, setUpReplica } from '../support/task-calls.js';
-import { backdateEnqueues } from '../support/waits.js';
 
 const { spool, here } = setUpReplica();
 const { alertsOf, problemsOf, service } = problemReadsOf(spool);

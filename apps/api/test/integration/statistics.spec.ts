@@ -8,17 +8,17 @@ import {
   type StatisticsPoint,
 } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
 import { addStatistics, emptyHistogram, QueueStats } from '../../src/store/queue-stats.js';
 import { findQueue } from '../../src/store/queues.js';
 import { readClock } from '../../src/store/sql.js';
-import { callerForQueues } from '../support/callers.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, parseResponse, repeat, setUpReplicas } from '../support/task-calls.js';
-import { backdateEnqueues } from '../support/waits.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 

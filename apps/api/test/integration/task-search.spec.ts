@@ -10,6 +10,13 @@ import {
   taskSummary,
 } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
+import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { callerForQueues, makeOperator, signInAdmin, signInNew } from '@spool/test-bed/support/callers.js';
+import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { fillTasks } from '@spool/test-bed/support/filled-tables.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { idsOf, invalidAt, refusedEnqueues, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import {
   type DeadTaskPosition,
   type FoundDeadTasks,
@@ -17,14 +24,7 @@ import {
 } from '../../src/store/dead-task-search.js';
 import { searchTasks, type TaskSelection } from '../../src/store/task-search.js';
 import { findTagged } from '../../src/store/task-tags.js';
-import { setUpStore } from '../support/bare-store.js';
-import { callerForQueues, makeOperator, signInAdmin, signInNew } from '../support/callers.js';
-import { byHand, readRows } from '../support/database-faults.js';
-import { sweepOnce, until } from '../support/eventually.js';
-import { fillTasks } from '../support/filled-tables.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
-import { freshName, setUpSpool } from '../support/spool.js';
-import { idsOf, invalidAt, refusedEnqueues, repeat, TaskCalls } from '../support/task-calls.js';
 
 const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);

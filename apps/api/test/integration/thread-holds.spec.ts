@@ -7,15 +7,22 @@ import {
   type Page,
   type ThreadRun,
 } from '@spool/contracts';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  hourMs,
+  idsOf,
+  parseResponse,
+  repeat,
+  setUpReplicas,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 import { repair } from '../../src/core/change/repair.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads.js';
-import { callerForQueues } from '../support/callers.js';
-import { byHand } from '../support/database-faults.js';
-import { lapseAtOnce, sweepOnce, until } from '../support/eventually.js';
-import { OperationCalls } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, idsOf, parseResponse, repeat, setUpReplicas, TaskCalls } from '../support/task-calls.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

@@ -9,11 +9,9 @@ import {
   threadSummary,
   worker,
 } from '@spool/contracts';
-import { findQueue } from '../../src/store/queues.js';
-import { latestRun, readReach } from '../../src/store/thread-runs.js';
-import { callerForQueues } from '../support/callers.js';
-import { OperationCalls } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
 import {
   enqueueMany,
   idsOf,
@@ -23,7 +21,9 @@ import {
   repeat,
   setUpReplica,
   TaskCalls,
-} from '../support/task-calls.js';
+} from '@spool/test-bed/support/task-calls.js';
+import { findQueue } from '../../src/store/queues.js';
+import { latestRun, readReach } from '../../src/store/thread-runs.js';
 
 const { spool, here } = setUpReplica();
 

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Replica, startReplica } from '@spool/test-bed/replica.js';
-import { byHand, countStatements, readRows } from '../support/database-faults.js';
-import { eventually } from '../support/eventually.js';
-import { makeDead } from '../support/operation-calls.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, okOf, setUpReplica, TaskCalls } from '../support/task-calls.js';
+import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, okOf, setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import type { EntitySubscriberInterface } from 'typeorm';
+import { countRows, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { startFaultyReplica } from '@spool/test-bed/support/replicas.js';
+import { forAllTests } from '@spool/test-bed/support/spool.js';
+import { setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { SilenceRecord } from '../../src/store/alert-silences.js';
 import { insertDeploy } from '../../src/store/deploys.js';
 import { connectDataSource } from '../../src/database/data-source.js';
-import { countRows, holdOpen } from '../support/database-faults.js';
-import { startFaultyReplica } from '../support/replicas.js';
-import { forAllTests } from '../support/spool.js';
-import { setUpReplica, TaskCalls } from '../support/task-calls.js';
 
 const { spool } = setUpReplica();
 

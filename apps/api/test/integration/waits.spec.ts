@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
+import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
-import { byHand, countRows, readRows } from '../support/database-faults.js';
 import { problemReadsOf } from '../support/problem-reads.js';
-import { freshName } from '../support/spool.js';
-import { hourMs, repeat, setUpReplica } from '../support/task-calls.js';
-import { backdateEnqueues } from '../support/waits.js';
 
 const { spool, here } = setUpReplica();
 const { problemsOf } = problemReadsOf(spool);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import type { QueryRunner } from 'typeorm';
+import { runProgram } from '@spool/test-bed/support/replicas.js';
+import { createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { createBaseline } from '../../src/database/migrations/oceanbase-baseline.js';
 import { migrateDown, migrateUp } from '../../src/database/prepare-database.js';
 import { readSchema } from '../../src/database/server/schema.js';
-import { runProgram } from '../support/replicas.js';
-import { createTestDatabase, forAllTests } from '../support/spool.js';
 
 class AddLater9999999999999 {
   readonly name = 'AddLater9999999999999';

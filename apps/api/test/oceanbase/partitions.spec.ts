@@ -1,10 +1,10 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
+import { readRows } from '@spool/test-bed/support/database-faults.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
-import { readRows } from '../support/database-faults.js';
-import { freshName } from '../support/spool.js';
-import { repeat, setUpReplica } from '../support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 

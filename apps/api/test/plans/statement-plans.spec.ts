@@ -1,10 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { BareStore } from '@spool/test-bed/support/bare-store.js';
+import { fillTables } from '@spool/test-bed/support/filled-tables.js';
 import { threadKeyOf } from '../../src/store/threads.js';
-import { BareStore } from '../support/bare-store.js';
-import { fillTables } from '../support/filled-tables.js';
-import '../support/spool.js';
+import '@spool/test-bed/support/spool.js';
 import { countRowsLookedAt, explain, readPlan } from '../support/query-plan.js';
-import { readRecordedStatements, type RecordedStatement } from '../support/statement-recorder.js';
+import {
+  readRecordedStatements,
+  type RecordedStatement,
+} from '@spool/test-bed/support/statement-recorder.js';
 
 const few = 3;
 const many = 20_000;

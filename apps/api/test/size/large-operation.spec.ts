@@ -1,10 +1,10 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
-import { expectConsistent } from '../support/consistency.js';
-import { fillDlq, howMany } from '../support/filled-tables.js';
-import { OperationCalls } from '../support/operation-calls.js';
-import { setUpSpool } from '../support/spool.js';
-import { CallTimes, flatLimitMs, TaskCalls } from '../support/task-calls.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { fillDlq, howMany } from '@spool/test-bed/support/filled-tables.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { CallTimes, flatLimitMs, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 jest.setTimeout(900_000);
 

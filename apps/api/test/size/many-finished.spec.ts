@@ -1,13 +1,13 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
+import { fillDead, fillFinished, howMany } from '@spool/test-bed/support/filled-tables.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { CallTimes, drainTiming, enqueueMany, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/queue-stats.js';
 import { listQueues } from '../../src/store/queues.js';
-import { callerForQueues } from '../support/callers.js';
-import { fillDead, fillFinished, howMany } from '../support/filled-tables.js';
-import { OperationCalls } from '../support/operation-calls.js';
-import { setUpSpool } from '../support/spool.js';
-import { CallTimes, drainTiming, enqueueMany, TaskCalls } from '../support/task-calls.js';
 
 jest.setTimeout(1_800_000);
 

@@ -1,7 +1,13 @@
 import { expect, it, jest } from '@jest/globals';
-import { howMany } from '../support/filled-tables.js';
-import { setUpSpool } from '../support/spool.js';
-import { CallTimes, drainTiming, enqueueMany, flatLimitMs, TaskCalls } from '../support/task-calls.js';
+import { howMany } from '@spool/test-bed/support/filled-tables.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import {
+  CallTimes,
+  drainTiming,
+  enqueueMany,
+  flatLimitMs,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 
 jest.setTimeout(900_000);
 

@@ -1,9 +1,15 @@
 import { beforeAll, expect, it, jest } from '@jest/globals';
 import { type Connection, createConnection } from 'mysql2/promise';
-import { eventually } from '../support/eventually.js';
-import { howMany } from '../support/filled-tables.js';
-import { setUpSpool } from '../support/spool.js';
-import { CallTimes, drainTiming, enqueueMany, flatLimitMs, TaskCalls } from '../support/task-calls.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { howMany } from '@spool/test-bed/support/filled-tables.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import {
+  CallTimes,
+  drainTiming,
+  enqueueMany,
+  flatLimitMs,
+  TaskCalls,
+} from '@spool/test-bed/support/task-calls.js';
 
 jest.setTimeout(1_200_000);
 

@@ -4,9 +4,9 @@ import { connect, Socket } from 'node:net';
 import { problem } from '@spool/contracts';
 import type { ApiResponse, Call, ExtraHeaders } from '@spool/test-bed/caller.js';
 import type { z } from 'zod';
+import type { TestSpool } from '@spool/test-bed/support/spool.js';
 import { validate } from '../../src/http/serves.js';
 import { SpoolError } from '../../src/shared/spool-error.js';
-import type { TestSpool } from './spool.js';
 
 /** One request, valid or not. */
 export interface FuzzedRequest {

@@ -1,8 +1,8 @@
 import type { Call } from '@spool/test-bed/caller.js';
+import { workOff } from '@spool/test-bed/support/operation-calls.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { leasesOf, TaskCalls, type TaskLease } from '@spool/test-bed/support/task-calls.js';
 import type { Database } from '../../src/database/database.js';
-import { workOff } from './operation-calls.js';
-import { freshName } from './spool.js';
-import { leasesOf, TaskCalls, type TaskLease } from './task-calls.js';
 
 /** A replica for an operation. */
 export interface Via {

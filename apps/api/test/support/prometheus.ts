@@ -9,7 +9,7 @@ import type { Call } from '@spool/test-bed/caller.js';
 import { findProgram } from '@spool/test-bed/machine.js';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { z } from 'zod';
-import { until } from './eventually.js';
+import { until } from '@spool/test-bed/support/eventually.js';
 
 const packages = ['prometheus'];
 

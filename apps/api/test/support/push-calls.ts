@@ -1,9 +1,9 @@
 import { afterEach } from '@jest/globals';
-import { expectNoRepairs } from './consistency.js';
-import { eventually } from './eventually.js';
-import { startReceiver } from './push-receiver.js';
-import type { TestSpool } from './spool.js';
-import { noBackoff, TaskCalls } from './task-calls.js';
+import { expectNoRepairs } from '@spool/test-bed/support/consistency.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import type { TestSpool } from '@spool/test-bed/support/spool.js';
+import { noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 /** Makes queues that push to receivers of their own. Both end with each test, as does whatever is added to `cleanUps`. */
 export const setUpPushes = (spool: TestSpool) => {

@@ -1,12 +1,17 @@
 import { SpoolClient } from '@spool/client';
 import { hiddenValue, type OwnSession, type Route, routes } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
-import { callerForQueues, makeOperator, operatorPassword, signInNew } from './callers.js';
-import { everyQueueSetting } from './every-setting.js';
-import { makeDead, OperationCalls } from './operation-calls.js';
-import { startReceiver } from './push-receiver.js';
-import { freshName, type TestSpool } from './spool.js';
-import { repeat, TaskCalls } from './task-calls.js';
+import {
+  callerForQueues,
+  makeOperator,
+  operatorPassword,
+  signInNew,
+} from '@spool/test-bed/support/callers.js';
+import { everyQueueSetting } from '@spool/test-bed/support/every-setting.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import { freshName, type TestSpool } from '@spool/test-bed/support/spool.js';
+import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 /** A valid request, which a test changes. */
 interface SampleRequest {

@@ -8,9 +8,9 @@ import {
 } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { z } from 'zod';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { parseResponse } from '@spool/test-bed/support/task-calls.js';
 import type { Database } from '../../src/database/database.js';
-import { freshName } from './spool.js';
-import { parseResponse } from './task-calls.js';
 
 export const minuteMs = 60_000;
 

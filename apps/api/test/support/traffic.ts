@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { SpoolClient, Worker, type WorkerTask } from '@spool/client';
 import type { LeasedTask } from '@spool/contracts';
-import { SingleFileLedger } from './consistency.js';
-import { until } from './eventually.js';
-import type { TaskCalls } from './task-calls.js';
+import { SingleFileLedger } from '@spool/test-bed/support/consistency.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import type { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 const batchSize = 20;
 const crowdThreads = 40;

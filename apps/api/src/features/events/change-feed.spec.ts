@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { testCaller } from '../../../test/support/callers.js';
+import { testCaller } from '../../../test/support/test-caller.js';
 import type { ChangeSnapshot, PartVersion } from '../../store/changes.js';
 import {
   ChangeFeed,

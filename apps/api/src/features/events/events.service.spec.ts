@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
-import { testCaller } from '../../../test/support/callers.js';
+import { testCaller } from '../../../test/support/test-caller.js';
 import type { Caller } from '../../shared/caller.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { type Changes, noChanges } from './change-feed.js';

@@ -1,0 +1,32 @@
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import {
+  everyQueueSetting,
+  everyScheduleSetting,
+  pushEnvironment,
+} from '@spool/test-bed/support/every-setting.js';
+import { setUpConsole, toast } from './support/console.js';
+import { expectShown } from './support/page-checks.js';
+
+const stage = setUpConsole(undefined, pushEnvironment);
+
+beforeAll(() => stage.client.queues.put('parked'));
+
+const save = async (list: string, name: string): Promise<void> => {
+  const page = await stage.open(`/${list}/${name}?edit=yes`);
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expectShown(toast(page, `Changed ${name}`));
+};
+
+describe('Saving the form keeps every setting', () => {
+  it('of a queue', async () => {
+    await stage.client.queues.put('orders', everyQueueSetting);
+    await save('queues', 'orders');
+    expect(await stage.client.queues.get('orders')).toMatchObject({ ...everyQueueSetting, version: 2 });
+  });
+
+  it('of a schedule', async () => {
+    await stage.client.schedules.put('nightly', everyScheduleSetting);
+    await save('schedules', 'nightly');
+    expect(await stage.client.schedules.get('nightly')).toMatchObject(everyScheduleSetting);
+  });
+});

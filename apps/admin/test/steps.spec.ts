@@ -1,0 +1,159 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { rowsOf, setUpConsole, toast } from './support/console.js';
+import { expectCount, expectRowCount, expectShown, expectSoundPage } from './support/page-checks.js';
+
+const stage = setUpConsole();
+const tasks = new TaskCalls(stage.spool.call);
+
+const fact = (page: Page, name: string) =>
+  page.locator('.facts > div', { has: page.locator('dt').getByText(name, { exact: true }) }).locator('dd');
+
+describe('follow-ups', () => {
+  it('are linked from their origin, folded when they are many, and link back', async () => {
+    const queue = await tasks.makeQueue();
+    await tasks.enqueue(queue);
+    const { id, leaseToken } = await tasks.takeOne(queue);
+    const followUps = repeat(12, { payload: null });
+    const { followUpIds = [] } = await stage.client.tasks.complete(id, { leaseToken, followUps });
+
+    const page = await stage.open(`/tasks/${id}`);
+    const links = fact(page, 'Follow-ups').getByRole('link');
+    await expectCount(links, 10);
+    await page.getByRole('button', { name: 'Show all 12' }).click();
+    await links.nth(11).click();
+    await expectShown(page.getByRole('heading', { name: `Task ${followUpIds[11]}`, exact: true }));
+    await fact(page, 'Follows from').getByRole('link').click();
+    await expectShown(page.getByRole('heading', { name: `Task ${id}`, exact: true }));
+  });
+});
+
+describe('joins', () => {
+  const markup = '<img src="/x" onerror="window.ran=1">';
+
+  /** A join of three tasks: one has completed, one is dead and one runs. */
+  const makeJoin = async () => {
+    const queue = await tasks.makeQueue({ maxAttempts: 1 });
+    const { join } = await stage.client.tasks.enqueueJoin(queue, repeat(3, { payload: null }), {
+      name: markup,
+      task: { type: markup, payload: null },
+      waitForDead: true,
+    });
+    await tasks.complete([await tasks.takeOne(queue)]);
+    const dead = await tasks.takeOne(queue);
+    await tasks.fail([dead]);
+    const running = await tasks.takeOne(queue, { keepaliveTimeoutMs: 600_000 });
+    await tasks.enqueue(queue, { delayMs: 3_600_000 });
+    return { id: join.id, queue, dead, running };
+  };
+
+  it('are listed with their progress, and lead to the tasks that they wait for', async () => {
+    const { id, queue, dead } = await makeJoin();
+    const page = await stage.load(`/joins?queue=${queue}`);
+    await expectSoundPage(page, 'onerror=');
+    await expectShown(rowsOf(page, 'Joins').getByText('Progress: 1 completed, 1 dead, 1 live'));
+    await rowsOf(page, 'Joins').getByRole('link', { name: id, exact: true }).click();
+    await expectShown(fact(page, 'Name').getByText(markup));
+    expect(await page.locator('img[src="/x"]').count()).toBe(0);
+
+    await fact(page, 'Find live tasks').getByRole('link', { name: 'running' }).click();
+    await expectRowCount(page, 'Tasks', 1);
+    await page.goBack();
+    await page.getByRole('link', { name: 'All tasks of this join' }).click();
+    await expectRowCount(page, 'Tasks', 3);
+    // A bulk change has no filter by join, and would take the tasks of others.
+    await expectShown(page.getByRole('button', { name: 'Change all', disabled: true }));
+    await page.goBack();
+    await page.getByRole('link', { name: '1 dead task' }).click();
+    await expectRowCount(page, 'Tasks', 1);
+    await rowsOf(page, 'Tasks').getByRole('link', { name: dead.id, exact: true }).click();
+    await fact(page, 'Join').getByRole('link').click();
+    await expectShown(page.getByRole('heading', { name: `Join ${id}` }));
+  });
+
+  it('are reached from their problem, and show the final task when they close', async () => {
+    const { id, queue, dead, running } = await makeJoin();
+    await tasks.complete([running]);
+    const page = await stage.open(`/queues/${queue}`);
+    await page.getByRole('region', { name: 'Problems' }).locator(`a[href="/joins/${id}"]`).click();
+    await expectShown(page.getByText('Only dead tasks keep this join open.'));
+
+    await stage.client.tasks.delete(dead.id);
+    await fact(page, 'Task').getByRole('link').click();
+    await expectShown(fact(page, 'Final task of join').getByRole('link', { name: id }));
+  });
+
+  it('are deleted while they are open', async () => {
+    const { id, queue } = await makeJoin();
+    const page = await stage.load(`/joins/${id}`);
+    await expectSoundPage(page, 'The final task waits for 1 live task, and for its dead tasks.');
+    await page.getByRole('button', { name: 'Delete' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete join' }).click();
+    await expectShown(toast(page, `Deleted join ${id}`));
+    await expectShown(page.getByRole('heading', { name: 'Joins' }));
+    expect((await stage.client.joins.list({ queue })).items).toEqual([]);
+  });
+});
+
+describe('expiry', () => {
+  it('is set in the form of a queue, and kept by a later change', async () => {
+    const queue = await tasks.makeQueue();
+    const page = await stage.open(`/queues/${queue}?edit=yes`);
+    const panel = page.getByRole('complementary');
+    await panel.getByText('Expiry', { exact: true }).click();
+    await panel.getByLabel('Time to live').fill('5 min');
+    await panel.getByLabel('An expired task').selectOption('cancel');
+    await panel.getByRole('button', { name: 'Save' }).click();
+    await expectShown(fact(page, 'Time to live').getByText('5 min'));
+
+    await stage.open(`/queues/${queue}?edit=yes`);
+    await panel.getByLabel('Attempts', { exact: true }).fill('2');
+    await panel.getByRole('button', { name: 'Save' }).click();
+    await expectShown(toast(page, `Changed ${queue}`));
+    expect(await stage.client.queues.get(queue)).toMatchObject({
+      maxAttempts: 2,
+      ttlMs: 300_000,
+      onExpiry: 'cancel',
+    });
+  });
+
+  it('is given to a new task in one of two forms', async () => {
+    const page = await stage.open(`/queues/${await tasks.makeQueue()}?enqueue=yes`);
+    const panel = page.getByRole('complementary');
+    const enqueue = () => panel.getByRole('button', { name: 'Enqueue', exact: true }).click();
+    await panel.getByLabel('Time to live').fill('1 h');
+    await panel.getByLabel('Expires at').fill('2999-01-02T03:04:05');
+    await enqueue();
+    await expectShown(panel.getByText('not both'));
+    await panel.getByLabel('Time to live').fill('');
+    await enqueue();
+    await toast(page, 'Enqueued task').getByRole('link').click();
+    await expectShown(fact(page, 'Expiry').getByText('2999-01-02 03:04:05'));
+  });
+
+  it('is kept by the form of a schedule', async () => {
+    const task = { payload: null, ttlMs: 90_000 };
+    await stage.client.schedules.put('prices', {
+      queue: await tasks.makeQueue(),
+      task,
+      specs: [{ cron: '@yearly' }],
+    });
+    const page = await stage.open('/schedules/prices?edit=yes');
+    await page.getByRole('complementary').getByLabel('Type', { exact: true }).fill('update');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(toast(page, 'Changed prices'));
+    expect((await stage.client.schedules.get('prices')).task).toMatchObject({ ...task, type: 'update' });
+  });
+
+  it('is the error of a task that expired after a failed attempt', async () => {
+    const queue = await tasks.makeQueue();
+    const [held, { id }] = await Promise.all([
+      tasks.takeOne(queue, { waitMs: 20_000 }),
+      tasks.enqueue(queue, { ttlMs: 3_000 }),
+    ]);
+    await tasks.fail([held], { error: { message: 'Busy.' }, retryAfterMs: 3_600_000 });
+    const page = await stage.open(`/tasks/${id}`);
+    await expectShown(page.getByRole('tabpanel').getByText('EXPIRED').first());
+  });
+});

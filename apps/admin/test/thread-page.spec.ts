@@ -1,0 +1,218 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import {
+  enqueue,
+  makeBusyThread,
+  makeDeadTask,
+  takeOne,
+  type BusyThread,
+} from '@spool/test-bed/support/picture.js';
+import { chooseAction, rowsOf, rowWith, setUpConsole, takePicture, toast } from './support/console.js';
+import {
+  expectCount,
+  expectGone,
+  expectNoBarrier,
+  expectParameter,
+  expectShown,
+  expectSoundPage,
+  expectSteadyPage,
+  picturesOf,
+} from './support/page-checks.js';
+
+let story: BusyThread;
+
+const stage = setUpConsole(async ({ client }) => {
+  story = await makeBusyThread(client, { queue: 'accounts', threadId: 'account-7' });
+});
+
+const part = (page: Page, name: string) => page.getByRole('region', { name });
+const pathOf = (threadId: string): string => `/threads/line?threadId=${encodeURIComponent(threadId)}`;
+
+describe('a thread', () => {
+  it('shows the running task, the reason for the head and the next step, without barriers', async () => {
+    const page = await stage.open(pathOf(story.threadId));
+    const [head = '', second = ''] = story.waitingIds;
+
+    await expectShown(part(page, 'Now').getByText('worker-7'));
+    await expectShown(part(page, 'Now').getByRole('link', { name: story.runningId }));
+    await expectShown(part(page, 'Head').getByText(`Task ${head} is next.`));
+    expect(await part(page, 'Head').getByText('comes before').isVisible()).toBe(false);
+    await part(page, 'Head').getByText('Why this task?').click();
+    const why = await part(page, 'Head').getByText('comes before').innerText();
+    expect(why).toMatch(
+      new RegExp(
+        `^\\d\\d:\\d\\d:\\d\\d\\.\\d{3}, id ${head} comes before .*, id ${second}: (same time, smaller id|earlier time)\\.$`,
+      ),
+    );
+    await expectShown(
+      part(page, 'Next').getByText(`When task ${story.runningId} finishes, task ${head} runs at once.`),
+    );
+    await expectShown(part(page, 'Next').getByText('If it fails, its attempt 2 of 5 is due at about'));
+    await expectSoundPage(page, 'overlap.', picturesOf('thread'));
+  });
+
+  it('R9: lists the dead tasks at the position of a restart', async () => {
+    const page = await stage.open(pathOf(story.threadId));
+    const tasks = page.getByRole('table', { name: 'Tasks of the thread' });
+    await expectShown(rowWith(page, 'Tasks of the thread', story.deadId));
+
+    const order = [story.runningId, ...story.waitingIds, story.deadId, story.futureId];
+    const cells = tasks.getByRole('row').locator('.cell:nth-child(2)');
+    await expectCount(cells, order.length + 1);
+
+    expect((await cells.allInnerTexts()).slice(1)).toEqual(order);
+    await expectShown(rowWith(page, 'Tasks of the thread', story.futureId).getByText(/^in 5\d min$/));
+  });
+
+  it('R1: shows the runs on a timeline, on which no two overlap, and is used with the keyboard', async () => {
+    const page = await stage.open(pathOf(story.threadId));
+    const history = part(page, 'History');
+    await expectShown(history.getByText(`No two of these ${story.pastIds.length + 2} runs overlap.`));
+    const runs = history.getByRole('link', { name: /^Task \d+, attempt/ });
+    await expectCount(runs, story.pastIds.length + 2);
+
+    await runs.last().focus();
+    await page.keyboard.press('Home');
+    await expectShown(history.getByText(`Task ${story.pastIds[0] ?? ''}, attempt 1, completed on worker-1`));
+    for (const _step of [1, 2, 3]) await page.keyboard.press('ArrowRight');
+    await expectShown(history.getByText('The account service answered 503'));
+    await page.keyboard.press('+');
+    await expectParameter(page, 'runs', /^\d+-\d+$/);
+    await page.reload();
+    await history.getByRole('button', { name: 'All' }).click();
+    await expectParameter(page, 'runs', null);
+    await runs.first().focus();
+    await page.keyboard.press('Enter');
+
+    await expectShown(page.getByRole('heading', { name: /^Task \d+/ }));
+  });
+
+  it('lists the outcomes of its tasks in every queue that shares it, when it has no members', async () => {
+    const { client } = stage;
+    for (const queue of ['ended', 'ended-too']) await client.queues.put(queue, {});
+    await client.queues.put('ended-apart', { threadScope: 'queue' });
+    const task = { payload: 1, threadId: 'ended*' };
+    await enqueue(client, 'ended', task);
+    const { id, leaseToken } = await takeOne(client, 'ended');
+    await client.tasks.complete(id, { leaseToken });
+    const dead = await makeDeadTask(client, 'ended-too', task, { message: 'Card declined' });
+    await makeDeadTask(client, 'ended-apart', task, { message: 'Of another thread' });
+    await makeDeadTask(
+      client,
+      'ended',
+      { payload: 1, threadId: 'ended-2' },
+      { message: 'Of another thread' },
+    );
+
+    const page = await stage.open(`${pathOf('ended*')}&queue=ended`);
+
+    const table = 'Finished tasks of the thread';
+    await expectShown(rowWith(page, table, id).getByText('completed'));
+    await expectShown(rowWith(page, table, dead).getByText('Card declined'));
+    expect(await rowsOf(page, table).count()).toBe(2);
+    await expectShown(part(page, 'History').getByText(`Task ${dead}, attempt 1`));
+  });
+
+  it('is found by its prefix and opened from the list', async () => {
+    const page = await stage.open('/threads?prefix=account-');
+    await rowWith(page, 'Threads', story.threadId).click();
+
+    await expectShown(page.getByRole('heading', { name: `Thread ${story.threadId}` }));
+  });
+});
+
+describe('a ledger whose task died', () => {
+  it('is found from the Overview, restarted in front after a forecast, held and released', async () => {
+    const { client } = stage;
+    await client.queues.put('ledger', { onDeath: 'hold' });
+    const dead = await makeDeadTask(
+      client,
+      'ledger',
+      { payload: 1, type: 'deposit', threadId: 'ledger-7' },
+      { type: 'HTTP_503', message: 'The bank answered 503' },
+    );
+    const next = await enqueue(client, 'ledger', { payload: 2, type: 'withdraw', threadId: 'ledger-7' });
+    const page = await stage.open('/');
+    const dialog = page.getByRole('dialog');
+    const confirm = async (name: string) => {
+      await dialog.getByRole('button', { name }).click();
+      await expectGone(dialog);
+    };
+    await page.getByRole('link', { name: 'ledger has 1 held thread' }).click();
+    const held = rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`);
+    await expectShown(held);
+    await expectSteadyPage(page);
+    await held.getByRole('link').click();
+    await expectShown(rowWith(page, 'Tasks of the thread', next));
+    await expectNoBarrier(page);
+    await page.emulateMedia({ colorScheme: 'light' });
+    await part(page, 'Hold').getByRole('button', { name: 'Restart in front' }).click();
+    await expectShown(dialog.getByText(`Afterwards it runs tasks ${dead}, ${next}.`));
+    await expectShown(dialog.getByText(`Now thread ledger-7 is held, and task ${next} waits.`));
+    await takePicture(page, 'console-held-thread');
+    await confirm('Restart in front');
+    await expectShown(part(page, 'Head').getByText('no task overtakes it'));
+
+    await page.getByRole('button', { name: 'Hold', exact: true }).click();
+    await dialog.getByLabel('Reason').fill('audit');
+    await dialog.getByLabel('Until').pressSequentially('12');
+    await expectShown(dialog.getByText('Complete the date and the time'));
+    expect(await dialog.getByRole('button', { name: 'Hold thread' }).isDisabled()).toBe(true);
+    for (const key of ['Shift+Tab', 'Backspace']) await page.keyboard.press(key);
+    await confirm('Hold thread');
+    await part(page, 'Hold').getByRole('button', { name: 'Release' }).click();
+    await confirm('Release');
+
+    await stage.open('/queues/ledger');
+    await chooseAction(page, 'What runs next');
+    await expectShown(dialog.getByText(`${next} withdraw of ledger-7 is behind another task of its thread`));
+  });
+});
+
+describe('a thread that a death holds', () => {
+  it('R23: runs its dead task first, with an edited payload', async () => {
+    const { client } = stage;
+    await client.queues.put('mended', { onDeath: 'hold' });
+    await makeDeadTask(client, 'mended', { payload: 'wrong', threadId: 'mended' }, { message: 'No' });
+    const next = await enqueue(client, 'mended', { payload: 2, threadId: 'mended' });
+    const page = await stage.open(pathOf('mended'));
+    await expectShown(part(page, 'Head').getByText(`Task ${next} waits until the hold ends.`));
+
+    await part(page, 'Hold').getByRole('button', { name: 'Edit and restart' }).click();
+    await page.getByRole('dialog').getByRole('textbox', { name: 'Payload' }).fill('"right"');
+    await page.getByRole('button', { name: 'Restart with this payload' }).click();
+
+    await expectGone(part(page, 'Hold'));
+    expect(await takeOne(client, 'mended')).toMatchObject({ payload: 'right' });
+  });
+});
+
+describe('a task that is held', () => {
+  it('is taken back from its worker after a preview of what runs next', async () => {
+    const { client } = stage;
+    await client.queues.put('stuck', { keepaliveTimeoutMs: 3_600_000, backoff: { initialMs: 3_600_000 } });
+    const first = await enqueue(client, 'stuck', { payload: 1, threadId: 'customer-42' });
+    const second = await enqueue(client, 'stuck', { payload: 2, threadId: 'customer-42' });
+    const { leaseToken } = await takeOne(client, 'stuck', 'worker-stuck');
+    const page = await stage.open('/threads/line?threadId=customer-42');
+    await expectShown(page.getByRole('region', { name: 'Now' }).getByText('last heard'));
+
+    await page.getByRole('button', { name: 'Take back' }).click();
+    const dialog = page.getByRole('dialog', { name: `Take task ${first} back?` });
+    await expectShown(dialog.getByText(`${second} runs next in the thread.`));
+    await expectShown(dialog.getByText('overtakes this task'));
+    await dialog.getByText('does not count').click();
+    await expectShown(dialog.getByText('The task may be dequeued again at once, as attempt 1.'));
+    await dialog.getByText('counts as a failed attempt').click();
+    await expectShown(dialog.getByText(`${second} runs next in the thread.`));
+    await dialog.getByLabel('Reason').fill('it hangs');
+    await dialog.getByRole('button', { name: 'Take back' }).click();
+
+    await expectShown(toast(page, `Took task ${first} back`));
+    await expectGone(page.getByRole('region', { name: 'Now' }).getByText('worker-stuck'));
+    await expectShown(page.locator('main:focus-within'));
+    expect((await client.tasks.get(first)).history).toMatchObject([{ error: { type: 'TAKEN_BACK' } }]);
+    await expect(client.tasks.complete(first, { leaseToken })).rejects.toMatchObject({ code: 'lease_lost' });
+    expect((await takeOne(client, 'stuck')).id).toBe(second);
+  });
+});

@@ -1,0 +1,42 @@
+import { describe, expect, it } from '@jest/globals';
+import { createConnection, type RowDataPacket } from 'mysql2/promise';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { createTestDatabase, forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { createApplication } from '../../src/create-application.js';
+
+const spool = setUpSpool();
+const database = forAllTests(createTestDatabase, (created) => created.drop());
+const observer = forAllTests(
+  () => createConnection(database().url),
+  (connection) => connection.end(),
+);
+
+const start = (port: number) => createApplication({ ...spool.config, databaseUrl: database().url, port });
+
+const countConnections = async (): Promise<number> => {
+  const others =
+    'SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID()';
+  return (await observer().query<RowDataPacket[]>(others))[0].length;
+};
+
+/** The server lists a closed connection for a moment. One that is left open would stay for ten seconds. */
+const expectNoConnection = async (): Promise<void> => {
+  let looks = 0;
+  await until('closed connections', async () => (await countConnections()) === 0 || (looks += 1) > 50);
+  expect(await countConnections()).toBe(0);
+};
+
+describe('A start closes its connections to the database', () => {
+  it('when its port is taken', async () => {
+    const application = await start(Number(new URL(spool.url).port));
+    await expect(application.listen()).rejects.toThrow('EADDRINUSE');
+    await expectNoConnection();
+  });
+
+  it('when a part cannot be built', async () => {
+    await (await start(0)).close();
+    await observer().query("DELETE FROM installation_keys WHERE purpose = 'cursor'");
+    await expect(start(0)).rejects.toThrow('no key for cursors');
+    await expectNoConnection();
+  });
+});

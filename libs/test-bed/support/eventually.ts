@@ -1,0 +1,63 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { ExpireLeases } from '@spool/api/features/leases/expire-leases.job.js';
+import { PruneFinished, PruneHousekeeping } from '@spool/api/features/retention/prune.job.js';
+import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
+
+const timeoutMs = 60_000;
+const lookEveryMs = 20;
+
+/** Calls `look` until it returns a value; throws after the timeout, with the name of the awaited thing. */
+export const eventually = async <Found>(
+  awaited: string,
+  look: () => Promise<Found | null> | Found | null,
+): Promise<Found> => {
+  const deadline = performance.now() + timeoutMs;
+  for (;;) {
+    const found = await look();
+    if (found !== null) return found;
+    if (performance.now() > deadline) throw new Error(`Not reached within ${timeoutMs} ms: ${awaited}.`);
+    await pause(lookEveryMs);
+  }
+};
+
+/** Waits until a condition holds. */
+export const until = (awaited: string, holds: () => Promise<boolean> | boolean): Promise<true> =>
+  eventually(awaited, async () => (await holds()) || null);
+
+/** A promise, and the function that resolves it. */
+export const makeSignal = () => {
+  let send = (): void => undefined;
+  const received = new Promise<void>((resolve) => (send = resolve));
+  return { received, send };
+};
+
+/** Runs the scheduled jobs that change tasks once. */
+export const sweepOnce = async ({
+  application: { app },
+}: Pick<TestSibling, 'application'>): Promise<void> => {
+  await app.get(ExpireLeases).run();
+  await app.get(PruneFinished).run();
+  await app.get(PruneHousekeeping).run();
+};
+
+/** Makes the leases of these tasks lapse at one time. */
+export const lapseAtOnce = ({ database }: TestSpool, ids: readonly string[]): Promise<unknown> =>
+  database.write((sql) =>
+    sql.change(`UPDATE leases SET expires_at = NOW(3) - INTERVAL 1 SECOND WHERE task_id IN (?)`, [ids]),
+  );
+
+/** Makes the leases of these tasks lapse, and expires them. */
+export const expireLeases = async (spool: TestSpool, ids: readonly string[]): Promise<void> => {
+  await lapseAtOnce(spool, ids);
+  await spool.application.app.get(ExpireLeases).run();
+};
+
+/** Creates a folder for all tests of a file, and deletes it after them. */
+export const setUpFolder = (): (() => string) =>
+  forAllTests(
+    () => mkdtemp(path.join(tmpdir(), 'spool-folder-')),
+    (folder) => rm(folder, { recursive: true, force: true }),
+  );

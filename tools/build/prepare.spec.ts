@@ -1,0 +1,50 @@
+import { describe, expect, it } from '@jest/globals';
+import { isNodeSupported } from '../system/system-check.mjs';
+import { isInstalled } from './prepare.mjs';
+
+describe('isNodeSupported', () => {
+  it.each([
+    ['18.20.8', false],
+    ['20.18.3', false],
+    ['20.19.0', true],
+    ['21.7.3', false],
+    ['22.11.0', false],
+    ['22.12.0', true],
+    ['23.11.0', false],
+    ['24.0.0', true],
+    ['26.1.0', true],
+  ])('%s: %s', (version, expected) => {
+    expect(isNodeSupported(version)).toBe(expected);
+  });
+});
+
+describe('isInstalled', () => {
+  const wanted = {
+    packages: {
+      '': {},
+      'libs/client': { version: '0.1.0' },
+      'node_modules/nx': { version: '24.0.6', integrity: 'sha512-a' },
+      'node_modules/@spool/client': { link: true },
+      'node_modules/@nx/nx-darwin-arm64': { version: '24.0.6', optional: true },
+    },
+  };
+  const installed = {
+    packages: {
+      'node_modules/nx': { version: '24.0.6', integrity: 'sha512-a' },
+      'node_modules/@spool/client': { link: true },
+    },
+  };
+
+  it('does not require a package of another platform', () => {
+    expect(isInstalled(wanted, installed)).toBe(true);
+  });
+
+  it('detects a missing package', () => {
+    expect(isInstalled(wanted, { packages: { 'node_modules/@spool/client': { link: true } } })).toBe(false);
+  });
+
+  it('detects another version', () => {
+    const older = { ...installed.packages, 'node_modules/nx': { version: '24.0.5', integrity: 'sha512-b' } };
+    expect(isInstalled(wanted, { packages: older })).toBe(false);
+  });
+});

@@ -1,0 +1,82 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from '@jest/globals';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const read = (page: string): string => readFileSync(path.join(root, page), 'utf8');
+const generated = /^(node_modules|dist|coverage|\.(?!github$).*)$/;
+
+const pagesIn = (folder: string): string[] =>
+  readdirSync(path.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const file = path.join(folder, entry.name);
+    if (entry.isDirectory()) return generated.test(entry.name) ? [] : pagesIn(file);
+    return file.endsWith('.md') ? [file] : [];
+  });
+
+const withoutCodeBlocks = (text: string): string => text.replaceAll(/^ *```.*?^ *```$/gms, '');
+
+/** The anchors that GitHub gives the headings. A repeated one gets a number. */
+const anchorsOf = (text: string): string[] =>
+  (withoutCodeBlocks(text).match(/(?<=^#{1,6} ).+/gm) ?? [])
+    .map((heading) =>
+      heading
+        .toLowerCase()
+        .replaceAll(/\]\([^)]*\)|[^\p{L}\p{N} _-]/gu, '')
+        .replaceAll(' ', '-'),
+    )
+    .map((anchor, index, all) => {
+      const earlier = all.slice(0, index).filter((other) => other === anchor).length;
+      return earlier === 0 ? anchor : `${anchor}-${earlier}`;
+    });
+
+const relativeLinksOf = (text: string): string[] =>
+  (
+    withoutCodeBlocks(text)
+      .replaceAll(/`[^`\n]*`/g, '')
+      .match(/(?<=\]\()[^\s)]+|(?<=\b(?:src|srcset|href)=")[^\s"]+|(?<=^\[[^\]\n]+\]: )\S+/gm) ?? []
+  ).filter((link) => !/^[a-z]+:/i.test(link));
+
+const resolves = (page: string, link: string): boolean => {
+  const [file = '', anchor] = decodeURI(link).split('#');
+  const target = file === '' ? page : path.join(path.dirname(page), file);
+  if (target.startsWith('..') || !existsSync(path.join(root, target))) return false;
+  return anchor === undefined || !target.endsWith('.md') || anchorsOf(read(target)).includes(anchor);
+};
+
+/** The bars and dashes of tables are no words. */
+const wordsOf = (page: string): number => read(page).match(/[^\s|-]+/g)?.length ?? 0;
+
+describe('The check of links', () => {
+  it('finds links and pictures outside code', () => {
+    const text =
+      '[`a`](a.md#b) [c](https://c.example) `[d](d)`\n```\n[e](e)\n```\n<img src="f.png">\n[g]: g.md';
+    expect(relativeLinksOf(text)).toEqual(['a.md#b', 'f.png', 'g.md']);
+  });
+
+  it('derives anchors from headings', () => {
+    const text = '# Can `it` run?\n```sh\n# comment\n```\n## [A](a.md), b\n## A b';
+    expect(anchorsOf(text)).toEqual(['can-it-run', 'a-b', 'a-b-1']);
+  });
+
+  it.each(['missing.md', '#missing', 'docs/concepts.md#missing'])('refuses %s', (link) => {
+    expect(resolves('README.md', link)).toBe(false);
+  });
+});
+
+describe('The manual', () => {
+  const pages = pagesIn('.');
+
+  it('has only links that resolve', () => {
+    const broken = pages.flatMap((page) =>
+      relativeLinksOf(read(page))
+        .filter((link) => !resolves(page, link))
+        .map((link) => `${page}: ${link}`),
+    );
+    expect(broken).toEqual([]);
+  });
+
+  it('has a README of at most 700 words', () => {
+    expect(wordsOf('README.md')).toBeLessThanOrEqual(700);
+  });
+});

@@ -1,0 +1,247 @@
+/**
+ * Runs parts of `npm test` and counts their results.
+ *
+ * @typedef {object} TestServer a database server of the run
+ * @property {import('../private-database/disposable-database.mjs').PrivateDatabase['kind']} kind
+ * @property {string} name such as `MariaDB 10.11.19`
+ * @property {Record<string, string>} environment the variables that its tests read
+ *
+ * @typedef {object} FileResult the counts of one test file
+ * @property {string} project the Jest project, such as `integration mysql`
+ * @property {string} file
+ * @property {number} passed
+ * @property {number} failed
+ * @property {number} skipped
+ * @property {number} seconds
+ * @property {string} [failure] the messages of its failed tests
+ *
+ * @typedef {object} PartResult the counts of a part
+ * @property {string} part
+ * @property {number} passed
+ * @property {number} failed
+ * @property {number} skipped
+ * @property {number} seconds wall time of a check, the sum of the files of a Jest project
+ *
+ * @typedef {object} Context
+ * @property {string} root the repository
+ * @property {string} directory a folder for the files of the run, removed at its end
+ * @property {TestServer[]} servers
+ * @property {AbortSignal} signal
+ */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import path from 'node:path';
+import { runVisibly } from '../system/processes.mjs';
+
+/** Much longer than a part takes; ends a part that hangs. */
+const partTimeoutMs = 4_500_000;
+const proverMinutes = 1.25;
+/** Each file has its replicas, its database or its browser beside it. Three on two cores miss the deadlines that they test. */
+const workers = availableParallelism() > 2 ? 3 : 2;
+/** Jest's workers leak memory from file to file. */
+const workerMemory = '1200MB';
+const slowestCount = 10;
+const failureLineCount = 8;
+
+/** Settings of an installation that the shell of the run may have. */
+const installationSettings = [
+  'DATABASE_URL',
+  'SPOOL_DATABASE_PASSWORD',
+  'PORT',
+  'HOST',
+  'SPOOL_DATA_DIR',
+  'SPOOL_PUBLIC_URL',
+  'SPOOL_ADMIN_PASSWORD',
+  'SPOOL_API_KEY',
+];
+
+export const environmentWithoutSettings = () =>
+  Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !installationSettings.includes(name) && !name.startsWith('OTEL_'),
+    ),
+  );
+
+/** @param {AbortSignal} signal */
+const withTimeout = (signal) => AbortSignal.any([signal, AbortSignal.timeout(partTimeoutMs)]);
+
+/**
+ * Runs a command that passes or fails as a whole.
+ *
+ * @param {string} part
+ * @param {string[]} command the path of a program and its options
+ * @param {Context & { variables?: Record<string, string> }} context `variables`: added to its environment
+ * @returns {Promise<PartResult>}
+ */
+async function runCommand(part, [program = '', ...options], { root, signal, variables }) {
+  const startedAt = performance.now();
+  const environment = { ...environmentWithoutSettings(), ...variables };
+  const code = await runVisibly(program, options, { cwd: root, environment, signal: withTimeout(signal) });
+  const seconds = (performance.now() - startedAt) / 1000;
+  return { part, passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1, skipped: 0, seconds };
+}
+
+/**
+ * Runs a program of the repository's packages that passes or fails as a whole.
+ *
+ * @param {string} part
+ * @param {[program: string, ...options: string[]]} command
+ * @param {Context} context
+ */
+export function runCheck(part, [program, ...options], context) {
+  console.log(`\n── ${part}`);
+  return runCommand(part, [path.join(context.root, 'node_modules', '.bin', program), ...options], context);
+}
+
+/**
+ * Runs the short form of `npm run prove`.
+ *
+ * @param {Context & { variables: Record<string, string> }} context
+ * @param {string[]} [options]
+ */
+export function runProver(context, options = ['--minutes', String(proverMinutes)]) {
+  console.log('\n── prove');
+  const program = path.join(context.root, 'tools', 'prove.mjs');
+  return runCommand('prove', [process.execPath, program, ...options], context);
+}
+
+/**
+ * Runs projects of the Jest configuration together: their files share the workers.
+ *
+ * @param {string[]} projects
+ * @param {string[]} patterns of test files; empty: all
+ * @param {Context & { isSequential?: boolean }} context
+ * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
+ */
+export async function runJest(projects, patterns, { root, directory, servers, signal, isSequential }) {
+  console.log(`\n── ${projects.join(', ')}`);
+  const report = path.join(directory, 'report.json');
+  rmSync(report, { force: true });
+  const command = [
+    '--min-semi-space-size=32',
+    '--disable-warning=ExperimentalWarning',
+    path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
+    '--selectProjects',
+    ...projects,
+    '--reporters=default',
+    `--reporters=${path.join(root, 'tools', 'jest', 'reporter.mjs')}`,
+    `--maxWorkers=${isSequential === true ? 1 : workers}`,
+    `--workerIdleMemoryLimit=${workerMemory}`,
+    `--cacheDirectory=${path.join(root, 'node_modules', '.cache', 'jest')}`,
+    ...(patterns.length === 0 ? [] : ['--testPathPatterns', ...patterns]),
+  ];
+  const environment = {
+    ...environmentWithoutSettings(),
+    TMPDIR: directory,
+    SPOOL_TEST_REPORT: report,
+    SPOOL_TEST_SERVERS: JSON.stringify(servers),
+  };
+  const code = await runVisibly(process.execPath, command, {
+    cwd: root,
+    environment,
+    signal: withTimeout(signal),
+  });
+  const files = existsSync(report)
+    ? /** @type {FileResult[]} */ (JSON.parse(readFileSync(report, 'utf8')))
+    : [];
+  return { parts: countFiles(files, { projects, exitCode: code, isWhole: patterns.length === 0 }), files };
+}
+
+/** @returns {TestServer[]} the servers that `npm test` or a global setup has started */
+export const readTestServers = () =>
+  /** @type {TestServer[]} */ (JSON.parse(process.env['SPOOL_TEST_SERVERS'] ?? '[]'));
+
+/**
+ * Counts the files of a Jest run by project. A project without any passed test counts as one failure, unless only some
+ * files were selected. A run that failed without a failed test (a crash, a timeout) or ran nothing counts as one
+ * failure.
+ *
+ * @param {FileResult[]} files
+ * @param {{ projects: string[], exitCode: number, isWhole: boolean }} run
+ * @returns {PartResult[]}
+ */
+export function countFiles(files, { projects, exitCode, isWhole }) {
+  const parts = projects.map((part) => {
+    const own = files.filter(({ project }) => project === part);
+    const sum = (/** @type {'passed' | 'failed' | 'skipped' | 'seconds'} */ key) =>
+      own.reduce((total, file) => total + file[key], 0);
+    const isMissing = isWhole && sum('passed') + sum('failed') === 0;
+    const failed = isMissing ? 1 : sum('failed');
+    return { part, passed: sum('passed'), failed, skipped: sum('skipped'), seconds: sum('seconds') };
+  });
+  const { passed, failed } = sumParts(parts);
+  const isUnexplained = failed === 0 && (exitCode !== 0 || passed === 0);
+  return isUnexplained ? [...parts, { part: 'Jest', passed: 0, failed: 1, skipped: 0, seconds: 0 }] : parts;
+}
+
+/**
+ * @param {PartResult[]} parts
+ * @returns {{ passed: number, failed: number }}
+ */
+export function sumParts(parts) {
+  return parts.reduce(
+    (sum, { passed, failed }) => ({ passed: sum.passed + passed, failed: sum.failed + failed }),
+    { passed: 0, failed: 0 },
+  );
+}
+
+/**
+ * @param {string[][]} rows the first one is the header
+ * @param {number} textColumns the number of columns that are aligned to the left
+ */
+function formatColumns(rows, textColumns) {
+  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
+  const align = (/** @type {string} */ cell, /** @type {number} */ column) =>
+    column < textColumns ? cell.padEnd(widths[column] ?? 0) : cell.padStart(widths[column] ?? 0);
+  return rows.map((row) => row.map(align).join('  ').trimEnd()).join('\n');
+}
+
+/**
+ * @param {PartResult[]} parts
+ * @returns {string} one line for each part, in columns
+ */
+export function formatParts(parts) {
+  const rows = parts.map(({ part, passed, failed, skipped, seconds }) => [
+    part,
+    ...[passed, failed, skipped].map(String),
+    seconds.toFixed(1),
+  ]);
+  return formatColumns([['part', 'passed', 'failed', 'skipped', 'seconds'], ...rows], 1);
+}
+
+/**
+ * @param {FileResult[]} files
+ * @returns {string} the slowest ten files, in columns
+ */
+export function formatSlowest(files) {
+  const rows = files
+    .toSorted((left, right) => right.seconds - left.seconds)
+    .slice(0, slowestCount)
+    .map(({ file, project, seconds }) => [file, project, seconds.toFixed(1)]);
+  return formatColumns([['slowest files', 'project', 'seconds'], ...rows], 2);
+}
+
+/**
+ * @param {FileResult[]} files
+ * @returns {string} the first lines of each failure, for a reader who has only the end of the output
+ */
+export function formatFailures(files) {
+  const shorten = (/** @type {string} */ failure) =>
+    failure
+      .split('●')
+      .slice(1)
+      .map(
+        (test) =>
+          `●${test
+            .split('\n')
+            .filter((line) => line.trim() !== '')
+            .slice(0, failureLineCount)
+            .join('\n')}\n`,
+      )
+      .join('');
+  return files
+    .map(({ file, project, failure }) =>
+      failure === undefined ? '' : `\nFAIL ${project} ${file}\n${shorten(failure)}`,
+    )
+    .join('');
+}

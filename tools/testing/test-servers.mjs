@@ -1,0 +1,110 @@
+/** The database servers of a test run. */
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import {
+  createDataTemplate,
+  startDisposableDatabase,
+  templatesVariable,
+} from '../private-database/disposable-database.mjs';
+import { findServers } from '../private-database/find-server.mjs';
+import { startSeekdb } from './seekdb/server.mjs';
+
+/** @typedef {import('../private-database/find-server.mjs').DatabaseServer} DatabaseServer */
+/** @typedef {import('./test-run.mjs').TestServer} TestServer */
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+const serverNames = { mariadb: 'MariaDB', mysql: 'MySQL' };
+
+export const serverAdvice = `The tests start a private MariaDB or MySQL server, and this machine has none. Do one of these:
+  1. install one: the package mariadb-server, or mysql-server
+  2. set SPOOL_TEST_MYSQLD=/path/to/mariadbd or /path/to/mysqld`;
+
+/** A crash loses commits of these servers. Tests of durability start a server of their own. */
+const testServerOptions = ['--innodb-flush-log-at-trx-commit=0', '--innodb-doublewrite=0'];
+const testServerOptionsOfKind = { mariadb: [], mysql: ['--performance-schema=OFF'] };
+
+/**
+ * The folders that make starts cheap, as variables: the bundled programs, and initialised data directories.
+ *
+ * @param {string} directory
+ */
+export const preparedFolders = (directory) => ({
+  SPOOL_TEST_PROGRAMS: path.join(root, 'dist/spool/apps/api/dist'),
+  [templatesVariable]: path.join(directory, 'templates'),
+});
+
+/**
+ * @param {DatabaseServer} server
+ * @param {{ directory: string, browser?: string | undefined }} context
+ */
+async function startDatabase(server, { directory, browser }) {
+  const templates = preparedFolders(directory)[templatesVariable];
+  await createDataTemplate(server, templates);
+  const database = await startDisposableDatabase(server, {
+    directory: path.join(directory, server.kind),
+    options: [...testServerOptions, ...testServerOptionsOfKind[server.kind]],
+    templates,
+  });
+  const environment = {
+    SPOOL_TEST_SERVER: server.kind,
+    SPOOL_TEST_DATABASE_URL: database.rootUrl,
+    // Each server explains the statements that were sent to either.
+    SPOOL_TEST_STATEMENTS: path.join(directory, 'statements'),
+    // Servers that the tests start are of the same kind.
+    SPOOL_MYSQLD: server.baseDirectory === undefined ? server.binary : '',
+    ...(browser !== undefined && { CHROME_PATH: browser }),
+    ...preparedFolders(directory),
+  };
+  const name = `${serverNames[server.kind]} ${server.version}`;
+  return { server: { kind: server.kind, name, environment }, kill: () => database.kill() };
+}
+
+/**
+ * @param {string} directory
+ * @returns {Promise<{ servers: TestServer[], kill: () => Promise<unknown> }>}
+ */
+export async function startOceanBase(directory) {
+  const database = await startSeekdb({ directory: path.join(directory, 'oceanbase') });
+  const { kind, version, rootUrl } = database;
+  const environment = {
+    SPOOL_TEST_SERVER: kind,
+    SPOOL_TEST_DATABASE_URL: rootUrl,
+    ...preparedFolders(directory),
+  };
+  return { servers: [{ kind, name: `OceanBase ${version}`, environment }], kill: () => database.kill() };
+}
+
+/**
+ * Starts all servers, or none.
+ *
+ * @param {DatabaseServer[]} servers
+ * @param {{ directory: string, browser?: string | undefined }} context
+ * @returns {Promise<{ servers: TestServer[], kill: () => Promise<unknown> }>}
+ */
+export async function startDatabases(servers, { directory, browser }) {
+  const starts = await Promise.allSettled(
+    servers.map((server) => startDatabase(server, { directory, browser })),
+  );
+  const databases = starts.filter((start) => start.status === 'fulfilled').map((start) => start.value);
+  const kill = () => Promise.all(databases.map((database) => database.kill()));
+  const failed = starts.find((start) => start.status === 'rejected');
+  if (failed === undefined) return { servers: databases.map(({ server }) => server), kill };
+  await kill();
+  throw failed.reason;
+}
+
+/**
+ * @param {TestServer[]} servers
+ * @returns {string} the servers that the run covered, and how to cover the other kind
+ */
+export function describeCoverage(servers) {
+  const covered = servers.map(({ name }) => name).join(' and ');
+  const missing = Object.values(serverNames).filter((name) => !covered.includes(name));
+  const advice = missing.map((name) => ` ${name} was not found; SPOOL_TEST_MYSQLD names a server.`);
+  return `Covered: ${covered}.${advice.join('')}`;
+}
+
+/** The named and the installed servers. It unpacks none. */
+export const findPresentServers = () =>
+  findServers({ named: [process.env['SPOOL_TEST_MYSQLD'], process.env['SPOOL_MYSQLD']] });
