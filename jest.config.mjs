@@ -1,4 +1,5 @@
 import { swcOptions } from './tools/testing/jest/source-hooks.mjs';
+import { subjects } from './tools/testing/parts.mjs';
 import { readTestServers } from './tools/testing/test-run.mjs';
 import { findPresentServers } from './tools/testing/test-servers.mjs';
 
@@ -60,6 +61,7 @@ const onServers = (name, { kinds, setup }, testMatch) =>
   }));
 
 export default {
+  testSequencer: '<rootDir>/tools/testing/jest/sequencer.mjs',
   projects: [
     {
       ...common,
@@ -72,19 +74,19 @@ export default {
     {
       ...shared,
       displayName: 'unit',
-      testPathIgnorePatterns: [
-        '/node_modules/',
-        '<rootDir>/tools/deployment/',
-        '<rootDir>/tools/package/',
-        ...sandboxed,
-      ],
       testMatch: [
         '<rootDir>/libs/**/*.spec.ts',
-        '<rootDir>/examples/test/**/*.spec.ts',
+        '<rootDir>/examples/test/*.spec.ts',
         '<rootDir>/apps/*/src/**/*.spec.ts',
         '<rootDir>/tools/**/!(*.integration).spec.ts',
         '<rootDir>/bench/src/**/*.spec.ts',
         '<rootDir>/prove/test/**/*.spec.ts',
+        // The command line's --testPathIgnorePatterns would replace such a setting here.
+        '!**/tools/{deployment,package}/**',
+        ...Object.values(subjects)
+          .flat()
+          .map((pattern) => `!**/${pattern}`),
+        ...sandboxed.map((file) => file.replace('<rootDir>', '!**')),
       ],
     },
     ...['helm', 'compose', 'workflow'].map((name) => ({
@@ -107,11 +109,13 @@ export default {
     ...onServers('plans', { kinds: eachServer, setup: 'plans' }, [
       '<rootDir>/apps/api/test/plans/**/*.spec.ts',
     ]),
-    ...onServers('edge', { kinds: oneServer, setup: 'edge' }, [
-      '<rootDir>/apps/api/test/edge/**/*.spec.ts',
-      '<rootDir>/apps/api/test/compatibility/!(*.integration).spec.ts',
-    ]),
-    ...onServers('e2e', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/apps/admin/test/**/*.spec.ts']),
+    ...Object.entries(subjects).flatMap(([name, patterns]) =>
+      onServers(
+        name,
+        { kinds: oneServer, setup: name === 'console' ? 'browser' : 'servers' },
+        patterns.map((pattern) => `<rootDir>/${pattern}`),
+      ),
+    ),
     ...onServers('package', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/tools/package/*.spec.ts']),
     ...onServers('languages', { kinds: oneServer, setup: 'languages' }, [
       '<rootDir>/examples/test/languages/*.spec.ts',

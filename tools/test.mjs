@@ -1,13 +1,15 @@
 /**
- * `npm test`: lint, types, format and build; the unit tests; the chart, the Compose files and the workflow where
- * their programs are found; the integration tests on every database server that is found, with the query plans of the statements
- * they send; the tests of the HTTP edge and of the console in a browser; and the short form of `npm run prove`. It starts
- * what it needs and stops what it started.
+ * `npm test`: lint, types, format and build; the unit tests; the chart, the Compose files and the workflow where their
+ * programs are found; the integration tests on one database server, with the query plans of the statements they send;
+ * and the tests of HTTP, the client, the command line, the manual and the console. It starts what it needs and stops
+ * what it started.
+ *
+ * `npm run test:all` adds the files marked `// @slow`, the integration tests on every server that is found, and the short
+ * form of `npm run prove`. With `--rest`, it runs only the slow files and the prover.
  *
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
  */
 import './system/system-check.mjs';
-import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './system/find-program.mjs';
@@ -15,6 +17,7 @@ import { prepareLanguages } from './testing/languages/install.mjs';
 import { prepareBuild, preparePackages } from './build/prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './system/processes.mjs';
+import { groupsOfParts, subjects } from './testing/parts.mjs';
 import { oceanBaseParts, testOceanBase } from './testing/seekdb/test.mjs';
 import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
 import {
@@ -26,19 +29,26 @@ import {
   runProver,
   sumParts,
 } from './testing/test-run.mjs';
-import { describeCoverage, preparedFolders, serverAdvice, startDatabases } from './testing/test-servers.mjs';
+import {
+  bundledPrograms,
+  describeCoverage,
+  preparedFolders,
+  serverAdvice,
+  startDatabases,
+} from './testing/test-servers.mjs';
 
 /** @typedef {import('./testing/test-run.mjs').Context} Context */
 /** @typedef {import('./testing/test-run.mjs').FileResult} FileResult */
 /** @typedef {import('./testing/test-run.mjs').PartResult} PartResult */
+/** @typedef {{ parts: Set<string>, patterns: string[], pace?: 'quick' | 'slow' }} Selection */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const usualParts = ['checks', 'unit', 'deployment', 'integration', 'edge', 'e2e', 'prove'];
+const testParts = ['unit', 'integration', ...Object.keys(subjects)];
+const quickParts = ['checks', 'deployment', ...testParts];
 /** `package` and `size` take too long for every change, and `languages` needs more than Node. */
-const allParts = [...usualParts, 'package', 'size', 'languages', ...oceanBaseParts];
-const partsOnServers = ['integration', 'edge', 'e2e', 'package', 'size', 'languages'];
-/** The kind of the server makes no difference to the HTTP edge, the worker and the console. */
-const partsOnOneServer = ['edge', 'e2e', 'package', 'languages'];
+const allParts = [...quickParts, 'prove', 'package', 'size', 'languages', ...oceanBaseParts];
+const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages'];
+const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
 
@@ -46,13 +56,19 @@ const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
 const report = (message) => console.log(message);
 
 /**
- * @param {string[]} options the command line: nothing for everything, or a part and patterns of test files
- * @returns {{ parts: Set<string>, patterns: string[] }}
+ * @param {string[]} options the command line: nothing for the quick tests, or a part and patterns of test files
+ * @returns {Selection}
  */
 function parseOptions([part, ...patterns]) {
-  if (part === undefined) return { parts: new Set(usualParts), patterns: [] };
-  if (allParts.includes(part)) return { parts: new Set([part]), patterns };
-  throw new Error(`Use: node tools/test.mjs [${allParts.join(' | ')}] [pattern of test files]`);
+  if (part === undefined) return { parts: new Set(quickParts), patterns, pace: 'quick' };
+  if (part === 'all' && patterns.length === 0) return { parts: new Set([...quickParts, 'prove']), patterns };
+  if (part === 'all' && patterns.join() === '--rest')
+    return { parts: new Set([...testParts, 'prove']), patterns: [], pace: 'slow' };
+  const parts = allParts.includes(part) ? [part] : groupsOfParts.get(part);
+  if (parts !== undefined) return { parts: new Set(parts), patterns };
+  throw new Error(
+    `Use: node tools/test.mjs [${allParts.join(' | ')}] [pattern of test files]\n or: node tools/test.mjs all [--rest]`,
+  );
 }
 
 /**
@@ -71,23 +87,22 @@ async function runChecks(context) {
 /**
  * Runs the tests of one or several parts, then the query plans of the statements that a whole integration run recorded.
  *
- * @param {{ parts: Set<string>, patterns: string[], deployments: string[] }} selection
+ * @param {Selection & { deployments: string[] }} selection
  * @param {Context} context
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
-async function runTests({ parts, patterns, deployments }, context) {
+async function runTests({ parts, patterns, pace, deployments }, context) {
   const onServers = partsOnServers.filter((part) => parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
       .filter(({ kind }) => part !== 'integration' || (integrationServer ?? kind) === kind)
-      .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
+      .slice(0, pace === 'quick' || partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
-  if (projects.length > 0) await prepareBuild(root, context);
   projects.push(...deployments.map((name) => `deployment ${name}`));
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
-  const tests = await runJest(projects, patterns, { ...context, isSequential: parts.has('size') });
+  const tests = await runJest(projects, patterns, { ...context, pace, isSequential: parts.has('size') });
   if (!parts.has('integration') || patterns.length > 0) return tests;
   const planProjects = context.servers.map(({ kind }) => `plans ${kind}`);
   const plans = await runJest(planProjects, [], context);
@@ -116,10 +131,10 @@ async function test(options) {
   const { parts } = selection;
   const stop = listenForStop();
   const { signal } = stop;
-  const folders = parts.has('edge') ? [root, path.join(root, 'tools', 'openapi')] : [root];
-  await Promise.all(folders.map((folder) => preparePackages(folder, { signal })));
+  await preparePackages(root, { signal });
   if (parts.has('languages')) await prepareLanguages(root, { signal });
   const needsServers = partsOnServers.some((part) => parts.has(part));
+  const isOnOceanBase = oceanBaseParts.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
   if (needsServers && found.length === 0) throw new Error(serverAdvice);
   const required = (process.env['SPOOL_TEST_REQUIRED_SERVERS'] ?? '').split(',').filter(Boolean);
@@ -129,15 +144,20 @@ async function test(options) {
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
   if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
     throw new Error(describeDeploymentCoverage(deployments));
-  const browser = parts.has('e2e') || parts.has('package') ? await findBrowser(root, report) : '';
+  const browser = parts.has('console') || parts.has('package') ? await findBrowser(root, report) : '';
   const startedAt = performance.now();
   const directory = makeTestDirectory();
   try {
     const databases = startDatabases(found, { directory, browser });
     const checks = parts.has('checks') ? runChecks({ root, directory, servers: [], signal }) : [];
     const [{ servers, kill }, checked] = await Promise.all([databases, checks]);
+    // A whole part starts so many replicas that the bundles are worth their build.
+    if (selection.patterns.length === 0 && (needsServers || isOnOceanBase)) {
+      await prepareBuild(root, { signal });
+      Object.assign(process.env, bundledPrograms);
+    }
     const context = { root, directory, servers, signal };
-    const tests = oceanBaseParts.some((part) => parts.has(part))
+    const tests = isOnOceanBase
       ? await testOceanBase(selection, context)
       : await runThenKill(() => runTests({ ...selection, deployments }, context), kill);
     const variables = needsServers ? preparedFolders(directory) : {};
@@ -149,6 +169,7 @@ async function test(options) {
     if (parts.has('integration') && integrationServer !== undefined)
       report(`The integration tests ran on ${integrationServer} only.`);
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
+    if (selection.pace === 'quick') report('`npm run test:all` adds the slow tests and the prover.');
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);
     report(`\n${formatParts(results)}\n\nTook ${minutes} minutes.\n\n${passed} passed, ${failed} failed`);

@@ -1,3 +1,4 @@
+// @builds package @spool/test-bed
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';

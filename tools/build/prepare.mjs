@@ -5,15 +5,24 @@ import path from 'node:path';
 import { runQuietly, withExclusiveLock } from '../system/processes.mjs';
 
 /** @typedef {{ signal: AbortSignal }} Options */
+/** @typedef {Options & { projects?: string[] }} BuildOptions `projects`: only these, and what they depend on */
 
 /**
  * @typedef {{ version?: string, integrity?: string, link?: boolean, optional?: boolean, devOptional?: boolean }} LockedPackage
  * @typedef {{ packages?: Record<string, LockedPackage> }} Lockfile
  */
 
-const sourceRoots = ['apps', 'libs', 'tsconfig.base.json', 'package-lock.json', 'package.json', 'tools'];
+const sourceRoots = [
+  'apps',
+  'examples/src',
+  'libs',
+  'tsconfig.base.json',
+  'package-lock.json',
+  'package.json',
+  'tools',
+];
 const outputs = ['apps/api/dist/main.js', 'apps/admin/dist/index.html', 'dist/spool/package.json'];
-const unbuiltFolders = new Set(['node_modules', 'dist', 'test', '.data']);
+const unbuiltFolders = new Set(['node_modules', 'dist', 'test', 'support', '.data']);
 
 /**
  * Runs `action` while no other process prepares the same clone.
@@ -41,7 +50,7 @@ export function preparePackages(root, options) {
  * Installs missing packages and builds everything that has changed.
  *
  * @param {string} root the repository
- * @param {Options} options
+ * @param {BuildOptions} options
  */
 export function prepareBuild(root, options) {
   const prepare = async () => {
@@ -69,7 +78,7 @@ export function prepareProject(root, project, { signal, hasOwnPackages }) {
       // The checks of `npm test` do not have these packages.
       await run(path.join(root, 'node_modules', '.bin', 'tsc'), ['-p', project]);
     }
-    await run(process.execPath, [path.join(root, 'tools', 'compile.mjs'), project]);
+    await run(process.execPath, [path.join(root, 'tools', 'build', 'compile.mjs'), project]);
   };
   return whileAlone(root, prepare, { signal });
 }
@@ -124,21 +133,22 @@ async function ensurePackages(folder, { signal }) {
 
 /**
  * @param {string} root the repository
- * @param {Options} options
+ * @param {BuildOptions} options
  */
-async function ensureBuild(root, { signal }) {
+async function ensureBuild(root, { signal, projects }) {
   // In node_modules, so that newly installed packages cause a new build.
   const record = path.join(root, 'node_modules', '.cache', 'spool-build');
   const sources = hashSources(root);
   const isCurrent = existsSync(record) && readFileSync(record, 'utf8') === sources;
   if (isCurrent && outputs.every((output) => existsSync(path.join(root, output)))) return;
-  console.log('Build: running');
+  console.log(`Build: running${projects === undefined ? '' : ` for ${projects.join(', ')}`}`);
   const startedAt = performance.now();
   rmSync(record, { force: true });
   const nx = path.join(root, 'node_modules', '.bin', 'nx');
-  await runQuietly(nx, ['run-many', '-t', 'build'], { cwd: root, signal });
+  const selection = projects === undefined ? [] : ['-p', ...projects];
+  await runQuietly(nx, ['run-many', '-t', 'build', ...selection], { cwd: root, signal });
   mkdirSync(path.dirname(record), { recursive: true });
-  writeFileSync(record, sources);
+  if (projects === undefined) writeFileSync(record, sources);
   console.log(`Build: done in ${secondsSince(startedAt)} s`);
 }
 

@@ -110,10 +110,10 @@ export function runProver(context, options = ['--minutes', String(proverMinutes)
  *
  * @param {string[]} projects
  * @param {string[]} patterns of test files; empty: all
- * @param {Context & { isSequential?: boolean }} context
+ * @param {Context & { isSequential?: boolean, pace?: 'quick' | 'slow' | undefined }} context
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
-export async function runJest(projects, patterns, { root, directory, servers, signal, isSequential }) {
+export async function runJest(projects, patterns, { root, directory, servers, signal, isSequential, pace }) {
   console.log(`\n── ${projects.join(', ')}`);
   const report = path.join(directory, 'report.json');
   rmSync(report, { force: true });
@@ -124,7 +124,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
     '--selectProjects',
     ...projects,
     '--reporters=default',
-    `--reporters=${path.join(root, 'tools', 'jest', 'reporter.mjs')}`,
+    `--reporters=${path.join(root, 'tools', 'testing', 'jest', 'reporter.mjs')}`,
     `--maxWorkers=${isSequential === true ? 1 : workers}`,
     `--workerIdleMemoryLimit=${workerMemory}`,
     `--cacheDirectory=${path.join(root, 'node_modules', '.cache', 'jest')}`,
@@ -133,6 +133,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   const environment = {
     ...environmentWithoutSettings(),
     TMPDIR: directory,
+    SPOOL_TEST_PACE: pace,
     SPOOL_TEST_REPORT: report,
     SPOOL_TEST_SERVERS: JSON.stringify(servers),
   };
@@ -144,7 +145,9 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   const files = existsSync(report)
     ? /** @type {FileResult[]} */ (JSON.parse(readFileSync(report, 'utf8')))
     : [];
-  return { parts: countFiles(files, { projects, exitCode: code, isWhole: patterns.length === 0 }), files };
+  // Not every project has slow files.
+  const isWhole = patterns.length === 0 && pace !== 'slow';
+  return { parts: countFiles(files, { projects, exitCode: code, isWhole }), files };
 }
 
 /** @returns {TestServer[]} the servers that `npm test` or a global setup has started */

@@ -24,13 +24,15 @@ export const serverAdvice = `The tests start a private MariaDB or MySQL server, 
 const testServerOptions = ['--innodb-flush-log-at-trx-commit=0', '--innodb-doublewrite=0'];
 const testServerOptionsOfKind = { mariadb: [], mysql: ['--performance-schema=OFF'] };
 
+/** Where the package is built, tests start its bundles, which load faster. */
+export const bundledPrograms = { SPOOL_TEST_PROGRAMS: path.join(root, 'dist/spool/apps/api/dist') };
+
 /**
- * The folders that make starts cheap, as variables: the bundled programs, and initialised data directories.
+ * The folder of initialised data directories, which make starts cheap, as a variable.
  *
  * @param {string} directory
  */
 export const preparedFolders = (directory) => ({
-  SPOOL_TEST_PROGRAMS: path.join(root, 'dist/spool/apps/api/dist'),
   [templatesVariable]: path.join(directory, 'templates'),
 });
 

@@ -1,3 +1,4 @@
+// @builds @spool/client
 import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -26,7 +27,9 @@ const folder = forAllTests(
 /** Makes the folder a clone in which Spool was started. */
 const prepareClone = async (): Promise<void> => {
   await copyFile(inRepository('package.json'), path.join(folder(), 'package.json'));
-  for (const name of ['dist', 'node_modules']) await symlink(inRepository(name), path.join(folder(), name));
+  await mkdir(path.join(folder(), 'dist/spool'), { recursive: true });
+  await symlink(inRepository('libs'), path.join(folder(), 'dist/spool/libs'));
+  await symlink(inRepository('node_modules'), path.join(folder(), 'node_modules'));
   await mkdir(path.join(folder(), '.data'));
   const credentials = JSON.stringify({ apiKey: stage.spool.apiKey });
   await writeFile(path.join(folder(), '.data/first-credentials.json'), credentials);

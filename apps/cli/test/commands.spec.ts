@@ -1,3 +1,4 @@
+// @builds @spool/api
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @builds package @spool/examples
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @builds @spool/client
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterEach } from '@jest/globals';

@@ -1,3 +1,4 @@
+// @builds @spool/demo
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, it } from '@jest/globals';

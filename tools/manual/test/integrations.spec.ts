@@ -1,3 +1,4 @@
+// @builds @spool/nestjs @spool/examples
 import { symlink } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';

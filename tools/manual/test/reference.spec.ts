@@ -1,3 +1,4 @@
+// @builds @spool/contracts
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';

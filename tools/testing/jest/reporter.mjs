@@ -1,6 +1,8 @@
-/** Writes the counts of every test file to the file that SPOOL_TEST_REPORT names. */
+/** Prints the progress of a run, and writes the counts of every test file to the file that SPOOL_TEST_REPORT names. */
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+
+const filesPerProgress = 10;
 
 export default class JestReporter {
   /** @type {import('../test-run.mjs').FileResult[]} */
@@ -14,8 +16,9 @@ export default class JestReporter {
   /**
    * @param {import('@jest/reporters').Test} test
    * @param {import('@jest/reporters').TestResult} result
+   * @param {import('@jest/reporters').AggregatedResult} run
    */
-  onTestResult(test, result) {
+  onTestResult(test, result, { numTotalTestSuites, numFailedTestSuites, startTime }) {
     this.files.push({
       project: test.context.config.displayName?.name ?? '',
       file: path.relative(this.rootDir, test.path),
@@ -26,6 +29,11 @@ export default class JestReporter {
       seconds: (result.perfStats.end - result.perfStats.start) / 1000,
       ...(typeof result.failureMessage === 'string' && { failure: result.failureMessage }),
     });
+    if (this.files.length % filesPerProgress !== 0) return;
+    const seconds = Math.round((Date.now() - startTime) / 1000);
+    console.log(
+      `── ${this.files.length} of ${numTotalTestSuites} files in ${seconds} s, ${numFailedTestSuites} failed`,
+    );
   }
 
   onRunComplete() {

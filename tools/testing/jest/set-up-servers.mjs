@@ -1,7 +1,6 @@
-/** Jest's global setup for tests that need the build and a database. */
+/** Jest's global setup for tests that need a database. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { prepareBuild } from '../../build/prepare.mjs';
 import { findTestServers } from '../../private-database/find-server.mjs';
 import { makeTestDirectory, removeTestDirectory } from '../test-directory.mjs';
 import { environmentWithoutSettings } from '../test-run.mjs';
@@ -22,7 +21,6 @@ function replaceEnvironment(environment) {
 /** The setups of several projects share one set of servers. */
 export default async function setUpServers() {
   if (run !== undefined) return;
-  await prepareBuild(root, { signal });
   const found = await findTestServers();
   if (found.length === 0) throw new Error(serverAdvice);
   const directory = makeTestDirectory();

@@ -17,6 +17,8 @@ export const swcOptions = {
 export function resolve(specifier, context, nextResolve) {
   if (specifier === '@jest/globals')
     return { url: new URL('shared-runtime.mjs', import.meta.url).href, shortCircuit: true };
+  // The command line's package has no `exports` that could name the sources of its tests.
+  if (specifier.startsWith('@spool/cli/test/')) return nextResolve(specifier.replace(/js$/, 'ts'));
   if (
     specifier.startsWith('.') &&
     specifier.endsWith('.js') &&

@@ -47,7 +47,7 @@ function stepsInto(folder) {
  * @param {{ signal: AbortSignal }} context
  */
 export async function prepareLanguages(root, { signal }) {
-  const folder = path.join(root, 'tools', 'languages', 'dist');
+  const folder = path.join(root, 'tools', 'testing', 'languages', 'dist');
   const hash = createHash('sha256').update(root);
   for (const file of pinningFiles) hash.update(readFileSync(path.join(root, file)));
   const stamp = path.join(folder, hash.digest('hex'));

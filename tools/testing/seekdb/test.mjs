@@ -1,5 +1,4 @@
 /** The integration tests and the prover on seekdb. */
-import { prepareBuild } from '../../build/prepare.mjs';
 import { runJest, runProver } from '../test-run.mjs';
 import { preparedFolders, startOceanBase } from '../test-servers.mjs';
 
@@ -51,7 +50,6 @@ async function runIntegration(files, context) {
  */
 export async function testOceanBase({ parts, patterns }, context) {
   const { files, minutes, stages } = parts.has('oceanbase') ? whole : short;
-  await prepareBuild(context.root, context);
   if (patterns.length > 0) return await runIntegration(patterns, context);
   const tests = await runIntegration(files, context);
   const variables = { ...preparedFolders(context.directory), SPOOL_PROVE_SERVERS: 'oceanbase' };

@@ -1,3 +1,4 @@
+// @builds @spool/admin
 import { mkdir, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeAll, expect } from '@jest/globals';

@@ -1,3 +1,4 @@
+// @builds @spool/client @spool/nestjs
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { commandLine } from '@spool/cli/test/support/command-line.js';

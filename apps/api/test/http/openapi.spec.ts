@@ -1,3 +1,4 @@
+// @installs tools/testing/openapi
 import { execFile } from 'node:child_process';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
@@ -213,7 +214,6 @@ describe('The pages of the API’s description', () => {
   });
 });
 
-/** `npm test` installs its packages; by hand: `npm ci --prefix tools/testing/openapi`. */
 const folder = fileURLToPath(new URL('../../../../tools/testing/openapi', import.meta.url));
 const documentFile = './dist/openapi.json';
 

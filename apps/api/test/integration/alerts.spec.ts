@@ -5,7 +5,6 @@ import { hiddenValue, limits, type Problem } from '@spool/contracts';
 import { pino } from 'pino';
 import { Webhook } from 'standardwebhooks';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
-import { commandLineOf } from '@spool/cli/test/support/command-line.js';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { startMailServer } from '@spool/test-bed/support/mail-server.js';
@@ -409,34 +408,4 @@ describe('The settings', () => {
     const job = newJob({ readFindings: () => Promise.reject(new Error('The facts were read.')) });
     await expect(job.run()).resolves.toBeUndefined();
   });
-});
-
-it('The command line manages channels and silences', async () => {
-  const cli = commandLineOf(spool);
-  const { url, close } = await watch();
-  expect((await cli.run(['alerts', 'set', 'pager'])).code).toBe(2);
-  await cli.json('alerts', 'set', 'pager', '--type', 'webhook', '--address', url, '--queue', 'shop-*');
-  expect(await cli.json('alerts', 'set', 'pager', '--min-severity', 'critical')).toMatchObject({
-    minSeverity: 'critical',
-    queues: ['shop-*'],
-  });
-  expect((await cli.run(['alerts'])).stdout).toMatch(/pager +webhook +critical +shop-\*/);
-  expect((await cli.run(['alerts', 'secret', 'pager'])).stdout).toMatch(/^whsec_\S+\n$/);
-  expect((await cli.run(['alerts', 'rotate', 'pager'])).code).toBe(2);
-  expect(await cli.run(['alerts', 'rotate', 'pager', '--yes'])).toEqual({
-    ...(await cli.run(['alerts', 'secret', 'pager'])),
-    stderr: expect.stringContaining('also signs with the previous secret until'),
-  });
-  expect((await cli.run(['alerts', 'test', 'pager'])).code).toBe(0);
-  close();
-  expect(await cli.run(['alerts', 'test', 'pager'])).toMatchObject({
-    code: 1,
-    stderr: expect.stringContaining('pager fails: connect ECONNREFUSED'),
-  });
-  const { id } = await cli.json<{ id: string }>('alerts', 'silence', '--for', '2h', '--reason', 'repairs');
-  expect((await cli.run(['alerts', 'silences'])).stdout).toContain('repairs');
-  await cli.json('alerts', 'unsilence', id);
-  await cli.json('alerts', 'delete', 'pager', '--yes');
-  expect(await cli.json('alerts', 'silences')).toEqual({ items: [] });
-  expect((await cli.run(['alerts', 'test', 'pager'])).stderr).toContain('no alert channel "pager"');
 });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits, pushResponses, recentErrors } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
-import { commandLineOf } from '@spool/cli/test/support/command-line.js';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
@@ -80,13 +79,6 @@ describe('The recent errors', () => {
     await spool.application.app.get(QueueStatsRecorder).flushIfStale();
     await spool.application.app.get(PruneHousekeeping).run();
     expect(await readLeft()).toEqual([]);
-  });
-
-  it('are shown by the command line, with a page as its title', async () => {
-    const queue = await here.makeQueue({ backoff });
-    const id = await failOne(here, queue, pageOf('Maintenance'));
-    const { stdout } = await commandLineOf(spool).run(['queues', 'show', queue]);
-    expect(stdout).toContain(`Refused Maintenance (1 attempt, last of task ${id} at `);
   });
 });
 

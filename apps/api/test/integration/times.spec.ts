@@ -1,3 +1,4 @@
+// @builds @spool/api
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Replica, startReplica } from '@spool/test-bed/replica.js';
 import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';

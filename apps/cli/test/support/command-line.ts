@@ -1,3 +1,4 @@
+// @builds @spool/cli
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { PassThrough, Writable, type Readable } from 'node:stream';

@@ -1,3 +1,4 @@
+// @builds @spool/examples
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';

@@ -1,3 +1,4 @@
+// @builds package
 import { copyFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll } from '@jest/globals';

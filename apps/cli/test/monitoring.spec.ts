@@ -1,0 +1,48 @@
+import { expect, it } from '@jest/globals';
+import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { hourMs, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { commandLineOf } from './support/command-line.js';
+
+const spool = setUpSpool({ environment: loopbackAllowed });
+const cli = commandLineOf(spool);
+
+it('The command line manages channels and silences', async () => {
+  const { url, close } = await startReceiver();
+  expect((await cli.run(['alerts', 'set', 'pager'])).code).toBe(2);
+  await cli.json('alerts', 'set', 'pager', '--type', 'webhook', '--address', url, '--queue', 'shop-*');
+  expect(await cli.json('alerts', 'set', 'pager', '--min-severity', 'critical')).toMatchObject({
+    minSeverity: 'critical',
+    queues: ['shop-*'],
+  });
+  expect((await cli.run(['alerts'])).stdout).toMatch(/pager +webhook +critical +shop-\*/);
+  expect((await cli.run(['alerts', 'secret', 'pager'])).stdout).toMatch(/^whsec_\S+\n$/);
+  expect((await cli.run(['alerts', 'rotate', 'pager'])).code).toBe(2);
+  expect(await cli.run(['alerts', 'rotate', 'pager', '--yes'])).toEqual({
+    ...(await cli.run(['alerts', 'secret', 'pager'])),
+    stderr: expect.stringContaining('also signs with the previous secret until'),
+  });
+  expect((await cli.run(['alerts', 'test', 'pager'])).code).toBe(0);
+  close();
+  expect(await cli.run(['alerts', 'test', 'pager'])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('pager fails: connect ECONNREFUSED'),
+  });
+  const { id } = await cli.json<{ id: string }>('alerts', 'silence', '--for', '2h', '--reason', 'repairs');
+  expect((await cli.run(['alerts', 'silences'])).stdout).toContain('repairs');
+  await cli.json('alerts', 'unsilence', id);
+  await cli.json('alerts', 'delete', 'pager', '--yes');
+  expect(await cli.json('alerts', 'silences')).toEqual({ items: [] });
+  expect((await cli.run(['alerts', 'test', 'pager'])).stderr).toContain('no alert channel "pager"');
+});
+
+it('The command line shows recent errors, with a page as its title', async () => {
+  const tasks = new TaskCalls(spool.call);
+  const queue = await tasks.makeQueue({ backoff: { type: 'fixed', initialMs: hourMs } });
+  await tasks.enqueue(queue);
+  const task = await tasks.takeOne(queue);
+  const message = `<!DOCTYPE html>\n<html><head><style>${'p {} '.repeat(300)}</style><title>Maintenance</title></head></html>`;
+  await tasks.fail([task], { error: { type: 'Refused', message } });
+  const { stdout } = await cli.run(['queues', 'show', queue]);
+  expect(stdout).toContain(`Refused Maintenance (1 attempt, last of task ${task.id} at `);
+});

@@ -1,0 +1,18 @@
+/** The tests against a running Spool, to which the kind of the database server makes no difference. */
+export const subjects = {
+  api: [
+    'apps/api/test/!(integration|compatibility|oceanbase|plans|size)/*.spec.ts',
+    'apps/api/test/compatibility/!(*.integration).spec.ts',
+  ],
+  client: ['libs/client/test/service/*.spec.ts'],
+  cli: ['apps/cli/test/*.spec.ts'],
+  console: ['apps/admin/test/*.spec.ts'],
+  manual: ['tools/manual/test/*.spec.ts'],
+  programs: ['tools/demo/test/*.spec.ts', 'bench/test/*.spec.ts'],
+};
+
+/** @type {ReadonlyMap<string, string[]>} */
+export const groupsOfParts = new Map([
+  ['edge', Object.keys(subjects).filter((subject) => subject !== 'console')],
+  ['e2e', ['console']],
+]);
