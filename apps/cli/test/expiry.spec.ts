@@ -20,6 +20,16 @@ const ttlOf = ({ expiresAt = '', scheduledAt }: TaskSummary) =>
 const later = '2999-01-02T03:04:05.000Z';
 
 describe('The command line: expiry', () => {
+  it.each([
+    ['--batch', '1'],
+    ['--join', '{"payload":0}'],
+  ])('warns once of tasks that expire before they are due, with %s', async (option, value) => {
+    const given = ['enqueue', await tasks.makeQueue(), '1', '2', '--delay', '1h', option, value];
+    const { stderr } = await cli.run([...given, '--expires-at', '+5m']);
+    expect(stderr.match(/expires before it is due/g)).toHaveLength(1);
+    expect((await cli.run([...given, '--expires-at', '+2h'])).stderr).toBe('');
+  });
+
   it('sets, keeps and removes the time to live of a queue', async () => {
     const queue = await tasks.makeQueue();
     const set = (...given: string[]) => printed('queues', 'set', queue, ...given);

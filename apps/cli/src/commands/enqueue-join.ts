@@ -5,6 +5,7 @@ import { endedEarly, usageError } from '../errors.js';
 import { formatCounted } from '../terminal.js';
 import { Batch, inFirstRunOrder, maxBatchBytes } from './enqueue-batch.js';
 import type { ValidTask } from './enqueue-task.js';
+import { warnOfEarlyExpiry } from './side-effects.js';
 
 export type JoinRequest = Parameters<SpoolClient['tasks']['enqueueJoin']>[2];
 
@@ -44,6 +45,7 @@ export class JoinBatch {
     });
     const ids = tasks.map((task) => response.tasks[ordered.indexOf(task)]?.id);
     const { join } = response;
+    warnOfEarlyExpiry(output, response.tasks);
     const summary = `Enqueued ${formatCounted(ids.length, 'task')} in ${queue} as join ${join.id}.`;
     output.terminal.ending.describe = () => summary;
     const range = { first: tasks[0]?.number, last: tasks.at(-1)?.number };

@@ -6,6 +6,7 @@ import { Batch, inFirstRunOrder } from './enqueue-batch.js';
 import { describeIssue, unreadable, type Input, type Pass } from './enqueue-check.js';
 import { InputError, type InputItem } from './enqueue-input.js';
 import { parseTask, type InvalidItem, type ValidTask } from './enqueue-task.js';
+import { warnOfEarlyExpiry } from './side-effects.js';
 
 const maxShownIds = 10;
 
@@ -20,6 +21,7 @@ export class BulkEnqueue {
   invalid = 0;
   /** The ids of the accepted tasks, if these are few. */
   readonly ids: string[] = [];
+  #hasWarnedOfExpiry = false;
   #lastAccepted: number;
   readonly #batch: Batch;
   private readonly input: Input;
@@ -91,6 +93,7 @@ export class BulkEnqueue {
     const ordered = inFirstRunOrder(tasks);
     const numbers = ordered.map(({ number }) => number);
     const response = await this.#enqueue(ordered).catch((error: unknown) => this.#fail(error, numbers));
+    this.#hasWarnedOfExpiry ||= warnOfEarlyExpiry(output, response.tasks);
     const deduplicated = response.tasks.filter((task) => task.deduplicated === true).length;
     const ids = response.tasks
       .map(({ id }, place) => ({ id, number: numbers[place] ?? 0 }))
