@@ -7,7 +7,15 @@ import {
   takeOne,
   type BusyThread,
 } from '@spool/test-bed/support/picture.js';
-import { chooseAction, rowsOf, rowWith, setUpConsole, takePicture, toast } from './support/console.js';
+import {
+  holdRequests,
+  chooseAction,
+  rowsOf,
+  rowWith,
+  setUpConsole,
+  takePicture,
+  toast,
+} from './support/console.js';
 import {
   expectCount,
   expectGone,
@@ -49,6 +57,15 @@ describe('a thread', () => {
     );
     await expectShown(part(page, 'Next').getByText('If it fails, its attempt 2 of 5 is due at about'));
     await expectSoundPage(page, 'overlap.', picturesOf('thread'));
+  });
+
+  it('keeps its tasks in place when its history comes late', async () => {
+    const release = await holdRequests(stage.tab.page, /\/v1\/threads\/.*\/history/);
+    const page = await stage.open(pathOf(story.threadId));
+    const before = await part(page, 'History').boundingBox();
+    release();
+    await expectShown(page.getByText('overlap.'));
+    expect(await part(page, 'History').boundingBox()).toMatchObject({ height: before?.height });
   });
 
   it('R9: lists the dead tasks at the position of a restart', async () => {
