@@ -41,7 +41,7 @@ import {
 } from './random-commands.js';
 import { Random } from './random.js';
 import { retryNow } from './retry-comparison.js';
-import type { Stage, StageContext, StageResult } from './stage.js';
+import { goesOn, type Stage, type StageResult } from './stage.js';
 import * as fc from 'fast-check';
 
 /** No command is sent while a task is about to come due or a lease to lapse, so that its result is determined. */
@@ -596,7 +596,6 @@ class HistoryRunner {
   tooSlow = 0;
   /** The tasks whose retention has ended, and the queues that they were in. */
   readonly expiring: { readonly id: number; readonly endMs: number }[] = [];
-  private current: Promise<void> = Promise.resolve();
 
   constructor(
     private readonly stage: string,
@@ -605,28 +604,22 @@ class HistoryRunner {
     private readonly clock: SteppedClock | null,
   ) {}
 
-  async run(
-    { deadlineMs, path }: Pick<StageContext, 'deadlineMs' | 'path'>,
-    ending: Ending,
-  ): Promise<Finding[]> {
+  async run(path: string | null, hasTime: () => boolean, ending: Ending): Promise<Finding[]> {
     const commands = this.clock === null ? randomHistory : steppedHistory;
     const checked = await fc.check(
       fc.asyncProperty(commands, (history) => {
         if (ending.endsAtFirst && ending.hasFound) throw new FoundElsewhere();
-        this.current = this.runHistory(history);
-        return this.current;
+        // The time limit of fast-check would drop the result of the history that is under way.
+        if (path === null && !hasTime()) throw new fc.PreconditionFailure(true);
+        return this.runHistory(history);
       }),
       {
         seed: this.seed,
         endOnFailure: ending.endsAtFirst,
         numRuns: path === null ? 100_000 : 1,
-        ...(path === null
-          ? { interruptAfterTimeLimit: Math.max(1, deadlineMs - performance.now()) }
-          : { path }),
+        ...(path !== null && { path }),
       },
     );
-    // A history that the deadline interrupts runs to its end.
-    await Promise.allSettled([this.current]);
     if (!checked.failed || checked.counterexamplePath === null) return [];
     if (checked.errorInstance instanceof FoundElsewhere) return [];
     ending.hasFound = true;
@@ -675,6 +668,8 @@ export interface Comparison {
   readonly seed: number;
   readonly path: string | null;
   readonly deadlineMs: number;
+  /** Histories also begin after the deadline, until so many calls are made. */
+  readonly minOperations?: number;
   /** The clock of the database, which the histories step; null if they do not. */
   readonly clock: SteppedClock | null;
   /** Set if the first finding ends the comparison. It is not shrunk. */
@@ -684,7 +679,7 @@ export interface Comparison {
 /** Runs random histories on an installation until the deadline, and compares them with the oracle. */
 export const compareWithOracle = async (
   installation: Installation,
-  { stage, seed, path, deadlineMs, clock, endsAtFirst = false }: Comparison,
+  { stage, seed, path, deadlineMs, minOperations = 0, clock, endsAtFirst = false }: Comparison,
 ): Promise<StageResult> => {
   const ending: Ending = { endsAtFirst, hasFound: false };
   const count = path === null && clock === null ? concurrentHistories : 1;
@@ -692,9 +687,9 @@ export const compareWithOracle = async (
     { length: count },
     (_, index) => new HistoryRunner(stage, installation, seed + index * 7_919, clock),
   );
-  const findings = (
-    await Promise.all(runners.map((runner) => runner.run({ deadlineMs, path }, ending)))
-  ).flat();
+  const hasTime = (): boolean =>
+    goesOn({ minOperations }, { deadlineMs }, installation.recorder.entries.length);
+  const findings = (await Promise.all(runners.map((runner) => runner.run(path, hasTime, ending)))).flat();
   const unpruned = await findUnpruned(
     installation,
     runners.flatMap(({ expiring }) => expiring),
@@ -720,7 +715,12 @@ export const randomCommands: Stage = {
   weight: 2,
   minOperations: 100,
   run: async (context) =>
-    compareWithOracle(await context.open(), { ...context, stage: 'random-commands', clock: null }),
+    compareWithOracle(await context.open(), {
+      ...context,
+      stage: 'random-commands',
+      minOperations: randomCommands.minOperations,
+      clock: null,
+    }),
 };
 
 /** The same while the clock of the database is stepped over windows, leases and retentions, and back by an hour. */
@@ -743,6 +743,11 @@ export const steppedClockStage: Stage = {
     const server = await DatabaseServer.start('mariadb', undefined, [], clock.environment);
     onClose(() => server.close());
     const installation = await open({ rootUrl: server.rootUrl });
-    return await compareWithOracle(installation, { ...context, stage: 'stepped-clock', clock });
+    return await compareWithOracle(installation, {
+      ...context,
+      stage: 'stepped-clock',
+      minOperations: steppedClockStage.minOperations,
+      clock,
+    });
   },
 };
