@@ -1,8 +1,9 @@
-import { describe, expect, it } from '@jest/globals';
+import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { z } from 'zod';
 import { addStatistics, emptyHistogram, everyQueueId } from '@spool/api/store/queue-stats.js';
 import { findQueue } from '@spool/api/store/queues.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { enqueue, makeBusyThread, makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';
 import { holdRequests, setUpConsole, type ConsoleStage } from './support/console.js';
@@ -122,6 +123,12 @@ const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   await stage.load('/workers');
 });
 
+// A lapsed lease or a silent worker would change what the pages call and say.
+beforeEach(async () => {
+  await byHand(stage.spool, 'UPDATE leases SET expires_at = NOW(3) + INTERVAL 10 MINUTE');
+  await byHand(stage.spool, 'UPDATE workers SET last_call_at = NOW(3)');
+});
+
 const fillIds = (address: string): string =>
   address.replaceAll(/\{(\w+)\}/g, (_, name: string) => ids.get(name) ?? '');
 
@@ -139,7 +146,6 @@ const sessionPath = '/v1/session';
 
 /** Each address, and the paths below `/v1` that it calls besides the queues and the session. */
 const pages: Readonly<Record<string, readonly string[]>> = {
-  // First, because the page also reads the problems once a worker has been silent for a minute.
   '/workers': ['workers'],
   '/': [
     'activity',

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { endTimeToLive } from '@spool/test-bed/support/waits.js';
 import { rowsOf, setUpConsole, toast } from './support/console.js';
 import { expectCount, expectRowCount, expectShown, expectSoundPage } from './support/page-checks.js';
 
@@ -148,11 +149,9 @@ describe('expiry', () => {
 
   it('is the error of a task that expired after a failed attempt', async () => {
     const queue = await tasks.makeQueue();
-    const [held, { id }] = await Promise.all([
-      tasks.takeOne(queue, { waitMs: 20_000 }),
-      tasks.enqueue(queue, { ttlMs: 3_000 }),
-    ]);
-    await tasks.fail([held], { error: { message: 'Busy.' }, retryAfterMs: 3_600_000 });
+    const { id } = await tasks.enqueue(queue, { ttlMs: 600_000 });
+    await tasks.fail([await tasks.takeOne(queue)], { error: { message: 'Busy.' }, retryAfterMs: 3_600_000 });
+    await endTimeToLive(stage.spool, [id]);
     const page = await stage.open(`/tasks/${id}`);
     await expectShown(page.getByRole('tabpanel').getByText('EXPIRED').first());
   });

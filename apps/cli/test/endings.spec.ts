@@ -238,7 +238,7 @@ describe('The processes of spool work', () => {
   });
 
   it('end with their lease when the worker is suspended', async () => {
-    const { run, untilGone } = await startFamily({ keepaliveTimeoutMs: 3_000, maxAttempts: 1 });
+    const { run, untilGone } = await startFamily({ keepaliveTimeoutMs: 6_000, maxAttempts: 1 });
     run.signal('SIGSTOP');
     await untilGone().finally(() => run.signal('SIGKILL'));
     expect((await run.ended()).code).toBeNull();

@@ -60,6 +60,20 @@ describe('A task whose thread or id is running in the process', () => {
   });
 });
 
+describe('Handlers that run for five times their lease', () => {
+  it('start once and are not aborted', async () => {
+    const { work, enqueue } = behind(undefined, { keepaliveTimeoutMs: 1_000 });
+    const aborted: boolean[] = [];
+    await enqueue(3);
+    work(async ({ signal }) => {
+      await sleep(5_000);
+      aborted.push(signal.aborted);
+    });
+    await pass(12_000);
+    expect(aborted).toEqual([false, false, false]);
+  });
+});
+
 describe('A handler that blocks the event loop beyond the leases', () => {
   it('lets no other task of its response start', async () => {
     const { memory, work, enqueue } = behind(undefined, { maxAttempts: 1 });

@@ -73,13 +73,15 @@ export interface BusyThread {
 }
 
 const shortRunMs = 40;
+/** Longer than the tests, so that no lease lapses. */
+const keepaliveTimeoutMs = 600_000;
 
 /** Fills a thread with ended, running, waiting, future and dead tasks. */
 export const makeBusyThread = async (
   client: SpoolClient,
   { queue, threadId }: { readonly queue: string; readonly threadId: string },
 ): Promise<BusyThread> => {
-  await client.queues.put(queue, { backoff: { type: 'fixed', initialMs: 0 }, keepaliveTimeoutMs: 120_000 });
+  await client.queues.put(queue, { backoff: { type: 'fixed', initialMs: 0 }, keepaliveTimeoutMs });
   const enqueueSome = async (count: number): Promise<string[]> => {
     const tasks = Array.from({ length: count }, (_, number) => ({
       payload: { number },
@@ -134,8 +136,6 @@ const picturedBacklog = 60;
 /** Threads with work in each queue. */
 const picturedThreads = 3;
 const hourMs = 3_600_000;
-/** Longer than the tests, so that no lease lapses. */
-const keepaliveTimeoutMs = 600_000;
 
 const addDeadTasks = async (client: SpoolClient): Promise<void> => {
   for (let number = 0; number < picturedDeaths; number += 1) {

@@ -9,3 +9,9 @@ export const backdateEnqueues = (spool: TestSpool, ...queues: string[]): Promise
      WHERE q.name IN (?) AND t.scheduled_at < t.enqueued_at`,
     [queues],
   );
+
+/** Ends the time to live of these tasks now. A short real one could end before a busy machine has handed them out. */
+export const endTimeToLive = async (spool: TestSpool, ids: readonly string[]): Promise<void> => {
+  await byHand(spool, 'UPDATE tasks SET expiry = NOW(3) WHERE id IN (?)', [ids.map(BigInt)]);
+  await byHand(spool, 'UPDATE expiry_checks SET check_at = NOW(3) WHERE task_id IN (?)', [ids.map(BigInt)]);
+};

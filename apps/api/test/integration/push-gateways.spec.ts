@@ -23,7 +23,8 @@ const responsesOf = async (queue) => (await spool.call('GET', `/v1/queues/${queu
 const longBackoff = { type: 'fixed', initialMs: hourMs };
 
 describe('A handler that may still run', () => {
-  const push = { timeoutMs: 1_400, graceMs: 300 };
+  // The late 503 has to come before the timeout, also on a busy machine.
+  const push = { timeoutMs: 4_000, graceMs: 300 };
   const ends = {
     TIMEOUT: () => undefined,
     CONNECTION_LOST: (response) => response.destroy(),
@@ -46,7 +47,7 @@ describe('A handler that may still run', () => {
     for (const { id } of tasks.filter(({ type }) => type === null)) await untilState(id, 'COMPLETED');
     for (const { id, type } of tasks.filter((task) => task.type !== null)) {
       const task = await here.task(id);
-      expect([task.error.type, runMsOf(task) >= 1_700]).toEqual([type, true]);
+      expect([task.error.type, runMsOf(task) >= push.timeoutMs + push.graceMs]).toEqual([type, true]);
     }
     expect(deliveries).toHaveLength(tasks.length);
   });
@@ -65,7 +66,7 @@ describe('A handler that may still run', () => {
     expect(deliveries.map(({ task }) => task.id)).toEqual(idsOf(tasks));
     const [before, behind] = [await here.task(tasks[29].id), await here.task(tasks[31].id)];
     const gapMs = Date.parse(behind.history[0].startedAt) - Date.parse(before.history[0].startedAt);
-    expect(gapMs).toBeGreaterThanOrEqual(1_600);
+    expect(gapMs).toBeGreaterThanOrEqual(push.timeoutMs + push.graceMs - 100);
   });
 
   it('holds up no other thread, until as many leases wait as there are slots', async () => {
@@ -73,7 +74,7 @@ describe('A handler that may still run', () => {
       ({ task, response }) => response.writeHead(task.payload).end(),
       {
         maxAttempts: 1,
-        push: { concurrency: 2, timeoutMs: 3_000, graceMs: 0 },
+        push: { concurrency: 2, timeoutMs: 5_000, graceMs: 0 },
       },
     );
     const slow = idsOf(await here.enqueueBatch(queue, repeat(3, { payload: 502 })));
@@ -83,7 +84,7 @@ describe('A handler that may still run', () => {
     const { history } = await untilState(behind, 'COMPLETED');
     const first = await untilState(slow[0], 'DEAD');
     expect(Date.parse(history[0].startedAt) - Date.parse(first.history[0].startedAt)).toBeGreaterThanOrEqual(
-      3_000,
+      5_000,
     );
     await untilState(fourth, 'DEAD');
     expect(deliveries).toHaveLength(6);

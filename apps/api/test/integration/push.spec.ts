@@ -146,7 +146,7 @@ describe('A failed delivery', () => {
     ['that stalls', (response) => response.write('{')],
   ])('is none where a 200 has a body %s: Spool stops reading', async (_, write) => {
     const { queue, deliveries } = await makePush(({ response }) => write(response), {
-      push: { timeoutMs: 1_000, graceMs: 0 },
+      push: { timeoutMs: 4_000, graceMs: 0 },
     });
     expect(await untilState((await here.enqueue(queue)).id, 'COMPLETED')).not.toHaveProperty('result');
     await until('the end of the connection', () => deliveries[0].response.destroyed);

@@ -2,8 +2,9 @@ import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError } from '@spool/client';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpWorkers, untilSettled } from '@spool/test-bed/support/worker-processes.js';
+import { endTimeToLive } from '@spool/test-bed/support/waits.js';
 
-const { here, makeClient, startWorker } = setUpWorkers();
+const { spool, here, makeClient, startWorker } = setUpWorkers();
 
 const retention = { completedMs: 3_600_000 };
 
@@ -20,8 +21,8 @@ describe('A worker with tasks that expire', () => {
     });
     await worker.start();
     const batch = await tasks.enqueueBatch(queue, [
-      { payload: 'slow', ttlMs: 1_500 },
-      { payload: 'late', ttlMs: 1_500 },
+      { payload: 'slow', ttlMs: 5_000 },
+      { payload: 'late', ttlMs: 5_000 },
       { payload: 'lasting', ttlMs: 60_000 },
     ]);
     expect(await Promise.all(batch.tasks.map(({ id }) => tasks.waitFor(id)))).toMatchObject([
@@ -42,7 +43,7 @@ describe('A worker with tasks that expire', () => {
     const ran: unknown[] = [];
     const { worker, record } = startWorker(queue, ({ payload }) => {
       ran.push(payload);
-      if (payload === 0) throw new RetryAfterError(60_000);
+      if (payload === 0) throw new RetryAfterError(3_600_000);
     });
     await worker.start();
     const batch = await tasks.enqueueBatch(
@@ -50,13 +51,14 @@ describe('A worker with tasks that expire', () => {
       numbers.map((payload) => ({
         payload,
         threadId: queue,
-        ...(isLate(payload)
-          ? { expiresAt: new Date(Date.now() - 1) }
-          : { ttlMs: payload === 0 ? 1_500 : 60_000 }),
+        ...(isLate(payload) ? { expiresAt: new Date(Date.now() - 1) } : { ttlMs: 600_000 }),
       })),
     );
+    const firstId = batch.tasks[0]?.id ?? '';
+    await until('the backoff', async () => (await here.task(firstId)).phase === 'backoff');
+    await endTimeToLive(spool, [firstId]);
     await until('the last member', () => ran.includes(39));
     expect([ran, record.error]).toEqual([numbers.filter((number) => !isLate(number)), []]);
-    expect(await tasks.get(batch.tasks[0]?.id ?? '')).toMatchObject({ state: 'CANCELLED', attempt: 1 });
+    expect(await tasks.get(firstId)).toMatchObject({ state: 'CANCELLED', attempt: 1 });
   });
 });

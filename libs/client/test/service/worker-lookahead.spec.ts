@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, type Handler } from '@spool/client';
-import { expireLeases, until } from '@spool/test-bed/support/eventually.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { setUpWorkers, startWorkerProcess } from '@spool/test-bed/support/worker-processes.js';
 
 const { spool, here, makeClient, startWorker } = setUpWorkers();
@@ -96,17 +97,16 @@ describe('Workers on one thread with lookahead', () => {
     await killed.untilPrinted(`began ${ids[20]}`).finally(() => killed.signal('SIGKILL'));
     await killed.ended();
 
-    const { tasks } = makeClient();
     const ran: string[] = [];
     const { record } = startWorker(queue, ({ id }) => void ran.push(id), { workerId: 'successor' });
     // The last request of the killed worker may still be under way, and lease again.
     await until('the successor', async () => {
-      const { items } = await tasks.list({ queue, workerId: 'killed', state: 'IN_PROGRESS' });
-      if (items.length > 0)
-        await expireLeases(
-          spool,
-          items.map(({ id }) => id),
-        );
+      // By worker, not by task: the successor may have the same task by now.
+      await byHand(
+        spool,
+        `UPDATE leases SET expires_at = NOW(3) - INTERVAL 1 SECOND WHERE worker_id = 'killed'`,
+      );
+      await sweepOnce(spool);
       return ran.length > 0;
     });
     await untilEmpty(queue);

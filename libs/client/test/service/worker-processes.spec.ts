@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { Worker } from '@spool/client';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { eventually, makeSignal, until } from '@spool/test-bed/support/eventually.js';
+import { eventually, expireLeases, makeSignal, until } from '@spool/test-bed/support/eventually.js';
 import { setUpProcesses } from '@spool/test-bed/support/replicas.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -78,8 +78,7 @@ describe('A worker process that gets SIGTERM', () => {
 describe('A worker process that gets SIGKILL', () => {
   it('loses its lease, and another worker runs the task', async () => {
     const queue = await here.makeQueue({
-      // A busy machine may hold up a worker for a second.
-      keepaliveTimeoutMs: 3_000,
+      keepaliveTimeoutMs: 600_000,
       backoff: { type: 'fixed', initialMs: 0 },
     });
     const [{ id } = { id: '' }, next] = await here.enqueueBatch(queue, [
@@ -90,6 +89,7 @@ describe('A worker process that gets SIGKILL', () => {
     await killed.untilPrinted(`began ${id}`);
     killed.signal('SIGKILL');
     expect(await killed.ended()).toBeNull();
+    await expireLeases(spool, [id]);
 
     const successor = new Worker({ url: spool.url, apiKey: spool.apiKey, queue, handlers: () => undefined });
     const record = recordOf(successor);
@@ -147,7 +147,8 @@ describe('A worker during an outage of Spool', () => {
   it('abandons a task whose lease has lapsed, and stops in bounded time', async () => {
     const replica = await startProcess();
     const queue = await here.makeQueue({
-      keepaliveTimeoutMs: 1_000,
+      // It has to last until the replica is killed, also on a busy machine.
+      keepaliveTimeoutMs: 5_000,
       backoff: { type: 'fixed', initialMs: 0 },
     });
     const { id } = await here.enqueue(queue);

@@ -13,6 +13,7 @@ import {
   type WorkerMetric,
   WorkerStoppedError,
 } from '@spool/client';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { eventually, makeSignal, until } from '@spool/test-bed/support/eventually.js';
 import { repeat } from '@spool/test-bed/support/task-calls.js';
 import { setUpWorkers, untilSettled } from '@spool/test-bed/support/worker-processes.js';
@@ -261,9 +262,12 @@ describe('A stop', () => {
   });
 });
 
+/** The first keepalive comes after 3 s, and a busy machine has 6 s to get it through. */
+const shortLease = { keepaliveTimeoutMs: 9_000 };
+
 describe('A lease', () => {
   it('that Spool rejects aborts the signal, and the late completion is rejected', async () => {
-    const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000 });
+    const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue);
     const ends: unknown[] = [];
     const { record } = startWorker(queue, async ({ signal, leaseToken }) => {
@@ -306,7 +310,10 @@ describe('A lease', () => {
     const taken = await eventually('the task', () => record.taken[0]?.tasks[0] ?? null);
 
     const lost = await eventually('the loss', () => record.leaseLost[0] ?? null);
-    const again = await eventually('the second lease', async () => (await here.dequeue(queue))[0] ?? null);
+    const again = await eventually(
+      'the second lease',
+      async () => (await here.dequeue(queue, { keepaliveTimeoutMs: 60_000 }))[0] ?? null,
+    );
     const [late] = await here.complete([taken]);
 
     expect(lost.loss).toBe('lapsed');
@@ -317,18 +324,19 @@ describe('A lease', () => {
   });
 
   it('is extended for a running handler and for prefetched tasks', async () => {
-    const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000 });
+    const queue = await here.makeQueue(shortLease);
     await here.enqueueBatch(queue, [{}, {}, {}]);
-    let beats = 0;
-    const { received: fiveBeats, send: finish } = makeSignal();
-    const { record } = startWorker(queue, () => fiveBeats, {
-      onMetric: ({ name }) => {
-        if (name !== 'keepalive') return;
-        beats += 1;
-        if (beats === 5) finish();
-      },
-    });
+    const { received: finished, send: finish } = makeSignal();
+    const { record } = startWorker(queue, () => finished);
+    const taken = () => record.taken.flatMap(({ tasks }) => tasks);
+    await until('three leases', () => taken().length === 3);
 
+    for (const { id, leaseExpiresAt } of taken())
+      await until(
+        'the extension',
+        async () => ((await here.task(id)).lease?.expiresAt ?? '') > leaseExpiresAt,
+      );
+    finish();
     await untilSettled(record, 3);
 
     expect(record.leaseLost).toEqual([]);
@@ -371,7 +379,7 @@ describe('A hung handler', () => {
   });
 
   it('without a timeout loses its lease at maxRunMs, and the slot is free once it returns', async () => {
-    const queue = await here.makeQueue({ keepaliveTimeoutMs: 1_000, maxRunMs: 1_500, maxAttempts: 1 });
+    const queue = await here.makeQueue({ ...shortLease, maxRunMs: 600_000, maxAttempts: 1 });
     const { id: hung } = await here.enqueue(queue, { type: 'hangs' });
     const { id: next } = await here.enqueue(queue, { type: 'works' });
     const { received: hang, send: end } = makeSignal();
@@ -381,8 +389,14 @@ describe('A hung handler', () => {
       { concurrency: 1, prefetch: 0 },
     );
 
+    await until('the run', () => record.taken.length > 0);
+    await byHand(spool, 'UPDATE leases SET started_at = started_at - INTERVAL 10 MINUTE WHERE task_id = ?', [
+      hung,
+    ]);
+
     await until('an overdue handler', () => record.overdue.length > 0);
     expect(record.leaseLost).toMatchObject([{ task: { id: hung }, loss: 'refused' }]);
+    await until('the lapse', async () => (await here.task(hung)).state !== 'IN_PROGRESS');
     expect(await here.task(hung)).toMatchObject({ state: 'DEAD', error: { type: 'KEEPALIVE_LAPSED' } });
     expect(await here.task(next)).toMatchObject({ state: 'ENQUEUED' });
 
