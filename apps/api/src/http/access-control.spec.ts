@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { FastifyRequest } from 'fastify';
 import { type RecordedStatement, statementsOf } from '../../test/support/query-plan.js';
@@ -150,9 +151,8 @@ describe('LastKnownCallers', () => {
     const { authenticate, respondWith } = setUp();
     await authenticate();
     respondWith(() => new Promise(() => undefined));
-    const startedMs = performance.now();
-    expect(await authenticate()).toBe(caller);
-    expect(performance.now() - startedMs).toBeLessThan(500);
+    // Timers fire in their order, however late.
+    expect(await Promise.race([authenticate(), pause(500, 'too late')])).toBe(caller);
   });
 
   it('refuses an unknown key', async () => {

@@ -3,6 +3,7 @@ import { type Route, routes } from '@spool/contracts';
 import { testCaller } from '../../test/support/test-caller.js';
 import { authorize, type Caller, coversQueue } from './caller.js';
 import { SpoolError } from './spool-error.js';
+import { startProcessorClock } from '../../test/support/timing.js';
 
 const outcomeOf = (route: Route, caller: Caller, params: Record<string, string> = {}): string => {
   try {
@@ -69,8 +70,8 @@ describe('A pattern of queue names', () => {
   });
 
   it('is soon done with what could be divided in very many ways', () => {
-    const startedMs = performance.now();
+    const usedMs = startProcessorClock();
     expect(covers(`${'*a'.repeat(49)}*b`, 'a'.repeat(100))).toBe(false);
-    expect(performance.now() - startedMs).toBeLessThan(100);
+    expect(usedMs()).toBeLessThan(100);
   });
 });

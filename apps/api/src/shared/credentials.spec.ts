@@ -10,6 +10,7 @@ import {
   sessionCookieName,
   weaknessOf,
 } from './credentials.js';
+import { startProcessorClock } from '../../test/support/timing.js';
 
 const token = 'a'.repeat(43);
 
@@ -36,10 +37,9 @@ const repetitions = 5;
 const leastWorkMs = async (work: () => Promise<unknown>): Promise<number> => {
   const times: number[] = [];
   for (let count = 0; count < repetitions; count += 1) {
-    const before = process.cpuUsage();
+    const usedMs = startProcessorClock();
     await work();
-    const { user, system } = process.cpuUsage(before);
-    times.push((user + system) / 1_000);
+    times.push(usedMs());
   }
   return Math.min(...times);
 };

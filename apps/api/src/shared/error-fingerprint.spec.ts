@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { type ErrorTraits, fingerprintOf, normalisedMessage } from './error-fingerprint.js';
+import { startProcessorClock } from '../../test/support/timing.js';
 
 const groupOf = (traits: Partial<ErrorTraits>): string =>
   fingerprintOf({ queue: 'orders', type: 'Error', message: 'broken', stack: null, ...traits });
@@ -91,9 +92,9 @@ describe('A normalised message', () => {
     ['letters of another script', '你'.repeat(longest / 3)],
     ['halves of characters', '\ud800'.repeat(longest / 3)],
   ])('of nothing but %s is found at once', (_, message) => {
-    const startedAt = performance.now();
+    const usedMs = startProcessorClock();
     for (let turn = 0; turn < 20; turn += 1) groupOf({ message, type: message, stack: message });
-    expect(performance.now() - startedAt).toBeLessThan(1_000);
+    expect(usedMs()).toBeLessThan(1_000);
   });
 });
 

@@ -20,6 +20,19 @@ const createKey = async (given: Partial<z.input<typeof newApiKey>>): Promise<Cre
 const keysOf = async (path: string) =>
   (await spool.call<{ items: ApiKey[]; nextCursor: string | null }>('GET', path)).body;
 
+/** Expects that the sibling accepts no call that was sent more than a second after the end of its key. */
+const expectRefusedWithinASecond = async (key: string, endedAtMs: number): Promise<void> => {
+  const statusOf = async (path: string) => (await sibling.callWith(key)('GET', path)).status;
+  let status = 200;
+  for (let isLate = false; status === 200 && !isLate;) {
+    isLate = performance.now() - endedAtMs >= 1_000;
+    status = await statusOf('/v1/queues');
+  }
+  expect(status).toBe(401);
+  // A scrape is let in as the last known caller while the database is slow.
+  await until('a refused scrape', async () => (await statusOf('/metrics')) === 401);
+};
+
 describe('An API key', () => {
   it('is shown once', async () => {
     const { key, id } = await createKey({ name: 'shown once', queues: ['orders*'] });
@@ -75,12 +88,8 @@ describe('An API key', () => {
     expect((await callSibling('GET', '/metrics')).status).toBe(200);
     expect((await spool.call('DELETE', `/v1/api-keys/${id}`)).status).toBe(204);
     const revokedAtMs = performance.now();
-    expect((await spool.callWith(key)('GET', '/metrics')).status).toBe(401);
-    let status = 0;
-    do {
-      ({ status } = await callSibling('GET', '/metrics'));
-    } while (status === 200 && performance.now() - revokedAtMs < 1_000);
-    expect(status).toBe(401);
+    expect((await spool.callWith(key)('GET', '/v1/queues')).status).toBe(401);
+    await expectRefusedWithinASecond(key, revokedAtMs);
   });
 
   it('cannot revoke itself, and an unknown one is not found', async () => {
@@ -102,7 +111,7 @@ describe('An API key', () => {
 
 describe('Another secret of an API key', () => {
   const works = async (replica: Pick<TestSpool, 'callWith'>, key: string): Promise<boolean> =>
-    (await replica.callWith(key)('GET', '/metrics')).status === 200;
+    (await replica.callWith(key)('GET', '/v1/queues')).status === 200;
 
   const rotate = (id: string, body?: object) =>
     spool.call<CreatedApiKey & Problem>('POST', `/v1/api-keys/${id}/rotate`, body);
@@ -138,10 +147,7 @@ describe('Another secret of an API key', () => {
     const { key, id } = await createKey({});
     expect(await works(sibling, key)).toBe(true);
     await rotate(id, { overlapMs: 0 });
-    const rotatedAtMs = performance.now();
-    let isOpen = true;
-    while (isOpen && performance.now() - rotatedAtMs < 1_000) isOpen = await works(sibling, key);
-    expect(isOpen).toBe(false);
+    await expectRefusedWithinASecond(key, performance.now());
   });
 
   it.each([{ overlapMs: -1 }, { overlapMs: 30 * 86_400_000 + 1 }, { overlapMs: '1' }, { other: 1 }])(

@@ -15,6 +15,7 @@ import { LivenessProbe } from '../../src/database/liveness.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from '../../src/database/server/commit-markers.js';
 import { MigrationLock } from '../../src/database/server/schema.js';
+import { timeInTicks } from '../support/timing.js';
 
 const { spool, here } = setUpReplica();
 
@@ -68,10 +69,10 @@ const withoutProbeMs = 2_000;
 const unavailable = { status: 503, code: 'unavailable', mayBeRetried: true };
 
 const timed = async (path: string, body: unknown) => {
-  const startedAt = performance.now();
-  const { status, body: problem, headers } = await behindProxy().call<Problem>('POST', path, body);
+  const { result, tookMs } = await timeInTicks(() => behindProxy().call<Problem>('POST', path, body));
+  const { status, body: problem, headers } = result;
   const response = { status, code: problem.code, mayBeRetried: headers.has('retry-after') };
-  return { response, tookMs: performance.now() - startedAt };
+  return { response, tookMs };
 };
 
 // These tests wait for the real timeouts, so they wait together.
@@ -93,9 +94,9 @@ describe('With the timeouts of the service', () => {
       timed('/v1/tasks/complete', lease),
       timed('/v1/tasks/keepalive', freeLease),
     ];
-    const readyAt = performance.now();
-    expect((await call('GET', '/health/ready')).status).toBe(503);
-    expect(performance.now() - readyAt).toBeLessThan(2_000 + atOnceMs);
+    const readiness = await timeInTicks(() => call('GET', '/health/ready'));
+    expect(readiness.result.status).toBe(503);
+    expect(readiness.tookMs).toBeLessThan(2_000 + atOnceMs);
     for (const { response, tookMs } of await Promise.all(timedCalls)) {
       expect(response).toEqual(unavailable);
       expect(tookMs).toBeLessThan(longestMs);

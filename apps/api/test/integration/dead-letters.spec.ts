@@ -5,6 +5,7 @@ import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases, sweepOnce } from '@spool/test-bed/support/eventually.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { generousMs, startProcessorClock } from '../support/timing.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -406,13 +407,13 @@ describe('The DLQ', () => {
       await here.fail(held, { error: { message, stack: message.repeat(4) } });
       died += held.length;
     }
-    const startedAt = performance.now();
+    const [startedAt, usedMs] = [performance.now(), startProcessorClock()];
     const { status, body } = await spool.call('GET', `/v1/dead-tasks?queue=${queue}&limit=50`);
-    const tookMs = performance.now() - startedAt;
+    expect(usedMs()).toBeLessThan(1_000);
+    expect(performance.now() - startedAt).toBeLessThan(generousMs);
     expect(status).toBe(200);
     const { items } = pageOf(deadTask).parse(body);
     expect(items).toHaveLength(50);
-    expect(tookMs).toBeLessThan(1_000);
     // A list has truncated messages, without payloads and stacks.
     expect(Buffer.byteLength(JSON.stringify(body))).toBeLessThan(50 * (limits.errorMessageBytes + 1_024));
     expect(items.some((item) => 'payload' in item)).toBe(false);

@@ -1,4 +1,5 @@
-import { beforeAll, describe, expect, it } from '@jest/globals';
+import { setTimeout as pause } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';
 import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { workOff } from '@spool/test-bed/support/operation-calls.js';
@@ -11,9 +12,12 @@ import {
   setUpReplicas,
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
+import { LongPollQueue } from '../../src/core/claim/long-poll-queue.js';
+import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { Database } from '../../src/database/database.js';
 import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
 import { openRequest } from '../support/fuzz-requests.js';
+import { generousMs } from '../support/timing.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -31,9 +35,6 @@ const waitHere = async (queue: string): Promise<Delivery> => {
   if (task === undefined) throw new Error(`No task came into ${queue}.`);
   return { task, atMs: Date.now() };
 };
-
-const median = (values: readonly number[]): number =>
-  values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)] ?? Number.NaN;
 
 describe('The order over a queue', () => {
   /** Runs the ready tasks one by one; returns their payloads. */
@@ -130,44 +131,75 @@ describe('A dequeue whose caller hangs up', () => {
 describe('A waiting dequeue', () => {
   const rounds = 9;
 
-  const measureDelays = async (enqueueThere: (queue: string) => Promise<unknown>): Promise<number[]> => {
-    const queue = await here.makeQueue();
-    const delaysMs: number[] = [];
-    for (let round = 0; round < rounds; round += 1) {
-      const waiting = waitHere(queue);
-      await untilWaiting(spool, queue);
-      await enqueueThere(queue);
-      const enqueuedAtMs = Date.now();
+  const callers = () => spool.application.app.get(LongPollQueues);
+  let looks: () => number;
+  /** By queue: the replica's count of looks for tasks when it woke the caller; null until then. */
+  const wakes = new Map<string, number | null>();
+
+  beforeAll(() => {
+    looks = countStatements(spool.database, /AS queue_id, TIMESTAMPDIFF/);
+    const poll = Reflect.get(LongPollQueue.prototype, 'poll');
+    jest.spyOn(LongPollQueue.prototype, 'poll').mockImplementation(function (this: LongPollQueue) {
+      for (const [queue, wake] of wakes)
+        if (wake === null && this.waitingCount > 0 && callers().find(queue) === this)
+          wakes.set(queue, looks());
+      poll.call(this);
+    });
+  });
+
+  afterAll(() => void jest.restoreAllMocks());
+
+  /**
+   * Starts a wait. The returned function expects that the next looks find a task that is ready, or due at a time.
+   * `long-poll-queues.spec.ts` tests when the replica looks.
+   */
+  const startWait = (queue: string) => {
+    wakes.set(queue, null);
+    const waiting = waitHere(queue);
+    return async (dueAt?: string): Promise<LeasedTask> => {
+      const readyAtMs = dueAt === undefined ? Date.now() : Date.parse(dueAt);
+      await pause(Math.max(0, readyAtMs - Date.now()));
+      const before = looks();
       const { task, atMs } = await waiting;
-      delaysMs.push(atMs - enqueuedAtMs);
-      await here.complete([task]);
-    }
-    return delaysMs;
+      // A caller that comes after the due time is never woken.
+      expect((wakes.get(queue) ?? before) - before).toBeLessThanOrEqual(3);
+      expect(atMs).toBeGreaterThanOrEqual(Date.parse(dueAt ?? task.scheduledAt));
+      expect(atMs - readyAtMs).toBeLessThan(generousMs);
+      return task;
+    };
   };
 
-  // Wide bounds for a busy machine: they detect a poll every half second or slower.
   it('responds at once to an enqueue on its own replica', async () => {
-    const delaysMs = await measureDelays((queue) => here.enqueue(queue));
-    expect(median(delaysMs)).toBeLessThan(200);
+    const queue = await here.makeQueue();
+    for (let round = 0; round < rounds; round += 1) {
+      const expectPromptTask = startWait(queue);
+      await untilWaiting(spool, queue);
+      await here.enqueue(queue);
+      expect(wakes.get(queue)).not.toBeNull();
+      await here.complete([await expectPromptTask()]);
+    }
   });
 
   it('responds soon to an enqueue on another replica', async () => {
-    const delaysMs = await measureDelays((queue) => elsewhere.enqueue(queue));
-    expect(median(delaysMs)).toBeLessThan(300);
+    const queue = await here.makeQueue();
+    const before = looks();
+    for (let round = 0; round < rounds; round += 1) {
+      const expectPromptTask = startWait(queue);
+      await untilWaiting(spool, queue);
+      await elsewhere.enqueue(queue);
+      await here.complete([await expectPromptTask()]);
+    }
+    expect(looks()).toBeGreaterThan(before);
   });
 
   it('responds at the time of a head that is due in three seconds, enqueued before or during the wait', async () => {
     const [before, during] = [await here.makeQueue(), await here.makeQueue()];
     const early = await elsewhere.enqueue(before, { delayMs: 3_000 });
-    const waiting = Promise.all([before, during].map(waitHere));
+    const [expectEarly, expectLate] = [startWait(before), startWait(during)];
     await untilWaiting(spool, during);
     const late = await elsewhere.enqueue(during, { threadId: freshName('thread'), delayMs: 3_000 });
-    const deliveries = await waiting;
-    expect(deliveries.map(({ task }) => task.id)).toEqual([early.id, late.id]);
-    for (const { task, atMs } of deliveries) {
-      expect(atMs).toBeGreaterThanOrEqual(Date.parse(task.scheduledAt));
-      expect(atMs).toBeLessThan(Date.parse(task.scheduledAt) + 500);
-    }
+    const tasks = await Promise.all([expectEarly(early.scheduledAt), expectLate(late.scheduledAt)]);
+    expect(idsOf(tasks)).toEqual([early.id, late.id]);
   });
 
   const routes = {
@@ -179,30 +211,24 @@ describe('A waiting dequeue', () => {
   it.each(Object.entries(routes))('responds when %s on another replica', async (_what, settle) => {
     const { queue, second } = await here.makePair();
     const held = await here.takeOne(queue);
-    const waiting = waitHere(queue);
+    const expectPromptTask = startWait(queue);
     await untilWaiting(spool, queue);
     await settle(held);
-    const settledAtMs = Date.now();
-    const { task, atMs } = await waiting;
-    expect(task.id).toBe(second);
-    expect(atMs - settledAtMs).toBeLessThan(1_000);
+    expect((await expectPromptTask()).id).toBe(second);
   });
 
   it('responds at the time of a retry, and after a restart and a release', async () => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: 300 }, maxAttempts: 2 });
     await here.enqueue(queue);
     const first = await here.takeOne(queue);
+    const expectRetry = startWait(queue);
+    await untilWaiting(spool, queue);
+    const second = await expectRetry(okOf(await elsewhere.fail([first])).scheduledAt ?? '');
+    expect(second).toMatchObject({ id: first.id, attempt: 2 });
+
     let waiting = waitHere(queue);
     await untilWaiting(spool, queue);
-    const retryAtMs = Date.parse(okOf(await elsewhere.fail([first])).scheduledAt ?? '');
-    const second = await waiting;
-    expect(second.task).toMatchObject({ id: first.id, attempt: 2 });
-    expect(second.atMs).toBeGreaterThanOrEqual(retryAtMs);
-    expect(second.atMs).toBeLessThan(retryAtMs + 500);
-
-    waiting = waitHere(queue);
-    await untilWaiting(spool, queue);
-    await elsewhere.fail([second.task]);
+    await elsewhere.fail([second]);
     await elsewhere.restart({ ids: [first.id] });
     const restarted = await waiting;
     expect(restarted.task.attempt).toBe(1);
@@ -215,11 +241,13 @@ describe('A waiting dequeue', () => {
 
   it('returns no task at the end of its wait', async () => {
     const queue = await here.makeQueue();
+    const waitIn = jest.spyOn(callers(), 'waitIn');
     const start = performance.now();
     expect(await here.dequeue(queue, { waitMs: 400 })).toEqual([]);
     const tookMs = performance.now() - start;
     expect(tookMs).toBeGreaterThanOrEqual(400);
-    expect(tookMs).toBeLessThan(2_000);
+    expect(tookMs).toBeLessThan(generousMs);
+    expect(waitIn.mock.calls).toMatchObject([[queue, { waitMs: 400 }]]);
   });
 
   it('serves callers in their order', async () => {

@@ -6,6 +6,7 @@ import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
+import { generousMs } from '../support/timing.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 let queue: string;
@@ -133,12 +134,14 @@ describe('The groups of dead tasks', () => {
     );
     try {
       const startedAt = performance.now();
-      await Promise.all([die('Order 2'), die('Order 3', null, elsewhere)]);
-      expect(performance.now() - startedAt).toBeLessThan(2_000);
+      // A wait for the lock lasts 3 s, so six of them would exceed the bound.
+      for (let order = 2; order <= 7; order += 1)
+        await die(`Order ${order}`, null, order % 2 === 0 ? here : elsewhere);
+      expect(performance.now() - startedAt).toBeLessThan(generousMs);
     } finally {
       await session.end();
     }
-    expect(await onlyGroup()).toMatchObject({ count: 3 });
+    expect(await onlyGroup()).toMatchObject({ count: 7 });
   });
 });
 

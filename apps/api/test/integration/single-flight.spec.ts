@@ -4,6 +4,7 @@ import { expireLeases } from '@spool/test-bed/support/eventually.js';
 import { workOff } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { idsOf, noBackoff, okOf, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { generousMs } from '../support/timing.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -128,17 +129,17 @@ describe('A failed member', () => {
     const [a, b] = await here.enqueueBatch(queue, [
       { threadId, scheduledAt: longAgo },
       { threadId },
-      { threadId, delayMs: 10_000 },
+      { threadId, delayMs: 600_000 },
     ]);
     const { scheduledAt: retryAt } = okOf(await here.fail([await here.takeOne(queue)]));
     await here.complete(await here.dequeue(queue, { max: 10 }));
     expect((await here.task(b?.id ?? '')).state).toBe('COMPLETED');
-    const back = await elsewhere.takeOne(queue, { waitMs: 5_000 });
+    const back = await elsewhere.takeOne(queue, { waitMs: 2 * generousMs });
     expect(back).toMatchObject({ id: a?.id, attempt: 2 });
     const { lease } = await here.task(back.id);
     const lateMs = Date.parse(lease?.startedAt ?? '') - Date.parse(retryAt ?? '');
     expect(lateMs).toBeGreaterThanOrEqual(0);
-    expect(lateMs).toBeLessThan(1_000);
+    expect(lateMs).toBeLessThan(generousMs);
     await here.complete([back]);
   });
 

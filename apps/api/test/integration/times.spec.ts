@@ -6,15 +6,18 @@ import { eventually } from '@spool/test-bed/support/eventually.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, okOf, setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { generousMs } from '../support/timing.js';
 
 const { spool, here } = setUpReplica();
 
 const second = 1_000;
 const day = 86_400 * second;
 
-/** This machine's clock is the database's; a call takes less than a second. */
-const expectWithinASecond = (time: string | undefined, expectedMs: number): void => {
-  expect(Math.abs(Date.parse(time ?? '') - expectedMs)).toBeLessThan(second);
+/** Expects a time that lies `offsetMs` after a moment between `sinceMs` and now. The database has this machine's clock. */
+const expectSince = (sinceMs: number, time: string | undefined, offsetMs = 0): void => {
+  const momentMs = Date.parse(time ?? '') - offsetMs;
+  expect(momentMs).toBeGreaterThanOrEqual(sinceMs);
+  expect(momentMs).toBeLessThanOrEqual(Date.now() + 1);
 };
 
 const refused = {
@@ -92,8 +95,9 @@ describe('times far away', () => {
 
   it('a delay of 400 days is kept, a longer one rejected', async () => {
     const queue = await here.makeQueue();
+    const sentAtMs = Date.now();
     const { scheduledAt } = await here.enqueue(queue, { delayMs: 400 * day });
-    expectWithinASecond(scheduledAt, Date.now() + 400 * day);
+    expectSince(sentAtMs, scheduledAt, 400 * day);
     const response = await spool.call('POST', `/v1/queues/${queue}/tasks`, {
       payload: null,
       delayMs: 400 * day + 1,
@@ -120,7 +124,7 @@ describe('times far away', () => {
     expect(phase).toBe('backoff');
     const delayMs = Date.parse(scheduledAt) - failedAtMs;
     expect(delayMs).toBeGreaterThan(jitter === 0 ? 30 * day - second : 0);
-    expect(delayMs).toBeLessThan(30 * day + second);
+    expect(delayMs).toBeLessThanOrEqual(30 * day + Date.now() + 1 - failedAtMs);
     expect(await here.dequeue(queue)).toEqual([]);
   });
 });
@@ -249,28 +253,32 @@ describe('replicas in New York and in UTC over a database at +05:30', () => {
   /** Runs a task through both replicas and compares each returned time with the clock. */
   const followATask = async (first: TaskCalls, other: TaskCalls): Promise<void> => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: briefMs } });
+    const startedAtMs = Date.now();
     const task = await first.enqueue(queue, { delayMs: briefMs });
-    expectWithinASecond(task.enqueuedAt, Date.now());
+    expectSince(startedAtMs, task.enqueuedAt);
     expect(Date.parse(task.scheduledAt) - Date.parse(task.enqueuedAt)).toBe(briefMs);
     const taken = await other.takeOne(queue, { waitMs: 10 * second });
-    expectWithinASecond(taken.scheduledAt, Date.now());
-    expectWithinASecond(taken.leaseExpiresAt, Date.now() + 30 * second);
+    expectSince(Date.parse(task.scheduledAt), taken.scheduledAt);
+    expectSince(Date.parse(task.scheduledAt), taken.leaseExpiresAt, 30 * second);
+    const takenAtMs = Date.now();
     const { leaseExpiresAt: expiresAt } = okOf(await first.keepalive([taken], { extendMs: second }));
-    expectWithinASecond(expiresAt, Date.now() + second);
+    expectSince(takenAtMs, expiresAt, second);
 
     const lapsed = await eventually('the lapse', async () => {
       const { state, history, scheduledAt } = await other.task(task.id);
       return state === 'ENQUEUED' ? { endedAt: history[0]?.endedAt ?? '', scheduledAt } : null;
     });
-    expectWithinASecond(lapsed.endedAt, Date.parse(expiresAt));
-    expectWithinASecond(lapsed.scheduledAt, Date.parse(lapsed.endedAt) + briefMs);
+    expectSince(Date.parse(expiresAt), lapsed.endedAt);
+    expect(Date.parse(lapsed.endedAt) - Date.parse(expiresAt)).toBeLessThan(generousMs);
+    expectSince(Date.parse(lapsed.endedAt), lapsed.scheduledAt, briefMs);
     const again = await first.takeOne(queue, { waitMs: 10 * second });
-    expectWithinASecond(lapsed.scheduledAt, Date.now());
+    expectSince(Date.parse(lapsed.scheduledAt), again.leaseExpiresAt, 30 * second);
+    const failedAtMs = Date.now();
     const { scheduledAt: retryAt } = okOf(await other.fail([again], { retryAfterMs: hourMs }));
-    expectWithinASecond(retryAt, Date.now() + hourMs);
+    expectSince(failedAtMs, retryAt, hourMs);
   };
 
-  it('arrivals, due times, leases, lapses and backoff are right to a second on both replicas', async () => {
+  it('arrivals, due times, leases, lapses and backoff are right on both replicas', async () => {
     await Promise.all([followATask(inNewYork, inUtc), followATask(inUtc, inNewYork)]);
   });
 });

@@ -8,6 +8,7 @@ import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import { type Scrape, scrapeWith } from '../support/prometheus.js';
+import { timeInTicks } from '../support/timing.js';
 
 const guide = new URL('../../../../docs/reference/metrics-and-traces.md', import.meta.url);
 const hourMs = 3_600_000;
@@ -178,10 +179,10 @@ describe('Without a database', () => {
     await replica.close();
   });
 
+  /** A scrape waits 400 ms for its key and 600 ms for a sign of the database. Its request takes a few ticks more. */
   const scrapeWithinASecond = async (): Promise<Scrape> => {
-    const startedMs = performance.now();
-    const scrape = await scrapeWith(replica.call);
-    expect(performance.now() - startedMs).toBeLessThan(1_000);
+    const { result: scrape, tookMs } = await timeInTicks(() => scrapeWith(replica.call));
+    expect(tookMs).toBeLessThan(1_200);
     return scrape;
   };
 
