@@ -140,6 +140,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'Number of dead tasks that Spool reads for the histogram of dead tasks, newest first': ['histogramTasks'],
   'Number of search suggestions of each kind, such as queues or threads': ['suggestions'],
   'Number of queues that one event of the event stream lists (with more, `queues` is null)': ['eventQueues'],
+  "Latest batches, resolves or releases searched for a task's audit log": ['auditEntriesSearched'],
   'Number of task ids that one entry of the audit log lists': ['auditIds'],
 };
 

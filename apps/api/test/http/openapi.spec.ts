@@ -250,7 +250,7 @@ describe('The OpenAPI document, read by other tools,', () => {
     await run('openapi-typescript', documentFile, '--output=dist/paths.ts');
     await run('openapi-ts', '--input', documentFile, '--output', 'dist/hey-api');
     await run('orval');
-    await run('../../node_modules/.bin/tsc', '-p', '.');
+    await run('../../../node_modules/.bin/tsc', '-p', '.');
     await run('esbuild', 'clients.ts', '--bundle', '--format=esm', '--outdir=dist');
     expect(JSON.parse(await run(process.execPath, 'dist/clients.js'))).toEqual({
       result: { invoice: 7 },
