@@ -179,10 +179,9 @@ describe('Without a database', () => {
     await replica.close();
   });
 
-  /** A scrape waits 400 ms for its key and 600 ms for a sign of the database. Its request takes a few ticks more. */
   const scrapeWithinASecond = async (): Promise<Scrape> => {
     const { result: scrape, tookMs } = await timeInTicks(() => scrapeWith(replica.call));
-    expect(tookMs).toBeLessThan(1_200);
+    expect(tookMs).toBeLessThan(1_000);
     return scrape;
   };
 

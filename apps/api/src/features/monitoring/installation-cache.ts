@@ -11,7 +11,7 @@ import { ProblemsService } from './problems.service.js';
 /** The database is read at most this often, for any number of scrapes. */
 const freshMs = 5_000;
 /** While a scrape waits for its numbers, it asks this often whether the database still responds, and waits so long for that. */
-const probe = { everyMs: 200, timeoutMs: 400 } as const;
+const probe = { everyMs: 50, timeoutMs: 400 } as const;
 /** Older numbers are left out of a scrape. */
 const longestAgeMs = 60_000;
 
