@@ -92,8 +92,8 @@ describe('docs/reference/client.md', () => {
     });
     // These reach their routes through other functions.
     expect(others).toEqual([
-      { name: 'tasks.enqueueAndWait', calls: routesIn('routes.enqueueTask routes.getTask') },
       { name: 'tasks.waitFor', calls: routesIn('routes.getTask') },
+      { name: 'tasks.enqueueAndWait', calls: routesIn('routes.enqueueTask routes.getTask') },
       { name: 'events.follow', calls: routesIn('routes.streamEvents') },
     ]);
   });

@@ -93,7 +93,7 @@ export class BulkEnqueue {
     const ordered = inFirstRunOrder(tasks);
     const numbers = ordered.map(({ number }) => number);
     const response = await this.#enqueue(ordered).catch((error: unknown) => this.#fail(error, numbers));
-    this.#hasWarnedOfExpiry ||= warnOfEarlyExpiry(output, response.tasks);
+    if (!this.#hasWarnedOfExpiry) this.#hasWarnedOfExpiry = warnOfEarlyExpiry(output, response.tasks);
     const deduplicated = response.tasks.filter((task) => task.deduplicated === true).length;
     const ids = response.tasks
       .map(({ id }, place) => ({ id, number: numbers[place] ?? 0 }))
