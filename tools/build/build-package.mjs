@@ -44,7 +44,7 @@ function readDeclarations(folder, target) {
 
 function writeDeclarations() {
   // The linter checks the types.
-  const options = ['-p', 'tsconfig.build.json', '--emitDeclarationOnly', '--noCheck'];
+  const options = ['-p', 'tsconfig.build.json', '--emitDeclarationOnly', '--noCheck', '--checkers', '1'];
   execFileSync(path.join(packages, '.bin', 'tsc'), options, { stdio: 'inherit' });
   const declarations = [
     ...readDeclarations(folders.esm, '.'),
