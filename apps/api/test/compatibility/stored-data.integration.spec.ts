@@ -1,3 +1,4 @@
+// @slow It starts database servers of its own.
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import type { Join, LeasedTask, Page, TaskDetail } from '@spool/contracts';

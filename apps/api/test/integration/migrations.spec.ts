@@ -1,3 +1,4 @@
+// @slow It interrupts and reverts each migration.
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
 import type { DataSource, QueryRunner } from 'typeorm';

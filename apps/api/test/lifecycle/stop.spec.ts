@@ -1,3 +1,4 @@
+// @slow It waits for real timeouts.
 import { text } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { Replica } from '@spool/test-bed/replica.js';
