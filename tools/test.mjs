@@ -10,6 +10,7 @@
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
  */
 import './system/system-check.mjs';
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './system/find-program.mjs';
@@ -51,6 +52,8 @@ const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages'];
 const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
+/** Each thread of the linter resolves the same types again, and the build needs the other cores. */
+const lintThreads = Math.ceil(availableParallelism() / 2);
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -79,7 +82,7 @@ async function runChecks(context) {
   return await Promise.all([
     runCheck('build and types', ['nx', 'run-many', '-t', 'build', 'typecheck'], context),
     // One run for all projects reads the types of shared packages once.
-    runCheck('lint', ['oxlint'], context),
+    runCheck('lint', ['oxlint'], { ...context, variables: { GOMAXPROCS: String(lintThreads) } }),
     runCheck('format', ['oxfmt', '--check'], context),
   ]);
 }

@@ -86,7 +86,7 @@ async function runCommand(part, [program = '', ...options], { root, signal, vari
  *
  * @param {string} part
  * @param {[program: string, ...options: string[]]} command
- * @param {Context} context
+ * @param {Context & { variables?: Record<string, string> }} context
  */
 export function runCheck(part, [program, ...options], context) {
   console.log(`\n── ${part}`);
