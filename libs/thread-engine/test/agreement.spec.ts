@@ -1,7 +1,6 @@
+// @slow It searches every interleaving of small histories.
 import { describe, expect, it } from '@jest/globals';
-import * as fc from 'fast-check';
 import type { Command } from '@spool/oracle/commands.js';
-import { findDisagreement, history, hotHistory } from './random-histories.js';
 import {
   earliestMs,
   emptyWorld,
@@ -82,37 +81,5 @@ describe('engine and model agree on results and states, and every rule holds,', 
       expectAgreement('1 × 2 × 2, complete', report);
     },
     testTimeoutMs,
-  );
-});
-
-const historiesTimeoutMs = 300_000;
-const histories = 1_200;
-
-describe('random histories of many threads, free tasks and three kinds of queues', () => {
-  it(
-    'engine and model agree after every command',
-    () => {
-      // A failure prints its seed and its path: give both to `fc.assert` to see the same history again.
-      fc.assert(
-        fc.property(history, (events) => {
-          expect(findDisagreement(events)).toBeNull();
-        }),
-        { numRuns: histories },
-      );
-    },
-    historiesTimeoutMs,
-  );
-
-  it(
-    'also where most leases reserve members',
-    () => {
-      fc.assert(
-        fc.property(hotHistory, (events) => {
-          expect(findDisagreement(events)).toBeNull();
-        }),
-        { numRuns: histories / 2 },
-      );
-    },
-    historiesTimeoutMs,
   );
 });

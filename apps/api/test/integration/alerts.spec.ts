@@ -1,3 +1,4 @@
+// @slow It waits for real timeouts.
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { SpoolClient } from '@spool/client';

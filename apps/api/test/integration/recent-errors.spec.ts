@@ -9,7 +9,8 @@ import { hourMs, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 
-const spool = setUpSpool({ environment: loopbackAllowed });
+// A stop would wait for the handler behind the connection that a test cuts.
+const spool = setUpSpool({ environment: { ...loopbackAllowed, SPOOL_SHUTDOWN_TIMEOUT_MS: '1000' } });
 const sibling = setUpSibling(spool);
 const [here, elsewhere] = [new TaskCalls(spool.call), new TaskCalls(sibling.call)];
 const backoff = { type: 'fixed', initialMs: hourMs } as const;

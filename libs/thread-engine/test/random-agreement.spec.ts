@@ -1,0 +1,35 @@
+import { describe, expect, it } from '@jest/globals';
+import * as fc from 'fast-check';
+import { findDisagreement, history, hotHistory } from './random-histories.js';
+
+const historiesTimeoutMs = 300_000;
+const histories = 1_200;
+
+describe('random histories of many threads, free tasks and three kinds of queues', () => {
+  it(
+    'engine and model agree after every command',
+    () => {
+      // A failure prints its seed and its path: give both to `fc.assert` to see the same history again.
+      fc.assert(
+        fc.property(history, (events) => {
+          expect(findDisagreement(events)).toBeNull();
+        }),
+        { numRuns: histories },
+      );
+    },
+    historiesTimeoutMs,
+  );
+
+  it(
+    'also where most leases reserve members',
+    () => {
+      fc.assert(
+        fc.property(hotHistory, (events) => {
+          expect(findDisagreement(events)).toBeNull();
+        }),
+        { numRuns: histories / 2 },
+      );
+    },
+    historiesTimeoutMs,
+  );
+});
