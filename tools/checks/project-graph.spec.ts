@@ -31,10 +31,15 @@ let graph: {
   dependencies: Record<string, { target: string }[]>;
 };
 
-beforeAll(() => {
+const askNx = (...words: string[]) => {
   const env = { PATH: process.env['PATH'], HOME: process.env['HOME'] };
-  const options = { cwd: root, env, encoding: 'utf8' } as const;
-  ({ graph } = JSON.parse(execFileSync(inRoot('node_modules/.bin/nx'), ['graph', '--print'], options)));
+  return JSON.parse(
+    execFileSync(inRoot('node_modules/.bin/nx'), words, { cwd: root, env, encoding: 'utf8' }),
+  );
+};
+
+beforeAll(() => {
+  ({ graph } = askNx('graph', '--print'));
 });
 
 const projectOf = (file: string) =>
@@ -47,7 +52,7 @@ const isAffected = (file: string, used: string): boolean => {
   const reached = new Set([projectOf(file).name]);
   for (const name of reached) for (const { target } of graph.dependencies[name]) reached.add(target);
   const { namedInputs } = JSON.parse(readFileSync(inRoot('nx.json'), 'utf8'));
-  const inputs = [...reached].flatMap((name) => graph.nodes[name].data.targets['test']?.inputs ?? []);
+  const inputs = projectOf(file).data.targets['test']?.inputs ?? [];
   return (
     reached.has(projectOf(used)?.name) ||
     [...inputs, ...namedInputs.default, ...namedInputs.test].some((input) =>
@@ -95,14 +100,14 @@ describe('The graph of Nx', () => {
   });
 
   it.each([
-    ['apps/cli/src/program.ts', 'apps/cli/test/commands.spec.ts', true],
-    ['apps/admin/src/main.tsx', 'apps/admin/test/tasks.spec.ts', true],
-    ['libs/client/src/worker/worker.ts', 'libs/client/test/service/worker.spec.ts', true],
-    ['apps/api/src/main.ts', 'apps/cli/test/commands.spec.ts', true],
-    ['apps/cli/src/program.ts', 'apps/api/test/integration/threads.spec.ts', false],
-    ['apps/admin/src/main.tsx', 'apps/cli/test/commands.spec.ts', false],
-  ])('after a change of %s, selects %s: %s', (changed, test, expected) => {
-    expect(isAffected(test, changed)).toBe(expected);
+    ['apps/cli/src/program.ts', 'cli-tests', 'api-tests'],
+    ['apps/admin/src/main.tsx', 'admin-tests', 'cli-tests'],
+    ['libs/client/src/worker/worker.ts', 'client-tests', '@spool/api'],
+    ['apps/api/src/main.ts', 'cli-tests', '@spool/cli'],
+  ])('after a change of %s, selects %s and not %s', (changed, selected, unrelated) => {
+    const affected = askNx('show', 'projects', '--affected', '-t', 'test', `--files=${changed}`, '--json');
+    expect(affected).toContain(selected);
+    expect(affected).not.toContain(unrelated);
   });
 });
 

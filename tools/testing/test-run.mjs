@@ -124,6 +124,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
     '--selectProjects',
     ...projects,
     '--reporters=default',
+    ...(patterns.length === 0 ? ['--verbose=false'] : []),
     `--reporters=${path.join(root, 'tools', 'testing', 'jest', 'reporter.mjs')}`,
     `--maxWorkers=${isSequential === true ? 1 : workers}`,
     `--workerIdleMemoryLimit=${workerMemory}`,
