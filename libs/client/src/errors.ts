@@ -9,15 +9,15 @@ import {
 import { z } from 'zod';
 
 /**
- * Makes `instanceof` recognise the errors of every copy of this package: another version, a bundle, or the CommonJS
+ * Makes `instanceof` recognise the instances of every copy of this package: another version, a bundle, or the CommonJS
  * entry beside the ES module. Subclasses keep the usual test.
  */
-export const brand = (errorClass: { readonly prototype: Error }, name: string): void => {
+export const brand = (branded: { readonly prototype: object }, name: string): void => {
   const mark = Symbol.for(`@spool/client/${name}`);
-  Object.defineProperty(errorClass.prototype, mark, { value: true });
-  Object.defineProperty(errorClass, Symbol.hasInstance, {
+  Object.defineProperty(branded.prototype, mark, { value: true });
+  Object.defineProperty(branded, Symbol.hasInstance, {
     value(this: unknown, value: unknown): boolean {
-      if (this !== errorClass) return Function.prototype[Symbol.hasInstance].call(this, value);
+      if (this !== branded) return Function.prototype[Symbol.hasInstance].call(this, value);
       return typeof value === 'object' && value !== null && mark in value;
     },
   });
@@ -125,9 +125,9 @@ export class NotSerializableError extends TypeError {
 const problemOfAnyCode = problem.extend({ code: z.string() });
 
 /** The value of a JSON text; undefined for any other text. */
-export const parsedJson = (text: string): unknown => {
+export const parsedJson = (text: string, parse: (text: string) => unknown = JSON.parse): unknown => {
   try {
-    return JSON.parse(text);
+    return parse(text);
   } catch {
     return undefined;
   }

@@ -2,6 +2,7 @@ import type { Task } from '@spool/contracts';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { brand } from './errors.js';
 import { assertSerializable, isRecord } from './json.js';
+import { JsonText, valueOf } from './json-text.js';
 import type { SpoolClient } from './spool-client.js';
 import type { FinalTask, FollowUp, NewJoin, NewTask } from './tasks.js';
 import type { CallOptions } from './transport.js';
@@ -207,12 +208,16 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     if (task.type !== type)
       throw new RangeError(`Task ${task.id} has the type "${task.type}", not "${type}".`);
     if (task.state !== 'COMPLETED') throw new JobFailedError(task);
-    return this.#validatesInProducer ? this.#parse(type, 'result', task.result) : task.result;
+    return this.#validatesInProducer ? this.#parse(type, 'result', task.result) : valueOf(task.result);
   }
 
   #validating(type: string, handle: Handler): Handler {
     const hasResult = this.#definitionOf(type).result !== undefined;
-    if (!this.#validatesInWorker) return handle;
+    if (!this.#validatesInWorker)
+      return (task) =>
+        handle(
+          task.payload instanceof JsonText ? Object.assign(task, { payload: task.payload.parse() }) : task,
+        );
     const needsResult = () =>
       this.#parse(type, 'result', undefined).then(
         () => false,
@@ -277,7 +282,8 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     );
   }
 
-  async #parse(type: string, part: Part, value: unknown): Promise<unknown> {
+  async #parse(type: string, part: Part, data: unknown): Promise<unknown> {
+    const value = valueOf(data);
     const schema = this.#definitionOf(type)[part];
     if (schema === undefined) return value;
     return valueIn(await schema['~standard'].validate(value), type, part);

@@ -1,5 +1,6 @@
 import { limits, newTask } from '@spool/contracts';
 import { NotSerializableError } from './errors.js';
+import { isDataName } from './json-tokens.js';
 
 type NeverJson =
   | bigint
@@ -76,9 +77,6 @@ export const assertSerializable = (value: unknown, path: string): void => {
   const loss = findLoss(value, []);
   if (loss !== null) throw new NotSerializableError(`${path}${loss.path}`, loss.reason);
 };
-
-/** The members of requests and responses that hold the application's own values. */
-const isDataName = (name: string): boolean => name === 'payload' || name === 'result' || name === 'progress';
 
 /** Released programs may pass an infinite `dedupWindowMs`, which gives a task the window of its queue. */
 const taskDurations = new Set(

@@ -23,3 +23,18 @@ export const childLogger = (parent: Logger, context: LogFields): Logger => {
     parent.child?.(context) ?? { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') }
   );
 };
+
+const givenWithoutLogger = new Set<string>();
+
+/** Gives each warning once: to the logger, or without one to the process or the browser's console. */
+export const warningsTo = (logger: Logger | undefined): ((fields: LogFields, message: string) => void) => {
+  const given = logger === undefined ? givenWithoutLogger : new Set<string>();
+  return (fields, message) => {
+    if (given.has(message)) return;
+    given.add(message);
+    if (logger !== undefined) logger.warn(fields, message);
+    else if (typeof globalThis.process?.emitWarning === 'function')
+      process.emitWarning(message, { type: 'SpoolClient' });
+    else globalThis.console.warn(message);
+  };
+};

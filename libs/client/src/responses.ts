@@ -99,10 +99,15 @@ const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
 };
 
 /** The result of a call. Throws a SpoolProblem for a refusal, and for a response that is not Spool's to this call. */
-export const resultOf = (asked: Asked, response: ResponseHead, text: string): unknown => {
+export const resultOf = (
+  asked: Asked,
+  response: ResponseHead,
+  text: string,
+  parse: (text: string) => unknown,
+): unknown => {
   if (!response.ok) throw problemFrom(response, text);
   if (response.status === 204 && 204 in asked.route.responses) return undefined;
-  const value = parsedJson(text);
+  const value = parsedJson(text, parse);
   if (hasShapeOf(asked.route, value) && isAbout(asked, value)) return value;
   throw unexpectedAnswer(response);
 };

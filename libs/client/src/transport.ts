@@ -15,7 +15,8 @@ import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
 import { sendOnNode } from './http/node.js';
 import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
 import { assertSerializableBody, type Input } from './json.js';
-import { silentLogger, type Logger } from './logger.js';
+import { parseKeepingPayloads, parseWithoutRounding, serialize } from './json-text.js';
+import { silentLogger, warningsTo, type Logger } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
 import {
   hasDedupKeys,
@@ -104,7 +105,12 @@ export interface SpoolClientOptions {
    * middleware, another `fetch` or tracing sees each request.
    */
   readonly mergeEnqueues?: boolean | undefined;
-  /** Receives a warning for each retry. */
+  /**
+   * The form of each payload, result and progress in a response. `values`, the default, parses it, with a string for
+   * each number that a double cannot hold. `text` gives a `JsonText`.
+   */
+  readonly json?: 'values' | 'text' | undefined;
+  /** Receives a warning for each retry, and when a call has another effect than it asks for. */
   readonly logger?: Logger;
 }
 
@@ -121,6 +127,7 @@ export interface CallOptions {
 /** The body of an enqueue that was serialised earlier. */
 interface EnqueueBody {
   readonly text: string;
+  readonly isExact: boolean;
   readonly count: number;
   readonly hasDedupKeys: boolean;
 }
@@ -135,6 +142,8 @@ interface RetryBounds {
 /** A body as it is sent, with what its response and its retries depend on. */
 interface SentBody extends Pick<SentCall, 'hasDedupKeys'> {
   readonly text: string | null;
+  /** Whether it needs `Spool-Numbers: exact`. */
+  readonly isExact: boolean;
   readonly asked: Asked;
 }
 
@@ -170,14 +179,16 @@ const queryString = (query: QueryParameters): string => {
 };
 
 /** Throws for a body of which JSON loses a part. */
-export const bodyTextOf = (route: Route, body: unknown): string | null => {
-  if (body instanceof JsonBody) return body.text;
+export const bodyTextOf = (route: Route, body: unknown): Pick<SentBody, 'text' | 'isExact'> => {
+  if (body === undefined || body instanceof JsonBody) return { text: body?.text ?? null, isExact: false };
   assertSerializableBody(body, isEnqueue(route));
-  return body === undefined ? null : JSON.stringify(body);
+  const { text, isExact, roundedIssue } = serialize(body);
+  if (roundedIssue !== null) throw localProblem('validation_failed', 'Validation Failed', roundedIssue);
+  return { text, isExact };
 };
 
 const sentBodyOf = (route: Route, id: Asked['id'], body: unknown): SentBody => ({
-  text: bodyTextOf(route, body),
+  ...bodyTextOf(route, body),
   asked: { route, id, body: body instanceof JsonBody ? undefined : identitiesIn(body) },
   hasDedupKeys: hasDedupKeys(route, body),
 });
@@ -199,6 +210,18 @@ async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Pro
   }
 }
 
+const asksForExactNumbers = (headers: Call['headers']): boolean =>
+  Object.keys(headers).some((name) => name.toLowerCase() === 'spool-numbers');
+
+const ignoredExactNumbers =
+  'Spool has not confirmed "Spool-Numbers: exact", so it may have stored 19.90 as 19.9. Upgrade every replica, and let gateways pass the header both ways.';
+
+const parserOf = (json: SpoolClientOptions['json'] = 'values'): ((text: string) => unknown) => {
+  if (json === 'values') return parseWithoutRounding;
+  if (json === 'text') return parseKeepingPayloads;
+  throw new RangeError(`"json" must be "values" or "text", not ${JSON.stringify(json)}.`);
+};
+
 const defaultTimeoutMs = 30_000;
 
 /**
@@ -216,6 +239,8 @@ export class Transport {
   readonly #headers: SpoolClientOptions['headers'];
   readonly #middleware: readonly CallMiddleware[];
   readonly #logger: Logger;
+  readonly #warn: ReturnType<typeof warningsTo>;
+  readonly #parse: (text: string) => unknown;
   readonly #merging: boolean | 'unless-watched';
   readonly #connections: Connections | null;
   #hasReachedSpool = false;
@@ -235,6 +260,8 @@ export class Transport {
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
     this.#logger = options.logger ?? silentLogger;
+    this.#warn = warningsTo(options.logger);
+    this.#parse = parserOf(options.json);
     this.#merging =
       options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
   }
@@ -292,16 +319,19 @@ export class Transport {
   enqueue(
     route: Route,
     queue: string,
-    { text, count, ...rights }: EnqueueBody,
+    { text, isExact, count, ...rights }: EnqueueBody,
     options: RetryBounds & { readonly headers?: CallOptions['headers'] },
   ): Promise<unknown> {
-    const body: unknown = this.#middleware.length === 0 ? undefined : JSON.parse(text);
+    const parse = isExact ? parseKeepingPayloads : JSON.parse;
+    const body: unknown = this.#middleware.length === 0 ? undefined : parse(text);
     const call = this.#callOf(route, { params: { queue }, body }, options.headers);
     const asked = { route, id: undefined, body: { tasks: Array.from({ length: count }) } };
     return this.#throughMiddleware(call, () =>
       this.#sendCall(
         call,
-        call.body === undefined ? { text, asked, ...rights } : sentBodyOf(route, undefined, call.body),
+        call.body === undefined
+          ? { text, isExact, asked, ...rights }
+          : sentBodyOf(route, undefined, call.body),
         options,
       ),
     );
@@ -335,12 +365,17 @@ export class Transport {
     }
   }
 
-  async #sendCall(call: Call, { text, asked, ...rights }: SentBody, bounds: RetryBounds): Promise<unknown> {
+  async #sendCall(
+    call: Call,
+    { text, isExact, asked, ...rights }: SentBody,
+    bounds: RetryBounds,
+  ): Promise<unknown> {
     const { route } = asked;
     if (text !== null) assertWithinLimit(route, text);
     const given = { route, headers: call.headers, ...rights };
     const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
     const headers = this.#withDefaults(sent.headers, text !== null);
+    if (isExact && !asksForExactNumbers(headers)) headers['spool-numbers'] = 'exact';
     const request = { method: route.method, url: call.url, headers, body: text };
     return await this.#withRetries(() => this.#send(asked, request, bounds.deadline), sent, bounds);
   }
@@ -414,7 +449,13 @@ export class Transport {
 
   async #send(asked: Asked, request: HttpRequest, deadline: Deadline): Promise<unknown> {
     const { head, text } = await this.#connected(deadline, () => this.#sendRequest(request, deadline));
-    const result = resultOf(asked, head, text);
+    const result = resultOf(asked, head, text, this.#parse);
+    if (
+      request.body !== null &&
+      asksForExactNumbers(request.headers) &&
+      head.headers.get('spool-numbers') === null
+    )
+      this.#warn({ route: asked.route.path }, ignoredExactNumbers);
     this.#hasReachedSpool = true;
     return result;
   }

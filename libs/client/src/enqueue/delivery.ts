@@ -1,5 +1,6 @@
 import { routes } from '@spool/contracts';
 import { SpoolConnectionError, SpoolProblem } from '../errors.js';
+import { standInOf } from '../json-text.js';
 import { isRefusal, mayConcernBody } from '../refusals.js';
 import { hadNoEffect, wait } from '../retry.js';
 import type { Transport } from '../transport.js';
@@ -30,8 +31,13 @@ const rejectAll = (calls: readonly PendingCall[], error: unknown): [] => {
   return [];
 };
 
-const isInvalid = ({ task }: PendingCall): boolean =>
-  !routes.enqueueTask.body.safeParse(JSON.parse(task.text)).success;
+const isInvalid = ({ task }: PendingCall): boolean => {
+  try {
+    return !routes.enqueueTask.body.safeParse(standInOf({ ...task, roundedIssue: null })).success;
+  } catch {
+    return true;
+  }
+};
 
 /**
  * Settles the calls of a refused batch, or returns them to be sent separately. `doubt` is the error of an earlier sending
@@ -55,7 +61,7 @@ const deliverBatch = async (
   transport: Transport,
   queue: string,
   calls: readonly PendingCall[],
-  { deadline, task: { hasDedupKey } }: PendingCall,
+  { deadline, task: { hasDedupKey, isExact } }: PendingCall,
 ): Promise<readonly PendingCall[]> => {
   let doubt: unknown = null;
   let failures = 0;
@@ -73,7 +79,7 @@ const deliverBatch = async (
   };
   const text = `{"tasks":[${calls.map(({ task }) => task.text).join(',')}]}`;
   try {
-    const body = { text, count: calls.length, hasDedupKeys: hasDedupKey };
+    const body = { text, isExact, count: calls.length, hasDedupKeys: hasDedupKey };
     const { tasks } = await transport.enqueue(routes.enqueueBatch, queue, body, { deadline, mayRetry });
     for (const [index, task] of tasks.entries()) calls[index]?.resolve(task);
     return [];
@@ -98,7 +104,7 @@ export const deliver = async (
   if (last === undefined) return [];
   if (calls.length > 1) return await deliverBatch(transport, queue, calls, last);
   const { task, deadline, headers } = last;
-  const body = { text: task.text, count: 1, hasDedupKeys: task.hasDedupKey };
+  const body = { text: task.text, isExact: task.isExact, count: 1, hasDedupKeys: task.hasDedupKey };
   try {
     last.resolve(await transport.enqueue(routes.enqueueTask, queue, body, { deadline, headers }));
   } catch (error) {

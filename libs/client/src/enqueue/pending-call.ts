@@ -6,13 +6,15 @@ import { bodyTextOf, type CallOptions } from '../transport.js';
 /** The task of a call, as it was when the call was made. */
 export interface TaskSnapshot {
   readonly text: string;
+  readonly isExact: boolean;
   readonly bytes: number;
   readonly hasDedupKey: boolean;
   /** Its thread and its dedup key. Calls that have one in common are stored in the order in which they were made. */
   readonly orderKeys: readonly string[];
   /**
    * Only calls of one group share a request; null for a call that is never merged. A dedup key decides the right to a
-   * retry, and an API key may lack the right to use threads.
+   * retry, and an API key may lack the right to use threads. With exact numbers, Spool would take the rounded
+   * number of another call.
    */
   readonly group: string | null;
 }
@@ -20,14 +22,16 @@ export interface TaskSnapshot {
 /** Throws for a task of which JSON loses a part. */
 export const snapshotOf = (task: Readonly<Record<string, unknown>>, options: CallOptions): TaskSnapshot => {
   const { threadId, dedupKey, dedupMode } = task;
-  const text = bodyTextOf(routes.enqueueTask, task) ?? '';
+  const { text: written, isExact } = bodyTextOf(routes.enqueueTask, task);
+  const text = written ?? '';
   const hasThread = typeof threadId === 'string';
   const orderKeys = hasThread ? [`thread ${threadId}`] : [];
   if (typeof dedupKey === 'string') orderKeys.push(`key ${dedupKey}`);
   const hasOptions = (options.signal ?? options.timeoutMs ?? options.headers) !== undefined;
   const isRepeatable = hasDedupKey(task);
-  const group = hasOptions || (dedupMode ?? 'keep') !== 'keep' ? null : `${isRepeatable} ${hasThread}`;
-  return { text, bytes: utf8Bytes(text), hasDedupKey: isRepeatable, orderKeys, group };
+  const group =
+    hasOptions || (dedupMode ?? 'keep') !== 'keep' ? null : `${isRepeatable} ${hasThread} ${isExact}`;
+  return { text, isExact, bytes: utf8Bytes(text), hasDedupKey: isRepeatable, orderKeys, group };
 };
 
 /** A call of `tasks.enqueue`. The first result or error ends it. */

@@ -43,10 +43,7 @@ export const createTestTask = <Payload>(
     signal: new AbortController().signal,
     log: (message, level = 'info') => void recorded.logs.push({ message, level }),
     progress: (value) => void recorded.progress.push(storedProgressOf(value)),
-    followUp: (task) => {
-      checked.add(task);
-      recorded.followUps.push(JSON.parse(JSON.stringify(task)) as FollowUp);
-    },
+    followUp: (task) => void recorded.followUps.push(checked.add(task)),
     ...fields,
     recorded,
   };

@@ -1,6 +1,7 @@
 import { followUp, issueMessage, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
 import { assertSerializableBody, isRecord } from '../json.js';
+import { parseKeepingPayloads, serialize, standInOf } from '../json-text.js';
 import type { FollowUp } from '../tasks.js';
 
 /** A completion is one item of a request. This leaves room in it for the result. */
@@ -24,12 +25,14 @@ const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   if (!isRecord(given) || Array.isArray(given) || given instanceof Promise)
     throw new TypeError('A follow-up is one task, such as { type, payload }.');
   assertSerializableBody({ ...given, payload: given['payload'] }, true);
-  const text = JSON.stringify(given);
-  const task = JSON.parse(text) as FollowUp;
-  const { error } = followUp.safeParse(task, { error: issueMessage });
+  const serialized = serialize(given);
+  const { text, isExact } = serialized;
+  const checked = standInOf(serialized);
+  const { error } = followUp.safeParse(checked, { error: issueMessage });
   if (error !== undefined)
     throw new TypeError(`Spool would refuse this follow-up.\n${z.prettifyError(error)}`);
-  return { task, bytes: utf8Bytes(text) + 1, values: countValues(task) };
+  const task = (isExact ? parseKeepingPayloads(text) : checked) as FollowUp;
+  return { task, bytes: utf8Bytes(text) + 1, values: countValues(checked) };
 };
 
 /** The follow-ups of one run, until its handler ends. */
@@ -45,7 +48,8 @@ export class FollowUps {
     return this.#all.length;
   }
 
-  add(given: unknown): void {
+  /** Returns the copy that is sent. */
+  add(given: unknown): FollowUp {
     if (this.#isClosed)
       throw new Error(
         `The handler of task ${this.taskId} has ended: call followUp before the handler returns, and await the work that calls it.`,
@@ -66,6 +70,7 @@ export class FollowUps {
       );
     this.#all.push(stored);
     [this.#bytes, this.#values] = [bytes, values];
+    return stored.task;
   }
 
   /** Drops all but the first `count`. */

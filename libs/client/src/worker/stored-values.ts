@@ -1,5 +1,7 @@
 import { findJsonIssue, jsonText, limits } from '@spool/contracts';
 import { assertSerializable } from '../json.js';
+import { JsonText, serialize, standInOf } from '../json-text.js';
+import { layOut } from '../json-tokens.js';
 import { errorOf } from './errors.js';
 
 const resultText = jsonText(limits.resultBytes, 'result');
@@ -7,12 +9,13 @@ const progressText = jsonText(limits.progressBytes, 'progress');
 
 /** The copy is what is checked and sent, so no later change of the value can spoil a request with other tasks. */
 const checkedCopyOf = (original: unknown, schema: typeof resultText) => {
-  const text: string | undefined = JSON.stringify(original);
-  if (text === undefined) throw new TypeError('This value has no JSON text.');
-  const value: unknown = JSON.parse(text);
+  const serialized = serialize(original);
+  const value = standInOf(serialized);
   const { error } = schema.safeParse(value);
   if (error !== undefined) throw new TypeError(error.issues.map(({ message }) => message).join(' '));
-  return { value, bytes: text.length };
+  if (!serialized.isExact) return { value, bytes: serialized.text.length };
+  const text = layOut(serialized.text, 0);
+  return { value: new JsonText(text), bytes: text.length };
 };
 
 /** A copy of a progress. Throws a TypeError for one that Spool would refuse, and for a number that JSON changes. */

@@ -44,7 +44,7 @@ export const workerTaskOf = (
   const reporting: Pick<WorkerTask, 'logger' | 'log' | 'progress' | 'followUp'> = {
     logger: logger === null ? silentLogger : taskLogger(logger, held.task),
     log: (message, level) => log.add(message, level),
-    followUp: (task) => followUps.add(task),
+    followUp: (task) => void followUps.add(task),
     progress: (value) => {
       held.setProgress(storedProgressOf(value));
       onProgress();

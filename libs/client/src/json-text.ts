@@ -1,0 +1,146 @@
+import { findNumberTextIssue, maxNumberCharacters } from '@spool/contracts';
+import { brand } from './errors.js';
+import { isRecord } from './json.js';
+import {
+  isDataName,
+  layOut,
+  mayExceedDouble,
+  needsExactness,
+  numbersIn,
+  quoteLongNumbers,
+  replaceData,
+  replaceNumbers,
+} from './json-tokens.js';
+
+/**
+ * Node 20 has no `JSON.rawJSON`. So while {@link serialize} runs, each JsonText hands over its text and leaves a
+ * placeholder. The copies of this package in a process share the hook, as they share the class.
+ */
+const hook = Symbol.for('@spool/client/placeholderOf');
+const shared: typeof globalThis & { [hook]?: ((text: string) => string) | undefined } = globalThis;
+
+/** A payload, result or progress as JSON text, or a part of one. Spool keeps the characters of its numbers. */
+export class JsonText {
+  static {
+    brand(this, 'JsonText');
+  }
+
+  /** Throws a SyntaxError unless the text is one JSON value. */
+  constructor(readonly text: string) {
+    // A number in place of its text may be rounded already.
+    if (typeof text !== 'string')
+      throw new TypeError('A JsonText takes a string: use JsonText.from for a value.');
+    JSON.parse(text);
+  }
+
+  /** What `JSON.stringify` writes for a value, but with each JsonText in it unchanged. */
+  static from(value: unknown): JsonText {
+    return new JsonText(serialize(value).text);
+  }
+
+  /** The value, with a string for each number that a double cannot hold. */
+  parse(): unknown {
+    return JSON.parse(mayExceedDouble(this.text) ? quoteLongNumbers(this.text) : this.text);
+  }
+
+  /** The text with so many spaces per level; by default without white space. */
+  format(indent = 0): string {
+    return layOut(this.text, indent);
+  }
+
+  toString(): string {
+    return this.text;
+  }
+
+  /** `JSON.stringify` writes the value of {@link parse}. */
+  toJSON(): unknown {
+    return shared[hook]?.(this.text) ?? this.parse();
+  }
+}
+
+/** A value as it is sent. */
+export interface Serialized {
+  readonly text: string;
+  /** Whether a JsonText in it needs `Spool-Numbers: exact`. */
+  readonly isExact: boolean;
+  /** The issue of an ordinary number that may be rounded, and that Spool would take because of that header. */
+  readonly roundedIssue: string | null;
+}
+
+const firstIssueOf = (numbers: readonly string[]): string | null =>
+  numbers.map(findNumberTextIssue).find((issue) => issue !== null) ?? null;
+
+/** UTF-8 has no form for half of a surrogate pair. */
+const escapeSurrogates = (text: string): string =>
+  text.replace(/\p{Surrogate}/gu, (half) => JSON.stringify(half).slice(1, -1));
+
+/** Writes a value with the text of each JsonText in it. Throws a TypeError for a value that has no JSON text. */
+export const serialize = (value: unknown): Serialized => {
+  const texts: string[] = [];
+  let placeholder = '';
+  let frame: string | undefined;
+  const outer = shared[hook];
+  shared[hook] = (text) => {
+    texts.push(escapeSurrogates(text));
+    return (placeholder ||= globalThis.crypto.getRandomValues(new Uint32Array(4)).join('-'));
+  };
+  try {
+    frame = JSON.stringify(value);
+  } finally {
+    shared[hook] = outer;
+  }
+  if (frame === undefined) throw new TypeError('This value has no JSON text.');
+  if (texts.length === 0) return { text: frame, isExact: false, roundedIssue: null };
+  const parts = frame.split(`"${placeholder}"`);
+  if (parts.length !== texts.length + 1)
+    throw new TypeError('A toJSON method cannot pass a JsonText to JSON.stringify: use JsonText.from.');
+  const isExact = texts.some((text) => numbersIn(text).some(needsExactness));
+  return {
+    text: parts.map((part, index) => part + (texts[index] ?? '')).join(''),
+    isExact,
+    roundedIssue: isExact ? firstIssueOf(numbersIn(frame)) : null,
+  };
+};
+
+/**
+ * The value that a schema of the contracts checks in place of what is sent: each exact number is a string of the same
+ * size. Throws a TypeError for a number that cannot be sent.
+ */
+export const standInOf = ({ text, isExact, roundedIssue }: Serialized): unknown => {
+  if (!isExact) return JSON.parse(text);
+  const issue =
+    roundedIssue ?? firstIssueOf(numbersIn(text).filter(({ length }) => length > maxNumberCharacters));
+  if (issue !== null) throw new TypeError(issue);
+  return JSON.parse(
+    replaceNumbers(text, (number) => (needsExactness(number) ? `"${number.slice(2)}"` : number)),
+  );
+};
+
+/** Parses a request or a response, and leaves the text of each payload, result and progress to `read`. */
+export const parseWith = (text: string, read: (data: string) => unknown): unknown => {
+  const plain: unknown = JSON.parse(text);
+  const values: unknown[] = [];
+  const frame = replaceData(text, (data) => String(values.push(read(data)) - 1));
+  if (values.length === 0) return plain;
+  const root: unknown = JSON.parse(frame);
+  const containers = [root].filter(isRecord);
+  for (const container of containers) {
+    for (const [name, member] of Object.entries(container)) {
+      if (isDataName(name)) Reflect.set(container, name, values[Number(member)]);
+      else if (isRecord(member)) containers.push(member);
+    }
+  }
+  return root;
+};
+
+/** Parses a task, such as a line of an export or the body of a push. Each payload, result and progress is a JsonText. */
+export const parseKeepingPayloads = (text: string): unknown => parseWith(text, (data) => new JsonText(data));
+
+/** Parses a response. In a payload, result or progress, a number that a double cannot hold becomes a string. */
+export const parseWithoutRounding = (text: string): unknown => {
+  const value: unknown = JSON.parse(text);
+  return mayExceedDouble(text) ? JSON.parse(replaceData(text, quoteLongNumbers)) : value;
+};
+
+/** A payload, result or progress as a value, however the client has read it. */
+export const valueOf = (data: unknown): unknown => (data instanceof JsonText ? data.parse() : data);

@@ -1,0 +1,80 @@
+/** Finds and replaces the tokens of a JSON text, which must be valid. `JSON.parse` of Node 20 does not show them. */
+import { findNumberTextIssue } from '@spool/contracts';
+
+const string = /"[^"\\]*(?:\\.[^"\\]*)*"/.source;
+const stringsAndNumbers = new RegExp(`${string}|-?\\d[\\d.eE+-]*`, 'g');
+const tokens = new RegExp(`${string}|[{[]\\s*[}\\]]|[{}[\\],:]|\\s+`, 'g');
+
+/** The members of requests and responses that hold the application's own values. */
+export const isDataName = (name: string): boolean =>
+  name === 'payload' || name === 'result' || name === 'progress';
+
+export const numbersIn = (text: string): string[] =>
+  text.match(stringsAndNumbers)?.filter((token) => !token.startsWith('"')) ?? [];
+
+export const replaceNumbers = (text: string, replace: (number: string) => string): string =>
+  text.replace(stringsAndNumbers, (token) => (token.startsWith('"') ? token : replace(token)));
+
+/** Whether Spool keeps the characters of a number only with `Spool-Numbers: exact`. */
+export const needsExactness = (number: string): boolean =>
+  String(Number(number)) !== number || findNumberTextIssue(number) !== null;
+
+const zero = /^-?[0.]+(?:e|$)/i;
+const exceedsDouble = (number: string): boolean => findNumberTextIssue(number) !== null && !zero.test(number);
+
+/** A double holds any 15 digits with an exponent of two digits. */
+const longNumbers = /(?:^|[:,[])\s*(-?\d(?:[\d.]{15}|[\d.]*[eE][+-]?\d{3})[\d.eE+-]*)/g;
+
+/** A quick test, which may also be true for digits in a string. */
+export const mayExceedDouble = (text: string): boolean => {
+  longNumbers.lastIndex = 0;
+  for (let match = longNumbers.exec(text); match !== null; match = longNumbers.exec(text))
+    if (exceedsDouble(match[1] ?? '')) return true;
+  return false;
+};
+
+/** Makes a string of each number that a double cannot hold. */
+export const quoteLongNumbers = (text: string): string =>
+  replaceNumbers(text, (number) => (exceedsDouble(number) ? `"${number}"` : number));
+
+/** Replaces the value of each payload, result and progress that is not within another. */
+export const replaceData = (text: string, replace: (value: string) => string): string => {
+  const marks = new RegExp(`(${string})(\\s*:)?|[{}[\\],]`, 'g');
+  const endOfValue = (): number => {
+    for (let depth = 0, match = marks.exec(text); match !== null; match = marks.exec(text)) {
+      const [mark] = match;
+      if (depth === 0 && (mark === ',' || mark === '}')) return match.index;
+      if (mark === '{' || mark === '[') depth += 1;
+      else if (mark === '}' || mark === ']') depth -= 1;
+    }
+    throw new SyntaxError('The JSON text ends within a value.');
+  };
+  let replaced = '';
+  let end = 0;
+  for (let match = marks.exec(text); match !== null; match = marks.exec(text)) {
+    const [, key = '', colon] = match;
+    if (colon === undefined || !isDataName(key.includes('\\') ? String(JSON.parse(key)) : key.slice(1, -1)))
+      continue;
+    const start = marks.lastIndex;
+    replaced += text.slice(end, start);
+    end = endOfValue();
+    replaced += replace(text.slice(start, end).trim());
+  }
+  return replaced + text.slice(end);
+};
+
+/** Sets the white space as `JSON.stringify` does. */
+export const layOut = (text: string, indent: number): string => {
+  let depth = 0;
+  const newLine = (change: number): string => {
+    depth += change;
+    return indent > 0 ? `\n${' '.repeat(depth * indent)}` : '';
+  };
+  return text.replace(tokens, (token) => {
+    if (token.startsWith('"')) return token;
+    if (token === '{' || token === '[') return token + newLine(1);
+    if (token === '}' || token === ']') return newLine(-1) + token;
+    if (token === ',') return token + newLine(0);
+    return token === ':' && indent > 0 ? ': ' : token.replace(/\s+/, '');
+  });
+};
