@@ -93,9 +93,9 @@ export class PreparedJson {
   /** The length of the text in UTF-8. */
   readonly bytes: number;
 
-  constructor(value: unknown) {
+  constructor(value: unknown, write: (value: unknown) => string = JSON.stringify) {
     this.issue = findJsonIssue(value);
-    this.text = this.issue === null ? JSON.stringify(value) : '';
+    this.text = this.issue === null ? write(value) : '';
     this.bytes = utf8Bytes(this.text);
   }
 }
@@ -131,3 +131,68 @@ export const jsonText = (maxBytes: number, name: string) =>
       return text as JsonText;
     })
     .describe(`Any JSON value, at most ${maxBytes} bytes as compact JSON.`);
+
+/** With this header of a request, the numbers of payloads, results and progress keep their characters. Spool echoes it. */
+export const numbersHeader = 'spool-numbers';
+/** The only value of {@link numbersHeader}. */
+export const exactNumbers = 'exact';
+
+const quote = 0x22;
+const plus = 0x2b;
+const minus = 0x2d;
+const point = 0x2e;
+const zero = 0x30;
+const nine = 0x39;
+const upperE = 0x45;
+const backslash = 0x5c;
+const lowerE = 0x65;
+
+const startsNumber = (code: number): boolean => (code >= zero && code <= nine) || code === minus;
+
+const continuesNumber = (code: number): boolean =>
+  startsNumber(code) || code === point || code === lowerE || code === upperE || code === plus;
+
+const endOfString = (json: string, start: number): number => {
+  for (let at = json.indexOf('"', start + 1); at >= 0; at = json.indexOf('"', at + 1)) {
+    let before = at - 1;
+    while (json.charCodeAt(before) === backslash) before -= 1;
+    if ((at - before) % 2 === 1) return at + 1;
+  }
+  return json.length;
+};
+
+/** Replaces each number of a valid JSON text, in order. All other characters stay. */
+export const replaceNumbers = (json: string, replace: (number: string) => string): string => {
+  let replaced = '';
+  let copied = 0;
+  let at = 0;
+  while (at < json.length) {
+    const start = at;
+    const code = json.charCodeAt(at);
+    at = code === quote ? endOfString(json, at) : at + 1;
+    if (!startsNumber(code)) continue;
+    while (at < json.length && continuesNumber(json.charCodeAt(at))) at += 1;
+    const number = json.slice(start, at);
+    const other = replace(number);
+    if (other === number) continue;
+    replaced += json.slice(copied, start) + other;
+    copied = at;
+  }
+  return replaced + json.slice(copied);
+};
+
+/** Whether a number is accepted and keeps its characters also without {@link numbersHeader}. */
+export const isPlainNumber = (number: string): boolean => {
+  const value = Number(number);
+  return String(value) === number && findNumberIssue(value) === null;
+};
+
+/**
+ * A JSON text as deduplication and idempotency keys compare it. A number that is accepted without
+ * {@link numbersHeader} is written as it is stored then, so `19.90` equals `19.9`. Others keep their characters.
+ */
+export const withComparableNumbers = (json: string): string =>
+  replaceNumbers(json, (number) => {
+    const shortest = String(Number(number));
+    return shortest === number || findNumberTextIssue(number) !== null ? number : shortest;
+  });

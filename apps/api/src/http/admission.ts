@@ -1,4 +1,4 @@
-import { type Route, routes } from '@spool/contracts';
+import { exactNumbers, numbersHeader, type Route, routes } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Caller } from '../shared/caller.js';
 import type { Shutdown } from '../shared/shutdown.js';
@@ -9,6 +9,7 @@ import { addressGroupOf, clientAddressOf } from './client-address.js';
 import { writeJson } from './json.js';
 import { healthRoutes, isWaitingRead, isWaitingRoute, loadClassOf } from './load-class.js';
 import { type LoadShare, LoadShedder } from './load-shedder.js';
+import { asksForExactNumbers } from './numbers-header.js';
 import type { Redaction } from './redaction.js';
 import { logResponse } from './request-log.js';
 import { checkHead, type OpenConnections, type OpenResponse } from './server.js';
@@ -49,6 +50,7 @@ const refuseAfterStop = ({ retiredBy }: Shutdown, route: Route | undefined): voi
 /** Admits a request, or rejects it. Its share of the load is returned when its connection is done with it. */
 const admit = (parts: HookParts, request: FastifyRequest, reply: FastifyReply): void => {
   reply.header('x-request-id', request.id);
+  if (asksForExactNumbers(request.headers)) reply.header(numbersHeader, exactNumbers);
   const route = request.routeOptions.config.spoolRoute;
   if (parts.shutdown.signal.aborted) {
     reply.header('connection', 'close');

@@ -6,8 +6,11 @@ import type { Sql } from '../database/pipelined-session.js';
 import type { Caller } from '../shared/caller.js';
 import { readSessionToken } from '../shared/credentials.js';
 import { decrypt, encryptRandomly } from '../shared/encryption.js';
+import { comparableText } from '../shared/exact-json.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
 import { lockIdempotencyKeys, storeIdempotentResults } from '../store/idempotency-keys.js';
+import { jsonMembers } from './json-scan.js';
+import { asksForExactNumbers } from './numbers-header.js';
 
 /** The form of an `Idempotency-Key`. */
 export const idempotencyKeyForm = new RegExp(`^[ -~]{1,${limits.idempotencyKeyCharacters}}$`);
@@ -22,6 +25,10 @@ export interface Idempotency {
   /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
   readonly secret: Buffer;
 }
+
+/** In a validated body, payloads are JSON texts. */
+const withComparableTexts = (name: string, value: unknown): unknown =>
+  typeof value === 'string' && jsonMembers.has(name) ? comparableText(value) : value;
 
 /** Reads the `Idempotency-Key` of a request with a validated body; null without one. Throws `validation_failed`. */
 export const readIdempotency = (
@@ -38,7 +45,7 @@ export const readIdempotency = (
   const credentials = headers.authorization ?? readSessionToken(headers.cookie) ?? '';
   const digest = hash('sha256', `${caller.name}\n${key}`, 'hex').slice(0, digestDigits);
   const secret = createHmac('sha256', credentials)
-    .update(JSON.stringify([key, url, body]))
+    .update(JSON.stringify([key, url, body], asksForExactNumbers(headers) ? withComparableTexts : undefined))
     .digest();
   return { digest, secret };
 };

@@ -1,6 +1,7 @@
 import { limits, PreparedJson } from '@spool/contracts';
+import { markNumbers, prepareExact } from '../shared/exact-json.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
-import { JsonScan } from './json-scan.js';
+import { jsonMembers, JsonScan } from './json-scan.js';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const byteOrderMark = Buffer.from('\uFEFF');
@@ -34,10 +35,10 @@ interface JsonPart {
   readonly bytes: Buffer;
   readonly members: number;
   readonly path: string;
+  readonly isExact: boolean;
 }
 
-const parseText = ({ bytes, path }: JsonPart): unknown => {
-  const text = decode(bytes, path);
+const parseText = (text: string, path: string): unknown => {
   try {
     const value: unknown = JSON.parse(text);
     return value;
@@ -59,14 +60,30 @@ const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void 
   throw invalidBody('A field appears twice: send each field once.', path);
 };
 
-/** The members of a task that hold any JSON value. */
-const jsonMembers = ['payload', 'result', 'progress'] as const;
+const isContainer = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null;
+
+/** The two values differ only in their marked numbers. A string stays, since a header of a push may be named `result`. */
+const takeJsonMembers = (value: unknown, marked: unknown): void => {
+  if (!isContainer(value) || !isContainer(marked)) return;
+  for (const name of Object.keys(value)) {
+    if (!jsonMembers.has(name)) takeJsonMembers(value[name], marked[name]);
+    else if (value[name] !== marked[name]) value[name] = prepareExact(marked[name]);
+  }
+};
+
+/** Gives the payloads, results and progress in a parsed text the numbers of that text. Other numbers stay parsed. */
+const keepNumbers = (value: unknown, text: string): void => {
+  const marked = markNumbers(text);
+  if (marked !== text) takeJsonMembers(value, JSON.parse(marked));
+};
 
 /** Replaces the JSON values of a task with their texts, so that its values are not kept. */
 const prepare = (task: unknown): unknown => {
-  if (typeof task !== 'object' || task === null || Array.isArray(task)) return task;
+  if (!isContainer(task) || Array.isArray(task)) return task;
   for (const name of jsonMembers)
-    if (Object.hasOwn(task, name)) Reflect.set(task, name, new PreparedJson(Reflect.get(task, name)));
+    if (Object.hasOwn(task, name) && !(task[name] instanceof PreparedJson))
+      task[name] = new PreparedJson(task[name]);
   return task;
 };
 
@@ -99,17 +116,19 @@ class Turns {
 
 /** Parses a body or an item of a batch in steps, so that keepalives are not kept waiting. */
 const parseLarge = async (part: JsonPart, turns = new Turns()): Promise<unknown> => {
-  const value = parseText(part);
+  const text = decode(part.bytes, part.path);
+  const value = parseText(text, part.path);
   await turns.next();
   checkMembers(part, value);
   await turns.next();
+  if (part.isExact) keepNumbers(value, text);
   const prepared = prepare(value);
   await turns.next();
   return prepared;
 };
 
 /** The body with the number of each item in its place. */
-const frameOf = (bytes: Buffer, { items, members }: JsonScan): JsonPart => {
+const frameOf = (bytes: Buffer, { items, members, isExact }: JsonScan): JsonPart => {
   const parts: Buffer[] = [];
   let from = 0;
   let ofItems = 0;
@@ -119,7 +138,7 @@ const frameOf = (bytes: Buffer, { items, members }: JsonScan): JsonPart => {
     ofItems += item.members;
   }
   parts.push(bytes.subarray(from));
-  return { bytes: Buffer.concat(parts), members: members - ofItems, path: '' };
+  return { bytes: Buffer.concat(parts), members: members - ofItems, path: '', isExact };
 };
 
 /** Parses a batch item by item, so that only the values of one item are in memory. */
@@ -133,7 +152,10 @@ const parseBatch = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
       const item = scan.items[Number(number)];
       if (item === undefined) throw new Error(`The scan found no item ${String(number)}.`);
       const { start, end, path, members } = item;
-      list[index] = await parseLarge({ bytes: bytes.subarray(start, end), members, path }, turns);
+      list[index] = await parseLarge(
+        { bytes: bytes.subarray(start, end), members, path, isExact: scan.isExact },
+        turns,
+      );
     }
   }
   return body;
@@ -148,10 +170,12 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
   if (bytes.length === 0) return undefined;
   if (bytes.subarray(0, byteOrderMark.length).equals(byteOrderMark))
     throw invalidBody('The body starts with a byte order mark: send plain UTF-8.');
-  const part = { bytes, members: scan.members, path: '' };
+  const part = { bytes, members: scan.members, path: '', isExact: scan.isExact };
   if (bytes.length > onePartBytes)
     return scan.items.length === 0 ? await parseLarge(part) : await parseBatch(bytes, scan);
-  const value = parseText(part);
+  const text = decode(part.bytes, part.path);
+  const value = parseText(text, part.path);
   checkMembers(part, value);
+  if (part.isExact) keepNumbers(value, text);
   return value;
 };

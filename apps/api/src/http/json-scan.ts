@@ -28,6 +28,9 @@ const findLoss = (text: string): string | null => {
   return issue !== null && (text.length > maxNumberCharacters || numberForm.test(text)) ? issue : null;
 };
 
+/** The members of a request that hold any JSON value. */
+export const jsonMembers: ReadonlySet<string> = new Set(['payload', 'result', 'progress']);
+
 /** An item of a batch in the bytes of a body. */
 export interface ItemSpan {
   readonly start: number;
@@ -56,6 +59,8 @@ interface Level {
   /** The bytes of the present key in an object. */
   keyStart: number;
   keyEnd: number;
+  /** Whether the present key is one of {@link jsonMembers}; null until a number depends on it. */
+  isJsonMember: boolean | null;
   /** The keys so far. */
   keys: Set<string>;
 }
@@ -89,8 +94,14 @@ export class JsonScan {
   /** The beginning of a number that continues in the next chunk. */
   private number = '';
 
-  /** A batch has its items found; `duplicates` rejects a second member of the same key. */
-  constructor(private readonly purpose: 'one' | 'batch' | 'duplicates') {}
+  /**
+   * A batch has its items found; `duplicates` rejects a second member of the same key, in a body that has passed a scan.
+   * With `isExact`, only its length limits a number within {@link jsonMembers}.
+   */
+  constructor(
+    private readonly purpose: 'one' | 'batch' | 'duplicates',
+    readonly isExact = false,
+  ) {}
 
   /** Scans the next bytes. Throws `validation_failed`, and `payload_too_large` for too many values. */
   write(chunk: Buffer): void {
@@ -188,8 +199,23 @@ export class JsonScan {
   }
 
   private checkNumber(text: string): void {
-    const message = text === '' ? null : findLoss(text);
-    if (message !== null) throw validationFailed([{ path: this.path(), message }]);
+    if (text === '' || this.purpose === 'duplicates' || (this.isExact && this.canKeep(text))) return;
+    const loss = findLoss(text);
+    if (loss === null) return;
+    const message = this.canKeep(text)
+      ? `${loss} To keep the number as it is, send the header "Spool-Numbers: exact".`
+      : loss;
+    throw validationFailed([{ path: this.path(), message }]);
+  }
+
+  private canKeep(number: string): boolean {
+    return (
+      number.length <= maxNumberCharacters &&
+      this.levels.some(
+        (level, depth) =>
+          depth < this.depth && !level.isArray && (level.isJsonMember ??= jsonMembers.has(this.keyOf(level))),
+      )
+    );
   }
 
   private startValue(at: number): void {
@@ -236,6 +262,7 @@ export class JsonScan {
       index: 0,
       keyStart: 0,
       keyEnd: 0,
+      isJsonMember: null,
       keys: new Set(),
     });
     level.isArray = isArray;
@@ -257,6 +284,7 @@ export class JsonScan {
     this.members += 1;
     level.keyStart = this.stringStart;
     level.keyEnd = this.stringEnd;
+    level.isJsonMember = null;
     if (this.purpose !== 'duplicates') return;
     const key = this.keyOf(level);
     if (level.keys.has(key)) {

@@ -1,5 +1,6 @@
 import { limits, redactionMark } from '@spool/contracts';
 import { parseRedactionPath, type PathStep } from '../config/redaction-path.js';
+import { parseExact, writeExact } from '../shared/exact-json.js';
 import { payloadTooLarge, validationFailed } from '../shared/spool-error.js';
 
 type Container = Record<string, unknown> | unknown[];
@@ -48,10 +49,7 @@ const visitMarks = (
 };
 
 /** A payload as a member of its request, so that pointers are those of the request. */
-const asPayload = (text: string): Container => {
-  const payload: unknown = JSON.parse(text);
-  return { payload };
-};
+const asPayload = (text: string): Container => ({ payload: parseExact(text) });
 
 const pointerText = (pointer: Pointer): string =>
   pointer.map((name) => `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
@@ -72,10 +70,10 @@ export class Redaction {
   /** A JSON text with the mark in place of each hidden value. */
   redact(text: string): string {
     if (this.paths.length === 0) return text;
-    const root: unknown = JSON.parse(text);
+    const root = parseExact(text);
     if (!isContainer(root)) return text;
     for (const path of this.paths) redactAt(root, path);
-    return JSON.stringify(root);
+    return writeExact(root);
   }
 
   /**
@@ -92,7 +90,7 @@ export class Redaction {
       if (valueAt(shown, place) !== redactionMark) throw strayMark(place);
       replace(container, place.at(-1) ?? '', valueAt(original, place));
     });
-    return withinLimit(JSON.stringify(valueAt(root, ['payload'])));
+    return withinLimit(writeExact(valueAt(root, ['payload'])));
   }
 }
 

@@ -5,6 +5,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { SpoolError } from '../shared/spool-error.js';
 import { invalidBody, parseBody, turnMs } from './json-parse.js';
 import { JsonScan } from './json-scan.js';
+import { asksForExactNumbers, checkNumbersHeader } from './numbers-header.js';
 
 const mebibyte = 1024 * 1024;
 
@@ -106,9 +107,13 @@ const checkEncoding = ({ headers }: FastifyRequest): void => {
 
 const readAndParse = async (request: FastifyRequest, stream: IncomingMessage): Promise<unknown> => {
   checkEncoding(request);
+  checkNumbersHeader(request.headers);
   const mostBytes = bodyBytesOf(request.routeOptions.config.spoolRoute);
   if (Number(request.headers['content-length'] ?? 0) > mostBytes) throw tooLarge(mostBytes);
-  const scan = new JsonScan(mostBytes === limits.requestBodyBytes ? 'batch' : 'one');
+  const scan = new JsonScan(
+    mostBytes === limits.requestBodyBytes ? 'batch' : 'one',
+    asksForExactNumbers(request.headers),
+  );
   const addBytes = (bytes: number): void => request.load?.addBytes(bytes);
   return await parseBody(await readBody({ stream, mostBytes, addBytes, scan }), scan);
 };

@@ -155,7 +155,7 @@ export const useCors = async (server: FastifyInstance, origins: readonly string[
     origin: origins.includes('*') ? '*' : origins.map((origin) => new URL(origin).origin),
     methods: ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE'],
     exposedHeaders:
-      'ETag, Location, Retry-After, X-Request-Id, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset',
+      'ETag, Location, Retry-After, X-Request-Id, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset, Spool-Numbers',
     maxAge: 600,
     strictPreflight: false,
   });

@@ -13,6 +13,7 @@ import { threadIn } from './insert.js';
 import { loadLockedTasks, type LockedTasks, type Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { comparableText } from '../../shared/exact-json.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { lockDedupKeys, openDedupWindows } from '../../store/dedup-keys.js';
 import { updateExpiries } from '../../store/expiry-checks.js';
@@ -198,7 +199,7 @@ export const toDedupRequest = ({
   if (dedupKey === undefined) return null;
   const digest = createHash('sha256')
     .update(JSON.stringify([type ?? null, threadId ?? null]))
-    .update(payload)
+    .update(comparableText(payload))
     .digest('hex');
   return { key: dedupKey, digest, isKeyEnough: dedupMatch === 'key' };
 };

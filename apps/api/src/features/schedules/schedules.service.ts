@@ -30,6 +30,7 @@ import {
 } from '../../shared/caller.js';
 import { issuesOfSpecs, warningsOfSpecs } from '../../shared/cron/schedule-checks.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
+import { parseExact, prepareExact } from '../../shared/exact-json.js';
 import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -154,7 +155,7 @@ export class SchedulesService {
       isPayloadKept =
         before !== null &&
         payload !== undefined &&
-        isDeepStrictEqual(JSON.parse(payload), JSON.parse(stored));
+        isDeepStrictEqual(parseExact(payload), parseExact(stored));
     }
     return {
       issues: refusals.issues,
@@ -439,7 +440,7 @@ const mergeSchedule = (
   { task, ...others }: SchedulePatch,
 ): ScheduleConfiguration => {
   const current = configurationOut(record.configuration);
-  const currentPayload: unknown = JSON.parse(payload);
+  const currentPayload = prepareExact(parseExact(payload));
   return validate(scheduleConfiguration, {
     ...current,
     queue,
