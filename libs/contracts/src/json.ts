@@ -32,7 +32,7 @@ export const findNumberIssue = (value: number): string | null => {
 };
 
 /** The max length of a number in the text of a request. */
-export const maxNumberCharacters = 1_000;
+export const maxNumberCharacters = limits.numberCharacters;
 /** A double is identified by 17 digits. */
 const maxDigits = 17;
 

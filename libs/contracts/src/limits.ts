@@ -10,6 +10,7 @@ export const limits = {
   smallBodyBytes: 64 * 1024,
   payloadBytes: 256 * 1024,
   payloadLevels: 100,
+  numberCharacters: 1_000,
   /** The capacity of the column. */
   resultBytes: 64 * 1024 - 1,
   progressBytes: 8 * 1024,

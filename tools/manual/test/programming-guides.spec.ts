@@ -126,6 +126,14 @@ describe('The guides on programming', () => {
     );
   });
 
+  it('exact-numbers.md has a request whose numbers are kept', async () => {
+    await makeClient().queues.put('orders');
+    const response = await terminal.run(codeOf('docs/guides/exact-numbers.md', 'sh'));
+
+    expect(response).toContain('spool-numbers: exact');
+    expect(response).toContain('{"id":1541815603606036481,"price":19.90}');
+  });
+
   it('expiry.md has commands that set the expiry of a queue and of a task', async () => {
     const client = makeClient();
     await client.queues.put('codes');

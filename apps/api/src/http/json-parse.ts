@@ -1,7 +1,7 @@
 import { limits, PreparedJson } from '@spool/contracts';
 import { markNumbers, prepareExact } from '../shared/exact-json.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
-import { jsonMembers, JsonScan } from './json-scan.js';
+import { jsonMembers, JsonScan, type KeptNumbers } from './json-scan.js';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const byteOrderMark = Buffer.from('\uFEFF');
@@ -35,7 +35,7 @@ interface JsonPart {
   readonly bytes: Buffer;
   readonly members: number;
   readonly path: string;
-  readonly isExact: boolean;
+  readonly keptNumbers: KeptNumbers;
 }
 
 const parseText = (text: string, path: string): unknown => {
@@ -51,7 +51,7 @@ const parseText = (text: string, path: string): unknown => {
 const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void => {
   if (countMembers(value) === members) return;
   try {
-    new JsonScan('duplicates').write(bytes);
+    new JsonScan('duplicates', 'all').write(bytes);
   } catch (error) {
     if (!(error instanceof SpoolError)) throw error;
     const issues = error.extras.errors ?? [];
@@ -121,14 +121,14 @@ const parseLarge = async (part: JsonPart, turns = new Turns()): Promise<unknown>
   await turns.next();
   checkMembers(part, value);
   await turns.next();
-  if (part.isExact) keepNumbers(value, text);
+  if (part.keptNumbers === 'members') keepNumbers(value, text);
   const prepared = prepare(value);
   await turns.next();
   return prepared;
 };
 
 /** The body with the number of each item in its place. */
-const frameOf = (bytes: Buffer, { items, members, isExact }: JsonScan): JsonPart => {
+const frameOf = (bytes: Buffer, { items, members, keptNumbers }: JsonScan): JsonPart => {
   const parts: Buffer[] = [];
   let from = 0;
   let ofItems = 0;
@@ -138,7 +138,7 @@ const frameOf = (bytes: Buffer, { items, members, isExact }: JsonScan): JsonPart
     ofItems += item.members;
   }
   parts.push(bytes.subarray(from));
-  return { bytes: Buffer.concat(parts), members: members - ofItems, path: '', isExact };
+  return { bytes: Buffer.concat(parts), members: members - ofItems, path: '', keptNumbers };
 };
 
 /** Parses a batch item by item, so that only the values of one item are in memory. */
@@ -153,7 +153,7 @@ const parseBatch = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
       if (item === undefined) throw new Error(`The scan found no item ${String(number)}.`);
       const { start, end, path, members } = item;
       list[index] = await parseLarge(
-        { bytes: bytes.subarray(start, end), members, path, isExact: scan.isExact },
+        { bytes: bytes.subarray(start, end), members, path, keptNumbers: scan.keptNumbers },
         turns,
       );
     }
@@ -170,12 +170,12 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
   if (bytes.length === 0) return undefined;
   if (bytes.subarray(0, byteOrderMark.length).equals(byteOrderMark))
     throw invalidBody('The body starts with a byte order mark: send plain UTF-8.');
-  const part = { bytes, members: scan.members, path: '', isExact: scan.isExact };
+  const part = { bytes, members: scan.members, path: '', keptNumbers: scan.keptNumbers };
   if (bytes.length > onePartBytes)
     return scan.items.length === 0 ? await parseLarge(part) : await parseBatch(bytes, scan);
   const text = decode(part.bytes, part.path);
   const value = parseText(text, part.path);
   checkMembers(part, value);
-  if (part.isExact) keepNumbers(value, text);
+  if (part.keptNumbers === 'members') keepNumbers(value, text);
   return value;
 };

@@ -31,6 +31,9 @@ const findLoss = (text: string): string | null => {
 /** The members of a request that hold any JSON value. */
 export const jsonMembers: ReadonlySet<string> = new Set(['payload', 'result', 'progress']);
 
+/** The numbers that only their length limits. `members` are those within {@link jsonMembers}. */
+export type KeptNumbers = 'none' | 'members' | 'all';
+
 /** An item of a batch in the bytes of a body. */
 export interface ItemSpan {
   readonly start: number;
@@ -94,13 +97,10 @@ export class JsonScan {
   /** The beginning of a number that continues in the next chunk. */
   private number = '';
 
-  /**
-   * A batch has its items found; `duplicates` rejects a second member of the same key, in a body that has passed a scan.
-   * With `isExact`, only its length limits a number within {@link jsonMembers}.
-   */
+  /** A batch has its items found; `duplicates` rejects a second member of the same key. */
   constructor(
     private readonly purpose: 'one' | 'batch' | 'duplicates',
-    readonly isExact = false,
+    readonly keptNumbers: KeptNumbers = 'none',
   ) {}
 
   /** Scans the next bytes. Throws `validation_failed`, and `payload_too_large` for too many values. */
@@ -199,7 +199,7 @@ export class JsonScan {
   }
 
   private checkNumber(text: string): void {
-    if (text === '' || this.purpose === 'duplicates' || (this.isExact && this.canKeep(text))) return;
+    if (text === '' || (this.keptNumbers !== 'none' && this.canKeep(text))) return;
     const loss = findLoss(text);
     if (loss === null) return;
     const message = this.canKeep(text)
@@ -209,8 +209,9 @@ export class JsonScan {
   }
 
   private canKeep(number: string): boolean {
+    if (number.length > maxNumberCharacters) return false;
     return (
-      number.length <= maxNumberCharacters &&
+      this.keptNumbers === 'all' ||
       this.levels.some(
         (level, depth) =>
           depth < this.depth && !level.isArray && (level.isJsonMember ??= jsonMembers.has(this.keyOf(level))),

@@ -6,6 +6,7 @@ import { limits } from '@spool/contracts';
 const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = {
   'Size of a payload, written as JSON without white space': ['payloadBytes'],
   'Levels of nested objects and arrays in a payload': ['payloadLevels'],
+  'Length of a number in a payload, result or progress': ['numberCharacters'],
   'Size of the result of a completed task': ['resultBytes'],
   'Size of the progress that a worker reports': ['progressBytes'],
   'Length of a `threadId`': ['threadIdBytes'],

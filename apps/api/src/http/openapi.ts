@@ -1,12 +1,22 @@
 import { STATUS_CODES } from 'node:http';
 import { Controller, Inject } from '@nestjs/common';
 import * as contracts from '@spool/contracts';
-import { bodyBytesOf, type NewTaskInput, problem, problemStatus, type Route, routes } from '@spool/contracts';
+import {
+  bodyBytesOf,
+  exactNumbers,
+  limits,
+  type NewTaskInput,
+  problem,
+  problemStatus,
+  type Route,
+  routes,
+} from '@spool/contracts';
 import { AccessControl } from './access-control.js';
 import { sessionCookieName } from '../shared/credentials.js';
 import { type Config, CONFIG } from '../config/config.js';
 import { taskNotFound } from '../shared/spool-error.js';
 import { idempotencyKeyForm } from './idempotency.js';
+import { jsonMembers } from './json-scan.js';
 import { RawJson } from './json.js';
 import { SchemaComponents } from './openapi-components.js';
 import { describePatch } from './openapi-patches.js';
@@ -50,6 +60,10 @@ const requestHeaders = {
     schema: text,
     description: 'A W3C trace context. Enqueued tasks carry it to their workers.',
   },
+  'Spool-Numbers': {
+    schema: text,
+    description: `With \`${exactNumbers}\`, the only value, each number of a payload, result or progress is stored with the characters that were sent, up to ${limits.numberCharacters} of them.`,
+  },
 };
 
 const responseHeaders = {
@@ -58,6 +72,7 @@ const responseHeaders = {
     schema: text,
     description: 'The version of a queue’s or a schedule’s configuration, else a hash of the body.',
   },
+  'Spool-Numbers': { schema: text, description: '`exact` if the request asked for exact numbers.' },
   Location: { schema: text, description: 'The path of the created resource.' },
   'Retry-After': { schema: integer, description: 'The seconds to wait before a retry.' },
   'RateLimit-Limit': { schema: integer, description: 'The requests per second, where a limit is set.' },
@@ -87,6 +102,16 @@ const namesWhere = (conditions: Readonly<Record<string, boolean | undefined>>): 
 
 const isVersionedWrite = (route: Route): boolean => route.isVersioned === true && route.method !== 'GET';
 
+/** The body of the PUT that a PATCH changes a part of. */
+const wholeBodyOf = (route: Route): Route['body'] =>
+  catalogue.find(([, { path, method }]) => path === route.path && method === 'PUT')?.[1].body;
+
+const takesJsonMember = (route: Route): boolean => {
+  const body = (route.method === 'PATCH' ? wholeBodyOf(route) : undefined) ?? route.body;
+  const described = body === undefined ? '' : JSON.stringify(describeSchema(body, 'input'));
+  return [...jsonMembers].some((name) => described.includes(`"${name}":{`));
+};
+
 const parametersOf = (name: string, route: Route, schemas: SchemaComponents): Section[] => {
   const declared = Object.entries({ path: route.params, query: route.query }).flatMap(([place, schema]) => {
     const described = schema === undefined ? {} : describeSchema(schema, 'input');
@@ -107,6 +132,8 @@ const parametersOf = (name: string, route: Route, schemas: SchemaComponents): Se
     'If-None-Match': isConditionalRead(route) || isVersionedWrite(route),
     traceparent: route === routes.enqueueTask || route === routes.enqueueBatch,
     'X-Request-Id': true,
+    // Generated clients take parameters by position, so a new one goes last.
+    'Spool-Numbers': takesJsonMember(route),
   });
   return [...declared, ...headers.map((header) => ({ $ref: `#/components/parameters/${header}` }))];
 };
@@ -114,6 +141,7 @@ const parametersOf = (name: string, route: Route, schemas: SchemaComponents): Se
 const headersOf = (status: number, hasEntityTag = false): Section => {
   const names = namesWhere({
     'X-Request-Id': true,
+    'Spool-Numbers': true,
     ETag: hasEntityTag,
     Location: hasLocation(status),
     'Retry-After': status === problemStatus.rate_limited || status === problemStatus.unavailable,
@@ -193,10 +221,9 @@ const problemResponses = (schemas: SchemaComponents): Section => {
 const requestBodyOf = (name: string, route: Route, schemas: SchemaComponents): Section | undefined => {
   if (route.body === undefined) return undefined;
   const place = { direction: 'input', parent: capitalized(name), member: 'input' } as const;
-  const whole = catalogue.find(([, { path, method }]) => path === route.path && method === 'PUT')?.[1].body;
   const forms =
     route.method === 'PATCH'
-      ? describePatch(route.body, whole)
+      ? describePatch(route.body, wholeBodyOf(route))
       : { 'application/json': describeSchema(route.body, 'input') };
   const content = Object.entries(forms).map(
     ([type, form]) =>

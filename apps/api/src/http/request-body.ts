@@ -112,7 +112,7 @@ const readAndParse = async (request: FastifyRequest, stream: IncomingMessage): P
   if (Number(request.headers['content-length'] ?? 0) > mostBytes) throw tooLarge(mostBytes);
   const scan = new JsonScan(
     mostBytes === limits.requestBodyBytes ? 'batch' : 'one',
-    asksForExactNumbers(request.headers),
+    asksForExactNumbers(request.headers) ? 'members' : 'none',
   );
   const addBytes = (bytes: number): void => request.load?.addBytes(bytes);
   return await parseBody(await readBody({ stream, mostBytes, addBytes, scan }), scan);

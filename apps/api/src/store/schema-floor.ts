@@ -8,6 +8,7 @@ const floors = {
   followUps: 1_764_784_000_000,
   joins: 1_764_785_000_000,
   expiry: 1_764_786_000_000,
+  exactNumbers: 1_764_787_000_000,
 } as const;
 
 export type Feature = keyof typeof floors;

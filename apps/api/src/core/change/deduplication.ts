@@ -135,6 +135,7 @@ const replaceWaiting = async (
     .filter(([id]) => locked.tasks.get(id)?.queueId === queue.id)
     .flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
   const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
+  for (const { payload } of payloads) transaction.noteStored(payload);
   await updatePayloads(transaction.sql, payloads);
   const expiries = replaced
     .map(({ id, task, scheduledAtMs }) => {

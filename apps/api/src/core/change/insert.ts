@@ -132,6 +132,7 @@ export const insertPlaced = async (
 ): Promise<InsertedIds> => {
   const { sql } = transaction;
   const rows = placement.tasks.map(({ arrival, row }) => ({ payload: arrival.payload, ...row }));
+  for (const { payload } of rows) transaction.noteStored(payload);
   const ids = needsIds ? knownIds(await insertTaskRows(sql, rows)) : await insertTaskRowsAtEnd(sql, rows);
   await joinThreads(transaction, placement, ids);
   return ids;

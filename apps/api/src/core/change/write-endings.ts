@@ -136,8 +136,10 @@ const finishedInsertOf = (
 });
 
 /** Keeps completed tasks until their retention ends. */
-export const insertCompletions = async ({ transaction: { sql }, locked, changes }: Work): Promise<void> => {
+export const insertCompletions = async ({ transaction, locked, changes }: Work): Promise<void> => {
+  const { sql } = transaction;
   const retained = changes.filter((change) => change.kind === 'completed').filter(isRetained);
+  for (const { result } of retained) transaction.noteStored(result);
   const isPlain = ({ result, task }: ChangeTo<'completed'>): boolean =>
     result === null && task.lease !== null;
   insertCompletedWithoutResult(
@@ -165,6 +167,7 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
       const { type, message } = change.failure;
       return [{ ...ended, state: 'DEAD', error: { type, message } }];
     });
+  for (const { result } of awaited) transaction.noteStored(result);
   if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
 };
 

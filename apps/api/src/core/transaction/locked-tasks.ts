@@ -23,8 +23,11 @@ import type { TaskTransaction } from './task-transactions.js';
  * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. It may therefore
  * lock its tasks after the leases that an exchange ends, and after a limited queue's rows of `breakers` and `rate_buckets`.
  *
- * An election is the other exception: it may lock a further member of a locked thread after the leases. Only a claim
+ * An election is another exception: it may lock a further member of a locked thread after the leases. Only a claim
  * can hold that row, and a claim waits for no thread.
+ *
+ * Whether an exact number is stored is known only at the end, so it raises `schema_floor` last. That can deadlock with
+ * the installation's first use of another feature, and the transaction is then repeated.
  */
 export const lockOrder = [
   'idempotency_keys',

@@ -1,5 +1,6 @@
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { hasExactNumber } from '../../shared/exact-json.js';
 import { addToCounters, CounterDelta } from '../../store/counters.js';
 import { addToJoinCounts, JoinDelta } from '../../store/join-counts.js';
 import { ChangedLanes } from '../../store/lanes.js';
@@ -32,6 +33,7 @@ export class TaskTransaction {
   readonly joins = new JoinDelta();
   followUps = 0;
   readonly newFeatures: Feature[] = [];
+  storesFirstExactNumber = false;
 
   constructor(
     readonly sql: Sql,
@@ -43,6 +45,12 @@ export class TaskTransaction {
     if (this.cache.features.has(feature)) return;
     requireReplicasWith(this.sql, feature);
     this.newFeatures.push(feature);
+  }
+
+  /** Notes a payload or result that the transaction stores, since older replicas would change exact numbers (N6). */
+  noteStored(json: string | null): void {
+    if (json === null || this.storesFirstExactNumber || this.cache.features.has('exactNumbers')) return;
+    this.storesFirstExactNumber = hasExactNumber(json);
   }
 }
 
@@ -77,6 +85,7 @@ export class TaskTransactions {
         addToJoinCounts(sql, shard, running.joins);
         addToCounters(sql, shard, running.counters);
         addToOperationCounts(sql, shard, running.operationCounts);
+        if (running.storesFirstExactNumber) running.use('exactNumbers');
         return { transaction: running, result: done };
       }, purpose),
     );

@@ -46,6 +46,7 @@ import { KeepStartsOfLines1764783000000 } from './1764783000000-keep-starts-of-l
 import { LinkFollowUps1764784000000 } from './1764784000000-link-follow-ups.js';
 import { CreateJoins1764785000000 } from './1764785000000-create-joins.js';
 import { CreateExpiryChecks1764786000000 } from './1764786000000-create-expiry-checks.js';
+import { KeepExactNumbers1764787000000 } from './1764787000000-keep-exact-numbers.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -99,4 +100,5 @@ export const migrations: readonly Migration[] = [
   LinkFollowUps1764784000000,
   CreateJoins1764785000000,
   CreateExpiryChecks1764786000000,
+  KeepExactNumbers1764787000000,
 ];

@@ -7,6 +7,7 @@ import { mayBeOneCallersFault, UrgentDatabase } from '../../database/database.js
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
+import { hasExactNumber } from '../../shared/exact-json.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
 import {
@@ -17,6 +18,7 @@ import {
   lockLeases,
 } from '../../store/leases.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql.js';
 import { locateTasks } from '../../store/tasks.js';
 
@@ -34,32 +36,44 @@ interface KeepaliveCall {
 @Injectable()
 export class KeepaliveService {
   private readonly batcher: CallBatcher<KeepaliveCall, Result[]>;
+  private hasRaisedFloor = false;
 
-  constructor(database: UrgentDatabase) {
-    this.batcher = new CallBatcher(
-      (calls) =>
-        database.write((sql) => keepaliveIn(sql, calls), {
-          kind: 'keepalive',
-          callers: calls.length,
-          isTriedApart: true,
-        }),
-      {
-        sizeOf: ({ items }) => items.length,
-        batchSize: limits.batchItems,
-        batchesAtOnce: 1,
-        largeBatchesAtOnce: 1,
-        mayRepeat: mayBeOneCallersFault,
-      },
-    );
+  constructor(private readonly database: UrgentDatabase) {
+    this.batcher = new CallBatcher((calls) => this.run(calls), {
+      sizeOf: ({ items }) => items.length,
+      batchSize: limits.batchItems,
+      batchesAtOnce: 1,
+      largeBatchesAtOnce: 1,
+      mayRepeat: mayBeOneCallersFault,
+    });
   }
 
   /** Extends leases; one result an item. */
   keepalive(items: readonly KeepaliveItem[], audit: AuditContext): Promise<Result[]> {
     return this.batcher.submit({ items, audit });
   }
+
+  private async run(calls: readonly KeepaliveCall[]): Promise<Result[][]> {
+    const done = await this.database.write(
+      async (sql) => {
+        const { results, stored } = await keepaliveIn(sql, calls);
+        const raisesFloor =
+          !this.hasRaisedFloor &&
+          stored.some(({ progress }) => progress !== null && hasExactNumber(progress));
+        if (raisesFloor) requireReplicasWith(sql, 'exactNumbers');
+        return { results, raisesFloor };
+      },
+      { kind: 'keepalive', callers: calls.length, isTriedApart: true },
+    );
+    this.hasRaisedFloor ||= done.raisesFloor;
+    return done.results;
+  }
 }
 
-const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<Result[][]> => {
+const keepaliveIn = async (
+  sql: Sql,
+  calls: readonly KeepaliveCall[],
+): Promise<{ results: Result[][]; stored: LeaseExtension[] }> => {
   const items = calls.flatMap(({ items: ofCall, audit }) => ofCall.map((item) => ({ ...item, audit })));
   const locked = await lockHolders(sql, idsOf(items));
   const { holders, queues } = locked;
@@ -76,7 +90,8 @@ const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<R
     extensions.set(extension.key, { ...extension, progress });
     return { id: item.id, status: 'ok', leaseExpiresAt: isoTime(extension.expiresAtMs) };
   });
-  await extendLeases(sql, [...extensions.values()]);
+  const stored = [...extensions.values()];
+  await extendLeases(sql, stored);
   const divided = divideByCall(
     calls.map((call) => call.items),
     results,
@@ -87,7 +102,7 @@ const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<R
     const queueNames = ids.map((id) => queues.get(holders.get(id)?.queueId ?? 0)?.name ?? '');
     recordAuditOfTasks(sql, audit, { ids, queues: queueNames });
   }
-  return divided;
+  return { results: divided, stored };
 };
 
 const notRunning = (id: string): ItemRefusal => ({

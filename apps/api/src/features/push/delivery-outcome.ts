@@ -9,7 +9,8 @@ import {
 } from '@spool/contracts';
 import type { Answer, PostResult } from '../../outbound/answer.js';
 import { parseBody } from '../../http/json-parse.js';
-import { JsonScan } from '../../http/json-scan.js';
+import { JsonScan, type KeptNumbers } from '../../http/json-scan.js';
+import { parseExact, prepareExact } from '../../shared/exact-json.js';
 
 export interface DeliveryFailure {
   readonly kind: 'failed';
@@ -54,16 +55,23 @@ export const retryAfterMsOf = (header: string | undefined, nowMs: number): numbe
   return delayMs >= minRetryAfterMs ? Math.min(limits.pushRetryAfterMs, delayMs) : undefined;
 };
 
-/** A body is a result if a call of complete would accept it as one. */
-const resultOf = async ({ body, isWhole }: Answer): Promise<CompleteItem['result']> => {
-  if (!isWhole || body.length === 0) return undefined;
+const parseResult = async (body: Buffer, numbers: KeptNumbers): Promise<CompleteItem['result']> => {
   try {
-    const scan = new JsonScan('one');
+    const scan = new JsonScan('one', numbers);
     scan.write(body);
-    return completeItem.shape.result.parse(await parseBody(scan.end(), scan));
+    const value = await parseBody(scan.end(), scan);
+    return completeItem.shape.result.parse(
+      numbers === 'all' ? prepareExact(parseExact(body.toString())) : value,
+    );
   } catch {
     return undefined;
   }
+};
+
+/** A body is a result if a call of complete would accept it as one: without `Spool-Numbers`, or else with it (N3). */
+const resultOf = async ({ body, isWhole }: Answer): Promise<CompleteItem['result']> => {
+  if (!isWhole || body.length === 0) return undefined;
+  return (await parseResult(body, 'none')) ?? (await parseResult(body, 'all'));
 };
 
 /** No gateway knows the header `Spool-Retry`, so a response with it is the handler's own. */

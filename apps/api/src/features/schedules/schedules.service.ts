@@ -30,7 +30,7 @@ import {
 } from '../../shared/caller.js';
 import { issuesOfSpecs, warningsOfSpecs } from '../../shared/cron/schedule-checks.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
-import { parseExact, prepareExact } from '../../shared/exact-json.js';
+import { hasExactNumber, parseExact, prepareExact } from '../../shared/exact-json.js';
 import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -182,6 +182,7 @@ export class SchedulesService {
       ...tick,
     };
     if (task.ttlMs !== undefined) requireReplicasWith(sql, 'expiry');
+    if (hasExactNumber(payload)) requireReplicasWith(sql, 'exactNumbers');
     if (before === null) await insertNew(sql, name, settings);
     else await storeSettings(sql, before.record.id, settings);
     recordAudit(sql, audit, {

@@ -6,6 +6,7 @@ import { RawJson } from '../../http/json.js';
 import { idsOf } from '../../shared/collections.js';
 import { withLastReplacements } from '../../core/change/deduplication.js';
 import { at, type EnqueueCall, enqueueIn, readRepeated, responsesOf } from './enqueue.js';
+import { spellingsOf, withSpellings } from './number-spellings.js';
 
 /** A reused key is no error of the transaction, so the calls that share it need not run again. */
 export type EnqueueOutcome = EnqueuedTask[] | 'key-reused';
@@ -53,9 +54,11 @@ const enqueueFirsts = async (
   return new Map(calls.map((call, index) => [call, at(responses, index)]));
 };
 
-/** Payloads are not stored with the key: a repetition has the same ones. */
+/** Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. */
 const withoutTexts = (task: EnqueuedTask): EnqueuedTask =>
-  task.deduplicated === true ? { id: task.id, deduplicated: true } : { ...task, payload: null };
+  task.deduplicated === true
+    ? { id: task.id, deduplicated: true }
+    : { ...task, payload: task.payload instanceof RawJson ? spellingsOf(task.payload.text) : null };
 
 const withTexts = (
   stored: readonly EnqueuedTask[],
@@ -66,6 +69,6 @@ const withTexts = (
   return stored.map((task, index) =>
     task.deduplicated === true
       ? (repeated.get(task.id) ?? task)
-      : { ...task, payload: new RawJson(at(tasks, index).payload) },
+      : { ...task, payload: new RawJson(withSpellings(at(tasks, index).payload, task.payload)) },
   );
 };

@@ -20,6 +20,7 @@ export const openJoin = async (
   if (finalQueue === null) throw queueNotFound(name);
   if (threadId !== null && threadScopeOf(finalQueue) === 0) requireSharedThreads(caller);
   transaction.use(hasOwnExpiry(join.task) ? 'expiry' : 'joins');
+  transaction.noteStored(join.task.payload);
   return await insertJoin(sql, join, { queueId: queue.id, finalQueueId: finalQueue.id });
 };
 
