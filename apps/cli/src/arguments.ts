@@ -1,7 +1,9 @@
+import { JsonText } from '@spool/client';
 import { durationText, limits, timestampIn, type Page } from '@spool/contracts';
-import { InvalidArgumentError, type Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { CommandContext } from './context.js';
-import { endedEarly } from './errors.js';
+import { endedEarly, usageError } from './errors.js';
+import { everyNumber, jsonOf, type KeepsNumber } from './exact-numbers.js';
 import { parseJson } from './input/json.js';
 import { escapedJson, formatCounted, type Column } from './terminal.js';
 
@@ -40,11 +42,22 @@ export const timeArgument = (text: string): string => {
 /** Collects the values of an option that can be repeated. */
 export const repeatedArgument = (text: string, before: readonly string[] = []): string[] => [...before, text];
 
-/** Parses a JSON value. */
+/** Checks a JSON value. Pass it to {@link withKeptNumbers} once all options are known. */
 export const jsonArgument = (text: string): unknown => {
-  const parsed = parseJson(text);
+  const parsed = parseJson(text, everyNumber);
   if ('issue' in parsed) throw new InvalidArgumentError(parsed.issue);
-  return parsed.value;
+  return new JsonText(text);
+};
+
+export const exactNumbersOption = (): Option =>
+  new Option('--exact-numbers', 'keep numbers as they are written, such as 19.90 or an id of 19 digits');
+
+/** The JSON value of an option as it is sent. Throws a usage error for a number that would lose digits. */
+export const withKeptNumbers = <Value>(option: string, value: Value, keeps: KeepsNumber): Value => {
+  if (value === undefined) return value;
+  const parsed = parseJson(jsonOf(value), keeps);
+  if ('issue' in parsed) throw usageError(`${option}: ${parsed.issue}`);
+  return parsed.value as Value;
 };
 
 /** The options of a list: its length, and where it begins. */

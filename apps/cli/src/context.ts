@@ -9,6 +9,7 @@ import {
   SpoolProblem,
   SpoolTimeoutError,
   type CallMiddleware,
+  type Logger,
 } from '@spool/client';
 import { withSettingsFile } from '@spool/launcher/settings-file';
 import { Command } from 'commander';
@@ -21,6 +22,7 @@ import {
   reasonOf,
   usageError,
 } from './errors.js';
+import { parsingExactly } from './exact-numbers.js';
 import { readJsonFile } from './input/json.js';
 import { readTextFile } from './input/text.js';
 import { Output, type Terminal } from './terminal.js';
@@ -222,6 +224,16 @@ export const whenAllowed = async <Result>(
 const isInvalidPath = (error: unknown): error is TypeError =>
   error instanceof TypeError && /^"\w+" (is missing from|cannot be)/.test(error.message);
 
+const ignore = (): void => undefined;
+
+/** Prints the warnings of the client, such as that of ignored exact numbers, but not its retries. */
+const loggerOf = (output: Output): Logger => ({
+  debug: ignore,
+  info: ignore,
+  warn: (fields, message) => ('err' in fields ? undefined : output.warning(message)),
+  error: ignore,
+});
+
 /** Makes the action of a command from a function of a context, the arguments and the options. */
 export const withContext =
   <Given extends readonly unknown[]>(run: (context: CommandContext, ...given: Given) => Promise<void>) =>
@@ -231,15 +243,22 @@ export const withContext =
     const options = command.optsWithGlobals<GlobalOptions>();
     const terminal = terminalOf(command);
     const { url, apiKey } = await readSettings(options, terminal);
+    const output = new Output(terminal, options.json === true);
     // A person waits for the command: an enqueue gives up as early as a read.
     const clientWith = (...middleware: CallMiddleware[]) =>
-      new SpoolClient({ url, apiKey, retry: { retries: 4 }, middleware });
+      new SpoolClient({
+        url,
+        apiKey,
+        retry: { retries: 4 },
+        json: 'text',
+        logger: loggerOf(output),
+        middleware: [...middleware, parsingExactly],
+      });
     let mayHaveChanged = false;
     const client = clientWith((call, next) => {
       mayHaveChanged = call.method !== 'GET';
       return next();
     });
-    const output = new Output(terminal, options.json === true);
     try {
       const context = { client, clientWith, url, output, signal: terminal.signal };
       // To TypeScript, a slice of a tuple is an array.

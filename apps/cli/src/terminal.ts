@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import type { Readable, Writable } from 'node:stream';
 import { styleText } from 'node:util';
+import { JsonText } from '@spool/client';
 import { errorSummary } from '@spool/contracts';
 import stringWidth from 'fast-string-width';
 import type { Ending } from './ending.js';
@@ -42,9 +43,9 @@ export const escapeText = (text: string): string =>
 
 /** A value as JSON whose characters cannot control a terminal. It parses to the same value. */
 export const escapedJson = (value: unknown, indent?: number): string =>
-  JSON.stringify(value, null, indent).replaceAll(unsafeCharacters, (character) =>
-    character === '\n' ? character : escapeOf(character),
-  );
+  JsonText.from(value)
+    .format(indent)
+    .replaceAll(unsafeCharacters, (character) => (character === '\n' ? character : escapeOf(character)));
 
 /** The style of a text. */
 export type Style = Parameters<typeof styleText>[0];

@@ -1,5 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
+import * as fc from 'fast-check';
+import { jsonOf, parseExact } from '../exact-numbers.js';
 import { ApplyFile } from './apply-file.js';
+import { toYaml } from './export.js';
 import { readQueues } from './queues-apply.js';
 import { readSchedules } from './schedules-file.js';
 
@@ -77,5 +80,50 @@ describe('A file of queues and schedules', () => {
     expect(withTask("{ payload: { to: '${MAIL}' } }").warnings).toEqual([
       expect.stringContaining('task.payload: Variables in a string'),
     ]);
+  });
+});
+
+describe('The numbers of a schedule', () => {
+  it('keep any spelling through an export', () => {
+    const number = fc.stringMatching(/^-?(0|[1-9]\d{0,25})(\.\d{1,25})?([eE][+-]?\d{1,3})?$/);
+    const property = fc.property(number, (text) => {
+      const payload = `{"a":[${text},"${text}"],"b":${text}}`;
+      const s = {
+        queue: 'q',
+        exactNumbers: true,
+        task: { payload: parseExact(payload) },
+        specs: [{ cron: '@daily' }],
+      };
+      const { settings, ...others } = read(toYaml({ schedules: { s } }));
+      expect(others).toEqual({ issues: [], warnings: [] });
+      expect(jsonOf(settings)).toContain(payload);
+    });
+    const examples = [
+      '1234567',
+      '1.0',
+      '-0',
+      '1e+9',
+      '9223372036854775807',
+      '9999999999999.99999',
+      '9'.repeat(33),
+    ];
+    fc.assert(property, { seed: 49, examples: examples.map((text): [string] => [text]) });
+  });
+
+  it('are exact behind aliases and merge keys, and only in the payload', () => {
+    const { settings } = withTask(
+      '{ priority: &p 2.0, payload: [*p, &m { a: -.50 }, { <<: *m }, 5.] }, exactNumbers: true',
+    );
+    expect(jsonOf(settings)).toContain('[2.0,{"a":-0.50},{"a":-0.50},5.0]');
+    expect(settings).toMatchObject({ task: { priority: 2 } });
+  });
+
+  it.each([
+    ['more digits', '{ payload: { price: 123456789.123456789 } }'],
+    ['more digits', '{ payload: 1, priority: 1.00000000000000000001 }, exactNumbers: true'],
+    ['at most 1000 characters', `{ payload: ${'1'.repeat(1_001)} }, exactNumbers: true`],
+    ['true or false', '{ payload: 1.0 }, exactNumbers: yes'],
+  ])('are refused with "%s"', (issue, task) => {
+    expect(withTask(task).issues).toEqual([expect.stringContaining(issue)]);
   });
 });

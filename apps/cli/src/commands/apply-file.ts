@@ -1,9 +1,11 @@
 import { isObject, issueMessage } from '@spool/contracts';
 import type { z } from 'zod';
+import { prepareTask } from '../exact-numbers.js';
 import { readSettings, type Path } from '../input/settings.js';
 import { fileError } from '../input/text.js';
 import { findNumberWarning } from '../input/yaml-warnings.js';
 import { parseYaml, type ParsedYaml } from '../input/yaml.js';
+import { exactAdvice, exactSetting, isInPayload, readNumbers } from './apply-numbers.js';
 import { findVariableWarning, readSecret, type Environment } from './apply-variables.js';
 import type { Describe } from './changes.js';
 
@@ -70,12 +72,17 @@ export class ApplyFile {
       const named = names.safeParse(name);
       const issuesBefore = this.issues.length;
       // A name alone has every default.
-      const settings = readSettings(written ?? {}, {
+      const entry = this.#readNumbers(section, name, written ?? {}, describe);
+      const settings = readSettings(entry, {
         textOf: (_, path) => this.#yaml.sourceOf([section, name, ...path]),
         resolve: (value, path) => this.#resolve(value, path, describe),
       });
       if (this.issues.length > issuesBefore) return [];
-      const parsed = schema.safeParse(settings, { error: issueMessage });
+      const prepared =
+        isObject(settings) && 'task' in settings
+          ? { ...settings, task: prepareTask(settings['task']) }
+          : settings;
+      const parsed = schema.safeParse(prepared, { error: issueMessage });
       for (const issue of [...(named.error?.issues ?? []), ...(parsed.error?.issues ?? [])]) {
         const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
         this.issues.push(describe([...issue.path, ...key], issue.message));
@@ -83,11 +90,22 @@ export class ApplyFile {
       if (!parsed.success) return [];
       for (const [path, number] of numbersIn(settings)) {
         const source = this.#yaml.sourceOf([section, name, ...path]) ?? String(number);
-        const warning = findNumberWarning(number, source, path[1] === 'payload');
-        if (warning !== null) this.warnings.push(describe(path, warning));
+        const warning = findNumberWarning(number, source, isInPayload(path));
+        if (warning !== null)
+          this.warnings.push(describe(path, isInPayload(path) ? `${warning} ${exactAdvice}` : warning));
       }
       return [{ name, settings: parsed.data, describe }];
     });
+  }
+
+  #readNumbers(section: Section, name: string, written: unknown, describe: Describe): unknown {
+    if (!isObject(written)) return written;
+    const refuse = (path: Path, issue: string): void => void this.issues.push(describe(path, issue));
+    const sourceOf = (path: Path) => this.#yaml.sourceOf([section, name, ...path]);
+    if (section === 'queues') return readNumbers(written, { isExact: false, sourceOf, refuse });
+    const { [exactSetting]: isExact = false, ...settings } = written;
+    if (typeof isExact !== 'boolean') refuse([exactSetting], 'This must be true or false.');
+    return readNumbers(settings, { isExact: isExact === true, sourceOf, refuse });
   }
 
   #resolve(value: unknown, path: Path, describe: Describe): unknown {

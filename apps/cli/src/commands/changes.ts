@@ -1,3 +1,5 @@
+import { hasMembers, jsonOf } from '../exact-numbers.js';
+
 /** A setting that differs between a file and Spool. */
 export interface SettingChange {
   readonly name: string;
@@ -24,13 +26,15 @@ export type Describe = (path: readonly PropertyKey[], message: string) => string
 /** A value with the members of its objects in the order of their names. */
 const ordered = (value: unknown): unknown => {
   if (Array.isArray(value)) return value.map(ordered);
-  if (typeof value !== 'object' || value === null) return value;
+  if (!hasMembers(value)) return value;
   const entries = Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1));
   return Object.fromEntries(entries.map(([name, member]) => [name, ordered(member)]));
 };
 
+const textOf = (value: unknown): string => (value === undefined ? 'none' : jsonOf(value));
+
 export const differs = ({ before, after }: Omit<SettingChange, 'name'>): boolean =>
-  JSON.stringify(ordered(before)) !== JSON.stringify(ordered(after));
+  textOf(ordered(before)) !== textOf(ordered(after));
 
 export const withoutDefaults = (settings: object, defaults: object): Record<string, unknown> =>
   Object.fromEntries(
@@ -43,8 +47,6 @@ export const withoutDefaults = (settings: object, defaults: object): Record<stri
 export const givenValue = '(given)';
 
 const signs = { create: '+', replace: '~', delete: '-' } as const;
-
-const textOf = (value: unknown): string => (value === undefined ? 'none' : JSON.stringify(value));
 
 export const linesOf = ({ change, settings }: Change, title: string): string[] => [
   `${signs[change]} ${title}`,

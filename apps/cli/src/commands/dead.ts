@@ -1,16 +1,26 @@
-import type { NewOperation } from '@spool/client';
+import { SpoolProblem, type NewOperation } from '@spool/client';
 import { exportFormat, type DeadTask, type DeadTaskGroup } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
+  exactNumbersOption,
   jsonArgument,
   listCommand,
   printList,
   subcommand,
   timeArgument,
+  withKeptNumbers,
   type PagingOptions,
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
+import {
+  everyNumber,
+  exactNumbersIn,
+  noNumber,
+  numbersKeptBy,
+  type KeepsNumber,
+  type NumberOptions,
+} from '../exact-numbers.js';
 import { formatCounted, formatError, formatTime, truncate, type Column } from '../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import {
@@ -124,16 +134,39 @@ const addGroupCommands = (dead: Command): void => {
   }
 };
 
-interface RestartOptions extends OperationOptions {
+interface RestartOptions extends OperationOptions, NumberOptions {
   readonly at?: string;
   readonly payload?: unknown;
 }
+
+/** A stored payload with exact numbers shows that its producer has chosen them, so its edit keeps them too. */
+const numbersOfEdit = async (
+  { client, output }: CommandContext,
+  [id = '']: readonly string[],
+  options: RestartOptions,
+): Promise<KeepsNumber> => {
+  if (options.exactNumbers === true || exactNumbersIn(options.payload ?? null).size === 0)
+    return numbersKeptBy(options);
+  try {
+    const { payload } = await client.tasks.get(id);
+    return exactNumbersIn(payload).size > 0 ? everyNumber : noNumber;
+  } catch (error) {
+    // The restart reports a task that does not exist.
+    if (!(error instanceof SpoolProblem) || ![403, 404].includes(error.status)) throw error;
+    if (error.status === 403)
+      output.warning(
+        'Without the scope read, the command cannot tell whether the task has exact numbers. To keep a number such as 19.90 as it is written, add --exact-numbers.',
+      );
+    return noNumber;
+  }
+};
 
 const addRestart = (dead: Command): void => {
   const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
   withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
     .option('--at <time>', 'with ids: do not run the tasks before this time', timeArgument)
     .option('--payload <json>', 'with one id: the new payload', jsonArgument)
+    .addOption(exactNumbersOption())
     .addHelpText(
       'after',
       '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type HTTP_503 --canary 5 --rate 50',
@@ -148,13 +181,14 @@ const addRestart = (dead: Command): void => {
         if (ids.length === 0)
           return await runOperation(context, { action: 'restart', filter: filterOf(options) }, options);
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
+        const edited = withKeptNumbers('--payload', payload, await numbersOfEdit(context, ids, options));
         if (options.dryRun === true)
           return await runOperation(context, { action: 'restart', filter: { ids } }, options);
         const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
         const preview = await context.client.operations.preview(restart, { limit: 1 });
         warnOfEarlierDead(context, preview);
         warnOfSideEffects(context.output, preview);
-        const request = { ids: [...ids], scheduledAt, payload };
+        const request = { ids: [...ids], scheduledAt, payload: edited };
         const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');
       }),

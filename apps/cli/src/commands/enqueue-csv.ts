@@ -1,4 +1,5 @@
 import { exportColumns, memberPaths, newTask, unmarkText } from '@spool/contracts';
+import { everyNumber, jsonOf } from '../exact-numbers.js';
 import { CsvSplitter, delimiters, type CsvRow } from '../input/csv.js';
 import { parseJson } from '../input/json.js';
 import { isOneTag } from '../input/settings.js';
@@ -67,7 +68,8 @@ const mayBeOtherValue =
 type Cell = { readonly value: unknown } | { readonly issue: string };
 
 const payloadOf = (text: string, { isOfSpool }: Columns): Cell => {
-  if (isOfSpool || mayBeOtherValue.test(text)) return parseJson(text);
+  // `parseTask` decides which numbers stay exact.
+  if (isOfSpool || mayBeOtherValue.test(text)) return parseJson(text, everyNumber);
   return { value: text };
 };
 
@@ -120,7 +122,8 @@ const itemOf = (row: CsvRow, columns: Columns): InputItem => {
   const queue = unmarkText(row.cells[columns.queue] ?? '').trim();
   return {
     number: row.line,
-    text: JSON.stringify(task),
+    text: jsonOf(task),
+    isOfSpool: columns.isOfSpool,
     exported: { redacted, queue, history: [{ startedAt }] },
   };
 };

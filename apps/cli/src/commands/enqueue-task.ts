@@ -7,7 +7,8 @@ import {
   redactionMark,
   type NewTaskInput,
 } from '@spool/contracts';
-import { parseJson } from '../input/json.js';
+import { everyNumber, hasMembers, jsonOf, noNumber, prepareTask } from '../exact-numbers.js';
+import { parseJson, type ParsedJson } from '../input/json.js';
 import { readMembers, wholeNumbersAsText } from '../input/settings.js';
 import { findTextIssue, lineAt, lineEnd } from '../input/text.js';
 import { findLineEndIssue, type InputItem } from './enqueue-input.js';
@@ -22,6 +23,8 @@ export interface ItemFormat {
   readonly dedupPrefix: string | null;
   /** Whether an exported task may have marks in place of hidden values. */
   readonly allowsRedacted?: boolean;
+  /** Whether the numbers of every payload keep their characters. Those of an export always do. */
+  readonly hasExactNumbers?: boolean;
 }
 
 /** What an export says of the past of a task. */
@@ -91,6 +94,17 @@ const originOf = ({ queue, history }: Fields): Origin => {
   return { queue: queueName.safeParse(queue).data ?? null, firstRunMs: Number.isNaN(ms) ? null : ms };
 };
 
+const parseItem = (item: InputItem, format: ItemFormat): ParsedJson => {
+  // Files that were joined have a byte order mark each.
+  const text = item.text.replace(/^\ufeff/, '');
+  if (format.hasExactNumbers === true || item.isOfSpool === true) return parseJson(text, everyNumber);
+  if (format.isWholeTask && text.includes('"diedAt"')) {
+    const parsed = parseJson(text, everyNumber);
+    if ('issue' in parsed || (hasMembers(parsed.value) && 'diedAt' in parsed.value)) return parsed;
+  }
+  return parseJson(text, noNumber);
+};
+
 /** Parses an item and validates it as the service does. */
 export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | InvalidItem => {
   const { number, text, line } = item;
@@ -106,19 +120,18 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
     return refuse(
       'The array has a comma without an element, such as a trailing comma: remove the extra comma.',
     );
-  // Files that were joined have a byte order mark each.
-  const parsed = parseJson(text.replace(/^\ufeff/, ''));
+  const parsed = parseItem(item, format);
   if ('issue' in parsed)
     return refuse(
       line === undefined ? withAdvice(parsed.issue, text.trim(), format) : parsed.issue,
       parsed.line,
     );
   const { value } = parsed;
-  if (format.isWholeTask && !isObject(value))
+  if (format.isWholeTask && !hasMembers(value))
     return refuse(
       `A task must be an object with a "payload". If the input has only payloads, leave --tasks out.${Array.isArray(value) && line === undefined ? ' For an array of tasks, add --array.' : ''}`,
     );
-  const whole = format.isWholeTask && isObject(value) ? value : { payload: value };
+  const whole = format.isWholeTask && hasMembers(value) ? value : { payload: value };
   const isExportedLine = 'diedAt' in whole;
   const exported = isExportedLine ? whole : item.exported;
   if (
@@ -138,7 +151,7 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   // A task's own expiry replaces that of an option, in either form.
   const expiry = 'ttlMs' in own || 'expiresAt' in own ? { ttlMs: undefined, expiresAt: undefined } : {};
   const given = { ...defaults, ...expiry, ...own };
-  const checked = newTask.safeParse(given, { error: issueMessage });
+  const checked = newTask.safeParse(prepareTask(given), { error: issueMessage });
   if (!checked.success) {
     const [issue] = checked.error.issues;
     const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
@@ -149,5 +162,5 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   const hasKeyOfOption =
     typeof task.dedupKey === 'string' && !('dedupKey' in own) && task.dedupMatch === undefined;
   const origin = exported === undefined ? null : originOf(exported);
-  return { number, task, bytes: Buffer.byteLength(JSON.stringify(task)), hasKeyOfOption, origin };
+  return { number, task, bytes: Buffer.byteLength(jsonOf(task)), hasKeyOfOption, origin };
 };

@@ -2,13 +2,16 @@ import { dedupMatch, finalTask, limits, type DedupMode, type NewTaskInput } from
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
+  exactNumbersOption,
   repeatedArgument,
   subcommand,
   timeArgument,
   wholeNumberArgument,
+  withKeptNumbers,
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, usageError } from '../errors.js';
+import { numbersKeptBy, type NumberOptions } from '../exact-numbers.js';
 import { taskArgument } from '../input/task-text.js';
 import { formatCounted } from '../terminal.js';
 import { checkInput, describeIssue, type Input, type Pass } from './enqueue-check.js';
@@ -20,7 +23,7 @@ import { BulkEnqueue } from './enqueue-send.js';
 import type { ItemFormat } from './enqueue-task.js';
 import { EnqueueWarnings } from './enqueue-warnings.js';
 
-interface EnqueueOptions {
+interface EnqueueOptions extends NumberOptions {
   readonly file?: string;
   readonly tasks?: true;
   readonly array?: true;
@@ -58,6 +61,7 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
     isWholeTask: options.tasks === true || options.rows === true,
     dedupPrefix: dedupPrefix ?? null,
     allowsRedacted: options.allowRedacted === true,
+    hasExactNumbers: options.exactNumbers === true,
     defaults: {
       threadId: thread,
       type,
@@ -166,6 +170,7 @@ const enqueueAll = async (
   const { terminal } = context.output;
   checkOptions(payloads, options);
   const format = formatOf(payloads, options);
+  const join = withKeptNumbers('--join', options.join, numbersKeptBy(options));
   if (payloads.length === 0 && options.file === undefined && terminal.stdin.isTTY === true)
     throw usageError('Give a payload, --file, or something on standard input.');
   const noun = payloads.length > 0 ? 'argument' : options.array === true ? 'element' : 'line';
@@ -180,7 +185,7 @@ const enqueueAll = async (
     return { items, noun, file, source, format };
   };
   const first = { ...options, input: await open(), warnings };
-  if (options.join !== undefined) return await enqueueJoin(context, queue, first, options.join);
+  if (join !== undefined) return await enqueueJoin(context, queue, first, join);
   if (options.dryRun === true) return await dryRun(context, first);
   // A pipe can be read only once.
   const isCheckedFirst = first.input.source?.size !== null && options.keepGoing !== true;
@@ -194,6 +199,7 @@ const enqueueAll = async (
 const examples = `
 Examples:
   spool enqueue orders '{"step":"charge"}' --thread customer-42
+  spool enqueue orders '{"id":1541815603606036481,"price":19.90}' --exact-numbers
   spool enqueue orders --file orders.ndjson --dedup-prefix import-7-
   psql … | spool enqueue orders --tasks          each line: { "payload": …, "threadId": …, "dedupKey": … }
   spool enqueue orders --tasks --file dead.csv   a file of spool dead export
@@ -214,6 +220,7 @@ export const addEnqueue = (program: Command): void => {
     .option('-f, --file <file>', 'read this file; - for standard input')
     .option('--tasks', 'the input has whole tasks, as in the REST API or an export, instead of payloads')
     .option('--allow-redacted', 'enqueue exported payloads even if they contain redacted values')
+    .addOption(exactNumbersOption())
     .option('--array', 'the input is one JSON array, not lines')
     .addOption(
       new Option(

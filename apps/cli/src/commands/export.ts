@@ -1,6 +1,7 @@
+import { JsonText } from '@spool/client';
 import { hiddenValue, isObject, queueConfiguration, type Queue } from '@spool/contracts';
 import type { Command } from 'commander';
-import { Document, visit } from 'yaml';
+import { Document, visit, type ScalarTag } from 'yaml';
 import { readAll, subcommand } from '../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../context.js';
 import { withoutDefaults } from './changes.js';
@@ -23,9 +24,18 @@ const queueEntry = (queue: Queue): Record<string, unknown> => {
   return withoutDefaults(short, { ...queueDefaults, backoff: {}, retention: {} });
 };
 
+/** Every number of JSON is one of YAML too. */
+const exactNumberTag: ScalarTag = {
+  tag: 'tag:yaml.org,2002:float',
+  default: true,
+  identify: (value) => value instanceof JsonText,
+  resolve: (text) => new JsonText(text),
+  stringify: ({ value }) => String(value),
+};
+
 /** YAML that `parseYaml` reads as the same value. */
 export const toYaml = (value: unknown): string => {
-  const document = new Document(value, { aliasDuplicateObjects: false });
+  const document = new Document(value, { aliasDuplicateObjects: false, customTags: [exactNumberTag] });
   visit(document, {
     Scalar: (_key, scalar) => {
       // Without quotes it is a merge key.

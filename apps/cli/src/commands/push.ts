@@ -3,13 +3,16 @@ import type { PushSecret, Queue } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
+  exactNumbersOption,
   jsonArgument,
   repeatedArgument,
   subcommand,
   wholeNumberArgument,
+  withKeptNumbers,
 } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, usageError } from '../errors.js';
+import { numbersKeptBy, type NumberOptions } from '../exact-numbers.js';
 import { decode, fileError, findTextIssue } from '../input/text.js';
 import { formatDuration, formatError, formatTime, type ConfirmOptions, type Detail } from '../terminal.js';
 import { openSource } from './enqueue-input.js';
@@ -208,9 +211,10 @@ const addSecretCommands = (push: Command): void => {
 const testPush = async (
   { client, output }: CommandContext,
   name: string,
-  options: { readonly payload?: unknown },
+  options: NumberOptions & { readonly payload?: unknown },
 ): Promise<void> => {
-  const test = await client.queues.testPush(name, options);
+  const payload = withKeptNumbers('--payload', options.payload, numbersKeptBy(options));
+  const test = await client.queues.testPush(name, { payload });
   const { delivered, status, body, error, durationMs } = test;
   if (output.isJson) await output.document(test);
   else
@@ -231,6 +235,7 @@ export const addPush = (queues: Command): void => {
   addSecretCommands(push);
   subcommand(push, 'test <queue>', 'Send a test push request; exit with 1 unless the response is 2xx')
     .option('--payload <json>', 'the payload of its task', jsonArgument)
+    .addOption(exactNumbersOption())
     .action(withContext(testPush));
   subcommand(push, 'remove <queue>', 'Turn off push delivery; the tasks then wait for a worker')
     .option('-y, --yes', 'do not ask for confirmation')

@@ -5,7 +5,9 @@ import {
   type ScheduleConfiguration,
   type ScheduleConfigurationInput,
 } from '@spool/contracts';
+import { exactNumbersIn, parseExact, prepareTask } from '../exact-numbers.js';
 import type { ApplyFile, Entry } from './apply-file.js';
+import { exactSetting } from './apply-numbers.js';
 import { differs, givenValue, withoutDefaults, type Change, type SettingChange } from './changes.js';
 
 /** A schedule of the file. A pause that the file does not mention stays as it is. */
@@ -31,7 +33,7 @@ const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null 
 /** A configuration in the form of a request, with every default. */
 const toInput = (configuration: ScheduleConfiguration): ScheduleConfigurationInput => {
   const { task, specs, startAt, endAt, ...others } = configuration;
-  const payload: unknown = JSON.parse(task.payload);
+  const payload = parseExact(task.payload);
   return {
     ...others,
     task: { ...task, payload },
@@ -43,7 +45,10 @@ const toInput = (configuration: ScheduleConfiguration): ScheduleConfigurationInp
 
 export const settingsOf = (schedule: Schedule): ScheduleConfigurationInput =>
   toInput(
-    scheduleConfiguration.parse(Object.fromEntries(settingNames.map((name) => [name, schedule[name]]))),
+    scheduleConfiguration.parse({
+      ...Object.fromEntries(settingNames.map((name) => [name, schedule[name]])),
+      task: prepareTask(schedule.task),
+    }),
   );
 
 const {
@@ -68,6 +73,7 @@ export const scheduleEntry = ({
   const { payload, ...attributes } = task;
   return {
     queue,
+    ...(exactNumbersIn(payload).size > 0 && { [exactSetting]: true }),
     task: { ...withoutDefaults(attributes, taskDefaults), payload },
     ...withoutDefaults(others, scheduleDefaults),
   };

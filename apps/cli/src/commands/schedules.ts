@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
 import { usageError } from '../errors.js';
+import { jsonOf } from '../exact-numbers.js';
 import { formatCounted, formatDuration, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 import { addScheduleApply } from './apply.js';
 
@@ -43,7 +44,7 @@ const showSchedule = async ({ output }: CommandContext, schedule: Schedule): Pro
     ['catch-up', `${schedule.catchUp} within ${formatDuration(schedule.catchUpWindowMs)}`],
     ['type', task.type],
     ['thread', task.threadId],
-    ['payload', JSON.stringify(task.payload)],
+    ['payload', jsonOf(task.payload)],
     ['attempts', task.maxAttempts],
     ['time to live', task.ttlMs === undefined ? null : formatDuration(task.ttlMs)],
     ['priority', task.priority],

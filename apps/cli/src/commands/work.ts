@@ -1,9 +1,17 @@
 import type { LeasedTask, Tasks } from '@spool/client';
 import { followUp, type FollowUpInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
-import { durationArgument, jsonArgument, subcommand, wholeNumberArgument } from '../arguments.js';
+import {
+  durationArgument,
+  exactNumbersOption,
+  jsonArgument,
+  subcommand,
+  wholeNumberArgument,
+  withKeptNumbers,
+} from '../arguments.js';
 import { withContext, type CommandContext, type Program } from '../context.js';
 import { CommandError, endedEarly, exitCodes } from '../errors.js';
+import { numbersKeptBy, type NumberOptions } from '../exact-numbers.js';
 import { taskArgument } from '../input/task-text.js';
 import { escapedJson, formatTime, type Output } from '../terminal.js';
 import { runWorker, type DequeueOptions } from '../work/run.js';
@@ -94,9 +102,14 @@ const followUpArgument = (text: string, before: readonly FollowUpInput[] = []): 
   taskArgument(followUp, text),
 ];
 
-const complete = onLease<{ result?: unknown; followUp?: FollowUpInput[] }>(
-  async (tasks, id, { followUp: followUps, ...request }) => {
-    const completed = await tasks.complete(id, { ...request, followUps });
+const complete = onLease<NumberOptions & { result?: unknown; followUp?: FollowUpInput[] }>(
+  async (tasks, id, options) => {
+    const keeps = numbersKeptBy(options);
+    const completed = await tasks.complete(id, {
+      leaseToken: options.leaseToken,
+      result: withKeptNumbers('--result', options.result, keeps),
+      followUps: withKeptNumbers('--follow-up', options.followUp, keeps),
+    });
     const ids = completed.followUpIds;
     return [completed, ids === undefined ? 'completed' : `completed, followed by ${ids.join(', ')}`];
   },
@@ -134,6 +147,7 @@ export const addWork = (program: Program): void => {
     .option('--timeout <duration>', 'end a command after this time', durationArgument)
     .addOption(new Option('--once', 'stop after one task').conflicts('concurrency'))
     .option('--until-empty', 'stop when no task is ready')
+    .addOption(exactNumbersOption())
     .addHelpText('after', runHelp)
     .action(withContext(runWorker));
   withDequeueOptions(
@@ -145,6 +159,7 @@ export const addWork = (program: Program): void => {
   subcommand(work, 'complete <id> <token>', 'Complete a task that you took')
     .option('--result <json>', 'its result', jsonArgument)
     .option('--follow-up <json>', 'a task to enqueue with the completion; can be repeated', followUpArgument)
+    .addOption(exactNumbersOption())
     .addHelpText(
       'after',
       `\nExample:\n  spool work complete 7 12 --follow-up '{"queue":"mail","payload":{"order":1}}'`,

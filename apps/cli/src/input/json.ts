@@ -1,5 +1,6 @@
-import { findNumberTextIssue } from '@spool/contracts';
+import { findNumberTextIssue, maxNumberCharacters } from '@spool/contracts';
 import { messageOf } from '../errors.js';
+import { noNumber, parseExact, type KeepsNumber } from '../exact-numbers.js';
 import { fileError, lineAt, readTextFile, type ParsedFile } from './text.js';
 
 /** A value, or the issue of its text with the line in that text. */
@@ -9,14 +10,20 @@ export type ParsedJson = { readonly value: unknown } | { readonly issue: string;
 const tokens = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)|[{}]/g;
 const shownCharacters = 50;
 
+const findIssueOfNumber = (number: string, keeps?: KeepsNumber): string | null => {
+  const issue = findNumberTextIssue(number);
+  if (issue === null || keeps === undefined || number.length > maxNumberCharacters) return issue;
+  return keeps(number) ? null : `${issue} To keep the number as it is written, add --exact-numbers.`;
+};
+
 /** Finds the first number that JSON.parse changes, or member that it drops. */
-const findLoss = (text: string): ParsedJson | null => {
+const findLoss = (text: string, keeps?: KeepsNumber): ParsedJson | null => {
   const objects: Set<unknown>[] = [];
   for (const { 0: token, 1: string = '', 2: colon, 3: number, index } of text.matchAll(tokens)) {
     let issue: string | null = null;
     if (token === '{') objects.push(new Set());
     else if (token === '}') objects.pop();
-    else if (number !== undefined) issue = findNumberTextIssue(number);
+    else if (number !== undefined) issue = findIssueOfNumber(number, keeps);
     else if (colon !== undefined) {
       const key: unknown = JSON.parse(string);
       if (objects.at(-1)?.has(key) === true) issue = 'This field appears twice: send each field once.';
@@ -78,8 +85,11 @@ export const findJsonComment = (text: string): number | null => {
   }
 };
 
-/** Parses JSON as the service does: it refuses a number that would change, and a member that is there twice. */
-export const parseJson = (text: string): ParsedJson => {
+/**
+ * Parses JSON as the service does: it refuses a number that would change, and a member that is there twice. `keeps` is
+ * given for a text with a payload or a result.
+ */
+export const parseJson = (text: string, keeps?: KeepsNumber): ParsedJson => {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -100,7 +110,8 @@ export const parseJson = (text: string): ParsedJson => {
       line: lineAt(text, offset),
     };
   }
-  return findLoss(text) ?? { value };
+  const isPlain = keeps === undefined || keeps === noNumber;
+  return findLoss(text, keeps) ?? { value: isPlain ? value : parseExact(text, keeps) };
 };
 
 /** The line of the last key of a path, each searched behind the one before it. */

@@ -1,5 +1,7 @@
+import { JsonText } from '@spool/client';
 import {
   durationText,
+  findNumberTextIssue,
   isObject,
   memberPaths,
   newTask,
@@ -33,6 +35,10 @@ const maxDepth = 4;
 /** `a,b` may be one tag or two. */
 export const isOneTag = (text: string): boolean => !/[,;|\n]|^\s*[[{]/.test(text);
 
+/** Only a payload has exact numbers. A long one, such as an id, fits a setting that takes a text, and no other. */
+const settingOf = ({ text }: JsonText): number | string =>
+  findNumberTextIssue(text) === null ? Number(text) : text;
+
 /**
  * Rewrites the values that have only one reading to the form of the API: `30s` for milliseconds, a number for a text,
  * digits for a count, and one tag for a list. Payloads stay as they are, and so does what the schema has to refuse.
@@ -41,6 +47,7 @@ export const readSettings = (written: unknown, reader: SettingsReader, path: Pat
   const value = reader.resolve === undefined ? written : reader.resolve(written, path);
   const name = path.join('.');
   if (payloadSetting.test(name) || path.length > maxDepth) return value;
+  if (value instanceof JsonText) return readSettings(settingOf(value), reader, path);
   if (Array.isArray(value)) return value.map((item, index) => readSettings(item, reader, [...path, index]));
   if (isObject(value)) return readMembers(value, reader, path);
   const isTags = tagsSetting.test(name);

@@ -1,6 +1,7 @@
-import { isObject, issueMessage } from '@spool/contracts';
+import { issueMessage } from '@spool/contracts';
 import { InvalidArgumentError } from 'commander';
 import type { z } from 'zod';
+import { everyNumber, hasMembers, prepareTask, type KeepsNumber } from '../exact-numbers.js';
 import { parseJson } from './json.js';
 import { readMembers, wholeNumbersAsText } from './settings.js';
 import { findTextIssue } from './text.js';
@@ -11,21 +12,22 @@ type ParsedTask<Task> = { readonly task: Task } | { readonly issue: string };
 export const parseTaskText = <Schema extends z.ZodType>(
   schema: Schema,
   text: string,
+  keeps: KeepsNumber,
 ): ParsedTask<z.input<Schema>> => {
   const textIssue = findTextIssue(text);
   if (textIssue !== null) return { issue: textIssue };
-  const parsed = parseJson(text);
+  const parsed = parseJson(text, keeps);
   if ('issue' in parsed) return parsed;
-  if (!isObject(parsed.value)) return { issue: 'It is not a task: write an object such as {"payload":1}.' };
+  if (!hasMembers(parsed.value)) return { issue: 'It is not a task: write an object such as {"payload":1}.' };
   const task = readMembers(parsed.value, wholeNumbersAsText);
-  const [issue] = schema.safeParse(task, { error: issueMessage }).error?.issues ?? [];
+  const [issue] = schema.safeParse(prepareTask(task), { error: issueMessage }).error?.issues ?? [];
   if (issue === undefined) return { task: task as z.input<Schema> };
   return { issue: issue.path.length === 0 ? issue.message : `/${issue.path.join('/')}: ${issue.message}` };
 };
 
-/** The same for the value of an option. */
+/** The same for the value of an option. Pass the task to `withKeptNumbers` once all options are known. */
 export const taskArgument = <Schema extends z.ZodType>(schema: Schema, text: string): z.input<Schema> => {
-  const parsed = parseTaskText(schema, text);
+  const parsed = parseTaskText(schema, text, everyNumber);
   if ('issue' in parsed) throw new InvalidArgumentError(parsed.issue);
   return parsed.task;
 };

@@ -27,7 +27,7 @@ describe('A YAML text', () => {
     ['phone: +4930123456', 'Quote it'],
     ['code: 0x1F', 'Quote it'],
     ['size: .inf', 'Quote it'],
-    ['price: 123456789.123456789', 'more digits'],
+    ['loop: &a [*a, *a]', 'contains itself'],
     ['first: 2', 'appears twice'],
     ['b: *typo', 'no anchor &typo'],
     ['cron: */5 * * * *', 'Put the cron expression in quotes'],

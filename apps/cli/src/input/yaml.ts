@@ -1,4 +1,3 @@
-import { findNumberTextIssue } from '@spool/contracts';
 import {
   isAlias,
   isMap,
@@ -25,11 +24,8 @@ const plainNumber = /^-?((0|[1-9]\d*)(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
 const findScalarIssue = ({ value, source = '' }: Scalar): string | null => {
   if (typeof value === 'object' && value !== null)
     return 'JSON has no such value: write it as text in quotes.';
-  if (typeof value !== 'number') return null;
-  if (!plainNumber.test(source))
-    return `YAML reads ${source} as the number ${value}. Quote it to keep it as text: '${source}'.`;
-  const issue = findNumberTextIssue(source);
-  return issue === null ? null : `${source}: ${issue} Quote it: '${source}'.`;
+  if (typeof value !== 'number' || plainNumber.test(source)) return null;
+  return `YAML reads ${source} as the number ${value}. Quote it to keep it as text: '${source}'.`;
 };
 
 /** An unquoted cron expression, in which YAML gives `*`, `@` and `,` a meaning. */
@@ -90,7 +86,10 @@ const sourcesOf = (document: Document): ParsedYaml['sourceOf'] => {
   };
 };
 
-/** Parses YAML with merge keys to the values of JSON. Throws a usage error with the line of anything that would change. */
+/**
+ * Parses YAML with merge keys to the values of JSON. Throws a usage error with the line of anything that would change,
+ * except for the digits of a number: check those with `sourceOf`.
+ */
 export const parseYaml = (written: string, file: string): ParsedYaml => {
   const text = written.replaceAll(/\r\n?/g, '\n');
   const refuse = (offset: number | undefined, issue: string): never => {
@@ -116,12 +115,14 @@ export const parseYaml = (written: string, file: string): ParsedYaml => {
   if (second !== undefined) refuse(second.range[0], 'A second document begins here: join it with the first.');
   const anchors = new Map<string | undefined, unknown>();
   visit(document, {
-    Node: (_, node) => {
+    Node: (_, node, parents) => {
       if (isAlias(node) && !anchors.has(node.source))
         refuseSyntax(
           node.range?.[0],
           `There is no anchor &${node.source} above: add it, or quote a text that begins with *.`,
         );
+      if (isAlias(node) && parents.some((parent) => parent === anchors.get(node.source)))
+        refuse(node.range?.[0], `The value of &${node.source} contains itself: remove *${node.source}.`);
       anchors.set(node.anchor, node);
       const issue = isScalar(node) ? findScalarIssue(node) : null;
       if (issue !== null) refuse(node.range?.[0], issue);

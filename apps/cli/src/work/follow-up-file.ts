@@ -5,6 +5,7 @@ import { FollowUpRefusedError, type FollowUp, type WorkerTask } from '@spool/cli
 import { followUp } from '@spool/contracts';
 import { findLineEndIssue, InputError, readLines } from '../commands/enqueue-input.js';
 import { messageOf } from '../errors.js';
+import type { KeepsNumber } from '../exact-numbers.js';
 import { parseTaskText } from '../input/task-text.js';
 
 /** A command without follow-ups must also run where no temporary folder is writable. */
@@ -22,13 +23,13 @@ export class FollowUpFile {
   readonly path = this.#folder === undefined ? undefined : path.join(this.#folder, 'follow-ups.ndjson');
 
   /** Gives the follow-ups to the task. Throws a FollowUpRefusedError that names the first invalid line. */
-  async addTo(task: WorkerTask): Promise<void> {
+  async addTo(task: WorkerTask, keeps: KeepsNumber): Promise<void> {
     if (this.path === undefined || !existsSync(this.path)) return;
     let line = 1;
     try {
       for await (const { number, text } of readLines(createReadStream(this.path))) {
         line = number;
-        const parsed = parseTaskText(followUp, text);
+        const parsed = parseTaskText(followUp, text, keeps);
         if ('issue' in parsed) throw new InputError(number, findLineEndIssue(text) ?? parsed.issue);
         // The service takes a null as a member that is not set.
         task.followUp(parsed.task as FollowUp);

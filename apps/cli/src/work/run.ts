@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { SpoolProblem, Worker, type SpoolClient, type WorkerMetric } from '@spool/client';
 import type { CommandContext } from '../context.js';
 import { CommandError, errorReportOf, exitCodes, isForeignAnswer, messageOf, usageError } from '../errors.js';
+import type { NumberOptions } from '../exact-numbers.js';
 import { formatCounted } from '../terminal.js';
 import { ShellCommands } from './shell-commands.js';
 import { Watchdog } from './watchdog.js';
@@ -12,7 +13,7 @@ export interface DequeueOptions {
   readonly worker?: string;
 }
 
-interface RunOptions extends DequeueOptions {
+interface RunOptions extends DequeueOptions, NumberOptions {
   readonly exec: string;
   readonly concurrency: number;
   readonly lookahead?: number;
@@ -55,7 +56,7 @@ class WorkRun {
     private readonly queue: string,
     private readonly options: RunOptions,
   ) {
-    this.#commands = new ShellCommands(options.exec, this.#watchdog);
+    this.#commands = new ShellCommands(options.exec, this.#watchdog, options);
     this.#worker = this.#makeWorker();
     this.#listen();
   }

@@ -3,9 +3,18 @@ import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import { NonRetryableError, type WorkerTask } from '@spool/client';
-import { findJsonIssue, limits } from '@spool/contracts';
+import { limits } from '@spool/contracts';
+import {
+  everyNumber,
+  exactNumbersIn,
+  jsonOf,
+  prepare,
+  type KeepsNumber,
+  type NumberOptions,
+} from '../exact-numbers.js';
 import { parseJson } from '../input/json.js';
 import { decode } from '../input/text.js';
+import { cutLine, logLines } from './error-output.js';
 import { FollowUpFile } from './follow-up-file.js';
 import { CommandProcesses } from './processes.js';
 import type { Watchdog } from './watchdog.js';
@@ -35,41 +44,30 @@ const environmentOf = (task: WorkerTask, followUps: FollowUpFile): NodeJS.Proces
   SPOOL_FOLLOW_UPS_FILE: followUps.path,
 });
 
+/** A number that the command copies from its payload is a stored one, and stays as it is. */
+const numbersKeptFor = ({ payload }: WorkerTask, { exactNumbers }: NumberOptions): KeepsNumber => {
+  if (exactNumbers === true) return everyNumber;
+  const stored = exactNumbersIn(payload);
+  return (number) => stored.has(number);
+};
+
 /** The output as JSON where Spool keeps that value, else as text. */
-const valueOf = (text: string): unknown => {
-  const parsed = parseJson(text);
-  return 'value' in parsed && findJsonIssue(parsed.value) === null ? parsed.value : text.trimEnd();
+const valueOf = (text: string, keeps: KeepsNumber): unknown => {
+  const parsed = parseJson(text, keeps);
+  return 'value' in parsed && prepare(parsed.value).issue === null ? parsed.value : text.trimEnd();
 };
 
 /** Reads the result from standard output. A command that succeeded does not fail for what it printed. */
-const readResult = async (stream: Readable, task: WorkerTask): Promise<unknown> => {
+const readResult = async (stream: Readable, task: WorkerTask, keeps: KeepsNumber): Promise<unknown> => {
   let text = '';
   for await (const part of decode(stream)) if (text.length <= limits.resultBytes) text += part;
   if (text === '') return undefined;
-  const value = valueOf(text);
-  if (Math.max(text.length, Buffer.byteLength(JSON.stringify(value))) > limits.resultBytes)
+  const value = valueOf(text, keeps);
+  if (Math.max(text.length, Buffer.byteLength(jsonOf(value))) > limits.resultBytes)
     task.log(`The output is not kept: a result has at most ${limits.resultBytes} bytes.`, 'warn');
   else if (!text.isWellFormed()) task.log('The output is not kept: it is not UTF-8.', 'warn');
   else return value;
   return undefined;
-};
-
-/** Adds the lines of standard error to the task's log; returns the last one. */
-const logLines = async (stream: Readable, task: WorkerTask): Promise<string> => {
-  let last = '';
-  let unfinished = '';
-  const log = (line: string): void => {
-    if (line.trim() === '') return;
-    last = line.toWellFormed();
-    task.log(last);
-  };
-  for await (const part of decode(stream)) {
-    const lines = `${unfinished}${part}`.split(/\r?\n/);
-    unfinished = (lines.pop() ?? '').slice(0, limits.logLineBytes);
-    lines.forEach(log);
-  }
-  log(unfinished);
-  return last;
 };
 
 /** Sends SIGTERM, and SIGKILL to the processes that do not end by it. */
@@ -93,6 +91,7 @@ export class ShellCommands {
   constructor(
     private readonly command: string,
     private readonly watchdog: Watchdog,
+    private readonly numbers: NumberOptions = {},
   ) {}
 
   /** The handler. Every process of the command has ended when it returns. */
@@ -100,8 +99,9 @@ export class ShellCommands {
     const followUps = new FollowUpFile();
     this.#files.add(followUps);
     try {
-      const result = await this.#run(task, followUps);
-      await followUps.addTo(task);
+      const keeps = numbersKeptFor(task, this.numbers);
+      const result = await this.#run(task, followUps, keeps);
+      await followUps.addTo(task, keeps);
       return result;
     } finally {
       this.#files.delete(followUps);
@@ -119,7 +119,7 @@ export class ShellCommands {
     return [...this.#running.keys()];
   }
 
-  async #run(task: WorkerTask, followUps: FollowUpFile): Promise<unknown> {
+  async #run(task: WorkerTask, followUps: FollowUpFile, keeps: KeepsNumber): Promise<unknown> {
     this.watchdog.start();
     const child = spawn(gate.script + this.command, {
       shell: true,
@@ -131,10 +131,10 @@ export class ShellCommands {
     this.watchdog.watch(child.pid, task.keepaliveTimeoutMs);
     this.#running.set(task, processes);
     // A command need not read its input.
-    child.stdin.on('error', () => undefined).end(`${gate.opener}${JSON.stringify(task.payload)}\n`);
+    child.stdin.on('error', () => undefined).end(`${gate.opener}${jsonOf(task.payload)}\n`);
     try {
       const ended = Promise.all([
-        readResult(child.stdout, task),
+        readResult(child.stdout, task, keeps),
         logLines(child.stderr, task),
         once(child, 'close'),
       ]);
@@ -142,7 +142,10 @@ export class ShellCommands {
       task.signal.throwIfAborted();
       const [result, lastLine] = await ended;
       if (child.exitCode === 0) return result;
-      const message = `The command ended with ${child.exitCode ?? child.signalCode}. ${lastLine}`.trim();
+      const message = cutLine(
+        `The command ended with ${child.exitCode ?? child.signalCode}. ${lastLine}`.trim(),
+        limits.errorMessageBytes,
+      );
       throw child.exitCode === finalFailureCode ? new NonRetryableError(message) : new Error(message);
     } finally {
       await terminate(processes);
