@@ -229,3 +229,14 @@ it('a test push has exact numbers, and a header may be named like a payload', as
   expect(receiver().requests.at(-1)?.body).toContain(order);
   expect(await run(['export', queue])).toContain('payload: (hidden)');
 });
+
+it('warns once if the service does not confirm exact numbers', async () => {
+  const queue = await tasks.makeQueue();
+  receiver().response.body = await rest(`queues/${queue}/tasks/batch`, '{"tasks":[{"payload":1}]}');
+  const given = ['enqueue', queue, '1.0', '2.0', exact, '--batch', '1', '--json', '--url', receiver().url];
+  const { code, stderr } = await cli.run(given);
+  expect([code, JSON.parse(stderr)]).toEqual([
+    0,
+    { warning: { message: expect.stringContaining('Spool-Numbers') } },
+  ]);
+});

@@ -1,12 +1,13 @@
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { json } from 'node:stream/consumers';
+import { text } from 'node:stream/consumers';
 import { forAllTests } from './spool.js';
 
 interface Received {
   readonly url: string | undefined;
   readonly headers: IncomingHttpHeaders;
+  readonly body: string;
   readonly task: unknown;
 }
 
@@ -17,8 +18,8 @@ export const setUpRecordingReceiver = () =>
       const requests: Received[] = [];
       const response = { status: 200, body: 'thanks' };
       const server = createServer((request, reply) => {
-        void json(request).then((task) => {
-          requests.push({ url: request.url, headers: request.headers, task });
+        void text(request).then((body) => {
+          requests.push({ url: request.url, headers: request.headers, body, task: JSON.parse(body) });
           return reply.writeHead(response.status).end(response.body);
         });
       });

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';
+import { jsonOf } from '../exact-numbers.js';
 import { readTasks } from './enqueue-csv.js';
 import { parseTask } from './enqueue-task.js';
 
@@ -143,4 +144,13 @@ describe('A JSON line as a whole task', () => {
   ])('such as %j is refused with its cause', async (text, issue) => {
     expect(await read(text)).toEqual([expect.stringContaining(issue)]);
   });
+});
+
+it.each([
+  ["'7.0", '7.0'],
+  [" '19.90", '19.90'],
+  ['19.90', '19.90'],
+  ['7.00', '7'],
+])('the cell %j of an export is the payload %s', async (cell, payload) => {
+  expect(jsonOf(await read(`diedAt,payload\n,${cell}\n`))).toBe(`[{"payload":${payload}}]`);
 });

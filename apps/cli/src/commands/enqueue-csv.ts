@@ -90,8 +90,9 @@ const valueOf = (name: string, cell: string, columns: Columns): Cell => {
   const issue = findTextIssue(cell) ?? findRoundingIssue(cell);
   if (issue !== null) return { issue };
   // JSON has no marks within: an apostrophe there belongs to a string.
-  const unmarked = jsonColumns.has(name) && !cell.startsWith("'") ? cell : unmarkText(cell);
-  const text = unmarked === cell ? cell.trim() : unmarked;
+  const marked = jsonColumns.has(name) ? cell.trimStart() : cell;
+  const unmarked = jsonColumns.has(name) && !marked.startsWith("'") ? marked : unmarkText(marked);
+  const text = unmarked === marked ? marked.trim() : unmarked;
   if (text === '')
     return name === 'payload'
       ? { issue: 'The cell is empty: write null for a task without a payload.' }
@@ -109,6 +110,9 @@ const valueOf = (name: string, cell: string, columns: Columns): Cell => {
   return { value: name === 'redacted' ? text.toLowerCase() !== 'no' : text };
 };
 
+/** An export marks `7.0` as text, so without the mark it is a 7 that a spreadsheet has formatted. */
+const formattedWhole = /^\s*\d+\.0+\s*$/;
+
 const itemOf = (row: CsvRow, columns: Columns): InputItem => {
   const members: Record<string, unknown> = {};
   for (const [name, place] of columns.places) {
@@ -123,7 +127,8 @@ const itemOf = (row: CsvRow, columns: Columns): InputItem => {
   return {
     number: row.line,
     text: jsonOf(task),
-    isOfSpool: columns.isOfSpool,
+    hasStoredNumbers:
+      columns.isOfSpool && !formattedWhole.test(row.cells[columns.places.get('payload') ?? 0] ?? ''),
     exported: { redacted, queue, history: [{ startedAt }] },
   };
 };

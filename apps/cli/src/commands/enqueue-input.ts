@@ -39,8 +39,8 @@ export interface InputItem {
   readonly line?: number;
   /** The members of an export that a row of CSV has beside its task. */
   readonly exported?: Readonly<Record<string, unknown>>;
-  /** Whether a row of CSV is from a file that Spool has written. */
-  readonly isOfSpool?: boolean;
+  /** Whether a row of CSV has its payload as Spool exported it. */
+  readonly hasStoredNumbers?: boolean;
   /** Why a row of CSV is no task. */
   readonly issue?: string;
 }

@@ -97,7 +97,7 @@ const originOf = ({ queue, history }: Fields): Origin => {
 const parseItem = (item: InputItem, format: ItemFormat): ParsedJson => {
   // Files that were joined have a byte order mark each.
   const text = item.text.replace(/^\ufeff/, '');
-  if (format.hasExactNumbers === true || item.isOfSpool === true) return parseJson(text, everyNumber);
+  if (format.hasExactNumbers === true || item.hasStoredNumbers === true) return parseJson(text, everyNumber);
   if (format.isWholeTask && text.includes('"diedAt"')) {
     const parsed = parseJson(text, everyNumber);
     if ('issue' in parsed || (hasMembers(parsed.value) && 'diedAt' in parsed.value)) return parsed;
