@@ -1,15 +1,13 @@
-import { findNumberTextIssue, maxNumberCharacters } from '@spool/contracts';
+import { findNumberTextIssue, isPlainNumber, maxNumberCharacters, replaceNumbers } from '@spool/contracts';
 import { brand } from './errors.js';
 import { isRecord } from './json.js';
 import {
   isDataName,
   layOut,
   mayExceedDouble,
-  needsExactness,
   numbersIn,
   quoteLongNumbers,
   replaceData,
-  replaceNumbers,
 } from './json-tokens.js';
 
 /**
@@ -18,6 +16,9 @@ import {
  */
 const hook = Symbol.for('@spool/client/placeholderOf');
 const shared: typeof globalThis & { [hook]?: ((text: string) => string) | undefined } = globalThis;
+
+/** A text that no input contains. Browsers have `randomUUID` only with HTTPS. */
+const randomMark = (): string => globalThis.crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** A payload, result or progress as JSON text, or a part of one. Spool keeps the characters of its numbers. */
 export class JsonText {
@@ -41,6 +42,18 @@ export class JsonText {
   /** The value, with a string for each number that a double cannot hold. */
   parse(): unknown {
     return JSON.parse(mayExceedDouble(this.text) ? quoteLongNumbers(this.text) : this.text);
+  }
+
+  /** The value, with a JsonText for each number that parsing would change. It can be edited and sent again. */
+  parseExact(): unknown {
+    const mark = randomMark();
+    const marked = replaceNumbers(this.text, (number) =>
+      isPlainNumber(number) ? number : `"${mark}${number}"`,
+    );
+    if (marked === this.text) return JSON.parse(marked);
+    return JSON.parse(marked, (_name, value: unknown) =>
+      typeof value === 'string' && value.startsWith(mark) ? new JsonText(value.slice(mark.length)) : value,
+    );
   }
 
   /** The text with so many spaces per level; by default without white space. */
@@ -82,7 +95,7 @@ export const serialize = (value: unknown): Serialized => {
   const outer = shared[hook];
   shared[hook] = (text) => {
     texts.push(escapeSurrogates(text));
-    return (placeholder ||= globalThis.crypto.getRandomValues(new Uint32Array(4)).join('-'));
+    return (placeholder ||= randomMark());
   };
   try {
     frame = JSON.stringify(value);
@@ -94,7 +107,7 @@ export const serialize = (value: unknown): Serialized => {
   const parts = frame.split(`"${placeholder}"`);
   if (parts.length !== texts.length + 1)
     throw new TypeError('A toJSON method cannot pass a JsonText to JSON.stringify: use JsonText.from.');
-  const isExact = texts.some((text) => numbersIn(text).some(needsExactness));
+  const isExact = texts.some((text) => !numbersIn(text).every(isPlainNumber));
   return {
     text: parts.map((part, index) => part + (texts[index] ?? '')).join(''),
     isExact,
@@ -112,7 +125,7 @@ export const standInOf = ({ text, isExact, roundedIssue }: Serialized): unknown 
     roundedIssue ?? firstIssueOf(numbersIn(text).filter(({ length }) => length > maxNumberCharacters));
   if (issue !== null) throw new TypeError(issue);
   return JSON.parse(
-    replaceNumbers(text, (number) => (needsExactness(number) ? `"${number.slice(2)}"` : number)),
+    replaceNumbers(text, (number) => (isPlainNumber(number) ? number : `"${number.slice(2)}"`)),
   );
 };
 

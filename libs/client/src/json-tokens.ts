@@ -1,36 +1,42 @@
 /** Finds and replaces the tokens of a JSON text, which must be valid. `JSON.parse` of Node 20 does not show them. */
-import { findNumberTextIssue } from '@spool/contracts';
+import { findNumberTextIssue, replaceNumbers } from '@spool/contracts';
 
 const string = /"[^"\\]*(?:\\.[^"\\]*)*"/.source;
-const stringsAndNumbers = new RegExp(`${string}|-?\\d[\\d.eE+-]*`, 'g');
 const tokens = new RegExp(`${string}|[{[]\\s*[}\\]]|[{}[\\],:]|\\s+`, 'g');
 
 /** The members of requests and responses that hold the application's own values. */
 export const isDataName = (name: string): boolean =>
   name === 'payload' || name === 'result' || name === 'progress';
 
-export const numbersIn = (text: string): string[] =>
-  text.match(stringsAndNumbers)?.filter((token) => !token.startsWith('"')) ?? [];
+export const numbersIn = (text: string): string[] => {
+  const numbers: string[] = [];
+  replaceNumbers(text, (number) => {
+    numbers.push(number);
+    return number;
+  });
+  return numbers;
+};
 
-export const replaceNumbers = (text: string, replace: (number: string) => string): string =>
-  text.replace(stringsAndNumbers, (token) => (token.startsWith('"') ? token : replace(token)));
-
-/** Whether Spool keeps the characters of a number only with `Spool-Numbers: exact`. */
-export const needsExactness = (number: string): boolean =>
-  String(Number(number)) !== number || findNumberTextIssue(number) !== null;
+/** The number of members in all objects. */
+export const countKeys = (text: string): number =>
+  text.match(tokens)?.filter((token) => token === ':').length ?? 0;
 
 const zero = /^-?[0.]+(?:e|$)/i;
 const exceedsDouble = (number: string): boolean => findNumberTextIssue(number) !== null && !zero.test(number);
 
-/** A double holds any 15 digits with an exponent of two digits. */
-const longNumbers = /(?:^|[:,[])\s*(-?\d(?:[\d.]{15}|[\d.]*[eE][+-]?\d{3})[\d.eE+-]*)/g;
+/** The class is repeated because V8 then skips through a text, several times as fast as with `{16}`. */
+const manyDigits = new RegExp(`${'[\\d.]'.repeat(16)}[\\d.eE+-]*`, 'g');
+const longExponent = /[eE][\d+-]\d\d+(?![^\s,\]}])/;
 
-/** A quick test, which may also be true for digits in a string. */
+/**
+ * A quick test for every response, which may also be true for digits in a string. A double holds any 15 digits with an
+ * exponent of two digits.
+ */
 export const mayExceedDouble = (text: string): boolean => {
-  longNumbers.lastIndex = 0;
-  for (let match = longNumbers.exec(text); match !== null; match = longNumbers.exec(text))
-    if (exceedsDouble(match[1] ?? '')) return true;
-  return false;
+  manyDigits.lastIndex = 0;
+  for (let match = manyDigits.exec(text); match !== null; match = manyDigits.exec(text))
+    if (text[match.index - 1] !== '"' && exceedsDouble(match[0])) return true;
+  return longExponent.test(text);
 };
 
 /** Makes a string of each number that a double cannot hold. */

@@ -1,6 +1,7 @@
 import { limits, newTask } from '@spool/contracts';
 import { NotSerializableError } from './errors.js';
 import { isDataName } from './json-tokens.js';
+import { warningsTo } from './logger.js';
 
 type NeverJson =
   | bigint
@@ -94,11 +95,25 @@ const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean =>
   return name.endsWith('At') && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));
 };
 
+/** Where one of these is null or left out, there is no limit, which is what Infinity asks for. */
+const optionalLimits: ReadonlySet<string> = new Set(['ttlMs', 'maxRunMs', 'maxInProgress']);
+
+/** Released programs may pass such a number and work with the default, so it is no error. */
+const becomesDefault = (name: string, value: unknown): boolean =>
+  typeof value === 'number' && !Number.isFinite(value) && !(value > 0 && optionalLimits.has(name));
+
+const warnProcess = warningsTo(undefined);
+
 /**
  * Applies {@link assertSerializable} to every payload, result and progress of a request. Throws a RangeError for a time
- * or a duration that JSON loses.
+ * or a duration that JSON loses, and warns of any other number that it loses.
  */
-export const assertSerializableBody = (body: unknown, needsPayload: boolean, path = ''): void => {
+export const assertSerializableBody = (
+  body: unknown,
+  needsPayload: boolean,
+  path = '',
+  warn = warnProcess,
+): void => {
   if (!isRecord(body)) return;
   for (const name of Object.keys(body)) {
     const member = body[name];
@@ -106,8 +121,13 @@ export const assertSerializableBody = (body: unknown, needsPayload: boolean, pat
       if (member !== undefined || needsPayload) assertSerializable(member, `${path}/${name}`);
     } else if (isLostTime(name, member, 'payload' in body)) {
       throw new RangeError(`${path}/${name} cannot be ${String(member)}.`);
+    } else if (becomesDefault(name, member)) {
+      warn(
+        { path: `${path}/${name}` },
+        `"${name}" is ${String(member)}, which JSON sends as null, so Spool treats it as not set. Pass a finite number, or leave it out.`,
+      );
     } else if (isRecord(member)) {
-      assertSerializableBody(member, needsPayload, `${path}/${name}`);
+      assertSerializableBody(member, needsPayload, `${path}/${name}`, warn);
     }
   }
 };

@@ -24,10 +24,12 @@ export const childLogger = (parent: Logger, context: LogFields): Logger => {
   );
 };
 
+export type Warn = (fields: LogFields, message: string) => void;
+
 const givenWithoutLogger = new Set<string>();
 
 /** Gives each warning once: to the logger, or without one to the process or the browser's console. */
-export const warningsTo = (logger: Logger | undefined): ((fields: LogFields, message: string) => void) => {
+export const warningsTo = (logger: Logger | undefined): Warn => {
   const given = logger === undefined ? givenWithoutLogger : new Set<string>();
   return (fields, message) => {
     if (given.has(message)) return;

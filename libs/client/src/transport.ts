@@ -1,5 +1,7 @@
 import {
   bodyBytesOf,
+  exactNumbers,
+  numbersHeader,
   utf8Bytes,
   type HttpMethod,
   type Page,
@@ -16,7 +18,7 @@ import { sendOnNode } from './http/node.js';
 import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
 import { assertSerializableBody, type Input } from './json.js';
 import { parseKeepingPayloads, parseWithoutRounding, serialize } from './json-text.js';
-import { silentLogger, warningsTo, type Logger } from './logger.js';
+import { silentLogger, warningsTo, type Logger, type Warn } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
 import {
   hasDedupKeys,
@@ -179,16 +181,16 @@ const queryString = (query: QueryParameters): string => {
 };
 
 /** Throws for a body of which JSON loses a part. */
-export const bodyTextOf = (route: Route, body: unknown): Pick<SentBody, 'text' | 'isExact'> => {
+export const bodyTextOf = (route: Route, body: unknown, warn?: Warn): Pick<SentBody, 'text' | 'isExact'> => {
   if (body === undefined || body instanceof JsonBody) return { text: body?.text ?? null, isExact: false };
-  assertSerializableBody(body, isEnqueue(route));
+  assertSerializableBody(body, isEnqueue(route), '', warn);
   const { text, isExact, roundedIssue } = serialize(body);
   if (roundedIssue !== null) throw localProblem('validation_failed', 'Validation Failed', roundedIssue);
   return { text, isExact };
 };
 
-const sentBodyOf = (route: Route, id: Asked['id'], body: unknown): SentBody => ({
-  ...bodyTextOf(route, body),
+const sentBodyOf = (route: Route, id: Asked['id'], body: unknown, warn: Warn): SentBody => ({
+  ...bodyTextOf(route, body, warn),
   asked: { route, id, body: body instanceof JsonBody ? undefined : identitiesIn(body) },
   hasDedupKeys: hasDedupKeys(route, body),
 });
@@ -211,7 +213,7 @@ async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Pro
 }
 
 const asksForExactNumbers = (headers: Call['headers']): boolean =>
-  Object.keys(headers).some((name) => name.toLowerCase() === 'spool-numbers');
+  Object.keys(headers).some((name) => name.toLowerCase() === numbersHeader);
 
 const ignoredExactNumbers =
   'Spool has not confirmed "Spool-Numbers: exact", so it may have stored 19.90 as 19.9. Upgrade every replica, and let gateways pass the header both ways.';
@@ -229,6 +231,7 @@ const defaultTimeoutMs = 30_000;
  * recognise them: full validation would cost workers more than parsing does.
  */
 export class Transport {
+  readonly warn: Warn;
   readonly #url: string;
   readonly #apiKey: string | undefined;
   readonly #fetch: typeof fetch;
@@ -239,7 +242,6 @@ export class Transport {
   readonly #headers: SpoolClientOptions['headers'];
   readonly #middleware: readonly CallMiddleware[];
   readonly #logger: Logger;
-  readonly #warn: ReturnType<typeof warningsTo>;
   readonly #parse: (text: string) => unknown;
   readonly #merging: boolean | 'unless-watched';
   readonly #connections: Connections | null;
@@ -260,7 +262,7 @@ export class Transport {
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
     this.#logger = options.logger ?? silentLogger;
-    this.#warn = warningsTo(options.logger);
+    this.warn = warningsTo(options.logger);
     this.#parse = parserOf(options.json);
     this.#merging =
       options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
@@ -331,7 +333,7 @@ export class Transport {
         call,
         call.body === undefined
           ? { text, isExact, asked, ...rights }
-          : sentBodyOf(route, undefined, call.body),
+          : sentBodyOf(route, undefined, call.body, this.warn),
         options,
       ),
     );
@@ -356,7 +358,7 @@ export class Transport {
   }
 
   async #withDeadline(route: Route, id: Asked['id'], call: Call, options: CallOptions): Promise<unknown> {
-    const body = sentBodyOf(route, id, call.body);
+    const body = sentBodyOf(route, id, call.body, this.warn);
     const deadline = this.deadlineOf(options);
     try {
       return await this.#sendCall(call, body, { deadline });
@@ -375,7 +377,7 @@ export class Transport {
     const given = { route, headers: call.headers, ...rights };
     const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
     const headers = this.#withDefaults(sent.headers, text !== null);
-    if (isExact && !asksForExactNumbers(headers)) headers['spool-numbers'] = 'exact';
+    if (isExact && !asksForExactNumbers(headers)) headers[numbersHeader] = exactNumbers;
     const request = { method: route.method, url: call.url, headers, body: text };
     return await this.#withRetries(() => this.#send(asked, request, bounds.deadline), sent, bounds);
   }
@@ -453,9 +455,9 @@ export class Transport {
     if (
       request.body !== null &&
       asksForExactNumbers(request.headers) &&
-      head.headers.get('spool-numbers') === null
+      head.headers.get(numbersHeader) === null
     )
-      this.#warn({ route: asked.route.path }, ignoredExactNumbers);
+      this.warn({ route: asked.route.path }, ignoredExactNumbers);
     this.#hasReachedSpool = true;
     return result;
   }

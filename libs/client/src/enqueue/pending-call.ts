@@ -1,5 +1,6 @@
 import { routes, utf8Bytes, type EnqueuedTask } from '@spool/contracts';
 import type { Deadline } from '../deadline.js';
+import type { Warn } from '../logger.js';
 import { hasDedupKey } from '../retry.js';
 import { bodyTextOf, type CallOptions } from '../transport.js';
 
@@ -20,9 +21,13 @@ export interface TaskSnapshot {
 }
 
 /** Throws for a task of which JSON loses a part. */
-export const snapshotOf = (task: Readonly<Record<string, unknown>>, options: CallOptions): TaskSnapshot => {
+export const snapshotOf = (
+  task: Readonly<Record<string, unknown>>,
+  options: CallOptions,
+  warn: Warn,
+): TaskSnapshot => {
   const { threadId, dedupKey, dedupMode } = task;
-  const { text: written, isExact } = bodyTextOf(routes.enqueueTask, task);
+  const { text: written, isExact } = bodyTextOf(routes.enqueueTask, task, warn);
   const text = written ?? '';
   const hasThread = typeof threadId === 'string';
   const orderKeys = hasThread ? [`thread ${threadId}`] : [];

@@ -1,5 +1,6 @@
 import { limits, queueConfiguration, queueName, type routes, type TaskDetail } from '@spool/contracts';
 import { duration, fromDigits } from '../durations.js';
+import { valueOf } from '../json-text.js';
 import { SpoolClient } from '../spool-client.js';
 import type { BodyOf } from '../transport.js';
 import { wholeNumber } from '../worker/options.js';
@@ -78,7 +79,13 @@ export class MemorySpool {
     const store = this.#store;
     return store
       .list(queue === undefined ? undefined : store.queue(queue))
-      .map((task) => toDetail(store, task));
+      .map((task) => toDetail(store, task))
+      .map((task) => ({
+        ...task,
+        payload: valueOf(task.payload),
+        result: valueOf(task.result),
+        lease: task.lease && { ...task.lease, progress: valueOf(task.lease.progress) },
+      }));
   }
 
   /** Moves the clock by up to 400 days. Tasks become due or expire, holds end, and leases lapse, also those of running handlers. */

@@ -1,9 +1,10 @@
 import type { ItemRefusal, LeasedTask, Queue, Task, TaskDetail, TaskSummary } from '@spool/contracts';
 import { isExpiredAt, phaseOf } from '@spool/thread-engine';
+import { JsonText } from '../json-text.js';
 import { Refusal } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
 
-const parsed = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
+const stored = (text: string | undefined): unknown => (text === undefined ? undefined : new JsonText(text));
 
 const basicsOf = ({
   id,
@@ -62,7 +63,7 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
             startedAt: isoTime(lease.startedAtMs),
             heardAt: isoTime(lease.heardAtMs),
             expiresAt: isoTime(lease.expiresAtMs),
-            progress: parsed(lease.progress),
+            progress: stored(lease.progress),
           },
   };
 };
@@ -70,8 +71,8 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
 /** A task with its payload and result. */
 export const toTask = (store: Store, task: TaskRecord): Task => ({
   ...toSummary(store, task),
-  payload: parsed(task.fields.payload),
-  result: parsed(task.result),
+  payload: stored(task.fields.payload),
+  result: stored(task.result),
 });
 
 /** The attempt that a lease holds. */
@@ -100,7 +101,7 @@ export const toDetail = (store: Store, task: TaskRecord): TaskDetail => ({
 /** A task for its worker. */
 export const toLeased = (task: TaskRecord, lease: LeaseRecord): LeasedTask => ({
   ...basicsOf(task),
-  payload: parsed(task.fields.payload),
+  payload: stored(task.fields.payload),
   traceparent: task.fields.traceparent,
   possiblyRun: task.isPossiblyRun ? true : undefined,
   leaseToken: lease.token,

@@ -1,9 +1,11 @@
 import {
   dequeueId,
   dequeueIdHeader,
+  exactNumbers,
   issueMessage,
   keepaliveTimeoutHeader,
   isTooLarge,
+  numbersHeader,
   problemStatus,
   routes,
   type Page,
@@ -13,7 +15,9 @@ import {
 } from '@spool/contracts';
 import type { z } from 'zod';
 import { isRecord } from '../json.js';
+import { serialize } from '../json-text.js';
 import type { AnswerOf } from '../transport.js';
+import { asksForExactNumbers, findTextIssue, parseBody } from './request-body.js';
 
 /** An error response, as the service gives it. */
 export class Refusal extends Error {
@@ -92,6 +96,9 @@ const catalogue = Object.entries<Route>(routes)
   }))
   .sort((left, right) => Number(left.route.path.includes(':')) - Number(right.route.path.includes(':')));
 
+const echoOf = (headers: Headers): Record<string, string> =>
+  asksForExactNumbers(headers) ? { [numbersHeader]: exactNumbers } : {};
+
 const dispatch = async (
   handlers: RouteHandlers,
   request: Request,
@@ -108,6 +115,9 @@ const dispatch = async (
   const header = ['if-match', 'if-none-match'].find((one) => request.headers.has(one));
   if (header !== undefined) throw new Unsupported(`the header "${header}"`);
   const text = await request.text();
+  const issue = findTextIssue(text, request.headers);
+  if (issue !== null)
+    throw new Refusal('validation_failed', `${issue.path}: ${issue.message}`, { errors: [issue] });
   const parameters = Object.entries(pattern.exec(pathname)?.groups ?? {});
   const parse = (part: Part, value: unknown) => route[part] && validate(route[part], value);
   signal?.throwIfAborted();
@@ -117,13 +127,17 @@ const dispatch = async (
       Object.fromEntries(parameters.map(([key, value]) => [key, decodeURIComponent(value)])),
     ),
     query: parse('query', Object.fromEntries(searchParams)),
-    body: parse('body', text === '' ? undefined : JSON.parse(text)),
+    body: parse('body', parseBody(text, request.headers)),
     signal,
     idempotencyKey: request.headers.get('idempotency-key'),
     dequeueId: validate(dequeueId.nullable(), request.headers.get(dequeueIdHeader)),
     usesQueueTimeout: request.headers.get(keepaliveTimeoutHeader) === 'queue',
   });
-  return isRecord(result) ? Response.json(result) : new Response(null, { status: 204 });
+  const headers = echoOf(request.headers);
+  if (!isRecord(result)) return new Response(null, { status: 204, headers });
+  return new Response(serialize(result).text, {
+    headers: { ...headers, 'content-type': 'application/json' },
+  });
 };
 
 const problemOf = (error: unknown) => {
@@ -137,14 +151,16 @@ const problemOf = (error: unknown) => {
 export const fetchOf =
   (handlers: RouteHandlers): typeof fetch =>
   async (address, { signal = null, ...init } = {}) => {
+    let request: Request | undefined;
     try {
-      return await dispatch(handlers, new Request(address, init), signal);
+      request = new Request(address, init);
+      return await dispatch(handlers, request, signal);
     } catch (error) {
       signal?.throwIfAborted();
       const problem = problemOf(error);
       return Response.json(
         { type: 'about:blank', title: problem.code, requestId: 'memory', ...problem },
-        { status: problem.status },
+        { status: problem.status, headers: request === undefined ? {} : echoOf(request.headers) },
       );
     }
   };

@@ -1,6 +1,7 @@
 import {
   defaultPriority,
   isLive,
+  withComparableNumbers,
   type EnqueuedTask,
   type NewTask,
   type RescheduleRequest,
@@ -118,7 +119,7 @@ const dedupRequestOf = (queue: QueueRecord, task: NewTask): DedupRequest | null 
   if (key === undefined || windowMsOf(queue, task) === 0) return null;
   return {
     key,
-    digest: JSON.stringify([type, threadId, payload]),
+    digest: JSON.stringify([type, threadId, withComparableNumbers(payload)]),
     isKeyEnough: dedupMatch === 'key' || isReplacing(task),
   };
 };
@@ -196,7 +197,9 @@ export const oncePerKey = <Response>(
   act: () => Response,
 ): Response => {
   if (idempotencyKey === null) return act();
-  const request = JSON.stringify(asked);
+  const request = JSON.stringify(asked, (name, value: unknown) =>
+    name === 'payload' && typeof value === 'string' ? withComparableNumbers(value) : value,
+  );
   const first = store.enqueuesByKey.get(idempotencyKey);
   // An equal request has called the same route.
   if (first?.request === request) return first.response as Response;

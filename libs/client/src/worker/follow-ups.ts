@@ -1,7 +1,7 @@
 import { followUp, issueMessage, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
 import { assertSerializableBody, isRecord } from '../json.js';
-import { parseKeepingPayloads, serialize, standInOf } from '../json-text.js';
+import { JsonText, serialize, standInOf } from '../json-text.js';
 import type { FollowUp } from '../tasks.js';
 
 /** A completion is one item of a request. This leaves room in it for the result. */
@@ -31,7 +31,7 @@ const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   const { error } = followUp.safeParse(checked, { error: issueMessage });
   if (error !== undefined)
     throw new TypeError(`Spool would refuse this follow-up.\n${z.prettifyError(error)}`);
-  const task = (isExact ? parseKeepingPayloads(text) : checked) as FollowUp;
+  const task = (isExact ? new JsonText(text).parseExact() : checked) as FollowUp;
   return { task, bytes: utf8Bytes(text) + 1, values: countValues(checked) };
 };
 

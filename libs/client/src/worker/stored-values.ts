@@ -1,7 +1,6 @@
 import { findJsonIssue, jsonText, limits } from '@spool/contracts';
 import { assertSerializable } from '../json.js';
 import { JsonText, serialize, standInOf } from '../json-text.js';
-import { layOut } from '../json-tokens.js';
 import { errorOf } from './errors.js';
 
 const resultText = jsonText(limits.resultBytes, 'result');
@@ -14,8 +13,9 @@ const checkedCopyOf = (original: unknown, schema: typeof resultText) => {
   const { error } = schema.safeParse(value);
   if (error !== undefined) throw new TypeError(error.issues.map(({ message }) => message).join(' '));
   if (!serialized.isExact) return { value, bytes: serialized.text.length };
-  const text = layOut(serialized.text, 0);
-  return { value: new JsonText(text), bytes: text.length };
+  // Parsing drops white space and repeated keys, which the check has not seen.
+  const copy = JsonText.from(new JsonText(serialized.text).parseExact());
+  return { value: copy, bytes: copy.text.length };
 };
 
 /** A copy of a progress. Throws a TypeError for one that Spool would refuse, and for a number that JSON changes. */
