@@ -1,3 +1,4 @@
+import { JsonText } from '@spool/client';
 import type { TaskDetail } from '@spool/contracts';
 
 /** Formats a count with thousands separators. */
@@ -133,7 +134,7 @@ export const formatCurl = (
   { queue, payload, type, threadId }: Pick<TaskDetail, 'queue' | 'payload' | 'type' | 'threadId'>,
   url: string,
 ): string => {
-  const body = JSON.stringify({
+  const body = JsonText.from({
     payload,
     ...(type === null ? {} : { type }),
     ...(threadId === null ? {} : { threadId }),
@@ -141,6 +142,7 @@ export const formatCurl = (
   return [
     `curl -X POST ${shellQuoted(`${url}/v1/queues/${encodeURIComponent(queue)}/tasks`)}`,
     `-H "Authorization: Bearer $SPOOL_API_KEY" -H 'Content-Type: application/json'`,
-    `-d ${shellQuoted(body)}`,
+    ...(JSON.stringify(body) === body.text ? [] : [`-H 'Spool-Numbers: exact'`]),
+    `-d ${shellQuoted(body.text)}`,
   ].join(' \\\n  ');
 };

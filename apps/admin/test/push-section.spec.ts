@@ -106,9 +106,9 @@ describe('the push of a queue', () => {
     const markup = '<img src=x onerror=alert(1)> is down';
     Object.assign(receiver().response, { status: 503, body: markup });
     await click(page, 'Test push');
-    await page.getByLabel('Payload').fill('{"order":9007199254740993}');
+    await page.getByLabel('Payload').fill('1'.repeat(1_001));
     await click(page, 'Send');
-    await expectText(page, 'would lose digits: send it as a string.');
+    await expectText(page, 'A number has at most 1000 characters');
     expect(receiver().requests).toEqual([]);
     await page.getByLabel('Payload').fill('{"order":7}');
     await click(page, 'Send');

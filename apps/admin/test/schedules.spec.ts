@@ -1,5 +1,6 @@
 // @slow It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
+import { JsonText } from '@spool/client';
 import { chooseAction, rowsOf, setUpConsole, takePicture, toast } from './support/console.js';
 import { expectGone, expectShown } from './support/page-checks.js';
 
@@ -91,9 +92,9 @@ describe('schedules', () => {
     await panel.getByLabel('Payload').fill('{ "days": 30');
     await create();
     await expectShown(issueOf('Payload').getByText('JSON'));
-    await panel.getByLabel('Payload').fill('{ "days": 0.12345678901234567891 }');
+    await panel.getByLabel('Payload').fill(`{ "days": ${'1'.repeat(1_001)} }`);
     await create();
-    await expectShown(issueOf('Payload').getByText('as a string'));
+    await expectShown(issueOf('Payload').getByText('A number has at most 1000 characters'));
     await panel.getByLabel('Payload').fill('{ "days": 30 }');
     await create();
     await expectShown(issueOf('Name').getByText('A schedule with this name already exists.'));
@@ -114,10 +115,11 @@ describe('schedules', () => {
   });
 
   it('are edited without a change of anything else, and not over a colleague’s change', async () => {
+    const payload = new JsonText('[1541815603606036481,19.90]');
     const before = await stage.client.schedules.put('full', {
       queue: 'reports',
       task: {
-        payload: [1],
+        payload,
         threadId: 'a',
         priority: 1,
         tags: ['x', 'y'],
@@ -138,6 +140,7 @@ describe('schedules', () => {
     await page.getByLabel('Expression').fill('0 4 * * *');
     await page.getByRole('button', { name: 'Save' }).click();
     await expectShown(toast(page, 'Changed full'));
+    expect((await stage.client.child({ json: 'text' }).schedules.get('full')).task.payload).toEqual(payload);
     expect(await stage.client.schedules.get('full')).toEqual({
       ...before,
       specs: [{ cron: '0 4 * * *', timeZone: 'Europe/Berlin' }, before.specs[1]],

@@ -1,5 +1,6 @@
 // @slow It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
+import { JsonText } from '@spool/client';
 import type { Locator, Page } from 'playwright-core';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { enqueue, makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';
@@ -18,6 +19,8 @@ const stage = setUpConsole();
 const panel = (page: Page, id: string) =>
   page.getByRole('complementary', { name: `Task ${id}`, exact: true });
 const filterField = (page: Page) => page.getByRole('textbox', { name: 'Filter tasks' });
+const numbers = '"id":1541815603606036481,"price":19.90';
+const readAsText = (id: string) => stage.client.child({ json: 'text' }).tasks.get(id);
 const failure = {
   type: 'TimeoutError',
   message: 'No answer within 10 s',
@@ -255,42 +258,90 @@ describe('a task', () => {
 
   it('is restarted with an edited payload', async () => {
     await stage.client.queues.put('edited', {});
-    const id = await makeDeadTask(stage.client, 'edited', { payload: { url: 'htp://x' } }, failure);
+    const id = await makeDeadTask(
+      stage.client,
+      'edited',
+      { payload: new JsonText(`{"url":"htp://x",${numbers}}`) },
+      failure,
+    );
     const page = await stage.open(`/tasks/${id}`);
     await page.getByRole('button', { name: 'Edit and restart' }).click();
     const dialog = page.getByRole('dialog');
+    const shown = await dialog.getByLabel('Payload').inputValue();
     await dialog.getByLabel('Payload').fill('{ "url": ');
     expect(await dialog.getByRole('button', { name: 'Restart with this payload' }).isDisabled()).toBe(true);
-    await dialog.getByLabel('Payload').fill('{ "url": 0.1000000000000000055 }');
+    await dialog.getByLabel('Payload').fill('1'.repeat(1_001));
     await dialog.getByRole('button', { name: 'Restart with this payload' }).click();
-    await expectShown(toast(page, 'This number has more digits than JSON consumers keep'));
-    await dialog.getByLabel('Payload').fill('{ "url": "http://x" }');
+    await expectShown(toast(page, 'A number has at most 1000 characters'));
+    await dialog.getByLabel('Payload').fill(shown.replace('htp', 'http'));
     await dialog.getByRole('button', { name: 'Restart with this payload' }).click();
 
     const newId = await toast(page, `Restarted task ${id}`).getByRole('link').innerText();
-    expect(await stage.client.tasks.get(newId)).toMatchObject({
-      payload: { url: 'http://x' },
+    expect(await readAsText(newId)).toMatchObject({
+      payload: new JsonText(`{"url":"http://x",${numbers}}`),
       restartedFrom: id,
     });
   });
 
+  it('shows and copies the numbers of its payload and result as they were sent', async () => {
+    const { queues, tasks } = stage.client;
+    await queues.put('exact', { retention: { completedMs: 3_600_000 } });
+    const { id } = await tasks.enqueue('exact', { payload: new JsonText(`{${numbers}}`) });
+    const [held] = (await tasks.dequeue('exact', { workerId: 'w' })).tasks;
+    await tasks.complete(id, {
+      leaseToken: held?.leaseToken ?? '',
+      result: new JsonText('[1e400,-0.0,"1.0"]'),
+    });
+    const page = await stage.open(`/tasks/${id}`);
+    const shownNumbers = () => page.locator('.json-leaf[data-kind="number"]:visible').allInnerTexts();
+    await expectShown(page.getByText('1e400'));
+    expect(await shownNumbers()).toEqual(['1e400', '-0.0']);
+    await page.getByRole('tab', { name: 'Payload' }).click();
+    await expectShown(page.getByText('price', { exact: true }));
+    expect(await shownNumbers()).toEqual(['1541815603606036481', '19.90']);
+
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    const copy = async (name: string) => {
+      await page.getByRole('button', { name }).click();
+      return page.evaluate<string>('navigator.clipboard.readText()');
+    };
+    expect(await copy('Copy payload')).toBe('{\n  "id": 1541815603606036481,\n  "price": 19.90\n}');
+    expect(await copy('Copy as curl')).toContain(
+      `-H 'Spool-Numbers: exact' \\\n  -d '{"payload":{${numbers}}}'`,
+    );
+  });
+
+  it('warns when a replica ignores the exact numbers of an edit', async () => {
+    await stage.client.queues.put('older', {});
+    const id = await makeDeadTask(stage.client, 'older', { payload: new JsonText('19.90') }, failure);
+    const page = await stage.open(`/tasks/${id}`);
+    await page.route(/restart$/, (route) => {
+      const { 'spool-numbers': _ignored, ...headers } = route.request().headers();
+      return route.continue({ headers });
+    });
+    await page.getByRole('button', { name: 'Edit and restart' }).click();
+    await page.getByRole('button', { name: 'Restart with this payload' }).click();
+
+    await expectShown(toast(page, 'Upgrade every replica'));
+  });
+
   it('is duplicated into a new task', async () => {
     await stage.client.queues.put('doubled', {});
-    const payload = { order: 7 };
+    const payload = new JsonText(`{${numbers}}`);
     const id = await enqueue(stage.client, 'doubled', { payload, type: 'send', threadId: 'doubled' });
     const page = await stage.open(`/tasks/${id}`);
     await chooseAction(page, 'Duplicate');
     const form = page.getByRole('complementary', { name: 'Enqueue to doubled' });
     const typed = await form.getByLabel('Payload').inputValue();
-    await form.getByLabel('Payload').fill('{ "order": 1e-400 }');
+    await form.getByLabel('Payload').fill('1'.repeat(1_001));
     await form.getByLabel('Attempts').fill('3');
     await form.getByRole('button', { name: 'Enqueue' }).click();
-    await expectShown(form.getByText('This number is too close to 0'));
+    await expectShown(form.getByText('A number has at most 1000 characters'));
     await form.getByLabel('Payload').fill(typed);
     await form.getByRole('button', { name: 'Enqueue' }).click();
 
     const newId = await toast(page, 'Enqueued').getByRole('link').innerText();
-    expect(await stage.client.tasks.get(newId)).toMatchObject({
+    expect(await readAsText(newId)).toMatchObject({
       payload,
       type: 'send',
       threadId: 'doubled',

@@ -1,4 +1,4 @@
-import { JsonBody, SpoolClient, SpoolProblem } from '@spool/client';
+import { SpoolClient, SpoolProblem } from '@spool/client';
 import {
   MutationCache,
   QueryCache,
@@ -12,14 +12,11 @@ import {
 } from '@tanstack/react-query';
 import type { LiveScope } from '../live/live-updates.js';
 
-/** The client of the API that served this page, authenticated by the session cookie. It does not retry. */
-export const client = new SpoolClient({ url: '', retry: false });
-
-/** A body whose payload is sent as it was typed, so that the service refuses digits that a browser would lose. */
-export const bodyWithPayload = (others: object, payloadText: string): JsonBody => {
-  const members = JSON.stringify(others).slice(1);
-  return new JsonBody(`{"payload":${payloadText}${members === '}' ? '' : ','}${members}`);
-};
+/**
+ * The client of the API that served this page, authenticated by the session cookie. It does not retry. Payloads and
+ * results stay text, because a browser would change their numbers.
+ */
+export const client = new SpoolClient({ url: '', retry: false, json: 'text' });
 
 /** Returns the id of a row. */
 export const idOf = ({ id }: { readonly id: string }): string => id;

@@ -1,9 +1,10 @@
-import { SpoolProblem } from '@spool/client';
+import { JsonText, SpoolProblem } from '@spool/client';
 import type { DeadTaskGroup, ItemRefusal } from '@spool/contracts';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useLiveList } from '../live/live-list.js';
-import { bodyWithPayload, client, idOf, useChange, useRead } from './client.js';
+import { client, idOf, useChange, useRead } from './client.js';
+import { payloadClient } from './payload-client.js';
 
 interface DeadTaskFilter {
   readonly queue: string | undefined;
@@ -89,7 +90,9 @@ export const useSetGroupStatus = (group: string) =>
 
 /** Restarts a dead task with another payload, as its JSON text. */
 export const useRestartWithPayload = (id: string) =>
-  useChange((payloadText: string) => client.deadTasks.restart(bodyWithPayload({ ids: [id] }, payloadText)));
+  useChange((payloadText: string) =>
+    payloadClient().deadTasks.restart({ ids: [id], payload: new JsonText(payloadText) }),
+  );
 
 /** Deletes each task by a call of its own, which the audit log lists under the task. Returns their number and the refusals. */
 const deleteEach = async (ids: readonly string[]) => {

@@ -1,7 +1,9 @@
+import { JsonText } from '@spool/client';
 import type { QueuePush, QueuePushRequest } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLive } from '../live/live-updates.js';
-import { bodyWithPayload, client, useAction, useChange } from './client.js';
+import { client, useAction, useChange } from './client.js';
+import { payloadClient } from './payload-client.js';
 import { storedLateMs } from './monitoring.js';
 
 /** Replaces the push of a queue as it was at `version`; refused when the queue has changed since. */
@@ -28,7 +30,8 @@ export const usePushSecret = (queue: string) =>
 
 export const useTestPush = (queue: string) =>
   useAction({
-    mutationFn: (payloadText: string) => client.queues.testPush(queue, bodyWithPayload({}, payloadText)),
+    mutationFn: (payloadText: string) =>
+      payloadClient().queues.testPush(queue, { payload: new JsonText(payloadText) }),
   });
 
 /** The last responses to the deliveries of a queue. */

@@ -1,9 +1,10 @@
-import { JsonBody, SpoolProblem } from '@spool/client';
+import { JsonText, SpoolProblem } from '@spool/client';
 import type { Schedule, ScheduleConfigurationInput } from '@spool/contracts';
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
 import type { LiveScope } from '../live/live-updates.js';
-import { bodyWithPayload, client, useAction, useChange, useRead, type PauseChange } from './client.js';
+import { client, useAction, useChange, useRead, type PauseChange } from './client.js';
+import { payloadClient } from './payload-client.js';
 
 const nameOf = ({ name }: Schedule): string => name;
 
@@ -62,10 +63,8 @@ export interface ScheduleDraft {
 /** Replaces the schedule of a version, or creates one. Refused when Spool has another version, or has the name. */
 export const useSaveSchedule = (onlyVersion: number | undefined) =>
   useChange(({ name, settings, task, payloadText }: ScheduleDraft) => {
-    const body = new JsonBody(
-      `{"task":${bodyWithPayload(task, payloadText).text},${JSON.stringify(settings).slice(1)}`,
-    );
-    return client.schedules.put(name, body, {
+    const body = { ...settings, task: { ...task, payload: new JsonText(payloadText) } };
+    return payloadClient().schedules.put(name, body, {
       condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
     });
   });

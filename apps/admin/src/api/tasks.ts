@@ -1,4 +1,4 @@
-import { SpoolProblem, type BodyOf, type SpoolClient } from '@spool/client';
+import { JsonText, SpoolProblem, type NewTask, type SpoolClient } from '@spool/client';
 import {
   compileFilter,
   formatFilterPart,
@@ -7,11 +7,11 @@ import {
   type FoundTask,
   type NewView,
   type Page,
-  type routes,
 } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { pageSize, useLiveList } from '../live/live-list.js';
-import { bodyWithPayload, client, idOf, useChange, useRead } from './client.js';
+import { client, idOf, useChange, useRead } from './client.js';
+import { payloadClient } from './payload-client.js';
 
 /** A task with payload and history. */
 export const useTask = (id: string) =>
@@ -52,11 +52,13 @@ export const useSetPriority = (id: string) =>
   useChange((priority: number) => client.tasks.setPriority(id, priority));
 
 /** A task with its payload as JSON text. */
-type NewTask = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'> & { readonly payload: string };
+type TypedTask = Omit<NewTask, 'payload'> & { readonly payload: string };
 
 /** Enqueues a task. */
 export const useEnqueue = (queue: string) =>
-  useChange(({ payload, ...task }: NewTask) => client.tasks.enqueue(queue, bodyWithPayload(task, payload)));
+  useChange(({ payload, ...task }: TypedTask) =>
+    payloadClient().tasks.enqueue(queue, { ...task, payload: new JsonText(payload) }),
+  );
 
 type TakeBackRequest = NonNullable<Parameters<SpoolClient['tasks']['takeBack']>[1]>;
 

@@ -1,4 +1,5 @@
 import { Button, Group, NativeSelect, Textarea } from '@mantine/core';
+import { JsonText } from '@spool/client';
 import { actionTraits, defaultPriority, limits, type TaskDetail } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -32,10 +33,10 @@ interface TaskProps {
   readonly task: TaskDetail;
 }
 
-/** Why a payload that was typed cannot be sent. The service checks its numbers, which a browser would round. */
+/** Why a payload that was typed cannot be sent. */
 export const findPayloadIssue = (text: string): string | null => {
   try {
-    const bytes = new TextEncoder().encode(JSON.stringify(JSON.parse(text))).length;
+    const bytes = new TextEncoder().encode(JsonText.from(new JsonText(text).parseExact()).text).length;
     if (bytes <= limits.payloadBytes) return null;
     return `A payload has at most ${limits.payloadBytes / 1_024} KiB; this one has ${bytes} bytes.`;
   } catch (error) {
@@ -44,7 +45,7 @@ export const findPayloadIssue = (text: string): string | null => {
 };
 
 const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly onClose: () => void }) => {
-  const [text, setText] = useState(() => JSON.stringify(payload, null, 2));
+  const [text, setText] = useState(() => JsonText.from(payload).format(2));
   const restart = useRestartWithPayload(id);
   const issue = findPayloadIssue(text);
   const submit = () =>

@@ -1,4 +1,5 @@
 import { NativeSelect, SimpleGrid, Textarea, TextInput } from '@mantine/core';
+import { JsonText } from '@spool/client';
 import {
   dedupKey,
   defaultPriority,
@@ -71,7 +72,7 @@ const enqueueForm = z
   });
 
 const defaultsOf = (copied: TaskDetail | undefined) => ({
-  payload: JSON.stringify(copied?.payload ?? {}, null, 2),
+  payload: JsonText.from(copied?.payload ?? {}).format(2),
   type: copied?.type ?? '',
   threadId: copied?.threadId ?? '',
   scheduledAt: '',

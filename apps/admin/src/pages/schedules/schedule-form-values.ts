@@ -1,3 +1,4 @@
+import { JsonText } from '@spool/client';
 import { defaultPriority, scheduleConfiguration, scheduleName, type Schedule } from '@spool/contracts';
 import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
@@ -117,7 +118,7 @@ const specValuesOf = (spec: Schedule['specs'][number]): SpecValues =>
     : { ...newSpec(), kind: 'every', everyMs: formatExactDuration(spec.everyMs), anchor: spec.anchor };
 
 const taskValuesOf = (task: Schedule['task']): ScheduleValues['task'] => ({
-  payload: JSON.stringify(task.payload, null, 2),
+  payload: JsonText.from(task.payload).format(2),
   type: task.type ?? '',
   threadId: task.threadId ?? '',
   priority: String(task.priority ?? defaultPriority),

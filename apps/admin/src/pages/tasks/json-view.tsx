@@ -1,5 +1,6 @@
 import { Button, Group, SegmentedControl } from '@mantine/core';
-import { useState, type ReactNode } from 'react';
+import { JsonText } from '@spool/client';
+import { useMemo, useState, type ReactNode } from 'react';
 import { CopyText } from '../../components/buttons.js';
 import { UntrustedBlock, VisibleText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
@@ -11,6 +12,7 @@ const childrenPerPage = 100;
 type Entry = readonly [name: string, value: unknown];
 
 const entriesOf = (value: unknown): readonly Entry[] | null => {
+  if (value instanceof JsonText) return null;
   if (Array.isArray(value)) return value.map((item: unknown, index): Entry => [String(index), item]);
   return typeof value === 'object' && value !== null ? Object.entries(value) : null;
 };
@@ -18,11 +20,14 @@ const entriesOf = (value: unknown): readonly Entry[] | null => {
 const countText = (value: unknown, count: number): string =>
   Array.isArray(value) ? `[ ${count} ]` : `{ ${count} }`;
 
-const kindOf = (value: unknown): string => (value === null ? 'null' : typeof value);
+const kindOf = (value: unknown): string => {
+  if (value instanceof JsonText) return 'number';
+  return value === null ? 'null' : typeof value;
+};
 
 const Leaf = ({ value }: { readonly value: unknown }) => (
   <bdi className="json-leaf" data-kind={kindOf(value)}>
-    <VisibleText text={JSON.stringify(value)} />
+    <VisibleText text={JsonText.from(value).text} />
   </bdi>
 );
 
@@ -94,7 +99,11 @@ interface JsonViewProps {
 /** A JSON value as a tree or as text. Every value in it is shown as plain text. */
 export const JsonView = ({ label, value, aside }: JsonViewProps) => {
   const [format, setFormat] = useState('tree');
-  const raw = JSON.stringify(value, null, 2);
+  const { text } = JsonText.from(value);
+  const { raw, tree } = useMemo(() => {
+    const json = new JsonText(text);
+    return { raw: json.format(2), tree: json.parseExact() };
+  }, [text]);
   return (
     <>
       <div className="json-tools">
@@ -114,7 +123,7 @@ export const JsonView = ({ label, value, aside }: JsonViewProps) => {
         </Group>
       </div>
       {format === 'tree' ? (
-        <JsonTree value={value} />
+        <JsonTree value={tree} />
       ) : (
         <UntrustedBlock label={`${label} as JSON`} text={raw} />
       )}

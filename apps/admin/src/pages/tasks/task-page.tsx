@@ -1,6 +1,6 @@
 import { Tabs } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
-import { SpoolProblem } from '@spool/client';
+import { JsonText, SpoolProblem } from '@spool/client';
 import type { TaskAttempt, TaskDetail, TaskError, TaskLog } from '@spool/contracts';
 import { IconHelpCircle } from '@tabler/icons-react';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
@@ -233,7 +233,7 @@ const PayloadTab = ({ task }: TaskProps) => (
 );
 
 const ResultTab = ({ result }: { readonly result: unknown }) =>
-  result === undefined || result === null ? (
+  result === undefined || JsonText.from(result).text === 'null' ? (
     <p className="section-text">The task completed without a result.</p>
   ) : (
     <JsonView label="Result" value={result} />
