@@ -3,6 +3,7 @@ import { brand } from './errors.js';
 import { isRecord } from './json.js';
 import {
   isDataName,
+  isMapName,
   layOut,
   mayExceedDouble,
   numbersIn,
@@ -140,7 +141,7 @@ export const parseWith = (text: string, read: (data: string) => unknown): unknow
   for (const container of containers) {
     for (const [name, member] of Object.entries(container)) {
       if (isDataName(name)) Reflect.set(container, name, values[Number(member)]);
-      else if (isRecord(member)) containers.push(member);
+      else if (isRecord(member) && !isMapName(name)) containers.push(member);
     }
   }
   return root;

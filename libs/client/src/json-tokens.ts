@@ -8,6 +8,10 @@ const tokens = new RegExp(`${string}|[{[]\\s*[}\\]]|[{}[\\],:]|\\s+`, 'g');
 export const isDataName = (name: string): boolean =>
   name === 'payload' || name === 'result' || name === 'progress';
 
+/** The members whose keys can be anything: a push may have a header called `result`, and the audit log records it. */
+export const isMapName = (name: string): boolean =>
+  name === 'headers' || name === 'before' || name === 'after';
+
 export const numbersIn = (text: string): string[] => {
   const numbers: string[] = [];
   replaceNumbers(text, (number) => {
@@ -59,8 +63,10 @@ export const replaceData = (text: string, replace: (value: string) => string): s
   let end = 0;
   for (let match = marks.exec(text); match !== null; match = marks.exec(text)) {
     const [, key = '', colon] = match;
-    if (colon === undefined || !isDataName(key.includes('\\') ? String(JSON.parse(key)) : key.slice(1, -1)))
-      continue;
+    if (colon === undefined) continue;
+    const name = key.includes('\\') ? String(JSON.parse(key)) : key.slice(1, -1);
+    if (isMapName(name)) endOfValue();
+    if (!isDataName(name)) continue;
     const start = marks.lastIndex;
     replaced += text.slice(end, start);
     end = endOfValue();

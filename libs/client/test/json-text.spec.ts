@@ -38,6 +38,13 @@ describe('A JsonText', () => {
     fc.assert(property, { seed: 2, numRuns: 1_000 });
   });
 
+  it('does not stand for a header of a push that is called result', () => {
+    expect(parseKeepingPayloads('{"push":{"headers":{"result":"a"}},"result":1.0}')).toEqual({
+      push: { headers: { result: 'a' } },
+      result: new JsonText('1.0'),
+    });
+  });
+
   it('reads a string of a megabyte of escapes', () => {
     const text = `[${JSON.stringify('"'.repeat(500_000))},1e400]`;
     expect(parseKeepingPayloads(`{"payload":${text}}`)).toEqual({ payload: new JsonText(text) });
