@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { errorSummary } from '@spool/contracts';
+import { errorSummary, topFrameOf } from '@spool/contracts';
 
 /** The properties by which errors are grouped. */
 export interface ErrorTraits {
@@ -80,13 +80,11 @@ export const normalisedMessage = (message: string): string =>
     .trim()
     .replaceAll(varyingParts, plainPart);
 
-/** The innermost frame: the first line of JavaScript, Java and .NET, the last of Python. */
-const topFrame = (stack: string | null): string => {
-  const lines = (stack ?? '').split('\n').map((line) => line.trimStart());
-  const frame =
-    lines.find((line) => line.startsWith('at ')) ?? lines.findLast((line) => line.startsWith('File "')) ?? '';
-  return frame.slice(0, frameCharacters).trimEnd().replaceAll(framePart, plainPart);
-};
+const topFrame = (stack: string | null): string =>
+  topFrameOf(stack ?? '')
+    .slice(0, frameCharacters)
+    .trimEnd()
+    .replaceAll(framePart, plainPart);
 
 /** The group of an error, by queue, type, normalised message and innermost frame: 16 hexadecimal digits. */
 export const fingerprintOf = ({ queue, type, message, stack }: ErrorTraits): string =>

@@ -1,4 +1,4 @@
-import { limits } from '@spool/contracts';
+import { limits, shortenStack, utf8Bytes } from '@spool/contracts';
 import { brand, type SpoolProblemCode } from '../errors.js';
 import { builtInClassOf } from '../json.js';
 
@@ -147,7 +147,7 @@ export const errorOf = (thrown: unknown): Error =>
 
 const maxCauseDepth = 5;
 const maxCauses = 10;
-const causeCharacters = 2_000;
+const causeBytes = 2_000;
 
 const traceOf = (thrown: unknown): string => {
   if (!isError(thrown)) return textOf(thrown);
@@ -163,7 +163,7 @@ function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator
     if (depth > maxCauseDepth || seen.size > maxCauses) return yield '\nFurther causes are left out.';
     seen.add(cause);
     const label = index === 0 ? 'Caused by' : `Error ${index} of ${members.length}`;
-    yield `\n${label}: ${traceOf(cause).slice(0, causeCharacters)}`;
+    yield `\n${label}: ${shortenStack(traceOf(cause), causeBytes)}`;
     yield* causesOf(cause, seen, depth + 1);
   }
 }
@@ -171,7 +171,7 @@ function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator
 /** The stack of an error, followed by those of its causes. */
 const stackOf = (error: Error): string => {
   const causes = [...causesOf(error, new Set([error]), 1)].join('');
-  return traceOf(error).slice(0, limits.errorStackBytes - causes.length) + causes;
+  return shortenStack(traceOf(error), limits.errorStackBytes - utf8Bytes(causes)) + causes;
 };
 
 /** The failure to send for a value that a handler threw. */

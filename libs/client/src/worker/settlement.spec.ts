@@ -137,12 +137,12 @@ describe('The failure of a thrown value', () => {
     ]);
   });
 
-  it('has at most 10 causes of 2,000 characters, 5 levels deep', () => {
+  it('has at most 10 causes of 2,000 bytes, 5 levels deep', () => {
     const texts = Array.from({ length: 50 }, (_, index) => String(index).padEnd(5_000, 'x'));
     const deep = texts.reduce((cause) => new Error('Again.', { cause }), new Error('First.'));
     expect(failureOf(deep).error.stack?.match(/^Caused by/gm)).toHaveLength(5);
     const wide = failureOf(new AggregateError(texts)).error.stack;
-    expect(wide?.match(/^Error \d+ of 50: .{2000}$/gm)).toHaveLength(10);
+    expect(wide?.match(/^Error \d+ of 50: .{976}\n.*left out.*\n.{976}$/gm)).toHaveLength(10);
     expect(wide).toMatch(/left out\.$/);
   });
 
@@ -157,10 +157,13 @@ describe('The failure of a thrown value', () => {
   });
 
   it('is cut to the limits of texts', () => {
-    const error = new Error('m'.repeat(100_000));
-    error.stack = 's'.repeat(100_000);
+    const error = new Error('m'.repeat(100_000), { cause: 'é'.repeat(500) });
+    error.stack = `first${'é'.repeat(100_000)}last`;
     const { message, stack } = failureOf(error).error;
-    expect([message.length, stack?.length]).toEqual([8 * 1024, 32 * 1024]);
+    expect(message).toHaveLength(8 * 1024);
+    expect(stack).toMatch(/^firsté+\n.*left out.*\n\.{3}é+last\nCaused by: é{500}$/);
+    expect(Buffer.byteLength(stack ?? '')).toBeLessThanOrEqual(32 * 1024);
+    expect(Buffer.byteLength(stack ?? '')).toBeGreaterThan(32 * 1024 - 8);
   });
 });
 

@@ -32,15 +32,11 @@ describe('An error that a worker reports', () => {
 
   it.each(['x', 'é', '你', '😀'])('is truncated to the limit between characters such as %s', (character) => {
     const long = character.repeat(limits.errorStackBytes);
-    const { message, stack } = failureOf({ message: long, stack: long });
-    for (const [text, limit] of [
-      [message, limits.errorMessageBytes],
-      [stack, limits.errorStackBytes],
-    ] as const) {
-      expect(bytesOf(text)).toBeLessThanOrEqual(limit);
-      expect(bytesOf(text)).toBeGreaterThan(limit - 4);
-      expect(new Set(text)).toEqual(new Set([character]));
-    }
+    const { message, stack } = failureOf({ message: long, stack: `${long}\0end` });
+    expect(message).toBe(character.repeat(limits.errorMessageBytes / bytesOf(character)));
+    expect(bytesOf(stack)).toBeLessThanOrEqual(limits.errorStackBytes);
+    expect(bytesOf(stack)).toBeGreaterThan(limits.errorStackBytes - 8);
+    expect(stack).toMatch(new RegExp(`^${character}+\\n.*left out.*\\n[.]{3}${character}+end$`, 'u'));
   });
 
   it('has a type of at most 200 characters', () => {

@@ -1,5 +1,5 @@
 /** Makes the errors and log lines of workers fit for storing. No text is refused. */
-import { type FailItem, limits } from '@spool/contracts';
+import { type FailItem, limits, shortenStack } from '@spool/contracts';
 import type { Failure } from '../transaction/locked-tasks.js';
 
 const typeCharacters = 200;
@@ -15,14 +15,16 @@ const truncate = (text: string, bytes: number): string => {
   return encoded.subarray(0, end).toString('utf8');
 };
 
+const storable = (text: string): string => text.toWellFormed().replaceAll(controlCharacters, '');
+
 /** A worker's text without control characters and unpaired surrogates, truncated to so many bytes. */
 export const cleanText = (text: string, bytes: number): string =>
-  truncate(text.slice(0, bytes).toWellFormed().replaceAll(controlCharacters, ''), bytes);
+  truncate(storable(text.slice(0, bytes)), bytes);
 
 /** Cleans and truncates an error that a worker reports; no error is refused. */
 export const failureOf = ({ type, message, stack }: FailItem['error']): Failure => ({
   type: [...cleanText(type ?? '', 4 * typeCharacters)].slice(0, typeCharacters).join('') || null,
   message: cleanText(message, limits.errorMessageBytes),
-  stack: stack === null || stack === undefined ? null : cleanText(stack, limits.errorStackBytes),
+  stack: stack === null || stack === undefined ? null : shortenStack(storable(stack)),
   lapsed: false,
 });
