@@ -89,8 +89,34 @@ export const leasedTask = z.object({
 });
 export type LeasedTask = z.infer<typeof leasedTask>;
 
+/** What a response with tasks says about all their leases (R31). */
+const leaseTerms = z.object({
+  leaseMs: z
+    .int()
+    .optional()
+    .describe(
+      'The leases last at least this long from the moment when you sent the request, including its wait. Present if there are tasks.',
+    ),
+  keepaliveTimeoutMs: z
+    .int()
+    .optional()
+    .describe('How long a lease lasts after a keepalive without `extendMs`. Present if there are tasks.'),
+  maxLeaseMs: z
+    .int()
+    .optional()
+    .describe(
+      'How long keepalives can keep the leases, from the moment when you sent the request. Present if there are tasks and the queue has `maxRunMs`.',
+    ),
+  receivedAt: timestampOut
+    .optional()
+    .describe(
+      'When Spool received the request, by the clock of the database. Add the time since you sent the request, and compare the sum with `expiresAt`. Present if there are tasks.',
+    ),
+});
+export type LeaseTerms = z.infer<typeof leaseTerms>;
+
 /** The dequeued tasks; empty when the wait ended first. */
-export const dequeueResponse = z.object({ tasks: z.array(leasedTask) });
+export const dequeueResponse = z.object({ tasks: z.array(leasedTask), ...leaseTerms.shape });
 
 /** The request header that names a dequeue or an exchange, so that it can be cancelled. */
 export const dequeueIdHeader = 'spool-dequeue-id';
@@ -326,7 +352,7 @@ export const exchangeResponse = z.object({
     .array(z.union([runningResult, itemRefusal]))
     .optional()
     .describe('Present if the request had `running` items.'),
-  tasks: z.array(leasedTask),
+  ...dequeueResponse.shape,
 });
 
 /** The routes of tasks for workers. */

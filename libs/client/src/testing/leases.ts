@@ -1,5 +1,6 @@
 import {
   limits,
+  shortenStack,
   type CompleteItem,
   type CompleteResult,
   type DequeueRequest,
@@ -8,6 +9,7 @@ import {
   type KeepaliveItem,
   type KeepaliveResult,
   type LeasedTask,
+  type LeaseTerms,
   type NewLogLines,
   type ReleaseItem,
   type ReleaseResult,
@@ -86,7 +88,8 @@ const countInRates = ({ nowMs }: Store, task: TaskRecord, count: number): void =
 };
 
 const claim = (store: Store, task: TaskRecord, { workerId, dequeueId, ...request }: NamedRequest): Held => {
-  const { keepaliveTimeoutMs } = request.usesQueueTimeout ? task.queue.configuration : request;
+  const asked = request.usesQueueTimeout ? undefined : request.keepaliveTimeoutMs;
+  const keepaliveTimeoutMs = asked ?? task.queue.configuration.keepaliveTimeoutMs;
   const { nowMs } = store;
   countInRates(store, task, 1);
   const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
@@ -138,6 +141,18 @@ const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tas
   };
 };
 
+/** What a response says about its leases (R31). The wait is real time, because the caller counts it on its own clock. */
+const leaseTermsOf = ({ task, lease }: Held, arrivedAtMs: number): LeaseTerms => {
+  const { maxRunMs } = task.queue.configuration;
+  const waitedMs = Math.floor(performance.now() - arrivedAtMs);
+  return {
+    leaseMs: waitedMs + Math.round(lease.expiresAtMs - lease.startedAtMs),
+    keepaliveTimeoutMs: lease.durationMs,
+    maxLeaseMs: maxRunMs === 0 ? undefined : waitedMs + maxRunMs,
+    receivedAt: isoTime(lease.startedAtMs - waitedMs),
+  };
+};
+
 const dequeue = async (
   store: Store,
   queue: QueueRecord,
@@ -145,7 +160,9 @@ const dequeue = async (
   signal: AbortSignal | null,
 ) => {
   const claimed: Held[] = [];
+  const arrivedAtMs = performance.now();
   let leased: LeasedTask[] = [];
+  let terms: LeaseTerms = {};
   const claimReady = (): boolean => {
     if (request.dequeueId !== null && queue.cancelledDequeues.has(request.dequeueId)) return true;
     for (const task of readyTasks(store, queue)) {
@@ -154,10 +171,11 @@ const dequeue = async (
       if (claimed.length === request.max) break;
     }
     leased = claimed.map((held) => reserve(store, held, request, claimed.length));
+    if (claimed[0] !== undefined) terms = leaseTermsOf(claimed[0], arrivedAtMs);
     return claimed.length > 0;
   };
   await store.until(claimReady, request.waitMs, signal);
-  return leased;
+  return { tasks: leased, ...terms };
 };
 
 interface Held {
@@ -245,7 +263,7 @@ const failAttempt = (
   const { maxAttempts, backoff = queue.configuration.backoff } = task.fields;
   const { retryable, retryAfterMs = null } = failure;
   const { type = null, message, stack } = failure.error;
-  const error = { type, message, stack: stack ?? undefined };
+  const error = { type, message, stack: typeof stack === 'string' ? shortenStack(stack) : undefined };
   task.firstToken ??= lease.token;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
   // Jitter takes nothing off, so that tests are repeatable.
@@ -347,14 +365,8 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
     results: each(items, decideReports(store, { [kind]: items })(act)),
   });
   return {
-    dequeue: async ({ params, body, signal, dequeueId, usesQueueTimeout }) => ({
-      tasks: await dequeue(
-        store,
-        store.queue(params.queue),
-        { dequeueId, usesQueueTimeout, ...body },
-        signal,
-      ),
-    }),
+    dequeue: async ({ params, body, signal, dequeueId, usesQueueTimeout }) =>
+      await dequeue(store, store.queue(params.queue), { dequeueId, usesQueueTimeout, ...body }, signal),
     exchange: async ({ params, body, signal, dequeueId, usesQueueTimeout }) => {
       const queue = store.queue(params.queue);
       const reported = decideReports(store, body);
@@ -368,7 +380,7 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
         body.complete.length + body.fail.length + body.running.length > 0 ? 0 : body.dequeue.waitMs;
       return {
         ...settled,
-        tasks: await dequeue(store, queue, { ...body.dequeue, waitMs, dequeueId, usesQueueTimeout }, signal),
+        ...(await dequeue(store, queue, { ...body.dequeue, waitMs, dequeueId, usesQueueTimeout }, signal)),
       };
     },
     cancelDequeues: ({ params, body }) => ({

@@ -1,8 +1,14 @@
-import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask } from '@spool/contracts';
+import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask, type LeaseTerms } from '@spool/contracts';
 import type { WorkerEmitter } from './events.js';
 import { clockOffsetMsOf } from './expiry.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
-import { leaseEndAfterWaitMs, type CallTimes, type Leases } from './leases.js';
+import {
+  keepaliveDelayMs,
+  leaseEndAfterWaitMs,
+  promisedEndMs,
+  type CallTimes,
+  type Leases,
+} from './leases.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
 import type { Reservations } from './lookahead/reservations.js';
 import type { LoopWatch } from './loop-watch.js';
@@ -67,8 +73,8 @@ export class Dequeues {
     return hasOwnTimeout ? headers : { [keepaliveTimeoutHeader]: 'queue', ...headers };
   }
 
-  /** Holds the tasks of a response. */
-  take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number): void {
+  /** Holds the tasks of a response. Only a call that may have waited needs its `terms`. */
+  take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number, terms: LeaseTerms = {}): void {
     const { held, leases, reservations, events, loopWatch, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
     const [first] = tasks;
@@ -79,10 +85,12 @@ export class Dequeues {
     const arrivedAtMs = loopWatch.arrivalMs(read.sentAtMs, now.monotonicMs);
     const unreadMs = now.monotonicMs - arrivedAtMs;
     const times = { sentAtMs: read.sentAtMs, respondedAtMs: Math.min(read.respondedAtMs, arrivedAtMs) };
+    const promisedMs = promisedEndMs(read, terms);
+    const isLate = promisedMs !== null && promisedMs - now.monotonicMs < keepaliveDelayMs(timeoutMs, false);
     // These leases may end before their first keepalive. A release costs no attempt, and is worth sending while they may last.
-    const isStale = unreadMs > timeoutMs / 2;
+    const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
-      endsAtMs: isStale ? now.monotonicMs + timeoutMs : leaseEndAfterWaitMs(times, timeoutMs),
+      endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),
       unreadMs,
       timeoutMs,
       isTakenAtStop: isStopping(),

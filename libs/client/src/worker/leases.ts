@@ -1,4 +1,4 @@
-import { limits, type ItemRefusal, type KeepaliveResult } from '@spool/contracts';
+import { limits, type ItemRefusal, type KeepaliveResult, type LeaseTerms } from '@spool/contracts';
 import { hadNoEffect } from '../retry.js';
 import { LeaseLostError, type LeaseLoss } from './errors.js';
 import type { WorkerEmitter } from './events.js';
@@ -13,7 +13,14 @@ export interface CallTimes {
 }
 
 /**
- * The end of a lease that a waiting dequeue granted. The grant lies anywhere between the request and the response, and
+ * When the keepalive timeout of a response's leases ends at the earliest (R31). Null from an older service, and where
+ * `maxRunMs` ends the leases first: such a short lease does not mean that its response is late.
+ */
+export const promisedEndMs = ({ sentAtMs }: CallTimes, { leaseMs, maxLeaseMs }: LeaseTerms): number | null =>
+  leaseMs === undefined || leaseMs === maxLeaseMs ? null : sentAtMs + leaseMs;
+
+/**
+ * Estimates that end where Spool has not promised it. The grant lies anywhere between the request and the response, and
  * a response is assumed to travel for at most a tenth of the timeout. The first keepalive makes the end exact.
  */
 export const leaseEndAfterWaitMs = ({ sentAtMs, respondedAtMs }: CallTimes, timeoutMs: number): number =>

@@ -49,7 +49,7 @@ export class Poller {
     this.#inFlight = poll;
     const sentAtMs = performance.now();
     try {
-      const { tasks } = await this.#send(poll);
+      const { tasks, ...terms } = await this.#send(poll);
       startup.end();
       const respondedAtMs = performance.now();
       const durationMs = respondedAtMs - sentAtMs;
@@ -59,7 +59,7 @@ export class Poller {
       sizer.notePoll(size, tasks, respondedAtMs);
       // The dequeue of the start does not wait, so it does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
-        this.dequeues.take(tasks, { sentAtMs, respondedAtMs }, keepaliveTimeoutMs);
+        this.dequeues.take(tasks, { sentAtMs, respondedAtMs }, keepaliveTimeoutMs, terms);
       events.measure({ name: 'poll', asked: size.max, taken: tasks.length, durationMs });
     } catch (error) {
       if (this.#aborting.signal.aborted || startup.failsWith(error)) return;

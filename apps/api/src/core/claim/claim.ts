@@ -65,8 +65,10 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly leaseEndsAtMs: number;
   readonly queueVersion: number;
   readonly queueId: number;
-  /** The keepalive timeout that its queue had at the claim. */
-  readonly queueTimeoutMs: number;
+  /** The keepalive timeout of its lease. */
+  readonly timeoutMs: number;
+  /** Of its queue at the claim; 0 for no limit. */
+  readonly maxRunMs: number;
 }
 
 /** The tasks of each request of a claim, by position. */
@@ -212,6 +214,9 @@ const recordClaims = (
   }
 };
 
+/** The database rounds its time down, so a lease can start this much before its transaction. */
+const clockPrecisionMs = 1;
+
 const claimedOf = (
   task: ReservedMember,
   lease: Lease | undefined,
@@ -236,10 +241,11 @@ const claimedOf = (
       .get(task.threadKey)
       ?.map((member) => claimedOf(member, lease, noReservations, origin)),
     confirmedAtMs,
-    leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs,
+    leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs - clockPrecisionMs,
     queueVersion: origin.queue.version,
     queueId: origin.queue.id,
-    queueTimeoutMs: origin.queue.configuration.keepaliveTimeoutMs,
+    timeoutMs: lease.timeoutMs ?? origin.queue.configuration.keepaliveTimeoutMs,
+    maxRunMs: origin.queue.configuration.maxRunMs,
   };
 };
 

@@ -15,6 +15,7 @@ import { type Claimant, DequeueService } from './dequeue.service.js';
 import { ExchangeService } from './exchange.service.js';
 import { KeepaliveService } from './keepalive.service.js';
 import { LeaseCheckService } from './lease-check.service.js';
+import { leaseTermsOf } from './lease-terms.js';
 import { dequeueDigestOf, NamedDequeues } from './named-dequeues.js';
 import { asksForQueueTimeout } from './queue-timeout.js';
 import { SettleService } from './settle.service.js';
@@ -95,7 +96,7 @@ type ClaimingCall = Pick<
 >;
 
 const toResponses = (tasks: readonly ClaimedTask[], dequeue: DequeueCall, { headers }: ClaimingCall) => {
-  const timeoutMs = asksForQueueTimeout(headers) ? tasks[0]?.queueTimeoutMs : undefined;
+  const timeoutMs = asksForQueueTimeout(headers) ? tasks[0]?.timeoutMs : undefined;
   return tasks.map((task) => toLeasedTaskResponse(task, dequeue, timeoutMs));
 };
 
@@ -118,7 +119,7 @@ export class ClaimController implements OnApplicationShutdown {
     const { params, body, caller } = call;
     const dequeue = { queue: params.queue, caller, arrivedAtMs: performance.now() };
     const tasks = await this.claim(call, (claimant) => this.dequeues.dequeue(params.queue, body, claimant));
-    return { tasks: toResponses(tasks, dequeue, call) };
+    return { tasks: toResponses(tasks, dequeue, call), ...leaseTermsOf(tasks, dequeue.arrivedAtMs) };
   }
 
   @Serves(routes.exchange)
@@ -133,6 +134,7 @@ export class ClaimController implements OnApplicationShutdown {
       fail,
       running: running?.map((result) => toRunningResponse(result, dequeue)),
       tasks: toResponses(tasks, dequeue, call),
+      ...leaseTermsOf(tasks, dequeue.arrivedAtMs),
     };
   }
 
