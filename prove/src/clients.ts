@@ -96,6 +96,11 @@ const claimedTaskOf = (given: z.output<typeof leasedTask>): ClaimedTask => ({
   ...(given.reservation === undefined ? {} : { reservation: given.reservation.map(claimedTaskOf) }),
 });
 
+const claimsOf = ({ tasks, leaseMs }: z.output<typeof dequeueResponse>) => ({
+  claimed: tasks.map(claimedTaskOf),
+  ...(leaseMs === undefined ? {} : { leaseMs }),
+});
+
 const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
 
 const timeBody = (scheduledAtMs: number | undefined): object =>
@@ -196,10 +201,10 @@ const requestForExchange = (
     ...(claim === null ? {} : { dequeue: claim }),
   };
   return post(`/v1/queues/${queue}/exchange`, body, (given) => {
-    const { complete, fail, running = [], tasks } = exchangeResponse.parse(given);
+    const { complete, fail, running = [], ...dequeued } = exchangeResponse.parse(given);
     return {
       results: [...complete, ...fail, ...running].map((one) => serviceResultOf(itemResult.parse(one))),
-      claimed: tasks.map(claimedTaskOf),
+      ...claimsOf(dequeued),
     };
   });
 };
@@ -214,9 +219,7 @@ const toHttpRequest = ({ queue, sent, items, claim, queueCommand }: CallRequest)
   if (sent.length > 0) return requestForSent(queue, sent);
   if (queueCommand !== null) return post(`/v1/queues/${queue}/${queueCommand}`, {}, () => ({}));
   if (claim !== null && item === undefined)
-    return post(`/v1/queues/${queue}/dequeue`, claim, (body) => ({
-      claimed: dequeueResponse.parse(body).tasks.map(claimedTaskOf),
-    }));
+    return post(`/v1/queues/${queue}/dequeue`, claim, (body) => claimsOf(dequeueResponse.parse(body)));
   return requestForExchange(queue, items, claim);
 };
 

@@ -403,6 +403,16 @@ export const controls: readonly Control[] = [
     trouble: 'hang-ups',
   },
   {
+    name: 'leaseMs promises a tenth of a second too much',
+    layers: wrongApi(
+      'features/leases/lease-terms.js',
+      'leaseEndsAtMs - arrivedAtMs',
+      'leaseEndsAtMs - arrivedAtMs + 100',
+    ),
+    reason: /^R31: .* earlier than leaseMs promises/,
+    trouble: 'none',
+  },
+  {
     name: 'an exchange that meets a pause answers without settling',
     layers: wrongApi(
       'core/claim/exchange.js',

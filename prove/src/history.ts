@@ -146,6 +146,8 @@ export interface CallResponse {
   readonly enqueued: readonly EnqueuedTask[];
   readonly results: readonly ServiceResult[];
   readonly claimed: readonly ClaimedTask[];
+  /** How long the leases last at least, from the start of the call (R31). */
+  readonly leaseMs?: number;
 }
 
 /** The response to a call without any effect. */

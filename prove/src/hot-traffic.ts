@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { TaskAttempt } from '@spool/contracts';
+import { checkPromisedLeases } from './checker/lease-checks.js';
 import { checkReservations, checkReservedLimits, type Stop } from './checker/reservation-checks.js';
 import { ApiReader, RecordingClient } from './clients.js';
 import { type ClaimedTask, type Finding, nowMs } from './history.js';
@@ -116,6 +117,7 @@ export class HotTraffic {
     const isExercised = history.leases.some(({ runs }) => runs.length > 1);
     return [
       ...checkReservations(history),
+      ...checkPromisedLeases(entries),
       ...queues.flatMap((queue) => checkReservedLimits(history, queue)),
       ...(isExercised ? [] : [{ rule: 'A2', text: 'no worker started a reserved member' }]),
     ];

@@ -101,7 +101,7 @@ const violations: readonly { readonly name: string; readonly matches: (finding: 
   { name: 'inconsistencies found by the consistency check', matches: ({ rule }) => rule === 'audit' },
   {
     name: 'other violations of a rule',
-    matches: ({ rule }) => /^(R(2|5|8|9|14|16)|L\d|A[2-7]|[FJE]\d)$/.test(rule),
+    matches: ({ rule }) => /^(R(2|5|8|9|14|16|31)|L\d|A[2-7]|[FJE]\d)$/.test(rule),
   },
 ];
 

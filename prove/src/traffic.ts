@@ -8,6 +8,7 @@ import {
   type OperationRecord,
   readFinalStates,
 } from './checker/evidence.js';
+import { checkPromisedLeases } from './checker/lease-checks.js';
 import { ApiReader, RecordingClient } from './clients.js';
 import {
   type ClaimedTask,
@@ -655,7 +656,12 @@ export const checkTraffic = async (
   const { findings, threads, undecided } = checkHistory(entries, evidence, finalStates, trafficQueues);
   return {
     counts: { ...countEntries(recorder.entries), threads, undecided },
-    findings: [...found, ...findings, ...(await checkSchedules(installation))],
+    findings: [
+      ...found,
+      ...findings,
+      ...checkPromisedLeases(entries),
+      ...(await checkSchedules(installation)),
+    ],
     latenciesMs: latenciesOf(recorder.entries),
   };
 };
