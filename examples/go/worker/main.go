@@ -11,10 +11,10 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"math"
 	"net/http"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 	"time"
 )
@@ -31,6 +31,8 @@ type object = map[string]any
 type task struct {
 	ID, LeaseToken string
 	Payload        json.RawMessage
+	// The lease lasts at least until leaseEnd, and no keepalive moves that beyond maxEnd.
+	leaseEnd, maxEnd time.Time
 }
 
 // handle is your work. It must end soon after ctx.
@@ -70,6 +72,7 @@ func call(path string, body object, timeout time.Duration, dequeueID string) ([]
 	}
 	request.Header.Set("Authorization", "Bearer "+os.Getenv("SPOOL_API_KEY"))
 	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("Spool-Numbers", "exact")
 	if dequeueID != "" {
 		request.Header.Set("Spool-Dequeue-Id", dequeueID)
 	}
@@ -88,89 +91,126 @@ func call(path string, body object, timeout time.Duration, dequeueID string) ([]
 	return text, err
 }
 
-// repeat repeats a call until the deadline. It returns when the last one was sent.
-func repeat(path string, body object, deadline time.Time) (time.Time, error) {
-	for sent := time.Now(); sent.Before(deadline); sent = time.Now() {
-		_, err := call(path, body, min(deadline.Sub(sent), lease/3), "")
-		if err == nil || errors.As(err, &refusal{}) {
-			return sent, err
+// repeat tries a call until Spool accepts or refuses it, or until the deadline.
+func repeat(deadline time.Time, try func(timeout time.Duration) error) error {
+	for time.Now().Before(deadline) {
+		if err := try(min(time.Until(deadline), lease/3)); err == nil || errors.As(err, &refusal{}) {
+			return err
 		}
 		time.Sleep(min(time.Until(deadline), lease/30))
 	}
-	return deadline, errors.New("Spool cannot be reached")
+	return errors.New("the time is up")
 }
 
-func (t task) send(action string, body object, deadline time.Time) (time.Time, error) {
-	body["leaseToken"] = t.LeaseToken
-	return repeat("/v1/tasks/"+t.ID+"/"+action, body, deadline)
-}
-
-func (t task) settle(action string, body object) error {
-	_, err := t.send(action, body, time.Now().Add(lease))
-	return err
-}
-
-func (t task) fail(err error, retryable bool) error {
-	return t.settle("fail", object{"error": object{"message": err.Error()}, "retryable": retryable})
-}
-
-func run(stopping context.Context, t task) error {
-	if stopping.Err() != nil {
-		return t.settle("release", object{})
-	}
-	// Nothing says how old the lease of a long poll is, so the first keepalive comes before the work.
-	confirmed, err := t.send("keepalive", object{}, time.Now().Add(lease))
-	if err != nil {
+func send(path string, body object) error {
+	return repeat(time.Now().Add(lease), func(timeout time.Duration) error {
+		_, err := call(path, body, timeout, "")
 		return err
+	})
+}
+
+func wanted(wait time.Duration) object {
+	return object{
+		"workerId":           fmt.Sprint("go-", os.Getpid()),
+		"waitMs":             wait.Milliseconds(),
+		"keepaliveTimeoutMs": lease.Milliseconds(),
+	}
+}
+
+// claim sends a dequeue or an exchange, and returns its task, if any. It cancels a call whose response is lost.
+func claim(action string, body object, timeout time.Duration) (*task, error) {
+	id, sent := rand.Text(), time.Now()
+	var response struct {
+		Tasks               []task
+		LeaseMs, MaxLeaseMs int64
+	}
+	text, err := call(queue+"/"+action, body, timeout, id)
+	if err == nil {
+		err = json.Unmarshal(text, &response)
+	}
+	if err != nil && !errors.As(err, &refusal{}) {
+		send(queue+"/cancel-dequeues", object{"dequeueIds": []string{id}})
+	}
+	if err != nil || len(response.Tasks) == 0 {
+		return nil, err
+	}
+	t := &response.Tasks[0]
+	t.leaseEnd = sent.Add(time.Duration(response.LeaseMs) * time.Millisecond)
+	t.maxEnd = sent.Add(cmp.Or(time.Duration(response.MaxLeaseMs)*time.Millisecond, math.MaxInt64/2))
+	return t, nil
+}
+
+func (t *task) keepalive(deadline time.Time) error {
+	return repeat(deadline, func(timeout time.Duration) error {
+		sent := time.Now()
+		_, err := call("/v1/tasks/"+t.ID+"/keepalive", object{"leaseToken": t.LeaseToken}, timeout, "")
+		if err == nil {
+			t.leaseEnd = sent.Add(min(lease, t.maxEnd.Sub(sent)))
+		}
+		return err
+	})
+}
+
+// report completes or fails the task, and returns the next one from the same call.
+func (t *task) report(stopping context.Context, outcome string, item object) (next *task, err error) {
+	item["id"], item["leaseToken"] = t.ID, t.LeaseToken
+	err = repeat(time.Now().Add(lease), func(timeout time.Duration) (err error) {
+		body := object{outcome: []object{item}}
+		if stopping.Err() == nil {
+			body["dequeue"] = wanted(0)
+		}
+		next, err = claim("exchange", body, timeout)
+		return err
+	})
+	return next, err
+}
+
+func failure(err error, retryable bool) object {
+	return object{"error": object{"message": err.Error()}, "retryable": retryable}
+}
+
+// run runs a task, and returns the next one, if any.
+func run(stopping context.Context, t *task) (*task, error) {
+	// The response was slow, or came from a replica that sends no leaseMs.
+	if time.Until(t.leaseEnd) < lease*2/3 && t.leaseEnd.Before(t.maxEnd) {
+		if err := t.keepalive(time.Now().Add(lease)); err != nil {
+			return nil, err
+		}
+	}
+	left := time.Until(t.leaseEnd)
+	if stopping.Err() != nil || left <= 0 {
+		return nil, send("/v1/tasks/"+t.ID+"/release", object{"leaseToken": t.LeaseToken})
 	}
 	ctx, stopWork := context.WithCancel(context.Background())
 	defer stopWork()
 	var result any
 	done := make(chan error)
-	go func() {
+	go func(t task) {
 		var err error
 		result, err = handle(ctx, t)
 		done <- err
-	}()
+	}(*t)
 	for {
+		// The last fifth of the lease is the handler's time to stop.
+		stopAt := t.leaseEnd.Add(-left / 5)
 		select {
-		case <-time.After(time.Until(confirmed.Add(lease / 3))):
-			// The last fifth of the lease is the handler's time to stop.
-			if confirmed, err = t.send("keepalive", object{}, confirmed.Add(lease*4/5)); err != nil {
+		case <-time.After(min(lease/3, time.Until(stopAt))):
+			if err := t.keepalive(stopAt); err != nil {
 				stopWork()
 				<-done
-				return err
+				return nil, err
 			}
 		case err := <-done:
 			if err != nil {
-				return t.fail(err, true)
+				return t.report(stopping, "fail", failure(err, true))
 			}
-			err = t.settle("complete", object{"result": result})
-			if r := (refusal{}); errors.As(err, &r) && (r.status == 400 || r.status == 413) {
-				return t.fail(err, false)
+			next, err := t.report(stopping, "complete", object{"result": result})
+			if errors.As(err, &refusal{}) {
+				return t.report(stopping, "fail", failure(err, false))
 			}
-			return err
+			return next, err
 		}
 	}
-}
-
-func dequeue() []task {
-	id := rand.Text()
-	text, err := call(queue+"/dequeue", object{
-		"workerId":           fmt.Sprint("go-", os.Getpid()),
-		"waitMs":             poll.Milliseconds(),
-		"keepaliveTimeoutMs": lease.Milliseconds(),
-	}, poll+10*time.Second, id)
-	if errors.As(err, &refusal{}) {
-		log.Fatal(err)
-	}
-	var response struct{ Tasks []task }
-	if err != nil || json.Unmarshal(text, &response) != nil {
-		time.Sleep(lease / 30)
-		repeat(queue+"/cancel-dequeues", object{"dequeueIds": []string{id}}, time.Now().Add(lease))
-		return nil
-	}
-	return response.Tasks
 }
 
 func main() {
@@ -181,9 +221,17 @@ func main() {
 	stopping, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
 	defer stop()
 	for stopping.Err() == nil {
-		for _, t := range dequeue() {
-			if err := run(stopping, t); err != nil && !strings.Contains(err.Error(), "already_settled") {
-				log.Println("gave up", t.ID, err)
+		t, err := claim("dequeue", wanted(poll), poll+10*time.Second)
+		if errors.As(err, &refusal{}) {
+			log.Fatal(err)
+		}
+		if t == nil {
+			time.Sleep(100 * time.Millisecond)
+		}
+		for t != nil {
+			id := t.ID
+			if t, err = run(stopping, t); err != nil {
+				log.Println("gave up", id, err)
 			}
 		}
 	}

@@ -25,6 +25,8 @@ const read = async (id: string, waitMs = 0) =>
 const ended = (id: string) => read(id, 30_000);
 
 describe.each(languages)('The worker in %s', (language) => {
+  const [complete, fail] = language === 'Go' ? ['exchange', 'exchange'] : ['complete', 'fail'];
+
   /** Starts it behind a proxy, on a thread with these payloads. A task has one attempt. */
   const startOn = async (payloads: unknown[], faults: Record<string, Fault[]> = {}) => {
     const queue = freshName('work');
@@ -57,7 +59,7 @@ describe.each(languages)('The worker in %s', (language) => {
 
   it('runs each task once and in order, through 503 and lost responses', async () => {
     const faults = Object.fromEntries(
-      ['dequeue', 'cancel-dequeues', 'keepalive', 'complete'].map((action): [string, Fault[]] => [
+      ['dequeue', 'cancel-dequeues', 'keepalive', complete].map((action): [string, Fault[]] => [
         action,
         ['unavailable', 'lose'],
       ]),
@@ -74,7 +76,7 @@ describe.each(languages)('The worker in %s', (language) => {
 
   it('fails a task whose handler throws, and one whose result is refused', async () => {
     const payloads = [{ seconds: 'many' }, { ...quick, text: 'x'.repeat(70_000) }, quick];
-    const { first, second, third } = await startOn(payloads, { fail: ['unavailable', 'lose'] });
+    const { first, second, third } = await startOn(payloads, { [fail]: ['unavailable', 'lose'] });
     expect((await ended(third)).state).toBe('COMPLETED');
     expect(await read(first)).toMatchObject({ state: 'DEAD', history: [{ outcome: 'failed' }] });
     expect(await read(second)).toMatchObject({
@@ -105,7 +107,7 @@ describe.each(languages)('The worker in %s', (language) => {
     await worker.untilPrinted(`started ${second}`);
     expect(worker.lines()).toEqual([`started ${first}`, `stopped ${first}`, `started ${second}`]);
     expect((await ended(second)).state).toBe('COMPLETED');
-    expect(calls.filter((action) => action === 'complete' || action === 'fail')).toEqual(['complete']);
+    expect(calls.filter((action) => action === complete || action === fail)).toEqual([complete]);
   });
 
   // The JVM reports the signal even after an orderly end.

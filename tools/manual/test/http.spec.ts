@@ -15,13 +15,13 @@ const jsonOf = (page: string): object[] =>
     .map(({ code }) => JSON.parse(code) as object);
 
 /** The values that differ from run to run, although the database is new. */
-const varying = /At$|^(leaseToken|requestId|createdBy)$/;
+const varying = /At$|^(leaseToken|leaseMs|requestId|createdBy)$/;
 
 const parseResponse = (text: string) => {
   const [head = '', body = ''] = text.replaceAll('\r', '').trim().split('\n\n');
   const [status, ...headers] = head.split('\n');
   const withoutVarying = (name: string, value: unknown) =>
-    varying.test(name) && typeof value === 'string' ? name : value;
+    varying.test(name) && value !== null ? typeof value : value;
   return { status, headers, body: body === '' ? null : (JSON.parse(body, withoutVarying) as unknown) };
 };
 
@@ -85,7 +85,7 @@ describe('The JSON examples of the reference', () => {
       workerId: 'w',
     });
     const [task] = dequeued.body.tasks;
-    const completion = { ...jsonOf('worker-protocol.md')[0], leaseToken: task?.leaseToken };
+    const completion = { ...jsonOf('worker-protocol.md').at(-1), leaseToken: task?.leaseToken };
     await spool.call('POST', `/v1/tasks/${task?.id}/complete`, completion);
     const { body } = await spool.call<{ items: Task[] }>('GET', '/v1/tasks?queue=mail');
     expect(body.items).toMatchObject([{ type: 'receipt', followsFrom: task?.id }]);
