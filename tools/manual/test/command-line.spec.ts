@@ -175,6 +175,15 @@ describe('The examples of the page on the command line', () => {
     expect(await tasks.task(id)).toMatchObject({ threadId: '42', payload: { customer: '42', sum: '12.50' } });
   });
 
+  const exact = block('--exact-numbers');
+
+  it('enqueue exact numbers', async () => {
+    await tasks.putQueue('orders');
+    const [, id = ''] = /^Enqueued 1 task in orders: (\d+)/.exec(await run(exact)) ?? [];
+    const { stdout } = await cli.run(['tasks', 'show', id]);
+    expect(stdout).toContain('{"id":1541815603606036481,"price":19.90}');
+  });
+
   const [join, showJoin] = [block('--join-name'), block('joins show')];
 
   it('start, show and delete a join', async () => {
