@@ -3,7 +3,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { silentLogger } from '../src/logger.js';
 import { Worker, type WorkerOptions } from '../src/index.js';
-import { OutboxRelay } from '../src/outbox/outbox.js';
+import { OutboxRelay } from '../src/outbox/relay.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
 
 const tenant = new AsyncLocalStorage<string>();

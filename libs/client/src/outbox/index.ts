@@ -6,5 +6,6 @@ export {
   type Dialect,
   type OutboxDriver,
 } from './drivers.js';
-export { Outbox, type OutboxOptions, type OutboxRelay, type RelayOptions } from './outbox.js';
+export { Outbox, type OutboxOptions } from './outbox.js';
+export type { OutboxRelay, RelayActivity, RelayOptions } from './relay.js';
 export type { OutboxStatus, RefusedTask } from './table.js';

@@ -1,5 +1,8 @@
+import { limits } from '@spool/contracts';
 import { z } from 'zod';
+import { serialize } from '../json-text.js';
 import type { NewTask } from '../tasks.js';
+import { bytesOfBase64, bytesOfHex, hexOf, textOf } from './bytes.js';
 import type { OutboxDriver } from './drivers.js';
 
 /** A task that has not reached Spool. */
@@ -9,16 +12,30 @@ export interface OutboxRow {
   readonly task: NewTask;
 }
 
-/** A task that Spool refuses, with the reason. */
+/** A row as any program may have written it. */
+export interface StoredRow {
+  readonly id: string;
+  readonly queue: string;
+  /** The bytes of `thread_id`, in lower-case hex. */
+  readonly threadHex: string | null;
+  /** Of `task`; null if it is too large to read. */
+  readonly bytes: Uint8Array | null;
+}
+
+/** A refused row, with the reason. If its text is no task, `task` has only a payload of null. */
 export interface RefusedTask extends OutboxRow {
   readonly refusal: string;
+  /** The column `thread_id`. */
+  readonly threadId?: string | null;
+  /** The column `task`; null if it is too large to read. */
+  readonly text?: string | null;
 }
 
 /** The backlog of an outbox. */
 export interface OutboxStatus {
   /** The tasks that have not reached Spool. */
   readonly pending: number;
-  /** Those of them that Spool has refused. */
+  /** Those of them that are refused. */
   readonly refused: number;
   /** The age of the oldest, in milliseconds; 0 without one. */
   readonly oldestAgeMs: number;
@@ -27,13 +44,57 @@ export interface OutboxStatus {
 /** The most rows of one read. */
 export const pageRows = 100;
 
-// Libraries return a BIGINT as a number, a string or a bigint.
+/** The table has no column for the second thread that such a row holds back, so its refusal names it after this code. */
+export const mismatchCode = 'thread_mismatch';
+
+const refusalCharacters = 1_000;
+
+/** A database in SQL_ASCII stores any bytes, and converting an invalid one would fail the whole query. */
+const postgresBytes = (column: string): string =>
+  `convert_to(${column}::text, (CASE getdatabaseencoding() WHEN 'SQL_ASCII' THEN 'SQL_ASCII' ELSE 'UTF8' END)::name)`;
+
+const postgresThread = `encode(${postgresBytes('o.thread_id')}, 'hex')`;
+
+/** The id is read as text, because some libraries round a BIGINT. */
+const expressions = {
+  mysql: {
+    columns: `CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread,
+      CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN TO_BASE64(CONVERT(o.task USING utf8mb4)) END AS task`,
+    thread: 'o.thread_id',
+    otherThread: `LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), ${limits.threadIdBytes})`,
+    literal: (text: string) => `X'${hexOf(text)}'`,
+  },
+  postgres: {
+    columns: `o.id::text AS id, encode(${postgresBytes('o.queue')}, 'hex') AS queue, ${postgresThread} AS thread,
+      CASE WHEN OCTET_LENGTH(o.task::text) <= ${limits.taskBodyBytes} THEN encode(${postgresBytes('o.task')}, 'base64') END AS task`,
+    thread: postgresThread,
+    otherThread: `split_part(refusal, ': ', 2)`,
+    literal: (text: string) => `convert_from(decode('${hexOf(text)}', 'hex'), 'UTF8')`,
+  },
+};
+
+/** A refusal can quote a row, and PostgreSQL stores no NUL and no character outside its encoding. */
+const storable = (refusal: string): string =>
+  refusal
+    .replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+    .slice(0, refusalCharacters);
+
 const row = z.object({
-  id: z.coerce.string(),
+  id: z.string(),
   queue: z.string(),
-  task: z.string().transform((text) => JSON.parse(text) as NewTask),
+  thread: z.string().nullable(),
+  task: z.string().nullable(),
 });
 const refusedRow = row.extend({ refusal: z.string() });
+
+const storedRowOf = ({ id, queue, thread, task }: z.infer<typeof row>): StoredRow => ({
+  id,
+  queue: textOf(bytesOfHex(queue)),
+  threadHex: thread,
+  bytes: task === null ? null : bytesOfBase64(task),
+});
+
+// Libraries return a BIGINT as a number, a string or a bigint.
 const totals = z.object({
   pending: z.coerce.number(),
   refused: z.coerce.number(),
@@ -74,26 +135,39 @@ export class OutboxTable<Transaction> {
     const statement = `INSERT INTO ${this.name} (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ${Date.now()})`;
     await this.driver.write(
       this.#inDialect(statement),
-      [queue, task.threadId ?? null, JSON.stringify(task)],
+      [queue, task.threadId ?? null, serialize(task).text],
       transaction,
     );
   }
 
   /** The oldest rows, except those that wait after a refusal and the later ones of their threads. */
-  async readDue(nowMs: number): Promise<OutboxRow[]> {
+  async readDue(nowMs: number): Promise<StoredRow[]> {
+    const { columns, thread, otherThread } = expressions[this.driver.dialect];
+    // The second thread waits also when the row is due, because an earlier refusal can keep that row out of the page.
     const rows = await this.driver.read(`
-      SELECT o.id, o.queue, o.task FROM ${this.name} o
+      SELECT ${columns} FROM ${this.name} o
       LEFT JOIN (
         SELECT thread_id, MIN(id) AS id FROM ${this.name} WHERE retry_at_ms > ${nowMs} GROUP BY thread_id
       ) refused ON refused.thread_id = o.thread_id
-      WHERE o.retry_at_ms <= ${nowMs} AND (refused.id IS NULL OR o.id < refused.id)
+      LEFT JOIN (
+        SELECT ${otherThread} AS thread, MIN(id) AS id FROM ${this.name}
+        WHERE retry_at_ms > 0 AND refusal LIKE '${mismatchCode}: %' GROUP BY 1
+      ) named ON named.thread = ${thread}
+      WHERE o.retry_at_ms <= ${nowMs}
+        AND (refused.id IS NULL OR o.id < refused.id) AND (named.id IS NULL OR o.id <= named.id)
       ORDER BY o.id LIMIT ${pageRows}`);
-    return z.array(row).parse(rows);
+    return z.array(row).parse(rows).map(storedRowOf);
   }
 
-  async readRefused(): Promise<RefusedTask[]> {
-    const statement = `SELECT id, queue, task, refusal FROM ${this.name} WHERE retry_at_ms > 0 ORDER BY id LIMIT ${pageRows}`;
-    return z.array(refusedRow).parse(await this.driver.read(statement));
+  async readRefused(afterId?: string): Promise<(StoredRow & { readonly refusal: string })[]> {
+    const rows = await this.driver.read(`
+      SELECT ${expressions[this.driver.dialect].columns}, o.refusal FROM ${this.name} o
+      WHERE o.retry_at_ms > 0 AND o.refusal IS NOT NULL ${afterId === undefined ? '' : `AND o.id > ${BigInt(afterId)}`}
+      ORDER BY o.id LIMIT ${pageRows}`);
+    return z
+      .array(refusedRow)
+      .parse(rows)
+      .map((read) => ({ refusal: read.refusal, ...storedRowOf(read) }));
   }
 
   async readStatus(): Promise<OutboxStatus> {
@@ -103,8 +177,9 @@ export class OutboxTable<Transaction> {
   }
 
   async markRefused(id: string, refusal: string, retryAtMs: number): Promise<void> {
-    const statement = `UPDATE ${this.name} SET refusal = ?, retry_at_ms = ${retryAtMs} WHERE id = ${BigInt(id)}`;
-    await this.driver.write(this.#inDialect(statement), [refusal]);
+    const literal = expressions[this.driver.dialect].literal(storable(refusal));
+    const statement = `UPDATE ${this.name} SET refusal = ${literal}, retry_at_ms = ${retryAtMs} WHERE id = ${BigInt(id)}`;
+    await this.driver.write(statement, []);
   }
 
   async delete(ids: readonly string[]): Promise<void> {

@@ -1,0 +1,189 @@
+import { limits } from '@spool/contracts';
+import { captureContext } from '../async-context.js';
+import { positiveDuration } from '../durations.js';
+import { SpoolProblem } from '../errors.js';
+import type { Logger } from '../logger.js';
+import { mayBeFromGateway } from '../refusals.js';
+import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
+import type { SpoolClient } from '../spool-client.js';
+import { checkRow } from './rows.js';
+import { BatchSender } from './sending.js';
+import { pageRows, type OutboxRow, type OutboxTable, type StoredRow } from './table.js';
+
+/** The options of a relay. */
+export interface RelayOptions {
+  /** Its key needs the scope `enqueue`. */
+  readonly client: SpoolClient;
+  /** The pause after the backlog is relayed, in milliseconds; default 200. */
+  readonly pollMs?: number;
+  /** The delay before a refused task is sent again, in milliseconds; default 30,000. */
+  readonly refusedRetryMs?: number;
+  /** Receives refusals and errors; default `console`. */
+  readonly logger?: Logger;
+}
+
+/** What one relay has done since it was created. */
+export interface RelayActivity {
+  /** Whether its last round succeeded; false before the first. A refused row fails no round. */
+  readonly isWorking: boolean;
+  /** The rows that it has sent and deleted. Two relays can count the same row. */
+  readonly relayed: number;
+  /** The rounds that failed after `start()`. */
+  readonly failures: number;
+}
+
+interface Batch {
+  readonly queue: string;
+  readonly rows: OutboxRow[];
+}
+
+/** Groups rows by queue. Batches that are sent in turn keep the order of each thread, also across queues. */
+const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
+  const batches: Batch[] = [];
+  for (const row of rows) {
+    const { threadId = null } = row.task;
+    const hasThread = (batch: Batch) =>
+      threadId !== null && batch.rows.some(({ task }) => task.threadId === threadId);
+    const last = batches.findLast((batch) => batch.queue === row.queue || hasThread(batch));
+    if (last?.queue === row.queue) last.rows.push(row);
+    else batches.push({ queue: row.queue, rows: [row] });
+  }
+  return batches;
+};
+
+const failureDelays = { initialMs: 200, maxMs: 5_000 };
+
+/**
+ * Moves committed tasks from an outbox to Spool, and deletes their rows. Relays take no lock: each sends a row only
+ * after Spool has the earlier rows of its thread, and the key of a row makes a second sending harmless.
+ */
+export class OutboxRelay {
+  readonly #options: Required<RelayOptions>;
+  readonly #stopping = new AbortController();
+  readonly #sender: BatchSender;
+  readonly #activity = { isWorking: false, relayed: 0, failures: 0 };
+  #running: Promise<void> | null = null;
+
+  /** Throws a RangeError for an option out of range. */
+  constructor(
+    private readonly table: Pick<OutboxTable<unknown>, 'readDue' | 'markRefused' | 'delete'>,
+    { client, pollMs = 200, refusedRetryMs = 30_000, logger = console }: RelayOptions,
+    private readonly dedupWindowMs: number = limits.dedupWindowMs,
+  ) {
+    this.#sender = new BatchSender(client, this.#stopping.signal);
+    this.#options = {
+      client,
+      logger,
+      pollMs: positiveDuration('pollMs', pollMs),
+      refusedRetryMs: positiveDuration('refusedRetryMs', refusedRetryMs),
+    };
+  }
+
+  /** For a health check or a metric. */
+  get activity(): RelayActivity {
+    return { ...this.#activity };
+  }
+
+  /** Relays until {@link stop}, through outages of Spool and of the database. Throws an Error after a stop. */
+  start(): void {
+    if (this.#stopping.signal.aborted)
+      throw new Error('This relay was stopped and cannot start again: create a new one.');
+    this.#running ??= this.#run();
+  }
+
+  /** Aborts the request under way. The next relay sends its rows again. */
+  async stop(): Promise<void> {
+    this.#stopping.abort(new Error('The relay stops.'));
+    await this.#running;
+  }
+
+  /** Relays the tasks that are committed now. Rejects when Spool or the database is unavailable. */
+  async flush(): Promise<void> {
+    // One time for the whole flush: it tries each refused task once, so they cannot crowd out the others.
+    const startedAtMs = Date.now();
+    for (;;) {
+      const rows = await this.table.readDue(startedAtMs);
+      const heldThreads = new Set<unknown>();
+      const blocked: unknown[] = [];
+      for (const batch of batchesOf(await this.#withoutMalformed(rows)))
+        await this.#send(batch, heldThreads, blocked);
+      if (blocked.length > 0) throw blocked[0];
+      this.#activity.isWorking = true;
+      if (rows.length < pageRows) return;
+    }
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stopping;
+    const inContext = captureContext();
+    for (let failures = 0; !signal.aborted;) {
+      try {
+        await inContext(() => this.flush());
+        if (failures > 0) inContext(() => this.#options.logger.info({}, 'The outbox relay works again.'));
+        failures = 0;
+        await wait(this.#options.pollMs, signal);
+      } catch (error) {
+        if (signal.aborted) return;
+        failures += 1;
+        this.#activity.failures += 1;
+        this.#activity.isWorking = false;
+        inContext(() =>
+          this.#options.logger.error({ err: error }, 'The outbox relay failed, and tries again.'),
+        );
+        const retryAfterMs = boundedRetryAfterMs(error);
+        await wait(jitteredDelayMs(failures, failureDelays, { random: Math.random(), retryAfterMs }), signal);
+      }
+    }
+  }
+
+  /** Marks the malformed rows, and leaves them out with the later rows of their threads. */
+  async #withoutMalformed(rows: readonly StoredRow[]): Promise<OutboxRow[]> {
+    const valid: OutboxRow[] = [];
+    const held = new Set<unknown>();
+    for (const row of rows) {
+      const checked = checkRow(row, this.dedupWindowMs);
+      if ('refusal' in checked) {
+        this.#stopping.signal.throwIfAborted();
+        held.add(row.threadHex).add(checked.otherThreadHex);
+        await this.#markRefused(row.id, checked.refusal);
+        const fields = { err: new TypeError(checked.refusal), outboxId: row.id, queue: row.queue };
+        this.#options.logger.error(fields, 'A row of the outbox is malformed.');
+      } else if (row.threadHex === null || !held.has(row.threadHex)) valid.push(checked);
+    }
+    return valid;
+  }
+
+  #markRefused(id: string, reason: string): Promise<void> {
+    const retryAtMs = Math.min(Math.ceil(Date.now() + this.#options.refusedRetryMs), Number.MAX_SAFE_INTEGER);
+    return this.table.markRefused(id, reason, retryAtMs);
+  }
+
+  /** A batch is all or nothing, so the rows of a refused one are sent one by one. */
+  async #send({ queue, rows: all }: Batch, heldThreads: Set<unknown>, blocked: unknown[]): Promise<void> {
+    const { logger } = this.#options;
+    const rows = all.filter(({ task }) => !heldThreads.has(task.threadId));
+    const [first] = rows;
+    if (first === undefined) return;
+    const rejection = await this.#sender.send(
+      queue,
+      rows.map(({ task }) => task),
+    );
+    if (rejection === null) {
+      await this.table.delete(rows.map(({ id }) => id));
+      this.#activity.relayed += rows.length;
+      return;
+    }
+    const { error, concernsTasks } = rejection;
+    if (rows.length > 1) {
+      for (const row of rows) await this.#send({ queue, rows: [row] }, heldThreads, blocked);
+      return;
+    }
+    if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
+    // The row is not the cause, so it is not marked. The other threads go on before the flush fails.
+    if (!concernsTasks) return void blocked.push(error);
+    const reason = error instanceof SpoolProblem ? `${error.code}: ${error.detail}` : String(error);
+    await this.#markRefused(first.id, reason);
+    const refuser = mayBeFromGateway(error) ? 'A gateway' : 'Spool';
+    logger.error({ err: error, outboxId: first.id, queue }, `${refuser} refuses a task of the outbox.`);
+  }
+}

@@ -1,0 +1,107 @@
+/** What a row means. docs/reference/outbox-table.md states these rules, and the relays of other languages follow them. */
+import { limits, queueName, threadId } from '@spool/contracts';
+import { parseKeepingPayloads, parseWithoutRounding } from '../json-text.js';
+import { replaceData } from '../json-tokens.js';
+import { assertSerializable, isRecord } from '../json.js';
+import type { NewTask } from '../tasks.js';
+import { bytesOfHex, hexOf, strictTextOf, textOf } from './bytes.js';
+import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from './table.js';
+
+/** Why a row cannot be sent. It quotes no payload, because it is logged. */
+interface Malformed {
+  readonly refusal: string;
+  /** A second thread that the row holds back. */
+  readonly otherThreadHex?: string;
+}
+
+type Members = Readonly<Record<string, unknown>>;
+
+const parseObject = (text: string, parse: (text: string) => unknown): Members | null => {
+  try {
+    const value = parse(text);
+    return isRecord(value) && !Array.isArray(value) ? value : null;
+  } catch {
+    return null;
+  }
+};
+
+/** Spool checks the other members, so that a relay need not know those of later releases. */
+const isTask = (members: Members | null): members is Members & NewTask =>
+  members !== null && 'payload' in members;
+
+const countMembers = (json: string): number => json.replace(/\\./g, '').replace(/"[^"]*"|[^:"]+/g, '').length;
+
+/** Parsing hides these faults from Spool. It sees those of the payload, which stays text. */
+const findHiddenIssue = (text: string): string | null => {
+  const frame = replaceData(text, () => '0');
+  const value: unknown = JSON.parse(frame);
+  try {
+    assertSerializable(value, '');
+  } catch {
+    return 'A field beside "payload" has a number that is too large, or is nested too deeply.';
+  }
+  return countMembers(frame) === countMembers(JSON.stringify(value)) ? null : 'A field appears twice.';
+};
+
+const threadOf = (hex: string | null, named: unknown): { readonly id: string | null } | Malformed => {
+  const bytes = hex === null ? null : bytesOfHex(hex);
+  const id = bytes === null ? null : strictTextOf(bytes);
+  if (named === null)
+    return bytes !== null && id === null ? { refusal: 'invalid_encoding: thread_id is not UTF-8.' } : { id };
+  const { data: name, error } = threadId.safeParse(named);
+  if (error !== undefined) return { refusal: `invalid_task: /threadId ${error.issues[0]?.message}` };
+  // MySQL converts the task from the character set of the writer's connection, but not the binary column.
+  const isLatin1 = id === null && bytes?.length === name.length && String.fromCharCode(...bytes) === name;
+  if (name === id || isLatin1) return { id: name };
+  const otherThreadHex = hexOf(name);
+  const advice = `The task names the thread ${JSON.stringify(name)}, and thread_id does not. Make them equal.`;
+  return { refusal: `${mismatchCode}: ${otherThreadHex}: ${advice}`, otherThreadHex };
+};
+
+/** The task of a row in a form that is safe to send twice, or the reason why there is none. */
+export const checkRow = (
+  { id, queue, threadHex, bytes }: StoredRow,
+  minWindowMs: number,
+): OutboxRow | Malformed => {
+  if (bytes === null)
+    return {
+      refusal: `row_too_large: A task can have at most ${limits.taskBodyBytes} bytes. Store the data elsewhere, and send a reference to it.`,
+    };
+  const text = strictTextOf(bytes);
+  if (text === null) return { refusal: 'invalid_encoding: The task is not UTF-8.' };
+  const task = parseObject(text, parseKeepingPayloads);
+  if (task === null) return { refusal: 'invalid_json: The task must be one JSON object.' };
+  const thread = threadOf(threadHex, task['threadId'] ?? null);
+  if ('refusal' in thread) return thread;
+  if (!isTask(task))
+    return { refusal: 'invalid_task: "payload" is required. Write null if you have no data.' };
+  const issue = findHiddenIssue(text);
+  if (issue !== null) return { refusal: `invalid_task: ${issue}` };
+  if (typeof task.dedupKey !== 'string' || task.dedupKey === '')
+    return { refusal: 'missing_dedup_key: The task needs a string as its "dedupKey", such as a UUID.' };
+  if ((task.dedupMode ?? 'keep') !== 'keep')
+    return {
+      refusal: 'invalid_dedup_mode: A relay may send a task twice, so "dedupMode" can only be "keep".',
+    };
+  const { error } = queueName.safeParse(queue);
+  if (error !== undefined) return { refusal: `invalid_queue: ${error.issues[0]?.message}` };
+  const windowMs = task.dedupWindowMs ?? 0;
+  const dedupWindowMs = typeof windowMs === 'number' ? Math.max(windowMs, minWindowMs) : windowMs;
+  return { id, queue, task: { ...task, ...(thread.id !== null && { threadId: thread.id }), dedupWindowMs } };
+};
+
+/** A refused row as programs get it, whatever it holds. */
+export const refusedTaskOf = ({
+  threadHex,
+  bytes,
+  ...row
+}: StoredRow & { readonly refusal: string }): RefusedTask => {
+  const text = bytes === null ? null : textOf(bytes);
+  const members = parseObject(text ?? '', parseWithoutRounding);
+  return {
+    task: isTask(members) ? members : { payload: null },
+    threadId: threadHex === null ? null : textOf(bytesOfHex(threadHex)),
+    text,
+    ...row,
+  };
+};
