@@ -172,6 +172,8 @@ async function test(options) {
     if (parts.has('integration') && integrationServer !== undefined)
       report(`The integration tests ran on ${integrationServer} only.`);
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
+    if (parts.has('cli') && selection.pace !== 'quick' && !process.env['SPOOL_TEST_POSTGRES'])
+      report('Not covered: `spool relay` on PostgreSQL. Set SPOOL_TEST_POSTGRES=/path/to/postgres.');
     if (selection.pace === 'quick') report('`npm run test:all` adds the slow tests and the prover.');
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);

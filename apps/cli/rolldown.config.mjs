@@ -1,11 +1,14 @@
 import { defineConfig } from 'rolldown';
 import { licenceNotices } from '../../tools/package/licence-notices.mjs';
 
-/** One file without dependencies: Node takes longer to load the 300 modules of a command than to run it. */
+/** A bundle without dependencies: Node takes longer to load the 300 modules of a command than to run it. */
 export default defineConfig({
   input: 'src/main.ts',
   platform: 'node',
+  // An optional part of pg, which the relay does not use.
+  external: ['pg-native'],
   plugins: [licenceNotices],
-  resolve: { conditionNames: ['@spool/source', 'node', 'import', 'default'] },
+  // Rolldown adds `import` or `require`. With `import` here, pg would require the wrong form of its parts.
+  resolve: { conditionNames: ['@spool/source', 'node', 'default'] },
   output: { dir: 'dist', cleanDir: true },
 });

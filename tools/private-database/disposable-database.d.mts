@@ -42,3 +42,6 @@ export const templatesVariable: 'SPOOL_TEST_DATA_TEMPLATES';
 
 /** Initialises a data directory that the servers of a test run copy. */
 export function createDataTemplate(server: DatabaseServer, directory: string): Promise<void>;
+
+/** The kinds of server that this machine has. */
+export function findServerKinds(): Promise<PrivateDatabase['kind'][]>;

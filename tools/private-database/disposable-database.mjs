@@ -78,3 +78,5 @@ export async function startPrivateDatabase({ directory, server, port, options = 
     ...(port === undefined ? {} : { port }),
   });
 }
+
+export const findServerKinds = async () => (await findTestServers()).map(({ kind }) => kind);

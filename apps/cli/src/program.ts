@@ -13,6 +13,7 @@ import { addJoins } from './commands/joins.js';
 import { addBulk, addOperations } from './commands/operations.js';
 import { addProfiles } from './commands/profiles.js';
 import { addQueues } from './commands/queues.js';
+import { addRelay } from './commands/relay.js';
 import { addSchedules } from './commands/schedules.js';
 import { addService } from './commands/service.js';
 import { addTail } from './commands/tail.js';
@@ -87,6 +88,7 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     addQueues,
     addEnqueue,
     addWork,
+    addRelay,
     addTail,
     addTasks,
     addThreads,

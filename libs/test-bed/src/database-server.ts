@@ -6,6 +6,8 @@ import {
   startPrivateDatabase,
 } from '../../../tools/private-database/disposable-database.mjs';
 
+export { findServerKinds } from '../../../tools/private-database/disposable-database.mjs';
+
 /** The kind of a database server. */
 export type ServerKind = PrivateDatabase['kind'];
 

@@ -3,7 +3,8 @@ import { environmentSchema } from './settings.js';
 import type { Variables } from './tracing-settings.js';
 
 /** Variables of the other programs in the repository, and those that Kubernetes sets for a service called spool. */
-const foreignVariables = /^SPOOL_(URL|PROFILE|MYSQLD|SCREENSHOTS|(TEST|BENCH|PROVE|SERVICE)_.*|PORT(_.*)?)$/;
+const foreignVariables =
+  /^SPOOL_(URL|PROFILE|MYSQLD|SCREENSHOTS|(TEST|BENCH|PROVE|SERVICE|OUTBOX)_.*|PORT(_.*)?)$/;
 
 /** The number of letters to insert, delete or replace between two texts (Levenshtein). */
 const distance = (from: string, to: string): number => {

@@ -1,0 +1,21 @@
+import { createConnection } from 'mysql2/promise';
+import { serverTimeoutSeconds, type Connect } from './connection.js';
+
+export const connect: Connect = async ({ host, port, user, password, database, tls }, socket) => {
+  const connection = await createConnection({
+    host,
+    port,
+    user,
+    password,
+    database,
+    stream: socket.connect(port, host).setNoDelay(),
+    ...(tls !== null && { ssl: tls }),
+  });
+  connection.on('error', () => socket.destroy());
+  // The server's defaults could show rows that will roll back, or keep one snapshot for ever.
+  await connection.query('SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+  await connection.query(
+    `SET autocommit = 1, lock_wait_timeout = ${serverTimeoutSeconds}, innodb_lock_wait_timeout = ${serverTimeoutSeconds}`,
+  );
+  return { query: async (statement) => (await connection.query(statement))[0], end: () => connection.end() };
+};

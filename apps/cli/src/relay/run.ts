@@ -1,0 +1,60 @@
+import { once } from 'node:events';
+import type { Logger } from '@spool/client';
+import type { OutboxRelay } from '@spool/client/outbox';
+import type { CommandContext } from '../context.js';
+import { errorReportOf, messageOf } from '../errors.js';
+import type { Output } from '../terminal.js';
+import { withOutbox, type OutboxPlace } from './outbox.js';
+
+export interface RunOptions extends OutboxPlace {
+  readonly poll: number;
+  readonly refusedRetry: number;
+  readonly host: string;
+  readonly port?: number;
+}
+
+const loggerOf = (output: Output): Logger => {
+  const problem: Logger['error'] = ({ err, outboxId }, message) => {
+    const row = typeof outboxId === 'string' ? ` Row ${outboxId}:` : '';
+    output.problem(`${message}${row} ${errorReportOf(err)?.message ?? messageOf(err)}`);
+  };
+  return {
+    debug: () => undefined,
+    info: (_fields, message) => output.note(message),
+    warn: problem,
+    error: problem,
+  };
+};
+
+const relayUntilSignal = async (
+  { output, signal, url }: CommandContext,
+  relay: OutboxRelay,
+  table: string,
+) => {
+  if (signal.aborted) return;
+  output.terminal.ending.describe = () => 'No row is lost: the next relay sends the rest.';
+  output.note(`Relaying the rows of ${table} to ${new URL(url).origin}. Stop with Ctrl-C.`);
+  relay.start();
+  await once(signal, 'abort');
+  await relay.stop();
+  output.note('The relay has stopped.');
+};
+
+/** `spool relay run` */
+export const runRelay = (context: CommandContext, options: RunOptions): Promise<void> =>
+  withOutbox(options, context.signal, async (outbox) => {
+    const { poll: pollMs, refusedRetry: refusedRetryMs, host, port, table } = options;
+    const relay = outbox.relay({
+      client: context.client,
+      logger: loggerOf(context.output),
+      pollMs,
+      refusedRetryMs,
+    });
+    if (port === undefined) return await relayUntilSignal(context, relay, table);
+    const { serveMonitor } = await import('./monitor.js');
+    // Counting a long backlog must not delay the relay.
+    await withOutbox(options, context.signal, async (counted) => {
+      const server = await serveMonitor(counted, relay, { host, port });
+      await relayUntilSignal(context, relay, table).finally(() => server.close().closeAllConnections());
+    });
+  });
