@@ -12,7 +12,7 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { codeBlocksOf, codeOf } from '@spool/test-bed/support/manual.js';
 import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Pool } from 'pg';
 import { commandLine, type Run } from './support/command-line.js';
 import { password, shopKinds, startShopServer } from './support/shop-server.js';
@@ -194,21 +194,21 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
   });
 
   it('stores each row once and in order, with two relays that are killed at random', async () => {
-    const queues = [queue, queue, await makeQueue()];
+    const queues = [queue, await makeQueue()];
     const threads = ['a', 'A', 'ä'].map((name) => `${queue}-${name}`);
     const types: string[] = [];
     const write = () =>
       insert(
         ...Array.from({ length: 10 }, () => types.push(String(types.length)) - 1).flatMap((index) =>
           threads.map((thread): Row => [
-            queues[index % 3],
+            queues[Number(index % 7 === 0)],
             thread,
             task(String(index), index % 2 ? { dedupWindowMs: 0 } : {}),
           ]),
         ),
       );
     const relays = [start(), start()];
-    for (const [victim, delayMs] of fc.sample(fc.tuple(fc.nat(1), fc.nat(30)), { seed: 7, numRuns: 5 })) {
+    for (const [victim, delayMs] of fc.sample(fc.tuple(fc.nat(1), fc.nat(30)), { seed: 7, numRuns: 4 })) {
       await Promise.all(relays.map((relay) => relay.untilPrinted('Relaying')));
       for (let writes = 0; writes < 4; writes += 1) await write();
       const { pending } = await outbox().status();

@@ -55,11 +55,14 @@ const postgresBytes = (column: string): string =>
 
 const postgresThread = `encode(${postgresBytes('o.thread_id')}, 'hex')`;
 
+/** Converting a binary column would hide its invalid bytes. */
+const mysqlTask = `IF(CHARSET(o.task) = 'binary', TO_BASE64(o.task), TO_BASE64(CONVERT(o.task USING utf8mb4)))`;
+
 /** The id is read as text, because some libraries round a BIGINT. */
 const expressions = {
   mysql: {
     columns: `CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread,
-      CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN TO_BASE64(CONVERT(o.task USING utf8mb4)) END AS task`,
+      CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN ${mysqlTask} END AS task`,
     thread: 'o.thread_id',
     otherThread: `LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), ${limits.threadIdBytes})`,
     literal: (text: string) => `X'${hexOf(text)}'`,
