@@ -304,6 +304,20 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
     expect(await typesIn(named)).toEqual(['before', 'torn', ...Array(101).fill('behind')]);
   });
 
+  it('reads a page without sorting the backlog', async () => {
+    await insert(...Array.from({ length: 3_000 }, (): Row => [queue, queue, '{']));
+    await sql(`ANALYZE ${isMysql ? 'TABLE' : ''} spool_outbox`);
+    let plan: Record<string, unknown>[] = [];
+    const read = async (statement: string) => {
+      plan = await sql(`EXPLAIN ${isMysql ? 'FORMAT=TRADITIONAL' : ''} ${statement}`);
+      return [];
+    };
+    await flushOn({ ...shop().driver, read });
+
+    expect(JSON.stringify(isMysql ? plan[0] : plan)).toMatch(/"key":"PRIMARY"|spool_outbox_pkey/);
+    expect(JSON.stringify(isMysql ? plan[0] : plan)).not.toMatch(/filesort|Sort Key: o\.id/);
+  });
+
   it('lists more refused rows than a page has, and discards only refused ones', async () => {
     await insert(
       ...Array.from({ length: 101 }, (): Row => [queue, null, '{']),

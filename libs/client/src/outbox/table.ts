@@ -61,6 +61,8 @@ const mysqlTask = `IF(CHARSET(o.task) = 'binary', TO_BASE64(o.task), TO_BASE64(C
 /** The id is read as text, because some libraries round a BIGINT. */
 const expressions = {
   mysql: {
+    // With a hash join, MySQL reads and sorts the whole backlog for each page.
+    hint: '/*+ NO_BNL() */',
     columns: `CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread,
       CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN ${mysqlTask} END AS task`,
     thread: 'o.thread_id',
@@ -68,6 +70,7 @@ const expressions = {
     literal: (text: string) => `X'${hexOf(text)}'`,
   },
   postgres: {
+    hint: '',
     columns: `o.id::text AS id, encode(${postgresBytes('o.queue')}, 'hex') AS queue, ${postgresThread} AS thread,
       CASE WHEN OCTET_LENGTH(o.task::text) <= ${limits.taskBodyBytes} THEN encode(${postgresBytes('o.task')}, 'base64') END AS task`,
     thread: postgresThread,
@@ -145,10 +148,10 @@ export class OutboxTable<Transaction> {
 
   /** The oldest rows, except those that wait after a refusal and the later ones of their threads. */
   async readDue(nowMs: number): Promise<StoredRow[]> {
-    const { columns, thread, otherThread } = expressions[this.driver.dialect];
+    const { hint, columns, thread, otherThread } = expressions[this.driver.dialect];
     // The second thread waits also when the row is due, because an earlier refusal can keep that row out of the page.
     const rows = await this.driver.read(`
-      SELECT ${columns} FROM ${this.name} o
+      SELECT ${hint} ${columns} FROM ${this.name} o
       LEFT JOIN (
         SELECT thread_id, MIN(id) AS id FROM ${this.name} WHERE retry_at_ms > ${nowMs} GROUP BY thread_id
       ) refused ON refused.thread_id = o.thread_id
