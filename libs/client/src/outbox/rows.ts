@@ -25,6 +25,14 @@ const parseObject = (text: string, parse: (text: string) => unknown): Members | 
   }
 };
 
+/** The message of the parser is left out, because it quotes the payload. */
+const explainInvalidJson = (text: string): string => {
+  if (text.startsWith('\uFEFF')) return 'The task begins with a byte order mark. Write it without one.';
+  return text.trimStart().startsWith('{')
+    ? 'The task is not valid JSON. Common causes are NaN, Infinity, single quotes and unescaped characters.'
+    : 'The task must be one JSON object.';
+};
+
 /** Spool checks the other members, so that a relay need not know those of later releases. */
 const isTask = (members: Members | null): members is Members & NewTask =>
   members !== null && 'payload' in members;
@@ -70,7 +78,7 @@ export const checkRow = (
   const text = strictTextOf(bytes);
   if (text === null) return { refusal: 'invalid_encoding: The task is not UTF-8.' };
   const task = parseObject(text, parseKeepingPayloads);
-  if (task === null) return { refusal: 'invalid_json: The task must be one JSON object.' };
+  if (task === null) return { refusal: `invalid_json: ${explainInvalidJson(text)}` };
   const thread = threadOf(threadHex, task['threadId'] ?? null);
   if ('refusal' in thread) return thread;
   if (!isTask(task))
