@@ -48,8 +48,8 @@ describe('figuresOf', () => {
         metric: 'drained',
         unit: 'tasks/s',
         sides: [
-          { side: 'groupmq', size: '9 tasks', median: 20, lowest: 10, highest: 30 },
-          { side: 'pg-boss', size: '9 tasks', median: 1, lowest: 1, highest: 1 },
+          { side: 'groupmq', size: '9 tasks', rounds: 3, median: 20, lowest: 10, highest: 30 },
+          { side: 'pg-boss', size: '9 tasks', rounds: 1, median: 1, lowest: 1, highest: 1 },
         ],
       },
     ]);

@@ -6,14 +6,15 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import type { RunResult } from './figures.js';
+import { readCheckouts } from './checkouts.js';
+import { roundsForRatio, type RunResult } from './figures.js';
 import { measureRuns, plan, runsOf, type PlannedWorkload } from './plan.js';
 import { machineText, placeResults, reportResults, versionsText } from './report.js';
 import { BenchServers, type SqlServer } from './servers/servers.js';
 import { isSideName, sides, unavailableReason, type SideName } from './sides/catalogue.js';
 import { isWorkloadName, workloads } from './workloads/catalogue.js';
 
-const usage = `Use: npm run bench -- [--workload W1,W3] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02]
+const usage = `Use: npm run bench -- [--workload W1,W3] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
 Without options everything in the plan is measured and docs/performance.md is written.`;
 
 const parseList = <Name extends string>(
@@ -43,6 +44,7 @@ const readOptions = (given: readonly string[]) => {
       rounds: { type: 'string' },
       workload: { type: 'string' },
       side: { type: 'string' },
+      against: { type: 'string', multiple: true, default: [] },
     },
   });
   return {
@@ -54,14 +56,16 @@ const readOptions = (given: readonly string[]) => {
     /** Empty: all, like `sides`. */
     workloads: parseList(values.workload, isWorkloadName),
     sides: parseList(values.side, isSideName),
+    /** Other checkouts, which take turns with each side of Spool. */
+    against: readCheckouts(values.against),
   } as const;
 };
 
 type Options = ReturnType<typeof readOptions>;
 
 /** Whether the whole plan is measured at its proper size; only then the report goes into the documentation. */
-const isComplete = ({ size, rounds, workloads: chosen, sides: chosenSides }: Options): boolean =>
-  size === 1 && rounds === null && chosen.length === 0 && chosenSides.length === 0;
+const isComplete = ({ size, rounds, workloads: chosen, sides: chosenSides, against }: Options): boolean =>
+  size === 1 && rounds === null && [...chosen, ...chosenSides, ...against].length === 0;
 
 /** The plan of the form. A workload or a side that is asked for by name runs in either form. */
 const choose = ({ form, workloads: named, sides: namedSides }: Options): PlannedWorkload[] =>
@@ -103,7 +107,7 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
       date: new Date().toISOString().slice(0, 10),
       command: commandText(options),
       machine: machineText(),
-      versions: versionsText(servers.versions, measured),
+      versions: versionsText(servers.versions, measured, options.against),
       absent,
     },
   );
@@ -140,9 +144,11 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
     }));
     const runs = runsOf(
       available,
-      ({ rounds }) => options.rounds ?? Math.max(1, rounds[options.form]),
+      ({ rounds }) =>
+        options.rounds ?? Math.max(options.against.length > 0 ? roundsForRatio : 1, rounds[options.form]),
       ({ size, fastSides = [] }, side) =>
         size[fastSides.includes(side) ? 'full' : options.form] * options.size,
+      options.against,
     );
     const results = await measureRuns(runs, servers, signal);
     if (signal.aborted) return 1;

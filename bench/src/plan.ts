@@ -1,12 +1,13 @@
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { RunResult } from './figures.js';
+import { titleAt } from './checkouts.js';
+import type { Contender, RunResult } from './figures.js';
 import type { Job, JobResult } from './run-job.js';
 import type { BenchServers } from './servers/servers.js';
-import { sides, type SideName } from './sides/catalogue.js';
+import { isSpool, sides, type SideName } from './sides/catalogue.js';
 import type { WorkloadName } from './workloads/catalogue.js';
 
-/** `short` takes a few minutes; `full` is for figures to publish. */
+/** `short` is the default; `full` has every peer and takes hours. */
 export type Form = 'short' | 'full';
 
 /** The sides that a workload runs on, and its rounds and size in each form. */
@@ -17,7 +18,7 @@ export interface PlannedWorkload {
   readonly moreSides?: readonly SideName[];
   /** Sides that get the full size in both forms: they would finish a smaller one before they are warm. */
   readonly fastSides?: readonly SideName[];
-  /** A form without a round leaves the workload out. */
+  /** A form without a round leaves the workload out. A workload with ratios needs `roundsForRatio`. */
   readonly rounds: Readonly<Record<Form, number>>;
   /** A factor on the numbers of tasks and on durations. */
   readonly size: Readonly<Record<Form, number>>;
@@ -32,28 +33,43 @@ export const plan: readonly PlannedWorkload[] = [
   {
     workload: 'W14',
     sides: [...spool, 'groupmq-fsync'],
-    rounds: { short: 2, full: 5 },
+    rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
   {
     workload: 'W15',
     sides: [...spool, 'bullmq-fsync'],
-    rounds: { short: 2, full: 5 },
+    rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
-  { workload: 'W16', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W16', sides: spool, rounds: { short: 3, full: 5 }, size: { short: 0.2, full: 1 } },
+  {
+    workload: 'W21',
+    sides: [...spool, 'fastify'],
+    rounds: { short: 3, full: 5 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W22',
+    sides: [...spool, 'restate'],
+    rounds: { short: 3, full: 5 },
+    size: { short: 0.2, full: 1 },
+  },
+  { workload: 'W23', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
+  { workload: 'W24', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
+  { workload: 'W25', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
   {
     workload: 'W1',
     sides: [...spool, 'groupmq-fsync'],
     moreSides: [...lookahead, ...floor, 'spool-oceanbase', 'groupmq', 'pg-boss', 'graphile-worker'],
-    rounds: { short: 2, full: 5 },
+    rounds: { short: 3, full: 5 },
     size: { short: 0.4, full: 1 },
   },
   {
     workload: 'W2',
     sides: [...spool, 'bullmq-fsync', 'pg-boss'],
     moreSides: [...floor, 'bullmq', 'graphile-worker'],
-    rounds: { short: 2, full: 5 },
+    rounds: { short: 3, full: 5 },
     size: { short: 0.4, full: 1 },
   },
   {
@@ -61,13 +77,13 @@ export const plan: readonly PlannedWorkload[] = [
     sides: [...spool, ...lookahead, 'groupmq-fsync', 'pg-boss'],
     fastSides: [...lookahead, 'groupmq-fsync', 'groupmq'],
     moreSides: [...floor, 'groupmq', 'graphile-worker'],
-    rounds: { short: 2, full: 5 },
+    rounds: { short: 3, full: 5 },
     size: { short: 0.1, full: 1 },
   },
-  { workload: 'W20', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.2, full: 1 } },
-  { workload: 'W17', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
-  { workload: 'W18', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
-  { workload: 'W19', sides: spool, rounds: { short: 1, full: 1 }, size: { short: 0.05, full: 1 } },
+  { workload: 'W20', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W17', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.05, full: 1 } },
+  { workload: 'W18', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.05, full: 1 } },
+  { workload: 'W19', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.05, full: 1 } },
   { workload: 'W4', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.2, full: 1 } },
   { workload: 'W4-idle', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.3, full: 1 } },
   { workload: 'W4-hour', sides: spool, rounds: { short: 0, full: 1 }, size: { short: 0.01, full: 1 } },
@@ -90,21 +106,25 @@ export const plan: readonly PlannedWorkload[] = [
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */
-export type PlannedRun = Omit<Job, 'endpoint'>;
+export type PlannedRun = Omit<Job, 'endpoint'> & Contender;
 
 /** All runs in order: a workload's rounds one after the other, each with every side once (A B A B). */
 export const runsOf = (
   planned: readonly PlannedWorkload[],
   roundsOf: (workload: PlannedWorkload) => number,
   sizeOf: (workload: PlannedWorkload, side: SideName) => number,
+  against: readonly string[],
 ): PlannedRun[] =>
   planned.flatMap((one) =>
     Array.from({ length: roundsOf(one) }).flatMap(() =>
-      one.sides.map((side) => ({
-        workload: one.workload,
-        side,
-        size: sizeOf(one, side) * sides[side].taskShare,
-      })),
+      one.sides.flatMap((side) =>
+        [undefined, ...(isSpool(side) ? against : [])].map((checkout) => ({
+          workload: one.workload,
+          side,
+          checkout,
+          size: sizeOf(one, side) * sides[side].taskShare,
+        })),
+      ),
     ),
   );
 
@@ -137,22 +157,26 @@ const measureRun = async (
   signal: AbortSignal,
 ): Promise<RunResult> => {
   const { endpoint, release } = await servers.allocate(sides[run.side].server);
-  const { workload, side } = run;
+  const { workload, side, checkout } = run;
   try {
-    const result = await runJob({ ...run, endpoint }, signal);
+    const result = await runJob({ ...run, endpoint: { ...endpoint, checkout } }, signal);
     return result.status === 'done'
-      ? { workload, side, readings: result.run.readings, errors: result.run.violations }
-      : { workload, side, readings: [], errors: [result.reason] };
+      ? { workload, side, checkout, readings: result.run.readings, errors: result.run.violations }
+      : { workload, side, checkout, readings: [], errors: [result.reason] };
   } finally {
     await release();
   }
 };
 
-const resultText = ({ workload, side, readings, errors }: RunResult): string => {
-  const figures = readings.map(
-    ({ metric, unit, value, size }) => `  ${metric}: ${Number(value.toPrecision(4))} ${unit} (${size})`,
-  );
-  return [`${workload} ${side}`, ...figures, ...errors.map((error) => `  WRONG: ${error}`)].join('\n');
+const resultText = ({ workload, side, checkout, readings, errors }: RunResult): string => {
+  const figures = readings
+    .filter(({ unit }) => unit !== 'ratio')
+    .map(({ metric, unit, value, size }) => `  ${metric}: ${Number(value.toPrecision(4))} ${unit} (${size})`);
+  return [
+    `${workload} ${titleAt(side, checkout)}`,
+    ...figures,
+    ...errors.map((error) => `  WRONG: ${error}`),
+  ].join('\n');
 };
 
 /** Measures the runs one after the other, each in a fresh process and on an empty server; the signal ends early. */

@@ -28,6 +28,7 @@ const run = (
   side: RunResult['side'] = 'spool-mariadb',
   errors: readonly string[] = [],
 ): RunResult => ({ workload: 'W1', side, readings, errors });
+const thrice = (...round: RunResult[]): RunResult[] => [...round, ...round, ...round];
 const report = (...results: RunResult[]) => reportResults(workloads, results, header);
 
 describe('reportResults', () => {
@@ -47,7 +48,7 @@ describe('reportResults', () => {
   });
 
   it('states the size of a side that ran another size than its row', () => {
-    const { summary } = report(run([rate(100)]), run([rate(400, '5,000 tasks')], 'groupmq'));
+    const { summary } = report(...thrice(run([rate(100)]), run([rate(400, '5,000 tasks')], 'groupmq')));
     expect(summary).toContain('| 500 tasks | 100 | 400 with 5,000 tasks | 0.25 |');
   });
 
@@ -73,7 +74,7 @@ describe('reportResults', () => {
       run([rate(12_345), delay(1.234)]),
       run([rate(13_000), delay(1)]),
     ];
-    expect(report(...rounds, run([rate(24_000)], 'groupmq')).summary).toContain(
+    expect(report(...rounds, ...thrice(run([rate(24_000)], 'groupmq'))).summary).toContain(
       [
         '| workload | figure | size | Spool on MariaDB | groupmq as shipped (not durable) | Spool on MariaDB ÷ groupmq as shipped |',
         '| --- | --- | --- | --: | --: | --: |',
@@ -81,6 +82,27 @@ describe('reportResults', () => {
         '|  | p50, ms | 6 s | 1.23 (1.00–12) |  |  |',
       ].join('\n'),
     );
+  });
+
+  it('has no ratio of two sides while either has fewer than three rounds', () => {
+    const rounds = thrice(run([rate(1)]), run([rate(2)], 'groupmq'));
+    for (const fewer of [rounds.slice(1), rounds.slice(0, -1)])
+      for (const text of Object.values(report(...fewer))) expect(text).not.toContain('÷');
+  });
+
+  it('has a ratio within a workload only from three rounds on', () => {
+    const round = run([rate(1), { metric: 'under ÷ without', unit: 'ratio', value: 1.49, size: '6 s' }]);
+    for (const text of Object.values(report(round, round))) expect(text).not.toContain('÷');
+    expect(report(...thrice(round)).summary).toContain('| under ÷ without | 6 s | 1.49 |');
+  });
+
+  it('compares each other checkout with the same side of this one', () => {
+    const at = (checkout: string, value: number) => ({ ...run([rate(value)], 'spool-mysql'), checkout });
+    const { details } = report(
+      ...thrice(run([rate(7)]), run([rate(100)], 'spool-mysql'), at('/a/last', 50), at('/a/first', 400)),
+    );
+    expect(details).toContain('| Spool on MySQL at last | Spool on MySQL ÷ Spool on MySQL at last |');
+    expect(details).toContain('| 7 | 100 | 50 | 2.00 | 400 | 0.25 |');
   });
 
   it('puts workloads without peers into a table of their own', () => {

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem, type } from 'node:os';
-import { fileURLToPath } from 'node:url';
+import path from 'node:path';
+import { ownCheckout, titleAt } from './checkouts.js';
 import { figuresOf, type RunResult } from './figures.js';
 import type { Unit } from './readings.js';
 import { type Section, sections } from './sections.js';
@@ -67,7 +68,7 @@ export const placeResults = (document: string, text: string): string => {
 
 const correctnessText = (results: readonly RunResult[]): string => {
   const errors = results.flatMap((one) =>
-    one.errors.map((text) => `- ${one.workload}, ${one.side}: ${text}`),
+    one.errors.map((text) => `- ${one.workload}, ${titleAt(one.side, one.checkout)}: ${text}`),
   );
   return errors.length === 0 ? 'Every round was correct.' : ['**Not correct:**', '', ...errors].join('\n');
 };
@@ -75,7 +76,6 @@ const correctnessText = (results: readonly RunResult[]): string => {
 const runText = ({ date, command, machine, versions, absent }: ReportHeader): string =>
   [`Measured with \`${command}\` on ${date}: ${machine}. ${versions}.`, ...absent].join('\n\n');
 
-const repository = new URL('../../', import.meta.url);
 const serverTitles: Readonly<Record<ServerName, string>> = {
   mariadb: 'MariaDB',
   mysql: 'MySQL',
@@ -83,6 +83,8 @@ const serverTitles: Readonly<Record<ServerName, string>> = {
   redis: 'Redis',
   'redis-fsync': 'Redis',
   postgresql: 'PostgreSQL',
+  fastify: 'Fastify',
+  restate: 'Restate',
 };
 
 /** The hardware that matters for speed; nothing that identifies the machine. */
@@ -91,14 +93,14 @@ export const machineText = (): string => {
   return `${cpus().length} cores (${cpus()[0]?.model.trim() ?? 'unknown'}), ${gigabytes} GB of memory, ${type()}`;
 };
 
-const packageVersion = (file: string): string => {
-  const content: unknown = JSON.parse(readFileSync(fileURLToPath(new URL(file, repository)), 'utf8'));
+const packageVersion = (file: string, checkout = ownCheckout): string => {
+  const content: unknown = JSON.parse(readFileSync(path.join(checkout, file), 'utf8'));
   return String(Reflect.get(Object(content), 'version'));
 };
 
-const commitText = (): string => {
+const commitText = (checkout = ownCheckout): string => {
   try {
-    const options = { cwd: fileURLToPath(repository), encoding: 'utf8' } as const;
+    const options = { cwd: checkout, encoding: 'utf8' } as const;
     return ` (${execFileSync('git', ['rev-parse', '--short', 'HEAD'], options).trim()})`;
   } catch {
     return '';
@@ -109,6 +111,7 @@ const commitText = (): string => {
 export const versionsText = (
   servers: ReadonlyMap<ServerName, string>,
   measured: readonly SideName[],
+  against: readonly string[],
 ): string => {
   const packages = new Set(measured.flatMap((name) => sides[name].packageName ?? []));
   const peers = [...packages].map(
@@ -116,7 +119,9 @@ export const versionsText = (
   );
   const named = new Set([...servers].map(([server, version]) => `${serverTitles[server]} ${version}`));
   return [
-    `Spool ${packageVersion('package.json')}${commitText()}`,
+    ...[undefined, ...against].map((checkout) =>
+      titleAt(`Spool ${packageVersion('package.json', checkout)}${commitText(checkout)}`, checkout),
+    ),
     `Node ${process.versions.node}`,
     ...named,
     ...peers,

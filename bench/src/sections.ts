@@ -5,6 +5,14 @@ export const sections = {
     "and the product's own worker runs the tasks. In the rows with idempotency keys, Spool's client has " +
     "`idempotencyKeys` turned on, and a peer gets a job id with each task. Spool's client merges concurrent " +
     'enqueues into batches. The rows for plain REST send one request per task.',
+  'Plain HTTP':
+    'A service that does not use the Node client sends one request per task. An exchange completes one task and ' +
+    'dequeues the next. The bare Fastify parses an enqueue and stores nothing, so it shows the cost of HTTP alone, ' +
+    'and both enqueues and exchanges are compared with that one rate. Restate is a durable server that runs one ' +
+    "handler at a time per key. Restate's memory includes its storage, while Spool's excludes the database.",
+  'At rest':
+    'Each queue has one worker that waits in a long poll, and no task is due. A wake-up lasts from the start of an ' +
+    'enqueue on another replica, or from the time at which the task falls due, until the worker has the task.',
   'Batches and a single thread':
     'These workloads first enqueue all tasks, 500 per call, and then drain the queue. Spool drains with four ' +
     'workers at concurrency 250. A single thread is the slowest case, because each task waits for the task before it.',

@@ -1,6 +1,15 @@
-import { type Figure, formatValue, type SideFigure } from './figures.js';
+import { titleAt } from './checkouts.js';
+import {
+  type Contender,
+  distinctContenders,
+  type Figure,
+  formatValue,
+  isSameContender,
+  roundsForRatio,
+  type SideFigure,
+} from './figures.js';
 import type { Unit } from './readings.js';
-import { type SideName, sides } from './sides/catalogue.js';
+import { isSpool, sides } from './sides/catalogue.js';
 
 /** The rows of one workload. */
 export interface Rows {
@@ -8,19 +17,16 @@ export interface Rows {
   readonly figures: readonly Figure[];
 }
 
-const isSpool = (name: SideName): boolean => name.startsWith('spool');
+const contendersOf = (workloads: readonly Rows[]): Contender[] =>
+  distinctContenders(workloads.flatMap(({ figures }) => figures.flatMap((figure) => figure.sides)));
 
-const sideNames = (workloads: readonly Rows[]): SideName[] => [
-  ...new Set(
-    workloads.flatMap(({ figures }) => figures.flatMap((figure) => figure.sides.map(({ side }) => side))),
-  ),
-];
+const titleOf = ({ side, checkout }: Contender): string => titleAt(sides[side].title, checkout);
 
 /** A workload with peers has a table of its own, because a shared table would be mostly empty cells. */
 export const tablesOf = (workloads: readonly Rows[]): string[] => {
-  const hasPeers = (one: Rows): boolean => !sideNames([one]).every(isSpool);
+  const hasPeers = (one: Rows): boolean => !contendersOf([one]).every(({ side }) => isSpool(side));
   return [...workloads.filter(hasPeers).map((one) => [one]), workloads.filter((one) => !hasPeers(one))]
-    .filter((group) => sideNames(group).length > 0)
+    .filter((group) => contendersOf(group).length > 0)
     .map(table);
 };
 
@@ -29,8 +35,8 @@ interface Column {
   readonly cell: (figure: Figure) => string;
 }
 
-const find = (figure: Figure, name: SideName): SideFigure | undefined =>
-  figure.sides.find(({ side }) => side === name);
+const find = (figure: Figure, contender: Contender): SideFigure | undefined =>
+  figure.sides.find((one) => isSameContender(one, contender));
 
 /** A row states the size of its first side. A side that ran another size states that in its cell. */
 const sizeOf = (figure: Figure): string => figure.sides[0]?.size ?? '';
@@ -40,31 +46,39 @@ const spreadText = ({ median, lowest, highest }: SideFigure, unit: Unit): string
   return `${formatValue(median, unit)}${range}`;
 };
 
-const sideColumn = (name: SideName): Column => ({
-  head: sides[name].isDurable ? sides[name].title : `${sides[name].title} (not durable)`,
+const sideColumn = (contender: Contender): Column => ({
+  head: sides[contender.side].isDurable ? titleOf(contender) : `${titleOf(contender)} (not durable)`,
   cell: (figure) => {
-    const own = find(figure, name);
+    const own = find(figure, contender);
     if (own === undefined) return '';
     return `${spreadText(own, figure.unit)}${own.size === sizeOf(figure) ? '' : ` with ${own.size}`}`;
   },
 });
 
-const ratioColumn = (spool: SideName, peer: SideName): Column => ({
-  head: `${sides[spool].title} ÷ ${sides[peer].title}`,
+const ratioColumn = (spool: Contender, peer: Contender): Column => ({
+  head: `${titleOf(spool)} ÷ ${titleOf(peer)}`,
   cell: (figure) => {
     const [own, other] = [find(figure, spool), find(figure, peer)];
     if (own === undefined || other === undefined || other.median === 0) return '';
+    if (figure.unit === 'ratio' || Math.min(own.rounds, other.rounds) < roundsForRatio) return '';
     return formatValue(own.median / other.median, 'ratio');
   },
 });
 
-/** A row for each figure, a column for each side, and after each peer the ratio of the first Spool to it. */
+/** Another checkout is compared with the same side of this one, and a peer with the first Spool. */
+const dividendOf = (divisor: Contender, all: readonly Contender[]): Contender | undefined => {
+  if (divisor.checkout !== undefined) return { side: divisor.side };
+  return isSpool(divisor.side) ? undefined : all.find(({ side }) => isSpool(side));
+};
+
+/** A row for each figure, a column for each side, and a ratio after each peer and each other checkout. */
 const table = (workloads: readonly Rows[]): string => {
-  const names = sideNames(workloads);
-  const spool = names.find(isSpool);
-  const columns = names.flatMap((name) =>
-    spool === undefined || isSpool(name) ? [sideColumn(name)] : [sideColumn(name), ratioColumn(spool, name)],
-  );
+  const columns = contendersOf(workloads)
+    .flatMap((one, _, all) => {
+      const dividend = dividendOf(one, all);
+      return dividend === undefined ? [sideColumn(one)] : [sideColumn(one), ratioColumn(dividend, one)];
+    })
+    .filter(({ cell }) => workloads.some(({ figures }) => figures.some((figure) => cell(figure) !== '')));
   const rows = workloads.flatMap(({ title, figures }) =>
     figures.map((figure, index) => [
       index === 0 ? title : '',

@@ -51,31 +51,47 @@ const clientMicroseconds = (): number => {
   return user + system;
 };
 
-const sample = ({ database, service }: MeasuredProcesses) => ({
-  database: treeMicroseconds(database),
-  service: service.reduce((sum, pid) => sum + treeMicroseconds(pid), 0),
-  client: clientMicroseconds(),
-});
-
 /**
- * Starts to measure processor time; returns a function that reads what was used since, for each of so many tasks. A side
- * without a service of its own does the service's work in the client.
+ * The processor time so far, by part. A side without a service does the service's work in the client, and a server that
+ * is both service and database has only their sum.
  */
-export const startProcessorTime = (processes: MeasuredProcesses): ((tasks: number) => Reading[]) => {
-  const before = sample(processes);
-  return (tasks) => {
-    const after = sample(processes);
-    const reading = (metric: keyof typeof before): Reading => ({
-      metric: `CPU of the ${metric}`,
-      unit: 'µs/task',
-      value: (after[metric] - before[metric]) / tasks,
-    });
-    return [
-      reading('database'),
-      ...(processes.service.length === 0 ? [] : [reading('service')]),
-      reading('client'),
-    ];
-  };
+const sampleServers = (processes: MeasuredProcesses): Record<string, number> => {
+  const database = treeMicroseconds(processes.database);
+  if (processes.service.length === 0) return { database };
+  if (processes.service.includes(processes.database)) return { 'service and database': database };
+  const service = processes.service.reduce((sum, pid) => sum + treeMicroseconds(pid), 0);
+  return { database, service, 'service and database': service + database };
+};
+
+const startSampling = (sample: () => Record<string, number>, unit: Reading['unit']) => {
+  const before = sample();
+  return (divisor: number): Reading[] =>
+    Object.entries(sample()).map(([part, used]) => ({
+      metric: `CPU of the ${part}`,
+      unit,
+      value: (used - (before[part] ?? 0)) / divisor,
+    }));
+};
+
+/** Starts to measure processor time; returns a function that reads what was used since, for each of so many tasks. */
+export const startProcessorTime = (processes: MeasuredProcesses): ((tasks: number) => Reading[]) =>
+  startSampling(() => ({ ...sampleServers(processes), client: clientMicroseconds() }), 'µs/task');
+
+/** Returns a function that reads the share of a core that the servers have used since this call. */
+export const startProcessorShare = (processes: MeasuredProcesses): (() => Reading[]) => {
+  const startedAtMs = performance.now();
+  const read = startSampling(() => sampleServers(processes), '% of a core');
+  return () => read(((performance.now() - startedAtMs) * 1_000) / 100);
+};
+
+/** Null where the system has no /proc. */
+export const residentMemoryMb = (pid: number): number | null => {
+  try {
+    const kilobytes = /^VmRSS:\s+(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
+    return kilobytes === undefined ? null : Number(kilobytes) / 1024;
+  } catch {
+    return null;
+  }
 };
 
 /** The TCP packets with data that each open connection of a server has received, by client; empty without `ss`. */

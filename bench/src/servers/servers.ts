@@ -1,10 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
+import { fileURLToPath } from 'node:url';
 import { createConnection } from 'mysql2/promise';
 import type { ServerName } from '../sides/catalogue.js';
 import type { Endpoint } from '../sides/side.js';
 import { findPostgresql, type PostgresqlServer, startPostgresql } from './postgresql.js';
+import { findRestate, startRestate } from './restate.js';
 import { findFreePort, startServer } from './server-process.js';
 import path from 'node:path';
 
@@ -56,7 +59,12 @@ const startRedis = async (directory: string, isDurable: boolean) => {
   return startServer([redisProgram, ...options], port);
 };
 
-/** The servers of the benchmark. Each run gets an empty database, or an empty Redis, of its own. */
+const fastifyProgram = fileURLToPath(new URL('bare-fastify.js', import.meta.url));
+
+const fastifyVersion = (): string =>
+  (createRequire(import.meta.url)('fastify/package.json') as { version: string }).version;
+
+/** The servers of the benchmark. Each run gets an empty database, or an empty server, of its own. */
 export class BenchServers {
   private readonly directory = mkdtempSync(path.join(tmpdir(), 'spool-bench-'));
   private allocationCount = 0;
@@ -77,13 +85,16 @@ export class BenchServers {
     for (const server of sqlServers) await tune(server);
     const redis = findRedis();
     if (redis !== null) versions.set('redis', redis).set('redis-fsync', redis);
+    if (needed.has('fastify')) versions.set('fastify', fastifyVersion());
+    const restate = needed.has('restate') ? findRestate() : null;
+    if (restate !== null) versions.set('restate', restate);
     const programs = needed.has('postgresql') ? findPostgresql() : null;
     if (programs !== null) versions.set('postgresql', programs.version);
     const postgresql = programs === null ? null : await startPostgresql(programs.folder);
     return new BenchServers(sqlServers, postgresql, versions);
   }
 
-  /** Creates an empty database or Redis for one run. Throws where the server is not available. */
+  /** Creates an empty database or server for one run. Throws where the server is not available. */
   async allocate(server: ServerName): Promise<{ endpoint: Endpoint; release: () => Promise<void> }> {
     const name = `bench_${++this.allocationCount}`;
     const directory = path.join(this.directory, name);
@@ -115,6 +126,15 @@ export class BenchServers {
         const redis = await startRedis(directory, server === 'redis-fsync');
         const url = `redis://127.0.0.1:${redis.port}`;
         return { url, serverId: redis.processId, drop: () => redis.stop() };
+      }
+      case 'fastify': {
+        const port = await findFreePort();
+        const { processId, stop } = await startServer([process.execPath, fastifyProgram, String(port)], port);
+        return { url: `http://127.0.0.1:${port}`, serverId: processId, drop: stop };
+      }
+      case 'restate': {
+        const { port, adminUrl, processId, stop } = await startRestate(directory);
+        return { url: `http://127.0.0.1:${port}`, adminUrl, serverId: processId, drop: stop };
       }
       case 'postgresql': {
         const { postgresql } = this;

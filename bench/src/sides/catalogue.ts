@@ -3,7 +3,15 @@ import type { Endpoint, OrdinarySide, Side } from './side.js';
 import type { SpoolSide } from './spool-side.js';
 
 /** A server that a side runs on. */
-export type ServerName = 'mariadb' | 'mysql' | 'oceanbase' | 'redis' | 'redis-fsync' | 'postgresql';
+export type ServerName =
+  | 'mariadb'
+  | 'mysql'
+  | 'oceanbase'
+  | 'redis'
+  | 'redis-fsync'
+  | 'postgresql'
+  | 'fastify'
+  | 'restate';
 
 /** A side as results present it. */
 interface SideDescription {
@@ -52,6 +60,15 @@ const descriptions = {
     taskShare: 0.1,
     packageName: 'graphile-worker',
   },
+  // More tasks, so that it warms up and runs for about as long as Spool.
+  fastify: { title: 'bare Fastify', server: 'fastify', isDurable: false, taskShare: 4 },
+  restate: {
+    title: 'Restate',
+    server: 'restate',
+    isDurable: true,
+    taskShare: 1,
+    packageName: '@restatedev/restate-sdk',
+  },
 } satisfies Record<string, SideDescription>;
 
 /** The name of a side. */
@@ -62,6 +79,8 @@ export const sides: Readonly<Record<SideName, SideDescription>> = descriptions;
 
 /** Whether a text is the name of a side. */
 export const isSideName = (text: string): text is SideName => Object.hasOwn(sides, text);
+
+export const isSpool = (name: SideName): boolean => name.startsWith('spool');
 
 /** Opens Spool. */
 export const openSpool = async (name: SideName, endpoint: Endpoint): Promise<SpoolSide> =>
@@ -89,6 +108,9 @@ export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side
       return (await import('./peers/pg-boss-side.js')).PgBossSide.open(endpoint.url);
     case 'graphile-worker':
       return (await import('./peers/graphile-worker-side.js')).GraphileWorkerSide.open(endpoint.url);
+    case 'fastify':
+    case 'restate':
+      throw new Error(`The side ${name} has no workers.`);
   }
 };
 
@@ -98,7 +120,7 @@ export const openOrdinarySide = async (name: SideName, endpoint: Endpoint): Prom
   if (packageName === 'groupmq')
     return new (await import('./peers/groupmq-side.js')).GroupmqSide(endpoint.url, { isBatching: false });
   if (packageName === 'bullmq') return new (await import('./peers/bullmq-side.js')).BullmqSide(endpoint.url);
-  if (name.startsWith('spool')) return openSpool(name, endpoint);
+  if (isSpool(name)) return openSpool(name, endpoint);
   throw new Error(`The side ${name} has no ordinary calls.`);
 };
 

@@ -1,7 +1,5 @@
-import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { BenchTask } from '../task.js';
+import { type PushReceiver, startPushReceiver } from './push-receiver.js';
 import { type Consumer, handleJob, type Load, type Side, untilAborted } from './side.js';
 import { queue, type SpoolSide } from './spool-side.js';
 
@@ -9,22 +7,15 @@ import { queue, type SpoolSide } from './spool-side.js';
 export class PushSide implements Side {
   readonly keepsOrder = true;
   private consumer: Consumer | null = null;
-  private readonly receiver: Server = createServer((request, response) => {
-    const chunks: Buffer[] = [];
-    request.on('data', (chunk: Buffer) => chunks.push(chunk));
-    request.on('end', () => {
-      void this.receive(Buffer.concat(chunks)).then((status) => response.writeHead(status).end());
-    });
-  });
+  private receiver: PushReceiver | null = null;
 
   private constructor(private readonly spool: SpoolSide) {}
 
   static async open(spool: SpoolSide, concurrency: number): Promise<PushSide> {
     const side = new PushSide(spool);
-    await once(side.receiver.listen(0, '127.0.0.1'), 'listening');
-    const { port } = side.receiver.address() as AddressInfo;
+    side.receiver = await startPushReceiver((payload) => side.receive(payload));
     await spool.client.queues.pause(queue);
-    await spool.client.queues.patch(queue, { push: { url: `http://127.0.0.1:${port}/tasks`, concurrency } });
+    await spool.client.queues.patch(queue, { push: { url: side.receiver.url, concurrency } });
     return side;
   }
 
@@ -44,15 +35,11 @@ export class PushSide implements Side {
   }
 
   async close(): Promise<void> {
-    this.receiver.close();
-    this.receiver.closeAllConnections();
-    await once(this.receiver, 'close');
+    await this.receiver?.close();
   }
 
-  private async receive(body: Buffer): Promise<number> {
+  private async receive(payload: unknown): Promise<void> {
     if (this.consumer === null) throw new Error('A paused queue pushed a task.');
-    const task: unknown = JSON.parse(body.toString());
-    await handleJob(Reflect.get(Object(task), 'payload'), this.consumer);
-    return 204;
+    await handleJob(payload, this.consumer);
   }
 }

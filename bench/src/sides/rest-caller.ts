@@ -1,36 +1,49 @@
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
-import { Agent, type IncomingMessage, request } from 'node:http';
-import { text } from 'node:stream/consumers';
 import type { BenchTask } from '../task.js';
+import { JsonPoster } from './json-poster.js';
 import { queue, taskInput } from './spool-side.js';
 
-/** Enqueues as a program in another language does: one request per task, on connections that stay open. */
+export interface LeasedTask {
+  readonly id: string;
+  readonly leaseToken: string;
+  readonly payload: unknown;
+}
+
+/** Calls Spool as a program in another language does: one request per task. */
 export class RestCaller {
-  private readonly agent = new Agent({ keepAlive: true });
+  private readonly poster: JsonPoster;
 
-  constructor(private readonly api: { readonly url: string; readonly apiKey: string }) {}
-
-  add(task: BenchTask): Promise<void> {
-    return this.post(task, {});
+  constructor({ url, apiKey }: { readonly url: string; readonly apiKey: string }) {
+    this.poster = new JsonPoster(`${url}/v1/queues`, { authorization: `Bearer ${apiKey}` });
   }
 
-  addRepeatably(task: BenchTask): Promise<void> {
-    return this.post(task, { 'idempotency-key': randomUUID() });
+  async add(task: BenchTask): Promise<void> {
+    await this.poster.post(`/${queue}/tasks`, taskInput(task), 201);
+  }
+
+  async addRepeatably(task: BenchTask): Promise<void> {
+    await this.poster.post(`/${queue}/tasks`, taskInput(task), 201, { 'idempotency-key': randomUUID() });
+  }
+
+  /** Completes the task that is done, and dequeues the next one if there is any. */
+  async exchange(
+    queueName: string,
+    dequeue: { readonly workerId: string; readonly waitMs: number },
+    done?: LeasedTask,
+  ): Promise<LeasedTask | undefined> {
+    const complete = done === undefined ? [] : [{ id: done.id, leaseToken: done.leaseToken }];
+    const text = await this.poster.post(
+      `/${queueName}/exchange`,
+      { complete, dequeue: { ...dequeue, max: 1 } },
+      200,
+    );
+    const response = JSON.parse(text) as { complete: { status: string }[]; tasks: LeasedTask[] };
+    if (response.complete.some(({ status }) => status === 'error'))
+      throw new Error(`A completion was refused: ${text}`);
+    return response.tasks[0];
   }
 
   close(): void {
-    this.agent.destroy();
-  }
-
-  private async post(task: BenchTask, headers: Readonly<Record<string, string>>): Promise<void> {
-    const sent = request(`${this.api.url}/v1/queues/${queue}/tasks`, {
-      method: 'POST',
-      agent: this.agent,
-      headers: { authorization: `Bearer ${this.api.apiKey}`, 'content-type': 'application/json', ...headers },
-    }).end(JSON.stringify(taskInput(task)));
-    const [response] = (await once(sent, 'response')) as [IncomingMessage];
-    const body = await text(response);
-    if (response.statusCode !== 201) throw new Error(`An enqueue got ${response.statusCode}: ${body}`);
+    this.poster.close();
   }
 }

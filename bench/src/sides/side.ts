@@ -19,17 +19,30 @@ export interface Consumer {
   readonly end: (task: BenchTask, outcome: Outcome) => void;
 }
 
-/** A task queue under test, driven through its own best interface. */
-export interface Side {
-  /** Whether members of a thread run in the order in which `enqueue` received them. */
-  readonly keepsOrder: boolean;
+/** Anything that a workload runs on. */
+export interface OpenSide {
   /** The processes of the service, where the side has one beside the client. */
   readonly serviceIds?: readonly number[];
+  close(): Promise<void>;
+}
+
+export type PushHandler = (payload: unknown) => Promise<void>;
+
+/** A server that takes a task in a plain request, and calls a handler over HTTP. */
+export interface PushingSide extends OpenSide {
+  /** Serves the handler in this process, and has the server call it. */
+  pushTo(handle: PushHandler): Promise<void>;
+  add(task: BenchTask): Promise<void>;
+}
+
+/** A task queue under test, driven through its own best interface. */
+export interface Side extends OpenSide {
+  /** Whether members of a thread run in the order in which `enqueue` received them. */
+  readonly keepsOrder: boolean;
   /** Enqueues tasks, members of a thread in order; resolves when all are as durable as this side makes them. */
   enqueue(tasks: readonly BenchTask[], load: Load): Promise<void>;
   /** Works tasks off until the consumer has finished; resolves when the last outcomes are reported. */
   drain(consumer: Consumer): Promise<void>;
-  close(): Promise<void>;
 }
 
 /** A side that can also be called as its README shows it, with one task per call. */
@@ -115,10 +128,28 @@ export const callOneByOne = async (
   );
 };
 
-/** The empty database or Redis of one run, and a folder for its files. */
+/** Makes one call per item. Whichever caller is free takes the next item. */
+export const callInAnyOrder = async <Item>(
+  items: readonly Item[],
+  callers: number,
+  call: (item: Item) => Promise<unknown>,
+): Promise<void> => {
+  const remaining = items.values();
+  await Promise.all(
+    Array.from({ length: callers }, async () => {
+      for (const item of remaining) await call(item);
+    }),
+  );
+};
+
+/** The empty database or server of one run, and a folder for its files. */
 export interface Endpoint {
   readonly url: string;
   readonly directory: string;
   /** The process of the server; its descendants belong to it. */
   readonly serverId: number;
+  /** Restate's admin API. */
+  readonly adminUrl?: string;
+  /** The checkout whose service and client run; by default, this one. */
+  readonly checkout?: string | undefined;
 }

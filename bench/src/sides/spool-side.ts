@@ -2,9 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { NonRetryableError, SpoolClient, Worker, type WorkerTask } from '@spool/client';
+import type { SpoolClient, Worker, WorkerTask } from '@spool/client';
+import { apiProgramOf, type ClientLibrary, loadClient } from '../checkouts.js';
 import { findFreePort } from '../servers/server-process.js';
+import { residentMemoryMb } from '../task-costs.js';
 import { type BenchTask, type Outcome, readTask } from '../task.js';
 import {
   type Consumer,
@@ -36,26 +37,32 @@ export class SpoolSide implements OrdinarySide {
     readonly endpoint: Endpoint,
     readonly api: ApiProcess,
     readonly client: SpoolClient,
+    readonly library: ClientLibrary,
   ) {
     this.replicas = [api];
     this.balanced = [client];
-    this.ordinary = new SpoolClient({ url: api.url, apiKey: api.apiKey });
-    this.repeating = new SpoolClient({ url: api.url, apiKey: api.apiKey, retry: { idempotencyKeys: true } });
+    this.ordinary = new library.SpoolClient({ url: api.url, apiKey: api.apiKey });
+    this.repeating = new library.SpoolClient({
+      url: api.url,
+      apiKey: api.apiKey,
+      retry: { idempotencyKeys: true },
+    });
   }
 
   /** Starts the API on an empty database and creates the queue with the default configuration, but for `lookahead`. */
   static async open(endpoint: Endpoint, lookahead: number): Promise<SpoolSide> {
     const api = await ApiProcess.start(endpoint);
-    const client = unmergedClientOf(api);
+    const library = await loadClient(endpoint.checkout);
+    const client = unmergedClientOf(library, api);
     await client.queues.put(queue, { lookahead, backoff: { type: 'fixed', initialMs: retryAfterMs } });
-    return new SpoolSide(endpoint, api, client);
+    return new SpoolSide(endpoint, api, client, library);
   }
 
   /** Starts another replica on the same database; returns a client of it. */
   async openReplica(): Promise<SpoolClient> {
     const replica = await ApiProcess.start(this.endpoint);
     this.replicas.push(replica);
-    return unmergedClientOf(replica);
+    return unmergedClientOf(this.library, replica);
   }
 
   /** Starts another replica, which shares the producers and workers from now on. */
@@ -91,7 +98,7 @@ export class SpoolSide implements OrdinarySide {
   async drain(consumer: Consumer): Promise<void> {
     const errors: unknown[] = [];
     const workers = Array.from({ length: consumer.load.inFlight }, () =>
-      startWorker(this.nextClient(), consumer, errors),
+      startWorker(this.library, this.nextClient(), consumer, errors),
     );
     await untilAborted(consumer.finished);
     await Promise.all(workers.map((worker) => worker.stop()));
@@ -132,8 +139,8 @@ export class SpoolSide implements OrdinarySide {
 }
 
 /** A load says how many requests are in flight, so the client must not merge them. */
-const unmergedClientOf = ({ url, apiKey }: ApiProcess): SpoolClient =>
-  new SpoolClient({ url, apiKey, mergeEnqueues: false });
+const unmergedClientOf = (library: ClientLibrary, { url, apiKey }: ApiProcess): SpoolClient =>
+  new library.SpoolClient({ url, apiKey, mergeEnqueues: false });
 
 /** The body of an enqueue. */
 export const taskInput = (task: BenchTask) => ({
@@ -143,17 +150,27 @@ export const taskInput = (task: BenchTask) => ({
 });
 
 /** Starts one worker; a task begins when the worker receives it, even if it waits for a free handler. */
-const startWorker = (client: SpoolClient, consumer: Consumer, errors: unknown[]): Worker => {
+const startWorker = (
+  library: ClientLibrary,
+  client: SpoolClient,
+  consumer: Consumer,
+  errors: unknown[],
+): Worker => {
   const outcomes = new Map<string, Outcome>();
   const handle = async ({ id, payload }: WorkerTask): Promise<void> => {
     await nextTurn();
     const outcome = outcomes.get(id) ?? 'completed';
     outcomes.delete(id);
     consumer.end(readTask(payload), outcome);
-    if (outcome === 'dead') throw new NonRetryableError('The benchmark fails this task for good.');
+    if (outcome === 'dead') throw new library.NonRetryableError('The benchmark fails this task for good.');
     if (outcome === 'retry') throw new Error('The benchmark fails this attempt.');
   };
-  const worker = new Worker({ client, queue, handlers: handle, concurrency: consumer.load.batchSize });
+  const worker = new library.Worker({
+    client,
+    queue,
+    handlers: handle,
+    concurrency: consumer.load.batchSize,
+  });
   worker.on('taken', ({ tasks }) => {
     for (const { id, payload } of tasks) outcomes.set(id, consumer.begin(readTask(payload)));
   });
@@ -167,7 +184,6 @@ const startWorker = (client: SpoolClient, consumer: Consumer, errors: unknown[])
 };
 
 const repository = new URL('../../../', import.meta.url);
-const apiProgram = fileURLToPath(new URL('apps/api/dist/main.js', repository));
 const endWithParent = new URL('tools/launcher/end-with-parent.mjs', repository).href;
 const readyText = 'Spool is ready at ';
 
@@ -180,20 +196,24 @@ class ApiProcess {
   ) {}
 
   /** Starts the API as `npm start` does and waits until it serves. */
-  static async start({ url, directory }: Endpoint): Promise<ApiProcess> {
+  static async start({ url, directory, checkout }: Endpoint): Promise<ApiProcess> {
     const port = await findFreePort();
-    const child = spawn(process.execPath, ['--enable-source-maps', '--import', endWithParent, apiProgram], {
-      env: {
-        PATH: process.env['PATH'],
-        NODE_ENV: 'production',
-        DATABASE_URL: url,
-        SPOOL_DATA_DIR: directory,
-        SPOOL_LOG_LEVEL: 'error',
-        SPOOL_PUSH_ALLOW: '127.0.0.1',
-        PORT: String(port),
+    const child = spawn(
+      process.execPath,
+      ['--enable-source-maps', '--import', endWithParent, apiProgramOf(checkout)],
+      {
+        env: {
+          PATH: process.env['PATH'],
+          NODE_ENV: 'production',
+          DATABASE_URL: url,
+          SPOOL_DATA_DIR: directory,
+          SPOOL_LOG_LEVEL: 'error',
+          SPOOL_PUSH_ALLOW: '127.0.0.1',
+          PORT: String(port),
+        },
+        stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       },
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    });
+    );
     await untilReady(child);
     return new ApiProcess(child, `http://127.0.0.1:${port}`, readApiKey(directory));
   }
@@ -203,15 +223,8 @@ class ApiProcess {
     return this.child.pid;
   }
 
-  /** The resident memory of the process in megabytes; null where the system has no /proc. */
   memoryMb(): number | null {
-    try {
-      const status = readFileSync(`/proc/${this.child.pid}/status`, 'utf8');
-      const kilobytes = /^VmRSS:\s+(\d+) kB/m.exec(status)?.[1];
-      return kilobytes === undefined ? null : Number(kilobytes) / 1024;
-    } catch {
-      return null;
-    }
+    return residentMemoryMb(this.processId);
   }
 
   async stop(): Promise<void> {

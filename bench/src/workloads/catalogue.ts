@@ -1,12 +1,15 @@
 import type { Section } from '../sections.js';
 import { openOrdinarySide, openSide, openSpool, type SideName } from '../sides/catalogue.js';
-import type { Endpoint, Side } from '../sides/side.js';
+import { openPushingSide, openRestSide } from '../sides/http-sides.js';
+import type { Endpoint, OpenSide } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
+import { delayedQueues, emptyQueues, limitedQueues } from './at-rest.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
 import { threadMemory } from './memory.js';
 import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
+import { plainRequests, postToHandler } from './plain-http.js';
 import { snapshotInOneThread, snapshotInThreads, snapshotWithoutThreads } from './snapshot.js';
 import {
   failures,
@@ -22,7 +25,7 @@ import {
 import type { Workload, WorkloadRun } from './workload.js';
 
 /** A workload with a `run` that opens its side and closes it afterwards. */
-const runnable = <Needed extends Side>(
+const runnable = <Needed extends OpenSide>(
   workload: Workload<Needed>,
   open: (name: SideName, endpoint: Endpoint) => Promise<Needed>,
   section: Section = 'Latency, backlogs, failures and push',
@@ -68,6 +71,11 @@ export const workloads = {
   W18: onSpool(snapshotWithoutThreads, 'Under an open snapshot'),
   W19: onSpool(snapshotInOneThread, 'Under an open snapshot'),
   W20: onSpool(largeJoin, 'Batches and a single thread'),
+  W21: runnable(plainRequests, openRestSide, 'Plain HTTP'),
+  W22: runnable(postToHandler, openPushingSide, 'Plain HTTP'),
+  W23: onSpool(emptyQueues, 'At rest'),
+  W24: onSpool(delayedQueues, 'At rest'),
+  W25: onSpool(limitedQueues, 'At rest'),
 };
 
 /** The name of a workload. */

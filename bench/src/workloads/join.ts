@@ -1,4 +1,4 @@
-import { Worker, type WorkerTask } from '@spool/client';
+import type { Worker, WorkerTask } from '@spool/client';
 import { ratioReading, type Reading, sized, tasksText } from '../readings.js';
 import { untilAborted } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
@@ -61,7 +61,7 @@ class PagedRun {
       item: (task: WorkerTask) => this.runItem(task),
       final: (task: WorkerTask) => this.checkEnd(task),
     };
-    const worker = new Worker({
+    const worker = new this.side.library.Worker({
       client: this.side.client,
       queue,
       handlers,

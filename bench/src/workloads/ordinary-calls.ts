@@ -1,47 +1,15 @@
 import { Ledger } from '../ledger.js';
-import { ratioReading, type Reading, sized, tasksText } from '../readings.js';
+import { ratioReading, sized, tasksText } from '../readings.js';
 import { RestCaller } from '../sides/rest-caller.js';
-import { callOneByOne, type Endpoint, type OrdinarySide, type Side } from '../sides/side.js';
+import type { OrdinarySide } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
-import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
+import { Parts } from './parts.js';
 import { batches, Drain, rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from './workload.js';
 
 const callers = 64;
 const threadCount = 1_000;
 const oneWorker = { batchSize: 64, inFlight: 1 };
-
-/** Measures the parts of a run one after the other, each with its own costs. */
-class Parts {
-  constructor(
-    private readonly side: Side,
-    private readonly endpoint: Endpoint,
-  ) {}
-
-  /** `work` resolves with its rate. */
-  async measure(metric: string, count: number, work: () => Promise<number>) {
-    const traffic = await startDatabaseTraffic(this.endpoint.url);
-    const service = this.side.serviceIds ?? [];
-    const processorTime = startProcessorTime({ database: this.endpoint.serverId, service });
-    const rate: Reading = { metric, unit: 'tasks/s', value: await work() };
-    const costs = [...processorTime(count), ...(await traffic(count))];
-    const named = costs.map((cost) => ({ ...cost, metric: `${metric}: ${cost.metric}` }));
-    return { rate, readings: sized(tasksText(count), [rate, ...named]) };
-  }
-
-  enqueue(
-    metric: string,
-    tasks: readonly BenchTask[],
-    callerCount: number,
-    call: (task: BenchTask) => Promise<void>,
-  ) {
-    return this.measure(metric, tasks.length, async () => {
-      const startedAtMs = performance.now();
-      await callOneByOne(tasks, callerCount, call);
-      return rateOf(tasks.length, performance.now() - startedAtMs);
-    });
-  }
-}
 
 const measureCalls = async (
   side: OrdinarySide,

@@ -1,6 +1,6 @@
 import { Ledger } from '../ledger.js';
 import type { SizedReading } from '../readings.js';
-import type { Consumer, Endpoint, Load, Side } from '../sides/side.js';
+import type { Consumer, Endpoint, Load, OpenSide, Side } from '../sides/side.js';
 import type { BenchTask, Outcome, TaskGenerator } from '../task.js';
 
 /** The result of one run of a workload on one side. */
@@ -14,7 +14,7 @@ export interface WorkloadRun {
  * Work for a side, measured and checked; `size` is a factor on the numbers of tasks and on durations, `endpoint` the
  * side's database.
  */
-export interface Workload<Needed extends Side = Side> {
+export interface Workload<Needed extends OpenSide = Side> {
   /** In words and without a size, which each reading states. */
   readonly title: string;
   /** The meaning of the figures, in a sentence. */
@@ -71,7 +71,7 @@ export interface DrainOptions {
 }
 
 /** A drain without progress for this long ends; its missing tasks show in the ledger. */
-const stallTimeoutMs = 30_000;
+export const stallTimeoutMs = 30_000;
 
 /** Has a side work tasks off until the target is reached or `stop` is called. */
 export class Drain {

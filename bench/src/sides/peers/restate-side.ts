@@ -1,0 +1,65 @@
+import { once } from 'node:events';
+import { createServer, type Http2Session } from 'node:http2';
+import type { AddressInfo } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
+import { createEndpointHandler, object, type ObjectContext } from '@restatedev/restate-sdk';
+import type { BenchTask } from '../../task.js';
+import { JsonPoster } from '../json-poster.js';
+import type { Endpoint, PushHandler, PushingSide } from '../side.js';
+
+const startTimeoutMs = 30_000;
+
+/** Restate accepts connections before all of its parts serve. */
+const untilAccepted = async (call: () => Promise<unknown>): Promise<unknown> => {
+  const deadlineMs = performance.now() + startTimeoutMs;
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (performance.now() > deadlineMs) throw error;
+      await pause(100);
+    }
+  }
+};
+
+/** A thread is the key of a virtual object, whose handler runs for one task at a time. */
+export class RestateSide implements PushingSide {
+  readonly serviceIds: readonly number[];
+  private readonly ingress: JsonPoster;
+  private readonly admin: JsonPoster;
+  private readonly sessions: Http2Session[] = [];
+  private readonly receiver = createServer().on('session', (session) => this.sessions.push(session));
+
+  constructor({ url, adminUrl, serverId }: Endpoint) {
+    if (adminUrl === undefined) throw new Error('Restate needs the URL of its admin API.');
+    this.serviceIds = [serverId];
+    this.ingress = new JsonPoster(url);
+    this.admin = new JsonPoster(adminUrl);
+  }
+
+  async pushTo(handle: PushHandler): Promise<void> {
+    const handlers = {
+      run: (_context: ObjectContext, payload: unknown) => handle(payload),
+      ping: (_context: ObjectContext, _payload: unknown) => Promise.resolve(),
+    };
+    const services = [object({ name: 'bench', handlers })];
+    // By default the SDK prints lines for every task, which Spool's receiver does not pay for.
+    this.receiver.on('request', createEndpointHandler({ services, logger: () => {} }));
+    await once(this.receiver.listen(0, '127.0.0.1'), 'listening');
+    const uri = `http://127.0.0.1:${(this.receiver.address() as AddressInfo).port}`;
+    await untilAccepted(() => this.admin.post('/deployments', { uri }, 201));
+    await untilAccepted(() => this.ingress.post('/bench/start/ping', {}, 200));
+  }
+
+  async add(task: BenchTask): Promise<void> {
+    await this.ingress.post(`/bench/${task.threadId ?? task.number}/run/send`, task, 202);
+  }
+
+  async close(): Promise<void> {
+    this.ingress.close();
+    this.admin.close();
+    this.receiver.close();
+    for (const session of this.sessions) session.destroy();
+    await once(this.receiver, 'close');
+  }
+}

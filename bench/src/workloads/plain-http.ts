@@ -1,0 +1,133 @@
+import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
+import { Ledger } from '../ledger.js';
+import { median, sized, type SizedReading, tasksText } from '../readings.js';
+import type { RestSide } from '../sides/http-sides.js';
+import { callOneByOne, callInAnyOrder, type OpenSide, type PushingSide } from '../sides/side.js';
+import { queue } from '../sides/spool-side.js';
+import { residentMemoryMb } from '../task-costs.js';
+import { type BenchTask, readTask, TaskGenerator } from '../task.js';
+import { Arrivals } from './arrivals.js';
+import { memoryReading } from './latency.js';
+import { Parts } from './parts.js';
+import { rateOf, scaled, type Workload, type WorkloadRun } from './workload.js';
+
+const callers = 64;
+const threadCount = 1_000;
+/** Lets a side finish the task before, so that the next one is alone. */
+const lonePauseMs = 10;
+
+const elapsedMsOf = async (work: () => Promise<unknown>): Promise<number> => {
+  const startedAtMs = performance.now();
+  await work();
+  return performance.now() - startedAtMs;
+};
+
+const measureAlone = async (
+  metric: string,
+  tasks: readonly BenchTask[],
+  time: (task: BenchTask) => Promise<number>,
+): Promise<SizedReading> => {
+  const timesMs: number[] = [];
+  for (const task of tasks) {
+    await pause(lonePauseMs);
+    timesMs.push(await time(task));
+  }
+  return { metric, unit: 'ms', value: median(timesMs), size: tasksText(tasks.length) };
+};
+
+/** Warms the side up with the same work at half the size, measures it, and reads its memory. */
+const measureWarm = async (
+  side: OpenSide,
+  size: number,
+  measure: (size: number) => Promise<WorkloadRun>,
+): Promise<WorkloadRun> => {
+  const warm = await measure(size / 2);
+  const { readings, violations } = await measure(size);
+  const memory = (side.serviceIds ?? []).flatMap((id) =>
+    memoryReading('memory of the service', residentMemoryMb(id)),
+  );
+  return {
+    readings: [...readings, ...sized('at the end', memory)],
+    violations: [...new Set([...warm.violations, ...violations])],
+  };
+};
+
+/** A worker ends when it gets no task: whoever holds a task of a thread comes back for the next one. */
+const exchangeAll = ({ rest }: RestSide, ledger: Ledger): Promise<unknown> =>
+  Promise.all(
+    Array.from({ length: callers }, async (_, index) => {
+      const dequeue = { workerId: `worker-${index}`, waitMs: 0 };
+      let held = await rest.exchange(queue, dequeue);
+      while (held !== undefined) {
+        const task = readTask(held.payload);
+        ledger.begin(task);
+        await nextTurn();
+        ledger.end(task, 'completed');
+        held = await rest.exchange(queue, dequeue, held);
+      }
+    }),
+  );
+
+/** W21. */
+export const plainRequests: Workload<RestSide> = {
+  title: 'One request per task, 1,000 threads',
+  purpose:
+    'The cost of a plain request. Fastify has no tasks to exchange, so that row repeats its rate of enqueues.',
+  run(side, fullSize, endpoint) {
+    const generator = new TaskGenerator();
+    const parts = new Parts(side, endpoint);
+    const add = (task: BenchTask) => side.rest.add(task);
+    return measureWarm(side, fullSize, async (size) => {
+      const many = generator.spread(scaled(20_000, size), threadCount);
+      const enqueued = await parts.enqueue(`enqueued by ${callers} callers`, many, callers, add);
+      const few = generator.spread(scaled(250, size, 5), threadCount, 'lone');
+      const lone = await measureAlone('a lone enqueue, median', few, (task) => elapsedMsOf(() => add(task)));
+      const metric = `exchanged by ${callers} workers`;
+      if (!side.storesTasks) {
+        const repeated = sized(tasksText(many.length), [{ ...enqueued.rate, metric }]);
+        return { readings: [...enqueued.readings, ...repeated, lone], violations: [] };
+      }
+      const count = many.length + few.length;
+      const ledger = new Ledger({ isOrdered: true });
+      const exchanged = await parts.measure(metric, count, async () =>
+        rateOf(count, await elapsedMsOf(() => exchangeAll(side, ledger))),
+      );
+      return {
+        readings: [...enqueued.readings, ...exchanged.readings, lone],
+        violations: ledger.violations(count),
+      };
+    });
+  },
+};
+
+/** W22. */
+export const postToHandler: Workload<PushingSide> = {
+  title: 'From a POST to a pushed handler',
+  purpose:
+    'The whole way of a task, with enqueues and pushes at once. Restate has its database inside its service.',
+  async run(side, fullSize, endpoint) {
+    const generator = new TaskGenerator();
+    const parts = new Parts(side, endpoint);
+    const arrivals = new Arrivals();
+    const add = (task: BenchTask) => side.add(task);
+    const deliver = (metric: string, tasks: readonly BenchTask[], send: typeof callOneByOne) =>
+      parts.measure(metric, tasks.length, async () =>
+        rateOf(tasks.length, await arrivals.time(tasks.length, () => send(tasks, callers, add))),
+      );
+    await side.pushTo(arrivals.handle);
+    return measureWarm(side, fullSize, async (size) => {
+      const many = generator.spread(scaled(15_000, size), threadCount);
+      const spread = await deliver('in 1,000 threads', many, callOneByOne);
+      // Concurrent callers give a thread no defined order, so its tasks share one position.
+      const hot = generator
+        .spread(scaled(1_250, size, 10), 1, 'hot')
+        .map((task) => ({ ...task, sequence: 0 }));
+      const single = await deliver('in a single thread', hot, callInAnyOrder);
+      const few = generator.spread(scaled(250, size, 5), threadCount, 'lone');
+      const lone = await measureAlone('a lone task, median', few, (task) =>
+        arrivals.time(1, () => add(task)),
+      );
+      return { readings: [...spread.readings, ...single.readings, lone], violations: arrivals.violations() };
+    });
+  },
+};
