@@ -73,6 +73,8 @@ const columns = operationRows.select('o');
 const selectByAttention = `
   SELECT ${columns} FROM operations o FORCE INDEX (operations_by_attention)
   WHERE o.attention = ? AND o.id > ? ORDER BY o.id LIMIT ?`;
+const selectAnyByAttention =
+  'SELECT 1 FROM operations FORCE INDEX (operations_by_attention) WHERE attention = ? AND id > ? LIMIT 1';
 const insertOne =
   'INSERT INTO operations (action, state, attention, filter, parameters, reason, created_by, rate_per_second, canary, is_past_canary, ' +
   "total, done, failed, undone, paced_until_us, created_at) VALUES (?, 'running', ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, 0, ?, ?)";
@@ -133,6 +135,8 @@ export const findOperations = async (
   sql: Sql,
   which: { readonly attention: number; readonly afterId: string; readonly limit: number },
 ): Promise<OperationRecord[]> => {
+  // Mostly there is none, and an empty result still describes each of its columns.
+  if ((await sql.rows(selectAnyByAttention, [which.attention, which.afterId])).length === 0) return [];
   const parameters = [which.attention, which.afterId, which.limit];
   return (await sql.rows<Record<string, unknown>>(selectByAttention, parameters)).map(operationRows.entityOf);
 };

@@ -14,10 +14,10 @@ export interface ReadyEnd {
 }
 
 const soon = 'NOW(3) + INTERVAL 1 MINUTE';
-const insertIntoReady = (count: number): string => `
+const insertIntoReady = (count: number, readyAt: string): string => `
   INSERT INTO tasks (id, queue_id, lane, ready_priority, ready_at, attempt, max_attempts, scheduled_at, enqueued_at,
     payload, payload_bytes)
-  VALUES ${Array<string>(count).fill(`(?, ?, ?, ?, ${soon}, 0, 0, NOW(3), NOW(3), '', 0)`).join(', ')}`;
+  VALUES ${Array<string>(count).fill(`(?, ?, ?, ?, ${readyAt}, 0, 0, NOW(3), NOW(3), '', 0)`).join(', ')}`;
 const insertIntoLeases = `
   INSERT INTO leases (slot, token, task_id, queue_id, worker_id, started_at, expires_at)
   VALUES (?, ?, 0, 0, '', NOW(3), NOW(3) + INTERVAL 1 SECOND)`;
@@ -43,7 +43,18 @@ export const withReadyStoppers = <Result>(
 ): Promise<Result> => {
   const firstId = unusedId();
   const values = ends.flatMap(({ lane, priority }, place) => [firstId + place, queueId, lane, priority]);
-  return stopped(sql, [insertIntoReady(ends.length), values], read);
+  return stopped(sql, [insertIntoReady(ends.length, soon), values], read);
+};
+
+/** Reads the ready index with a stopper before the first entry of each of these queues, in a transaction. */
+export const withStoppersBefore = <Result>(
+  sql: Sql,
+  queueIds: readonly number[],
+  read: () => Promise<Result>,
+): Promise<Result> => {
+  const firstId = unusedId();
+  const values = queueIds.flatMap((queueId, place) => [firstId + place, queueId, '', 0]);
+  return stopped(sql, [insertIntoReady(queueIds.length, 'NULL'), values], read);
 };
 
 /** Reads the leases that have lapsed with a stopper behind them, in a transaction. */

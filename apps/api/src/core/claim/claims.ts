@@ -18,6 +18,11 @@ export class Claims {
     return this.transactions.bookmarks;
   }
 
+  /** Records the call of a worker that begins to wait without a claim. */
+  noteCall(queueId: number, request: ClaimRequest): void {
+    this.workers.note(queueId, [request]);
+  }
+
   async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
     try {
       return await this.claimOnce(queueName, requests);

@@ -289,3 +289,27 @@ describe('A long-poll queue that closes', () => {
     expect([late.response, queue.isEmpty]).toEqual([[], true]);
   });
 });
+
+describe('After a wait has ended in an idle queue, the next caller', () => {
+  it.each([
+    { does: 'waits without a claim', newClaims: 0 },
+    { does: 'claims if it does not wait', waitMs: 0 },
+    { does: 'claims if its wait is short', waitMs: 999 },
+    { does: 'claims if it comes late', afterMs: 250 },
+    { does: 'claims after a notice, even if an older search ends later', isNotified: true },
+  ])('$does', async ({ waitMs = 1_000, afterMs = 249, isNotified = false, newClaims = 1 }) => {
+    jest.useFakeTimers({ doNotFake: ['setImmediate'] });
+    try {
+      const { queue, claims, claimAt, add } = setUp();
+      add('worker', { waitMs: 1_000 });
+      await claimAt(0).give([]);
+      jest.advanceTimersByTime(1_000 + afterMs);
+      if (isNotified) queue.poll();
+      queue.isIdle = true;
+      add('worker', { waitMs });
+      expect(claims).toHaveLength(1 + newClaims);
+    } finally {
+      jest.useRealTimers();
+    }
+  });
+});

@@ -25,7 +25,7 @@ export class Waiter {
   /** The caller waits up to `waitMs` for a task, unless it disconnects. */
   constructor(
     readonly request: ClaimRequest,
-    private readonly waitMs: number,
+    readonly waitMs: number,
     private readonly disconnected: AbortSignal,
   ) {
     this.mayWait = waitMs > 0;
@@ -76,6 +76,10 @@ export class Waiter {
   }
 }
 
+/** A call that follows an ended wait within this time renews that wait. */
+const renewalMs = 250;
+/** A shorter wait could end before a search has looked at its queue. */
+const shortestRenewedWaitMs = 1_000;
 const restFactor = 5;
 const longestRestMs = 5_000;
 
@@ -92,6 +96,9 @@ export class LongPollQueue {
   queueVersion: number | null = null;
   /** The queue's name while it has a limit of tasks in progress: its callers may be waiting for a slot. */
   slotsOf: string | null = null;
+  /** Whether the last search found the queue idle, and nothing has polled it since. */
+  isIdle = false;
+  private renewableUntilMs = 0;
   private readonly waiters = new Set<Waiter>();
   private batch: ReadonlySet<Waiter> = new Set();
   private isServing = false;
@@ -118,7 +125,19 @@ export class LongPollQueue {
 
   /** The number of callers for which a transaction has found nothing. */
   get waitingCount(): number {
-    return [...this.waiters].filter(({ hasFoundNothing }) => hasFoundNothing).length;
+    let count = 0;
+    for (const { hasFoundNothing } of this.waiters) if (hasFoundNothing) count += 1;
+    return count;
+  }
+
+  /** Whether the search has to cover this queue. It asks every queue each time, so an idle one counts nothing. */
+  get isWatched(): boolean {
+    return this.isIdle ? this.waiters.size > 0 || this.awaitsRenewal : this.waitingCount > 0;
+  }
+
+  /** Whether a wait has just ended while the queue was idle. Its caller will probably call again. */
+  get awaitsRenewal(): boolean {
+    return this.isIdle && performance.now() < this.renewableUntilMs;
   }
 
   /** Whether the polling of a limited queue is paused. The pause bounds the load of reads that pass many keys. */
@@ -132,16 +151,23 @@ export class LongPollQueue {
     this.restsUntilMs = nowMs + Math.min(longestRestMs, restFactor * (nowMs - startedAtMs));
   }
 
-  /** Adds a caller. */
-  add(waiter: Waiter): void {
+  /** Adds a caller. One that renews a wait needs no claim, because the search has watched the queue all along. */
+  add(waiter: Waiter): 'renewed' | 'claiming' {
     this.waiters.add(waiter);
     if (this.isClosing) waiter.endWait();
     waiter.onWaitEnd(() => this.respondWithNothing(waiter));
+    if (this.awaitsRenewal && waiter.isWaiting && waiter.waitMs >= shortestRenewedWaitMs) {
+      this.foundNothing(waiter);
+      return 'renewed';
+    }
     this.poll();
+    return 'claiming';
   }
 
   /** Looks for tasks for every caller. */
   poll(): void {
+    this.isIdle = false;
+    this.renewableUntilMs = 0;
     this.mustPoll = true;
     if (!this.isServing) void this.serve();
   }
@@ -158,7 +184,9 @@ export class LongPollQueue {
   /** Responds to a caller that has left, or whose wait has ended after it was served, unless it is being served. */
   private respondWithNothing(waiter: Waiter): void {
     const isDone = waiter.hasFoundNothing || waiter.hasLeft;
-    if (this.waiters.has(waiter) && isDone && !this.batch.has(waiter)) this.remove(waiter).respond([]);
+    if (!this.waiters.has(waiter) || !isDone || this.batch.has(waiter)) return;
+    if (!waiter.hasLeft && !this.isServing) this.renewableUntilMs = performance.now() + renewalMs;
+    this.remove(waiter).respond([]);
   }
 
   private async serve(): Promise<void> {

@@ -1,39 +1,36 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { readWaitsAtBookmarks } from '../../store/bookmarked-reads.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
-import {
-  type Bookmark,
-  type QueueWait,
-  readReadyTypes,
-  readWaits,
-  type ReadyStep,
-  type SeenTypes,
-} from '../../store/ready-index.js';
+import { type QueueWait, readReadyTypes, type ReadyStep, type SeenTypes } from '../../store/ready-index.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import { Notifier } from '../transaction/notifier.js';
 import { includesFor, type TypeFilter } from '../transaction/type-walks.js';
 import type { ClaimRequest } from './claim.js';
 import { Claims } from './claims.js';
+import { IdleQueues } from './idle-queues.js';
 import { findOpening } from './limited-claim.js';
 import { LongPollQueue, type Share, type Waiter } from './long-poll-queue.js';
+import { lookIntoEach } from './queue-waits.js';
 import { TypeSearch } from './type-search.js';
 
 const pollEveryMs = 50;
+/** With fewer long polls, a look into each queue costs no more than finding the idle ones. */
+const surveyFrom = 3;
 const afterFailureMs = 500;
 /** The search for types begins no further step after this time; the next search goes on with the next queue. */
 const typeSearchMs = 25;
 
 /**
  * The callers of dequeue by queue and types. A commit of this replica that makes tasks eligible polls the callers that
- * take their types. Tasks that another replica enqueued, and tasks that fall due, are found by one statement every 50 ms
- * for all queues while a caller waits; where callers wait for types, a walk then finds the types that are ready.
+ * take their types. Tasks that another replica enqueued, and tasks that fall due, are found by a search every 50 ms
+ * while a caller waits. It leaves out idle queues. Where callers wait for types, a walk finds the types that are ready.
  */
 @Injectable()
 export class LongPollQueues implements OnApplicationShutdown {
   private readonly byKey = new Map<string, LongPollQueue>();
   private readonly typeSearch = new TypeSearch();
+  private readonly idleQueues: IdleQueues;
   private typeSearches = 0;
   private timer: NodeJS.Timeout | undefined;
   private isSearching = false;
@@ -46,13 +43,14 @@ export class LongPollQueues implements OnApplicationShutdown {
     private readonly claims: Claims,
     metrics: Metrics,
   ) {
+    this.idleQueues = new IdleQueues(database, claims.bookmarks);
     metrics.gauge(
       { name: 'spool_dequeue_callers', help: 'Callers of dequeue that are waiting or being served.' },
       () => [{ labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) }],
     );
     notifier.onReady((queueId, ready) => {
-      for (const queue of this.queues())
-        if (queue.queueId === queueId && !queue.isEmpty && includesFor(ready, queue.types)) queue.poll();
+      for (const queue of this.byKey.values())
+        if (queue.queueId === queueId && includesFor(ready, queue.types)) queue.poll();
     });
   }
 
@@ -84,11 +82,12 @@ export class LongPollQueues implements OnApplicationShutdown {
       this.byKey.set(key, queue);
       if (this.isClosed) queue.close();
     }
-    queue.add(waiter);
+    if (queue.add(waiter) === 'renewed' && queue.queueId !== null)
+      this.claims.noteCall(queue.queueId, waiter.request);
     try {
       return await waiter.response;
     } finally {
-      if (queue.isEmpty && this.byKey.get(key) === queue) this.byKey.delete(key);
+      if (queue.isEmpty && !queue.awaitsRenewal && this.byKey.get(key) === queue) this.byKey.delete(key);
     }
   }
 
@@ -116,46 +115,47 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.timer = setTimeout(() => void this.search(), delayMs);
   }
 
-  /** Polls the queues with callers that have a ready task, or were changed or deleted since their last claim. */
   private async search(): Promise<void> {
     this.timer = undefined;
-    const waiting = this.queues().filter(({ waitingCount }) => waitingCount > 0);
-    const queueIds = [...new Set(waiting.flatMap(({ queueId }) => queueId ?? []))];
-    if (queueIds.length === 0) return;
+    const watched: LongPollQueue[] = [];
+    for (const [key, queue] of this.byKey)
+      if (queue.isWatched) watched.push(queue);
+      else if (queue.isEmpty) this.byKey.delete(key);
+    if (watched.length === 0) return;
     this.isSearching = true;
-    let nextMs = pollEveryMs;
+    let nextMs = afterFailureMs;
     try {
-      const found = await this.readWaits(queueIds);
-      for (const queue of waiting)
-        if (queue.queueId !== null && found.get(queue.queueId)?.version !== queue.queueVersion) queue.poll();
-      const waits = await this.withinLimits(waiting, found);
-      for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
-      const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
-      for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
-      await this.searchTypes(ready.filter(({ types }) => types !== undefined));
+      nextMs = await this.pollReady(await this.withoutIdle(watched));
     } catch {
-      nextMs = afterFailureMs;
+      // The next caller runs a claim, and so learns of the failure.
+      for (const queue of watched) queue.isIdle = false;
     }
     this.isSearching = false;
     this.searchIn(nextMs);
   }
 
-  private async readWaits(queueIds: readonly number[]): Promise<Map<number, QueueWait>> {
-    const { bookmarks } = this.claims;
-    const marked = new Map<number, Bookmark>();
-    for (const id of queueIds) {
-      const bookmark = bookmarks.of(id);
-      if (bookmark !== undefined) marked.set(id, bookmark);
-    }
-    const others = queueIds.filter((id) => !marked.has(id));
-    const startedAtMs = performance.now();
-    const waits = await this.database.read((sql) => readWaits(sql, others, pollEveryMs));
-    for (const id of others) bookmarks.noteUse(id, (performance.now() - startedAtMs) / others.length);
-    if (marked.size === 0) return waits;
-    const ofMarked = await this.database.readInTransaction((sql) =>
-      readWaitsAtBookmarks(sql, marked, pollEveryMs),
-    );
-    return new Map([...waits, ...ofMarked]);
+  private async withoutIdle(watched: readonly LongPollQueue[]): Promise<LongPollQueue[]> {
+    const idle = watched.length < surveyFrom ? null : await this.idleQueues.find(() => queueIdsOf(watched));
+    for (const queue of watched)
+      queue.isIdle = queue.queueId !== null && idle?.get(queue.queueId) === queue.queueVersion;
+    return watched.filter(({ isIdle }) => !isIdle);
+  }
+
+  /**
+   * Polls the queues that have a ready task, or were changed or deleted since their last claim. Returns the time until
+   * the next search.
+   */
+  private async pollReady(waiting: readonly LongPollQueue[]): Promise<number> {
+    const found = await lookIntoEach(this.database, this.claims.bookmarks, queueIdsOf(waiting), pollEveryMs);
+    for (const queue of waiting)
+      if (queue.queueId !== null && found.get(queue.queueId)?.version !== queue.queueVersion) queue.poll();
+    const waits = await this.withinLimits(waiting, found);
+    let nextMs = pollEveryMs;
+    for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
+    const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
+    for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
+    await this.searchTypes(ready.filter(({ types }) => types !== undefined));
+    return nextMs;
   }
 
   /** The time until each main lane has a task that limits allow. Callers for whom a parked task may be are polled. */
@@ -186,7 +186,7 @@ export class LongPollQueues implements OnApplicationShutdown {
 
   /** Notifies of the types that are ready in the queues of these callers, in turn as far as the time allows. */
   private async searchTypes(waiting: readonly LongPollQueue[]): Promise<void> {
-    const queueIds = [...new Set(waiting.flatMap(({ queueId }) => queueId ?? []))];
+    const queueIds = queueIdsOf(waiting);
     if (queueIds.length === 0) return;
     const now = (): number => performance.now();
     const untilMs = now() + typeSearchMs;
@@ -205,6 +205,10 @@ export class LongPollQueues implements OnApplicationShutdown {
       : this.database.readInTransaction((sql) => readReadyTypes(sql, { ...step, bookmark }));
   }
 }
+
+const queueIdsOf = (queues: readonly LongPollQueue[]): number[] => [
+  ...new Set(queues.map(({ queueId }) => queueId).filter((id) => id !== null)),
+];
 
 const keyOf = (queueName: string, types: TypeFilter | undefined): string =>
   types === undefined ? queueName : `${queueName} ${types.key}`;

@@ -29,6 +29,7 @@ import { pruneOperations } from '../../store/operations.js';
 import { pruneStatistics } from '../../store/queue-stats.js';
 import { pruneRecentAttempts } from '../../store/recent-attempts.js';
 import { listQueuesAfter, type QueueRecord } from '../../store/queues.js';
+import { type EndedBefore, hasAnyEnded } from '../../store/retention.js';
 import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/sign-ins.js';
 import { readClock } from '../../store/sql.js';
 import { deleteTags, type TaggedTask } from '../../store/task-tags.js';
@@ -40,16 +41,13 @@ const queuesPerRun = 100;
 const finishedStates = Object.keys(finishedState) as FinishedState[];
 
 /** The tasks of a queue whose retention has ended. */
-interface Expired {
-  readonly queueId: number;
-  readonly state: FinishedState | 'DEAD';
-  readonly beforeMs: number;
+interface Expired extends EndedBefore {
   readonly isQueueDeleted?: boolean;
 }
 
 /**
  * Deletes finished and dead tasks whose retention has ended, in small transactions. A run looks at the next hundred
- * queues with one packet; after the last queue it looks for tasks of deleted ones, and the next run starts over. The
+ * queues together; after the last queue it looks for tasks of deleted ones, and the next run starts over. The
  * queues take turns, and a long run goes on to further queues at the usual interval.
  */
 @Injectable()
@@ -84,8 +82,9 @@ export class PruneFinished implements Job {
       if (queues.some(({ configuration }) => configuration.push !== null)) this.notifier.notifyPush();
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
+      const ofQueues = queues.flatMap((queue) => dueOf(queue, nowMs));
       const all = [
-        ...queues.flatMap((queue) => dueOf(queue, nowMs)),
+        ...((await hasAnyEnded(sql, ofQueues)) ? ofQueues : []),
         ...orphans.flatMap((id) => allOf(id, nowMs)),
       ];
       return {
@@ -174,7 +173,8 @@ const allMarkersEveryMs = 600_000;
 @Injectable()
 export class PruneHousekeeping implements Job {
   readonly name = 'prune-housekeeping';
-  readonly intervalMs = 5_000;
+  /** Must stay well below the 20 seconds that `pruneJustOldMarkers` covers. */
+  readonly intervalMs = 10_000;
   private allMarkersAtMs = 0;
 
   constructor(

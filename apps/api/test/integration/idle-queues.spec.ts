@@ -1,0 +1,152 @@
+import { describe, expect, it, jest } from '@jest/globals';
+import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { hourMs, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { IdleQueues } from '../../src/core/claim/idle-queues.js';
+import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
+import { Bookmarks, QueueBookmark } from '../../src/core/transaction/bookmarks.js';
+import { TypeFilter } from '../../src/core/transaction/type-walks.js';
+import { PruneFinished } from '../../src/features/retention/prune.job.js';
+import { WorkersSeen } from '../../src/store/workers.js';
+
+const { spool, here, elsewhere } = setUpReplicas();
+const delayed = { delayMs: hourMs };
+const waitMs = 20_000;
+
+const makeQueues = (count: number) => Promise.all(Array.from({ length: count }, () => here.makeQueue()));
+const idOf = async (queue: string): Promise<number> =>
+  (await readRows<{ id: number }>(spool, 'SELECT id FROM queues WHERE name = ?', [queue]))[0]?.id ?? 0;
+const untilIdle = (queue: string, types?: string[]) =>
+  until(
+    'an idle queue',
+    () =>
+      spool.application.app.get(LongPollQueues).find(queue, types && new TypeFilter(types))?.isIdle === true,
+  );
+
+/** Returns a function that lists the queues which are not idle. Its clock stands still, so only a change ends a survey. */
+const watch = async (queues: readonly string[], bookmarks = new Bookmarks()) => {
+  const ids = await Promise.all(queues.map(idOf));
+  const idleQueues = new IdleQueues(spool.database, bookmarks);
+  const startMs = performance.now();
+  return async (afterMs = 0): Promise<string[]> => {
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(startMs + afterMs);
+    const found = idleQueues.find(() => ids);
+    clock.mockRestore();
+    const idle = await found;
+    return queues.filter((_, place) => !idle.has(ids[place] ?? 0));
+  };
+};
+
+/** Runs a test while enough other callers wait for the replica to survey its queues. */
+const amongIdleQueues = async (test: () => Promise<void>): Promise<void> => {
+  const queues = await makeQueues(3);
+  const polls = queues.map((queue) => here.takeOne(queue, { waitMs }));
+  for (const queue of queues) await untilIdle(queue);
+  await test();
+  for (const queue of queues) await elsewhere.enqueue(queue);
+  await Promise.all(polls);
+};
+
+describe('The survey of queues', () => {
+  it('looks into no queue that is empty, delayed, limited or paused, and rests until a commit', async () => {
+    const [later, paused] = [await here.makeQueue(), await here.makeQueue()];
+    const limited = await here.makeQueue({ limits: { maxInProgress: 1 } });
+    await here.enqueue(later, delayed);
+    await here.enqueue(paused);
+    await here.pause(paused);
+    const busy = await watch([later, paused, limited, ...(await makeQueues(10))]);
+    const looks = countStatements(spool.database, /AS wait_ms, q/);
+    const scans = countStatements(spool.database, /AS due_in/);
+    expect([await busy(), await busy(), await busy(), scans()]).toEqual([[], [], [], 1]);
+    expect([await busy(1_000), scans()]).toEqual([[], 2]);
+    await elsewhere.enqueue(limited, { delayMs: 1_000 });
+    expect(await busy()).toEqual([limited]);
+    await elsewhere.resume(paused);
+    expect(await busy()).toEqual([paused, limited]);
+    await byHand(spool, 'UPDATE tasks SET ready_at = NOW(3), scheduled_at = NOW(3) WHERE queue_id = ?', [
+      await idOf(later),
+    ]);
+    expect([await busy(), looks()]).toEqual([[later, paused, limited], 0]);
+  });
+
+  it('scans no backlog, and finds the tasks behind one and those parked beside it', async () => {
+    const before = await here.makeQueue();
+    const large = await here.makeQueue({ limits: { perKey: { maxInProgress: 1 } } });
+    const behind = await here.makeQueue();
+    for (let batch = 0; batch < 5; batch += 1) await here.enqueueBatch(large, repeat(420, delayed));
+    await here.enqueue(behind);
+    const overflows = countStatements(spool.database, /FROM counters WHERE queue_id IN/);
+    expect([await (await watch([before, behind]))(), overflows()]).toEqual([[behind], 0]);
+    const busy = await watch([before, large, behind]);
+    expect([await busy(), overflows()]).toEqual([[behind], 1]);
+    const looksIntoSeveral = countStatements(spool.database, /AS wait_ms, q[^]*UNION ALL/);
+    await here.enqueueBatch(large, repeat(3, { limitKey: 'a' }));
+    expect(await busy()).toEqual([large, behind]);
+    await here.takeOne(large);
+    expect(await here.dequeue(large)).toEqual([]);
+    expect(await readRows(spool, "SELECT id FROM tasks WHERE lane = 'a'")).toHaveLength(2);
+    expect([await busy(), looksIntoSeveral()]).toEqual([[large, behind], 0]);
+  });
+
+  it('finds a task as soon as a bookmark has gone back for it', async () => {
+    const [empty, marked, ready] = [await here.makeQueue(), await here.makeQueue(), await here.makeQueue()];
+    for (const queue of [marked, ready]) await here.enqueue(queue);
+    const [bookmarks, bookmark] = [new Bookmarks(), new QueueBookmark()];
+    const allAt = (atMs: number): number[] => bookmark.at(0).map(() => atMs);
+    bookmarks.byQueue.set(await idOf(marked), bookmark);
+    bookmark.swept(allAt(Infinity), performance.now() + hourMs);
+    bookmark.moveUp(allAt(Infinity), Date.now() + 500);
+    const busy = await watch([empty, marked, ready], bookmarks);
+    expect(await busy()).toEqual([ready]);
+    bookmark.notice(allAt(0));
+    expect(await busy()).toEqual([marked, ready]);
+  });
+});
+
+describe('A caller that waits in an idle queue', () => {
+  it('gets a task of its type from another replica when that falls due', () =>
+    amongIdleQueues(async () => {
+      const queue = await here.makeQueue();
+      const poll = here.takeOne(queue, { waitMs, types: ['mail'] });
+      await untilIdle(queue, ['mail']);
+      const { id } = await elsewhere.enqueue(queue, { type: 'mail', delayMs: 150 });
+      expect((await poll).id).toBe(id);
+    }));
+
+  it('learns that another replica has deleted the queue', () =>
+    amongIdleQueues(async () => {
+      const queue = await here.makeQueue();
+      const poll = here.call('POST', `/v1/queues/${queue}/dequeue`, { workerId: 'one', waitMs });
+      await untilIdle(queue);
+      await elsewhere.call('DELETE', `/v1/queues/${queue}`);
+      expect((await poll).body).toMatchObject({ code: 'queue_not_found' });
+    }));
+
+  it('renews its wait without a claim, and is still recorded as a worker', () =>
+    amongIdleQueues(async () => {
+      const queue = await here.makeQueue();
+      const first = here.takeOne(queue, { waitMs });
+      await untilIdle(queue);
+      const callers = spool.application.app.get(LongPollQueues).find(queue);
+      if (callers === undefined) throw new Error('No caller waits.');
+      // The real time for a renewal is too short for a busy machine. The unit tests of the class cover it.
+      const renewal = jest.spyOn(callers, 'awaitsRenewal', 'get').mockReturnValue(true);
+      const claims = countStatements(spool.database, /transaction_marks \(/);
+      const second = here.takeOne(queue, { waitMs, workerId: 'renewing' });
+      await until('the second wait', () => callers.waitingCount === 2);
+      renewal.mockRestore();
+      expect(claims()).toBe(0);
+      await spool.application.app.get(WorkersSeen).flush();
+      expect(await readRows(spool, "SELECT 1 FROM workers WHERE worker_id = 'renewing'")).toHaveLength(1);
+      await elsewhere.enqueueBatch(queue, repeat(2, {}));
+      await Promise.all([first, second]);
+    }));
+});
+
+it('Retention sends no statement per queue while nothing has expired', async () => {
+  const queue = await here.makeQueue();
+  await here.enqueue(queue);
+  await here.complete([await here.takeOne(queue)]);
+  const searches = countStatements(spool.database, /tags FROM (finished|dead)_tasks/);
+  expect([await spool.application.app.get(PruneFinished).run(), searches()]).toEqual([0, 0]);
+});
