@@ -8,9 +8,11 @@ import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
 import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
+import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { TaskTransaction, TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { TypeFilter } from '../../src/core/transaction/type-walks.js';
 import type { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { DeadTasksService } from '../../src/features/dead-tasks/dead-tasks.service.js';
@@ -19,6 +21,7 @@ import { ThreadsService } from '../../src/features/threads/threads.service.js';
 import { Redaction } from '../../src/http/redaction.js';
 import { Cursors } from '../../src/shared/cursor.js';
 import { selectDeadById } from '../../src/store/dead-tasks.js';
+import { findQueue } from '../../src/store/queues.js';
 import { readWholeTask } from '../../src/store/task-views.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 import { testAuditContext, testCaller } from '../support/test-caller.js';
@@ -281,3 +284,31 @@ describe('An exchange', () => {
     },
   );
 });
+
+it.each([
+  { walk: 'by pages', configuration: {}, filter: {} },
+  { walk: 'for types', configuration: {}, filter: { types: new TypeFilter(['mail']) } },
+  { walk: 'within limits', configuration: { limits: { maxInProgress: 9 } }, filter: {} },
+])(
+  'A claim $walk takes a task once that moves to its next page before the lock',
+  async ({ configuration, filter }) => {
+    const queue = await calls.makeQueue(configuration);
+    const task = { type: 'mail', scheduledAt: '2001-01-01T00:00:00.000Z' };
+    const [moved = '', gone = ''] = idsOf(await calls.enqueueBatch(queue, [task, task]));
+    const last = await calls.enqueue(queue, { type: 'mail', priority: limits.leastUrgentPriority });
+    const overtake = async (): Promise<void> => {
+      await calls.call('PATCH', `/v1/tasks/${moved}`, { scheduledAt: '2002-01-01T00:00:00.000Z' });
+      await calls.delete([gone]);
+    };
+    const database = overtaken(/SELECT ready_priority, ready_at, id, payload_bytes/, overtake);
+    const transactions = new TaskTransactions(database, new Notifier(), new QueueStatsRecorder(database));
+    // From a bookmark, the read and the lock are two statements on every server.
+    const record = await spool.database.read((sql) => findQueue(sql, queue));
+    transactions.bookmarks.byQueue.set(record?.id ?? 0, new QueueBookmark());
+    const request = { max: 2, workerId: 'worker-1', keepaliveTimeoutMs: null, ...filter };
+    const claim = await transactions.run({ kind: 'dequeue' }, (transaction) =>
+      claimTasks(transaction, queue, [request]),
+    );
+    expect(idsOf((await sharesOf(claim)).flat())).toEqual([moved, last.id]);
+  },
+);

@@ -61,7 +61,7 @@ const sizeOf = ({ payloadBytes }: { readonly payloadBytes: number }): number => 
 
 /** Locks ready tasks up to a number, as many as fit into a response. */
 class ReadyLocks {
-  private readonly tasks: ReadyTask[] = [];
+  private readonly tasks = new Map<string, ReadyTask>();
   private bytesLeft: number = limits.responseBytes;
   private queueNow: QueueNow | null = null;
   private readonly wanted: number;
@@ -79,11 +79,11 @@ class ReadyLocks {
 
   /** How many more tasks are wanted. */
   get missing(): number {
-    return this.wanted - this.tasks.length;
+    return this.wanted - this.tasks.size;
   }
 
   get isEmpty(): boolean {
-    return this.tasks.length === 0;
+    return this.tasks.size === 0;
   }
 
   /** Locks those of a page that are wanted and fit. Returns the last that it tried, null when the first does not fit. */
@@ -113,22 +113,29 @@ class ReadyLocks {
       findQueueNow(sql, queue.name),
     ]);
     this.queueNow = now;
-    this.add(tasks.length > missing ? tasks.sort(comparePositions).slice(0, missing) : tasks);
+    this.add(tasks.length > missing ? tasks.sort(comparePositions) : tasks);
     const [first] = entries;
     if (first === undefined || sizeOf(first) > bytesLeft) return null;
     const tried = countWithin(entries, bytesLeft, sizeOf);
     return tried === entries.length && tried < pageSize ? null : (entries[tried - 1] ?? null);
   }
 
+  /**
+   * Takes the first tasks that are missing. A task that moved back in the index between its read and its lock is met
+   * again on a later page, since a transaction does not skip its own locks.
+   */
   private add(tasks: readonly ReadyTask[]): void {
-    this.tasks.push(...tasks);
-    for (const task of tasks) this.bytesLeft -= sizeOf(task);
+    for (const task of tasks) {
+      if (this.missing === 0 || this.tasks.has(task.id)) continue;
+      this.tasks.set(task.id, task);
+      this.bytesLeft -= sizeOf(task);
+    }
   }
 
   /** The locked tasks, and the queue as it was after that. */
   async result(isUnfinished = false): Promise<LockedReady> {
     const queueNow = this.queueNow ?? (await findQueueNow(this.sql, this.queue.name));
-    return { tasks: this.tasks.sort(comparePositions), queueNow, isUnfinished };
+    return { tasks: [...this.tasks.values()].sort(comparePositions), queueNow, isUnfinished };
   }
 }
 
