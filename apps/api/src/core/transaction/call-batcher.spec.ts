@@ -1,5 +1,6 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import { CallBatcher, divideByCall } from './call-batcher.js';
+import { CallBatcher, divideByCall, taskBatches } from './call-batcher.js';
 
 /** Work whose batches a test ends. */
 class ControlledWork {
@@ -27,6 +28,19 @@ class ControlledWork {
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
+/** No timer can fire before it. */
+const tick = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
+
+/** Submits calls as requests do that arrive one after the other. */
+const submitInTurns = async (batcher: CallBatcher<string, string>, calls: readonly string[]) => {
+  const results = [];
+  for (const call of calls) {
+    results.push(batcher.submit(call));
+    await turn();
+  }
+  return results;
+};
+
 const errorOf = async (call: Promise<unknown>): Promise<unknown> => {
   try {
     return await call;
@@ -50,7 +64,7 @@ describe('A call batcher', () => {
   it('runs a call at once, and merges the calls that arrive meanwhile', async () => {
     const work = new ControlledWork();
     const batcher = batcherOver(work);
-    const results = Promise.all(['a', 'b', 'c'].map((call) => batcher.submit(call)));
+    const results = Promise.all(await submitInTurns(batcher, ['a', 'b', 'c']));
     expect(work.batches).toEqual([['a']]);
     await work.complete(0);
     expect(work.batches).toEqual([['a'], ['b', 'c']]);
@@ -59,10 +73,35 @@ describe('A call batcher', () => {
     expect(batcher.isIdle).toBe(true);
   });
 
+  it('merges the calls that arrive together', async () => {
+    const work = new ControlledWork();
+    const batcher = batcherOver(work, 2);
+    for (const call of 'abc') void batcher.submit(call);
+    await turn();
+    expect(work.batches).toEqual([['a', 'b', 'c']]);
+  });
+
+  it.each([
+    ['as many calls have gathered', ({ batcher }) => void batcher.submit('d'), ['c', 'd']],
+    ['the running batch ends', ({ work }) => work.complete(0), ['c']],
+    ['the running batch takes long', () => pause(30), ['c']],
+  ])('holds a smaller batch back until %s', async (_, act, second) => {
+    const work = new ControlledWork();
+    const batcher = new CallBatcher(work.run, { ...taskBatches, sizeOf: () => 1 });
+    for (const call of 'ab') void batcher.submit(call);
+    await tick();
+    void batcher.submit('c');
+    await tick();
+    expect(work.batches).toEqual([['a', 'b']]);
+    await act({ batcher, work });
+    await tick();
+    expect(work.batches).toEqual([['a', 'b'], second]);
+  });
+
   it('limits the size of a batch, and runs a larger call alone', async () => {
     const work = new ControlledWork();
     const batcher = batcherOver(work);
-    const results = ['a', 'bb', 'ccc', 'ddddddd', 'e'].map((call) => batcher.submit(call));
+    const results = await submitInTurns(batcher, ['a', 'bb', 'ccc', 'ddddddd', 'e']);
     for (const number of [0, 1, 2, 3, 4]) await work.complete(number);
     expect(work.batches).toEqual([['a'], ['bb'], ['ccc'], ['ddddddd'], ['e']]);
     expect(await Promise.all(results)).toHaveLength(5);
@@ -71,7 +110,7 @@ describe('A call batcher', () => {
   it('limits the number of concurrent batches', async () => {
     const work = new ControlledWork();
     const batcher = batcherOver(work, 2);
-    const results = Promise.all(['a', 'b', 'c'].map((call) => batcher.submit(call)));
+    const results = Promise.all(await submitInTurns(batcher, ['a', 'b', 'c']));
     expect(work.batches).toEqual([['a'], ['b']]);
     await work.complete(1);
     expect(work.batches).toEqual([['a'], ['b'], ['c']]);
@@ -89,7 +128,7 @@ describe('A call batcher', () => {
       largeBatchesAtOnce: 2,
       mayRepeat,
     });
-    const results = Promise.all(['a', 'b', 'cc', 'd'].map((call) => batcher.submit(call)));
+    const results = Promise.all(await submitInTurns(batcher, ['a', 'b', 'cc', 'd']));
     expect(work.batches).toEqual([['a'], ['b', 'cc']]);
     await work.complete(0);
     expect(work.batches).toEqual([['a'], ['b', 'cc']]);
@@ -102,7 +141,7 @@ describe('A call batcher', () => {
   it('runs the calls of a failed batch alone: only the call that fails again is rejected', async () => {
     const work = new ControlledWork();
     const batcher = batcherOver(work);
-    const first = batcher.submit('a');
+    const [first] = await submitInTurns(batcher, ['a']);
     const good = batcher.submit('b');
     const bad = batcher.submit('c');
     const rejection = errorOf(bad);
@@ -119,7 +158,7 @@ describe('A call batcher', () => {
   it('rejects every call of a batch that may have taken effect', async () => {
     const work = new ControlledWork();
     const batcher = batcherOver(work);
-    const first = batcher.submit('a');
+    const [first] = await submitInTurns(batcher, ['a']);
     const rejections = Promise.all([batcher.submit('b'), batcher.submit('c')].map(errorOf));
     await work.complete(0);
     await work.fail(1, new Error('unknown'));
@@ -132,9 +171,10 @@ describe('A call batcher', () => {
     const work = new ControlledWork();
     const batcher = batcherOver(work);
     const rejection = errorOf(batcher.submit('a'));
+    await turn();
     await work.fail(0, new Error('away'));
     expect(await rejection).toEqual(new Error('away'));
-    const next = batcher.submit('b');
+    const [next] = await submitInTurns(batcher, ['b']);
     await work.complete(1);
     expect(await next).toBe('b!');
   });

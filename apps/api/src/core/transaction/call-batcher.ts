@@ -30,15 +30,21 @@ interface PendingCall<Call, Result> {
   readonly reject: (error: unknown) => void;
 }
 
+/** The longest that calls wait for company, so that a batch which waits for a lock does not hold them up. */
+const maxGatherMs = 20;
+
 /**
- * Merges concurrent calls into batches, in the order of their arrival. There is no timer: a call runs at once when
- * fewer batches run than may, and the calls that arrive while batches run are the next batch. A batch that failed
- * without an effect runs again call by call, so that an error reaches only the call that caused it.
+ * Merges concurrent calls into batches, in the order of their arrival. A call waits for nothing while no batch runs.
+ * Much of a batch's cost is fixed, so a batch starts beside others only when it has as many calls as they have. A batch
+ * that failed without an effect runs again call by call, so that an error reaches only the call that caused it.
  */
 export class CallBatcher<Call, Result> {
   private readonly pending: PendingCall<Call, Result>[] = [];
   private running = 0;
+  private runningCalls = 0;
   private pendingSize = 0;
+  private isStarting = false;
+  private timer: NodeJS.Timeout | undefined;
 
   /** `work` returns the result of each call of a batch, by position. */
   constructor(
@@ -56,24 +62,50 @@ export class CallBatcher<Call, Result> {
     return new Promise((resolve, reject) => {
       this.pending.push({ call, traces: currentTraces(), resolve, reject });
       this.pendingSize += this.options.sizeOf(call);
+      this.startSoon();
+    });
+  }
+
+  /** The calls of requests that arrived together are all submitted before the next tick. */
+  private startSoon(): void {
+    if (this.isStarting) return;
+    this.isStarting = true;
+    process.nextTick(() => {
+      this.isStarting = false;
       this.start();
     });
   }
 
-  private start(): void {
+  private start(hasWaited = false): void {
     while (this.pending.length > 0 && this.running < this.mostAtOnce()) {
+      if (!hasWaited && !this.isLarge && this.pending.length < this.runningCalls) {
+        this.timer ??= setTimeout(() => this.stopGathering(), maxGatherMs);
+        return;
+      }
+      clearTimeout(this.timer);
+      this.timer = undefined;
       const batch = this.takeBatch();
       this.running += 1;
+      this.runningCalls += batch.length;
       void this.run(batch).finally(() => {
         this.running -= 1;
+        this.runningCalls -= batch.length;
         this.start();
       });
     }
   }
 
+  private stopGathering(): void {
+    this.timer = undefined;
+    this.start(true);
+  }
+
+  private get isLarge(): boolean {
+    return this.pendingSize >= this.options.batchSize / 4;
+  }
+
   private mostAtOnce(): number {
-    const { batchSize, batchesAtOnce, largeBatchesAtOnce } = this.options;
-    return this.pendingSize >= batchSize / 4 ? largeBatchesAtOnce : batchesAtOnce;
+    return this.isLarge ? this.options.largeBatchesAtOnce : this.options.batchesAtOnce;
   }
 
   private takeBatch(): PendingCall<Call, Result>[] {
