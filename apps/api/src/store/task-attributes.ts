@@ -91,7 +91,8 @@ export const attributesOfRequest = (task: GivenTask): TaskAttributes =>
 /** Maps a row that has the columns of {@link attributesFrom}. */
 export const attributesOfRow = (row: object): TaskAttributes =>
   collect(row, ({ column, isBytes, isTime }, source) => {
-    const stored: unknown = Reflect.get(source, column);
+    const stored: unknown = (source as Readonly<Record<string, unknown>>)[column];
+    if (stored === null) return null;
     if (isTime === true) return (stored as Date | null | undefined)?.getTime();
     return isBytes === true ? textOrNull(stored as Buffer | null) : stored;
   });

@@ -120,24 +120,38 @@ const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): T
   threadKey: hexOrNull(row.thread_key),
 });
 
-/** Maps a row of {@link liveColumns}. */
-export const liveTaskOf = (row: LiveTaskRow): LiveTask => ({
-  id: row.id,
-  queueId: row.queue_id,
-  threadKey: hexOrNull(row.thread_key),
-  threadId: textOrNull(row.thread_id),
-  type: textOrNull(row.type),
-  attempt: row.attempt,
-  maxAttempts: row.max_attempts,
-  scheduledAtMs: row.scheduled_at.getTime(),
-  enqueuedAtMs: row.enqueued_at.getTime(),
-  eligibleAtMs: msOrNull(row.ready_at),
-  payloadBytes: row.payload_bytes,
-  isAwaited: row.awaited === 1,
-  isPossiblyRun: row.possibly_run === 1,
-  readyPriority: row.ready_priority,
-  ...attributesOfRow(row),
-});
+/** Maps a row of {@link liveColumns}. A spread of the attributes would cost more than all the rest. */
+export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
+  const attributes = attributesOfRow(row);
+  return {
+    id: row.id,
+    queueId: row.queue_id,
+    threadKey: hexOrNull(row.thread_key),
+    threadId: textOrNull(row.thread_id),
+    type: textOrNull(row.type),
+    attempt: row.attempt,
+    maxAttempts: row.max_attempts,
+    scheduledAtMs: row.scheduled_at.getTime(),
+    enqueuedAtMs: row.enqueued_at.getTime(),
+    eligibleAtMs: msOrNull(row.ready_at),
+    payloadBytes: row.payload_bytes,
+    isAwaited: row.awaited === 1,
+    isPossiblyRun: row.possibly_run === 1,
+    readyPriority: row.ready_priority,
+    backoff: attributes.backoff,
+    traceparent: attributes.traceparent,
+    restartedFrom: attributes.restartedFrom,
+    deadLetter: attributes.deadLetter,
+    schedule: attributes.schedule,
+    priority: attributes.priority,
+    limitKey: attributes.limitKey,
+    tags: attributes.tags,
+    followsFrom: attributes.followsFrom,
+    joinId: attributes.joinId,
+    endedJoin: attributes.endedJoin,
+    expiresAtMs: attributes.expiresAtMs,
+  };
+};
 
 /** Reads where live tasks belong, without a lock. */
 export const locateTasks = async (sql: Sql, ids: readonly string[]): Promise<TaskLocation[]> =>
