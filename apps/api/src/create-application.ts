@@ -25,13 +25,8 @@ import { RateLimits } from './http/rate-limits.js';
 import { Redaction } from './http/redaction.js';
 import { useBodyParser } from './http/request-body.js';
 import { useResponseHeaders } from './http/responses.js';
-import {
-  admitExpectations,
-  fastifyOptions,
-  OpenConnections,
-  useCors,
-  useSecurityHeaders,
-} from './http/server.js';
+import { admitExpectations, fastifyOptions, OpenConnections, useCors } from './http/server.js';
+import { useSecurityHeaders } from './http/security-headers.js';
 import { UnknownRoutes } from './http/unknown-routes.js';
 import { messageOf } from './shared/error-message.js';
 import { createLogger, NestLogger } from './telemetry/logger.js';

@@ -1,6 +1,7 @@
 import { exactNumbers, numbersHeader, type Route, routes } from '@spool/contracts';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Caller } from '../shared/caller.js';
+import { endOfTurn } from '../shared/end-of-turn.js';
 import type { Shutdown } from '../shared/shutdown.js';
 import { unavailable } from '../shared/spool-error.js';
 import type { Metrics } from '../telemetry/metrics.js';
@@ -91,6 +92,9 @@ export const useHooks = (server: FastifyInstance, parts: HookParts): void => {
   server.addHook('onRoute', requirePermission);
   server.addHook('onRequest', async (request, reply) => {
     admit(parts, request, reply);
+    // Requests that arrive together take each step together, which suits the processor's caches. A small body has
+    // arrived by then, too.
+    await endOfTurn();
     // A task is claimed for a caller that can receive it now, not after the long polls before it on its connection.
     if (isWaitingRoute(request)) await openResponseOf(request).turn();
     if (!request.is404) {
@@ -100,10 +104,14 @@ export const useHooks = (server: FastifyInstance, parts: HookParts): void => {
     await parts.unknownRoutes.respond(request, reply);
     return reply;
   });
-  server.addHook('onSend', async (request, reply) => {
+  server.addHook('onSend', (request, reply, _body, done) => {
     if (request.caller !== null && !reply.hasHeader('cache-control'))
       reply.header('cache-control', 'no-store');
     if (parts.shutdown.draining.aborted) reply.header('connection', 'close');
+    done();
   });
-  server.addHook('onResponse', async (request, reply) => recordResponse(parts, request, reply));
+  server.addHook('onResponse', (request, reply, done) => {
+    recordResponse(parts, request, reply);
+    done();
+  });
 };

@@ -1,4 +1,4 @@
-import { isIPv4, isIPv6 } from 'node:net';
+import { isIPv4, isIPv6, type Socket } from 'node:net';
 import type { FastifyRequest } from 'fastify';
 
 const mappedIpv4 = /^::ffff:(?:0:)?([0-9.]+)$/i;
@@ -19,6 +19,7 @@ const ipv4OfGroups = (high: string, low: string): string =>
  * 5952 writes it. Null for any other text.
  */
 export const canonicalAddress = (text: string): string | null => {
+  if (isIPv4(text)) return text;
   const trimmed = text.trim();
   if (trimmed.length > longestAddress) return null;
   const [, inBrackets] = bracketed.exec(trimmed) ?? [];
@@ -41,6 +42,7 @@ const allGroups = 8;
  * user has all addresses of the network.
  */
 export const addressGroupOf = (text: string): string => {
+  if (!text.includes(':')) return text;
   const address = canonicalAddress(text) ?? text;
   if (!isIPv6(address)) return address;
   const [before = '', after] = address.split('::');
@@ -83,10 +85,19 @@ const normaliseForwarded = ({ headers }: FastifyRequest['raw']): void => {
   else delete headers['x-forwarded-for'];
 };
 
+const addressesOfSockets = new WeakMap<Socket, string>();
+
 /** The canonical address of a request's client: the socket's, or the one that trusted proxies report. */
 export const clientAddressOf = (request: FastifyRequest): string => {
   const { raw } = request;
-  if (raw.headers['x-forwarded-for'] !== undefined || raw.headers.forwarded !== undefined)
+  // One connection of a proxy carries many callers, so only the socket's own address is kept.
+  if (raw.headers['x-forwarded-for'] !== undefined || raw.headers.forwarded !== undefined) {
     normaliseForwarded(raw);
-  return canonicalAddress(request.ip) ?? 'unknown';
+    return canonicalAddress(request.ip) ?? 'unknown';
+  }
+  const known = addressesOfSockets.get(raw.socket);
+  if (known !== undefined) return known;
+  const address = canonicalAddress(request.ip) ?? 'unknown';
+  addressesOfSockets.set(raw.socket, address);
+  return address;
 };

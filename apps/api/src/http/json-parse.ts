@@ -168,7 +168,7 @@ const parseBatch = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
  */
 export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
   if (bytes.length === 0) return undefined;
-  if (bytes.subarray(0, byteOrderMark.length).equals(byteOrderMark))
+  if (bytes[0] === byteOrderMark[0] && bytes.subarray(0, byteOrderMark.length).equals(byteOrderMark))
     throw invalidBody('The body starts with a byte order mark: send plain UTF-8.');
   const part = { bytes, members: scan.members, path: '', keptNumbers: scan.keptNumbers };
   if (bytes.length > onePartBytes)

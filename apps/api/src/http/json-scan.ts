@@ -65,7 +65,7 @@ interface Level {
   /** Whether the present key is one of {@link jsonMembers}; null until a number depends on it. */
   isJsonMember: boolean | null;
   /** The keys so far. */
-  keys: Set<string>;
+  keys: Set<string> | null;
 }
 
 const escapePointer = (segment: string): string => segment.replaceAll('~', '~0').replaceAll('/', '~1');
@@ -264,7 +264,7 @@ export class JsonScan {
       keyStart: 0,
       keyEnd: 0,
       isJsonMember: null,
-      keys: new Set(),
+      keys: null,
     });
     level.isArray = isArray;
     level.index = 0;
@@ -288,11 +288,11 @@ export class JsonScan {
     level.isJsonMember = null;
     if (this.purpose !== 'duplicates') return;
     const key = this.keyOf(level);
-    if (level.keys.has(key)) {
+    if (level.keys?.has(key) === true) {
       const message = `"${key.slice(0, shownKeyCharacters)}" appears twice: send each field once.`;
       throw validationFailed([{ path: this.path(), message }]);
     }
-    level.keys.add(key);
+    level.keys?.add(key);
   }
 
   /** The JSON Pointer of the present value, or of one that it is in. */
@@ -314,7 +314,8 @@ export class JsonScan {
         parts.push(chunk.subarray(Math.max(0, keyStart - start), keyEnd - start));
       start += chunk.length;
     }
-    const text = Buffer.concat(parts).toString('utf8');
+    const text = String(parts.length === 1 ? parts[0] : Buffer.concat(parts));
+    if (text !== '' && !text.includes('\\')) return text.slice(1, -1);
     try {
       return String(JSON.parse(text));
     } catch {

@@ -106,11 +106,14 @@ export const problemHeaders = (error: SpoolError): Readonly<Record<string, strin
 export const sendProblem = (request: FastifyRequest, reply: FastifyReply, error: unknown): void => {
   const known = asSpoolError(error);
   if (known.code === 'internal_error') {
-    request.log.error({ err: known.cause ?? known }, 'A request failed for an unforeseen reason');
+    request.log.error(
+      { requestId: request.id, err: known.cause ?? known },
+      'A request failed for an unforeseen reason',
+    );
   } else if (isFailedStatement(known.cause)) {
-    request.log.error({ err: known.cause }, 'The database refused a statement');
+    request.log.error({ requestId: request.id, err: known.cause }, 'The database refused a statement');
   } else if (known.code === 'unavailable' && known.cause !== undefined) {
-    request.log.warn({ err: known.cause }, 'A request was given up with 503');
+    request.log.warn({ requestId: request.id, err: known.cause }, 'A request was given up with 503');
   }
   if (reply.sent) return;
   if (!request.raw.complete && known.code !== 'request_timeout') lingerOnClose(request.raw);

@@ -89,9 +89,24 @@ export const readBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): P
     stream.on('data', take).on('end', end).on('close', endEarly);
   });
 
+/** A body of this size is scanned in one go. */
+const smallBodyBytes = 16 * 1024;
+
+/** Does the same for a body that has arrived whole, which needs no timer and no listeners. */
+const takeBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): Buffer => {
+  for (let part: unknown = stream.read(), bytes = 0; Buffer.isBuffer(part); part = stream.read()) {
+    bytes += part.length;
+    if (bytes > mostBytes) throw tooLarge(mostBytes);
+    addBytes(part.length);
+    scan.write(part);
+  }
+  return scan.end();
+};
+
 /** Encodings that would change the body's bytes. An encoded body is refused by the name of its encoding. */
 const checkEncoding = ({ headers }: FastifyRequest): void => {
   const { 'content-encoding': content = 'identity', 'transfer-encoding': transfer = 'chunked' } = headers;
+  if (content === 'identity' && transfer === 'chunked') return;
   for (const [name, encoding, plain] of [
     ['Content-Encoding', content, 'identity'],
     ['Transfer-Encoding', transfer, 'chunked'],
@@ -115,7 +130,9 @@ const readAndParse = async (request: FastifyRequest, stream: IncomingMessage): P
     asksForExactNumbers(request.headers) ? 'members' : 'none',
   );
   const addBytes = (bytes: number): void => request.load?.addBytes(bytes);
-  return await parseBody(await readBody({ stream, mostBytes, addBytes, scan }), scan);
+  const body = { stream, mostBytes, addBytes, scan };
+  const hasArrived = stream.complete && !stream.destroyed && stream.readableLength <= smallBodyBytes;
+  return await parseBody(hasArrived ? takeBody(body) : await readBody(body), scan);
 };
 
 /** Reads bodies of JSON and of its merge patch, with any parameters. Other types get 415. */

@@ -18,7 +18,8 @@ const lineOf = (statusCode: number, elapsedTime: number, slowMs = 2_000): Line |
     url: '/v1/queues/orders/pause?code=secret',
     caller: testCaller(['read']),
     routeOptions: { config: { spoolRoute: routes.pauseQueue } },
-    log: { debug: writerOf('debug'), info: writerOf('info'), warn: writerOf('warn') },
+    id: 'r1',
+    log: { level: 'debug', debug: writerOf('debug'), info: writerOf('info'), warn: writerOf('warn') },
   };
   logResponse(request, { statusCode, elapsedTime }, slowMs);
   return lines[0];
@@ -29,6 +30,7 @@ describe('The log line of a response', () => {
     expect(lineOf(200, 12)).toEqual({
       level: 'debug',
       fields: {
+        requestId: 'r1',
         method: 'POST',
         path: '/v1/queues/orders/pause',
         route: '/v1/queues/:queue/pause',

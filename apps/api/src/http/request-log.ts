@@ -3,8 +3,13 @@ import { isWaitingRoute, type RoutedRequest } from './load-class.js';
 
 /** The parts of a request that its line in the log is made of. */
 interface LoggedRequest
-  extends RoutedRequest, Pick<FastifyRequest, 'method' | 'caller'>, Partial<Pick<FastifyRequest, 'span'>> {
-  readonly log: Record<'debug' | 'info' | 'warn', (fields: object, text: string) => void>;
+  extends
+    RoutedRequest,
+    Pick<FastifyRequest, 'id' | 'method' | 'caller'>,
+    Partial<Pick<FastifyRequest, 'span'>> {
+  readonly log: Record<'debug' | 'info' | 'warn', (fields: object, text: string) => void> & {
+    readonly level: string;
+  };
 }
 
 const forbidden = 403;
@@ -22,11 +27,13 @@ export const logResponse = (
   slowMs: number,
 ): void => {
   const ms = Math.round(reply.elapsedTime);
-  const route = request.routeOptions.config.spoolRoute?.path ?? null;
   const isSlow = ms >= slowMs && !isWaitingRoute(request);
   const [level, message] = lineOf(isSlow, reply.statusCode);
+  if (level === 'debug' && request.log.level !== 'debug' && request.log.level !== 'trace') return;
+  const route = request.routeOptions.config.spoolRoute?.path ?? null;
   const traceId = request.span?.context.traceId;
   const fields = {
+    requestId: request.id,
     method: request.method,
     // Without the query, which may contain secrets such as the code of a sign-in.
     path: request.url.split('?', 1)[0],

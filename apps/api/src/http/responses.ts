@@ -130,10 +130,16 @@ const sendRead = async (request: FastifyRequest, reply: FastifyReply, body: unkn
 const memberOf = (source: unknown, name: string): unknown =>
   typeof source === 'object' && source !== null ? Reflect.get(source, name) : undefined;
 
-const locationOf = ({ method, path, location }: Route, params: unknown, body: unknown): string =>
-  (location ?? (method === 'POST' ? `${path}/:id` : path)).replaceAll(/:(\w+)/g, (_, name: string) =>
-    encodeURIComponent(String(memberOf(params, name) ?? memberOf(body, name))),
-  );
+/** Makes the function that writes the `Location` of a route. Every second piece of the template is a name. */
+const locatorOf = ({ method, path, location }: Route): ((params: unknown, body: unknown) => string) => {
+  const pieces = (location ?? (method === 'POST' ? `${path}/:id` : path)).split(/:(\w+)/);
+  return (params, body) =>
+    pieces.reduce((text, piece, index) =>
+      index % 2 === 0
+        ? text + piece
+        : text + encodeURIComponent(String(memberOf(params, piece) ?? memberOf(body, piece))),
+    );
+};
 
 /**
  * Adds `Location` to creations, and `ETag`, 304 and compression to reads. The hooks belong to these routes alone, so the
@@ -145,8 +151,9 @@ export const useResponseHeaders = (server: FastifyInstance): void => {
     if (route === undefined) return;
     if (isConditionalRead(route)) options.onSend = [sendRead, options.onSend ?? []].flat();
     if (!Object.keys(route.responses).map(Number).some(hasLocation)) return;
+    const locationOf = locatorOf(route);
     options.preSerialization = (request, reply, body, done) => {
-      if (hasLocation(reply.statusCode)) reply.header('location', locationOf(route, request.params, body));
+      if (hasLocation(reply.statusCode)) reply.header('location', locationOf(request.params, body));
       done(null, body);
     };
   });

@@ -4,13 +4,13 @@ import type { Socket } from 'node:net';
 import cors from '@fastify/cors';
 import { limits } from '@spool/contracts';
 import {
+  type FastifyBaseLogger,
   type FastifyError,
   type FastifyInstance,
   type FastifyReply,
   type FastifyRequest,
   LogController,
 } from 'fastify';
-import helmet from 'helmet';
 import type { Logger } from 'pino';
 import type { Config } from '../config/config.js';
 import { SpoolError, unavailable, validationFailed } from '../shared/spool-error.js';
@@ -79,6 +79,8 @@ export const checkHead = ({ headers, rawHeaders, httpVersion, url = '' }: Incomi
   if (headers.host === undefined && httpVersion !== '1.0') refuseHeader('Send one Host header.');
   if (headers.expect !== undefined && headers.expect.toLowerCase() !== '100-continue')
     refuseHeader('Spool supports only "Expect: 100-continue": leave the Expect header out.');
+  const hasRepeats = Object.keys(headers).length * 2 !== rawHeaders.length;
+  if (!hasRepeats) return;
   const seen = new Set<string>();
   for (let index = 0; index < rawHeaders.length; index += 2) {
     const name = rawHeaders[index]?.toLowerCase() ?? '';
@@ -102,6 +104,8 @@ const requestIdOf = ({ headers: { 'x-request-id': given } }: Pick<IncomingMessag
 /** The options of the HTTP server. */
 export const fastifyOptions = (config: Config, logger: Logger) => ({
   loggerInstance: logger,
+  // A logger per request costs more than the few lines that name a request.
+  childLoggerFactory: (parent: FastifyBaseLogger) => parent,
   logController: new LogController({ disableRequestLogging: true, requestIdLogLabel: 'requestId' }),
   genReqId: requestIdOf,
   requestIdHeader: false as const,
@@ -118,35 +122,6 @@ export const fastifyOptions = (config: Config, logger: Logger) => ({
   clientErrorHandler: respondToClientError,
   skipMiddie: true,
 });
-
-/** Allows only files of this service. Styles may be inline, since the console's components set them on elements. */
-const contentSecurityPolicy = {
-  useDefaults: false,
-  directives: {
-    defaultSrc: ["'self'"],
-    scriptSrc: ["'self'"],
-    styleSrc: ["'self'", "'unsafe-inline'"],
-    imgSrc: ["'self'", 'data:'],
-    fontSrc: ["'self'"],
-    connectSrc: ["'self'"],
-    objectSrc: ["'none'"],
-    baseUri: ["'none'"],
-    formAction: ["'self'"],
-    frameAncestors: ["'none'"],
-  },
-};
-
-/** Adds headers that restrict browsers to the features that the console uses. */
-export const useSecurityHeaders = (server: FastifyInstance): void => {
-  // Fastify's plugin would parse these options again for each request.
-  const setHeaders = helmet({
-    contentSecurityPolicy,
-    frameguard: { action: 'deny' },
-    referrerPolicy: { policy: 'no-referrer' },
-    crossOriginEmbedderPolicy: false,
-  });
-  server.addHook('onRequest', (request, reply, done) => setHeaders(request.raw, reply.raw, () => done()));
-};
 
 /** Lets pages of these origins call with an API key. Never with the console's session: credentials are not allowed. */
 export const useCors = async (server: FastifyInstance, origins: readonly string[]): Promise<void> => {
@@ -183,8 +158,8 @@ export class OpenResponse {
 
   /** `previous` is the response before it on the connection, which is sent first. */
   constructor(
-    private readonly response: ServerResponse,
-    private readonly previous: OpenResponse | undefined,
+    readonly response: ServerResponse,
+    private previous: OpenResponse | undefined,
   ) {}
 
   /** Fires when the caller leaves before its response is sent, or may have left: see {@link hangUp}. */
@@ -235,6 +210,8 @@ export class OpenResponse {
   end(): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
+    // A connection that is never idle would else keep all its responses.
+    this.previous = undefined;
     const { callbacks } = this;
     this.callbacks = [];
     for (const callback of callbacks) callback();
@@ -243,8 +220,7 @@ export class OpenResponse {
 
 /** The open connections of a server and their unfinished responses, in order. */
 export class OpenConnections {
-  private readonly open = new Map<Socket, Set<OpenResponse>>();
-  private readonly byResponse = new WeakMap<ServerResponse, OpenResponse>();
+  private readonly open = new Map<Socket, OpenResponse[]>();
   private isStopping = false;
 
   /** Begins to watch a server, before anything else handles its requests. */
@@ -257,9 +233,10 @@ export class OpenConnections {
 
   /** The open response of a request. Throws `rate_limited` for one too many on its connection. */
   responseTo({ socket }: IncomingMessage, response: ServerResponse): OpenResponse {
-    const found = this.byResponse.get(response);
-    if (found === undefined) throw new Error('This request came past the watched server.');
-    const { size = 0 } = this.open.get(socket) ?? {};
+    const responses = this.open.get(socket) ?? [];
+    const found = responses.findLast((open) => open.response === response);
+    if (found === undefined) throw unavailable('The caller has left.');
+    const size = responses.length;
     // A client that goes on in spite of refusals is cut off, because each refusal takes memory until its turn.
     if (size > 2 * mostPipelined) socket.destroy();
     if (size > mostPipelined) throw tooManyPipelined();
@@ -269,32 +246,31 @@ export class OpenConnections {
   /** Closes connections without an open response, and rejects new ones. */
   stop(): void {
     this.isStopping = true;
-    for (const [socket, responses] of this.open) if (responses.size === 0) socket.destroy();
+    for (const [socket, responses] of this.open) if (responses.length === 0) socket.destroy();
   }
 
-  private add(socket: Socket): Set<OpenResponse> {
+  private add(socket: Socket): OpenResponse[] {
     if (this.isStopping) socket.destroy();
-    const responses = new Set<OpenResponse>();
+    const responses: OpenResponse[] = [];
     this.open.set(socket, responses);
     socket.once('end', () => {
       for (const response of responses) response.hangUp();
     });
     socket.once('close', () => {
       this.open.delete(socket);
-      for (const response of responses) response.end();
+      for (const response of responses.slice()) response.end();
     });
     return responses;
   }
 
   private addResponse({ socket }: IncomingMessage, response: ServerResponse): void {
     const responses = this.open.get(socket) ?? this.add(socket);
-    const opened = new OpenResponse(response, [...responses].at(-1));
-    responses.add(opened);
-    this.byResponse.set(response, opened);
+    const opened = new OpenResponse(response, responses.at(-1));
+    responses.push(opened);
     opened.onEnd(() => {
-      responses.delete(opened);
-      if (this.isStopping && responses.size === 0) socket.destroySoon();
+      responses.splice(responses.indexOf(opened), 1);
+      if (this.isStopping && responses.length === 0) socket.destroySoon();
     });
-    response.once('close', () => opened.end());
+    response.on('close', () => opened.end());
   }
 }

@@ -129,7 +129,8 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
     readonly reply: FastifyReply,
   ) {
     this.params = route.params === undefined ? undefined : validate(route.params, request.params);
-    this.query = validate(route.query ?? empty, request.query);
+    const hasQuery = route.query !== undefined || request.url.includes('?');
+    this.query = hasQuery ? validate(route.query ?? empty, request.query) : undefined;
     this.body = route.method === 'GET' ? undefined : validate(bodySchemaOf(route), request.body);
     this.headers = request.headers;
   }

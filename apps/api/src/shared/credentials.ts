@@ -1,4 +1,4 @@
-import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { hash as digest, randomBytes, timingSafeEqual } from 'node:crypto';
 import { hash, verify } from '@node-rs/argon2';
 import { limits } from '@spool/contracts';
 
@@ -33,7 +33,7 @@ export const generateApiKey = (): ParsedApiKey => ({
 });
 
 /** The stored hash of the secret of a key or a session. Random secrets need no slow hash. */
-export const hashSecret = (secret: string): Buffer => createHash('sha256').update(secret, 'utf8').digest();
+export const hashSecret = (secret: string): Buffer => Buffer.from(digest('sha256', secret, 'hex'), 'hex');
 
 /** Compares a secret with a stored hash in constant time. */
 export const secretMatches = (secret: string, storedHash: Buffer): boolean =>

@@ -91,6 +91,21 @@ describe('The console', () => {
     expect(headers.get('x-powered-by')).toBeNull();
   });
 
+  it('sends the security headers for data with the response to a write', async () => {
+    const read = await get('/', { accept: 'text/html' });
+    const { headers } = await fetch(`${await spool.application.app.getUrl()}/v1/queues/orders/tasks`, {
+      method: 'POST',
+    });
+    expect(Object.fromEntries(headers)).toMatchObject({
+      'content-security-policy': "default-src 'none';frame-ancestors 'none'",
+      'strict-transport-security': read.headers.get('strict-transport-security'),
+      'cross-origin-resource-policy': 'same-origin',
+      'x-content-type-options': 'nosniff',
+      'x-frame-options': 'DENY',
+      'cache-control': 'no-store',
+    });
+  });
+
   it('is served after clients disconnect during a file', async () => {
     const server: Server = spool.application.app.getHttpServer();
     for (let visit = 1; visit <= 3; visit += 1) {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { limits } from '@spool/contracts';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
@@ -11,7 +11,7 @@ import { findQueue } from '../../store/queues.js';
 
 /** A dequeue's id as its leases keep it: 8 bytes in hex. A queue's name has no space. */
 export const dequeueDigestOf = (queueName: string, dequeueId: string): string =>
-  createHash('sha256').update(`${queueName} ${dequeueId}`).digest('hex').slice(0, 16);
+  hash('sha256', `${queueName} ${dequeueId}`, 'hex').slice(0, 16);
 
 /** The longest wait of a call, and as long again for its way and its claim. */
 const watchMs = 2 * limits.waitMs;

@@ -7,6 +7,7 @@ import { toLeasedTaskResponse } from '../../http/task-presenter.js';
 import { listedMessage, type PushAnswer } from '../../shared/attempt-summary.js';
 import { systemCaller } from '../../shared/caller.js';
 import { nullIfUnreadable } from '../../shared/keyring.js';
+import { endOfTurn } from '../../shared/end-of-turn.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { type DeliveryOutcome, outcomeOf } from './delivery-outcome.js';
 import { deliverLease, emptyReport, lookaheadFor, type SlotHost, type SlotReport } from './push-slot.js';
@@ -123,6 +124,8 @@ export class QueuePusher implements SlotHost {
     const result = await receiver.send(receiver.messageIdOf(task), body, receiver.push.timeoutMs);
     this.sending.delete(task);
     const durationMs = performance.now() - startedAtMs;
+    // The slots whose responses arrived together then report in one transaction.
+    await endOfTurn();
     const outcome = await outcomeOf(result, { nowMs: Date.now(), durationMs });
     const averageMs = this.averageMs ?? durationMs;
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatest;

@@ -1,0 +1,46 @@
+import type { FastifyInstance } from 'fastify';
+import helmet from 'helmet';
+
+/** Allows only files of this service. Styles may be inline, since the console's components set them on elements. */
+const contentSecurityPolicy = {
+  useDefaults: false,
+  directives: {
+    defaultSrc: ["'self'"],
+    scriptSrc: ["'self'"],
+    styleSrc: ["'self'", "'unsafe-inline'"],
+    imgSrc: ["'self'", 'data:'],
+    fontSrc: ["'self'"],
+    connectSrc: ["'self'"],
+    objectSrc: ["'none'"],
+    baseUri: ["'none'"],
+    formAction: ["'self'"],
+    frameAncestors: ["'none'"],
+  },
+};
+
+/** The response to a write is data. Helmet's other headers only affect pages, and every caller would pay for them. */
+const headersOfData = {
+  'content-security-policy': "default-src 'none';frame-ancestors 'none'",
+  'cross-origin-resource-policy': 'same-origin',
+  'strict-transport-security': 'max-age=31536000; includeSubDomains',
+  'x-content-type-options': 'nosniff',
+  'x-frame-options': 'DENY',
+};
+
+/** Adds headers that restrict browsers to the features that the console uses. */
+export const useSecurityHeaders = (server: FastifyInstance): void => {
+  // Fastify's plugin would parse these options again for each request.
+  const setHeadersOfPage = helmet({
+    contentSecurityPolicy,
+    frameguard: { action: 'deny' },
+    referrerPolicy: { policy: 'no-referrer' },
+    crossOriginEmbedderPolicy: false,
+  });
+  server.addHook('onRequest', (request, reply, done) => {
+    // Pages and the redirects of a sign-in are all reads.
+    if (request.method === 'GET' || request.method === 'HEAD')
+      return setHeadersOfPage(request.raw, reply.raw, () => done());
+    reply.headers(headersOfData);
+    return done();
+  });
+};
