@@ -46,9 +46,9 @@ import {
 const root = fileURLToPath(new URL('..', import.meta.url));
 const testParts = ['unit', 'integration', ...Object.keys(subjects)];
 const quickParts = ['checks', 'deployment', ...testParts];
-/** `package` and `size` take too long for every change, and `languages` needs more than Node. */
-const allParts = [...quickParts, 'prove', 'package', 'size', 'languages', ...oceanBaseParts];
-const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages'];
+/** `package` and `size` take too long for every change, and `languages` and `sdks` need more than Node. */
+const allParts = [...quickParts, 'prove', 'package', 'size', 'languages', 'sdks', ...oceanBaseParts];
+const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks'];
 const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
@@ -105,7 +105,8 @@ async function runTests({ parts, patterns, pace, deployments }, context) {
   projects.push(...deployments.map((name) => `deployment ${name}`));
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
-  const tests = await runJest(projects, patterns, { ...context, pace, isSequential: parts.has('size') });
+  const isSequential = parts.has('size') || parts.has('sdks');
+  const tests = await runJest(projects, patterns, { ...context, pace, isSequential });
   if (!parts.has('integration') || patterns.length > 0) return tests;
   const planProjects = context.servers.map(({ kind }) => `plans ${kind}`);
   const plans = await runJest(planProjects, [], context);
