@@ -1,0 +1,13 @@
+package dev.spool.client;
+
+import org.jspecify.annotations.Nullable;
+/** The work for one type of task. A worker calls it from several threads at once. */
+@FunctionalInterface
+public interface Handler<P> {
+  /**
+   * Does the work before it returns. Returning completes the task, and throwing fails the attempt.
+   *
+   * @return the result of the task, or null for none
+   */
+  @Nullable Object handle(Task<P> task) throws Exception;
+}

@@ -1,0 +1,38 @@
+package dev.spool.client;
+
+import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A codec for Jackson 3. Decimals stay exact, also in a map or a tree. */
+public final class Jackson3Codec implements Codec {
+  private final ObjectMapper mapper;
+  private final ObjectReader reader;
+
+  /** Uses the Jackson modules on the class path, and ignores unknown properties. */
+  public Jackson3Codec() {
+    this(JsonMapper.builder().findAndAddModules().disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+        // Tasks that were enqueued before a record got a new component must stay readable.
+        .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).build());
+  }
+
+  /** Uses your mapper. */
+  public Jackson3Codec(ObjectMapper mapper) {
+    this.mapper = mapper;
+    this.reader = mapper.reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+  }
+
+  @Override public String encode(@Nullable Object value) {
+    try { return mapper.writeValueAsString(value); }
+    catch (JacksonException e) { throw new IllegalArgumentException(e.getMessage(), e); }
+  }
+
+  @Override public @Nullable Object decode(String json, Type type) {
+    try { return reader.forType(mapper.constructType(type)).readValue(json); }
+    catch (JacksonException e) { throw new IllegalArgumentException(e.getMessage(), e); }
+  }
+}

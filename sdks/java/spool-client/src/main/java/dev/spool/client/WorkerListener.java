@@ -1,0 +1,21 @@
+package dev.spool.client;
+
+import java.time.Duration;
+/** Observes handlers, for meters or a logging context. Its methods run on the handler's thread. */
+public interface WorkerListener {
+  /** How a handler ended. */
+  enum Outcome {
+    /** It returned. */
+    COMPLETED,
+    /** It threw, or the payload did not fit. */
+    FAILED,
+    /** It was told to stop, and has returned or thrown since. */
+    CANCELLED
+  }
+
+  /** Called before the handler. */
+  default void onStart(Task<?> task) {}
+
+  /** Called after the handler, before Spool learns the outcome. */
+  default void onEnd(Task<?> task, Outcome outcome, Duration duration) {}
+}
