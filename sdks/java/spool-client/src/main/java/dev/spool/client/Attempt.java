@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+
 /** One call of a handler, in a real worker or in the fake. */
 final class Attempt {
   final Cancellation cancellation = new Cancellation();
@@ -17,22 +19,32 @@ final class Attempt {
   private final List<Json> followUps = new ArrayList<>();
   private boolean ended;
 
-  Attempt(Consumer<Json> log) { this.log = log; }
+  Attempt(Consumer<Json> log) {
+    this.log = log;
+  }
 
   synchronized void addFollowUp(Json task) {
-    if (ended) { throw new IllegalStateException("The handler has returned, so it is too late for a follow-up."); }
+    if (ended) {
+      throw new IllegalStateException(
+          "The handler has returned, so it is too late for a follow-up.");
+    }
     followUps.add(task);
   }
 
-  <P> Ending run(Json fields, WorkerSettings.Route<P> route, Codec codec, List<WorkerListener> listeners) {
+  <P> Ending run(
+      Json fields, WorkerSettings.Route<P> route, Codec codec, List<WorkerListener> listeners) {
     var task = new Task<P>(fields, codec, route.payloadType(), this);
     tell(listeners, listener -> listener.onStart(task));
     long start = System.nanoTime();
     Ending ending = call(task, route.handler());
     var duration = Duration.ofNanos(System.nanoTime() - start);
-    var outcome = task.isCancelled() ? WorkerListener.Outcome.CANCELLED : ending.isFailure() ? WorkerListener.Outcome.FAILED : WorkerListener.Outcome.COMPLETED;
+    var outcome =
+        task.isCancelled()
+            ? WorkerListener.Outcome.CANCELLED
+            : ending.isFailure() ? WorkerListener.Outcome.FAILED : WorkerListener.Outcome.COMPLETED;
     if (outcome == WorkerListener.Outcome.FAILED) {
-      Log.LOGGER.log(Level.WARNING, "Attempt " + task.attempt() + " of " + task + " failed.", ending.thrown());
+      Log.LOGGER.log(
+          Level.WARNING, "Attempt " + task.attempt() + " of " + task + " failed.", ending.thrown());
     }
     tell(listeners, listener -> listener.onEnd(task, outcome, duration));
     return ending;
@@ -46,17 +58,26 @@ final class Attempt {
       task.throwIfCancelled();
       result = Traces.within(task.traceparent().orElse(null), () -> handler.handle(task));
       // Completing now would start the next task of the thread beside the unfinished work.
-      if (result instanceof CompletionStage<?> stage) { result = stage.toCompletableFuture().join(); }
-      else if (result instanceof Future<?> future) { result = future.get(); }
+      if (result instanceof CompletionStage<?> stage) {
+        result = stage.toCompletableFuture().join();
+      } else if (result instanceof Future<?> future) {
+        result = outlast(future);
+      }
     } catch (Throwable e) {
       return Ending.failure(e);
     } finally {
-      synchronized (this) { ended = true; }
+      synchronized (this) {
+        ended = true;
+      }
       cancellation.leave();
     }
     var item = new Json().put("followUps", followUps.isEmpty() ? null : followUps);
     try {
-      item.put("result", result == null ? null : Json.checked("result", task.codec.encode(result), Checks.RESULT_BYTES));
+      item.put(
+          "result",
+          result == null
+              ? null
+              : Json.checked("result", task.codec.encode(result), Checks.RESULT_BYTES));
     } catch (RuntimeException | StackOverflowError e) {
       // The work is done, and a failure would repeat it.
       Log.warn("The result of " + task + " is dropped.", e);
@@ -65,9 +86,24 @@ final class Attempt {
     return new Ending(item, null);
   }
 
+  /** Ignores interrupts, because the work behind the future would go on. */
+  private static @Nullable Object outlast(Future<?> future) throws ExecutionException {
+    while (true) {
+      try {
+        return future.get();
+      } catch (InterruptedException expected) {
+        // The cancellation is still visible on the task.
+      }
+    }
+  }
+
   private static void tell(List<WorkerListener> listeners, Consumer<WorkerListener> event) {
     for (var listener : listeners) {
-      try { event.accept(listener); } catch (Throwable e) { Log.warn("A worker's listener failed.", e); }
+      try {
+        event.accept(listener);
+      } catch (Throwable e) {
+        Log.warn("A worker's listener failed.", e);
+      }
     }
   }
 }

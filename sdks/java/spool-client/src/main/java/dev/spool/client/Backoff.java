@@ -1,14 +1,19 @@
 package dev.spool.client;
 
 import java.time.Duration;
+
 /** The delays between the attempts of a task. Immutable. */
 public final class Backoff {
   final Json json;
 
-  private Backoff(Json json) { this.json = json; }
+  private Backoff(Json json) {
+    this.json = json;
+  }
 
   /** Every retry waits equally long, up to a day. */
-  public static Backoff fixed(Duration delay) { return new Backoff(startingAt(delay).put("type", "fixed")); }
+  public static Backoff fixed(Duration delay) {
+    return new Backoff(startingAt(delay).put("type", "fixed"));
+  }
 
   /** Each delay is 1 to 10 times as long as the previous one. */
   public static Backoff exponential(Duration first, double factor) {
@@ -17,13 +22,21 @@ public final class Backoff {
 
   /** The longest delay. The default is an hour, or the first delay if that is longer. */
   public Backoff withMax(Duration max) {
-    return new Backoff(json.copy().put("maxMs", Checks.range("max", max, json.get("initialMs", Duration.class), Duration.ofDays(30))));
+    return new Backoff(
+        json.copy()
+            .put(
+                "maxMs",
+                Checks.range(
+                    "max", max, json.get("initialMs", Duration.class), Duration.ofDays(30))));
   }
 
   /** The share of each delay that is random, from 0 to 1. */
-  public Backoff withJitter(double jitter) { return new Backoff(json.copy().put("jitter", Checks.range("jitter", jitter, 0.0, 1.0))); }
+  public Backoff withJitter(double jitter) {
+    return new Backoff(json.copy().put("jitter", Checks.range("jitter", jitter, 0.0, 1.0)));
+  }
 
   private static Json startingAt(Duration delay) {
-    return new Json().put("initialMs", Checks.range("delay", delay, Duration.ZERO, Duration.ofDays(1)));
+    return new Json()
+        .put("initialMs", Checks.range("delay", delay, Duration.ZERO, Duration.ofDays(1)));
   }
 }

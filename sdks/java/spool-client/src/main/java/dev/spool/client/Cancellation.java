@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+
 /** Tells one handler to stop, without ever reaching the next handler on the same Java thread. */
 final class Cancellation {
   private final List<AutoCloseable> actions = new ArrayList<>();
@@ -12,16 +13,22 @@ final class Cancellation {
   private @Nullable Thread thread;
   private boolean delivered;
 
-  @Nullable String reason() { return reason; }
+  @Nullable String reason() {
+    return reason;
+  }
 
-  synchronized void enter() { thread = Thread.currentThread(); }
+  synchronized void enter() {
+    thread = Thread.currentThread();
+  }
 
   /** Waits for actions that are under way, so that they cannot hit the work of the next task. */
   void leave() {
     List<CompletableFuture<Void>> started;
     synchronized (this) {
       // A handler can see the flag and return before the delivery.
-      if (reason != null) { deliver(); }
+      if (reason != null) {
+        deliver();
+      }
       thread = null;
       started = List.copyOf(startedActions);
     }
@@ -31,7 +38,10 @@ final class Cancellation {
 
   void add(AutoCloseable action) {
     synchronized (this) {
-      if (reason == null) { actions.add(action); return; }
+      if (reason == null) {
+        actions.add(action);
+        return;
+      }
     }
     run(action);
   }
@@ -45,13 +55,21 @@ final class Cancellation {
   }
 
   private synchronized void deliver() {
-    if (thread == null || delivered) { return; }
+    if (thread == null || delivered) {
+      return;
+    }
     delivered = true;
-    for (var action : actions) { startedActions.add(CompletableFuture.runAsync(() -> run(action), Loop.BACKGROUND)); }
+    for (var action : actions) {
+      startedActions.add(CompletableFuture.runAsync(() -> run(action), Loop.BACKGROUND));
+    }
     thread.interrupt();
   }
 
   private static void run(AutoCloseable action) {
-    try { action.close(); } catch (Throwable e) { Log.warn("An onCancel action failed.", e); }
+    try {
+      action.close();
+    } catch (Throwable e) {
+      Log.warn("An onCancel action failed.", e);
+    }
   }
 }

@@ -1,11 +1,13 @@
 package dev.spool.client;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.regex.Pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Pattern;
+
 /** Spool's rules for values, checked early so that a mistake fails in the line that made it. */
 final class Checks {
   static final int PAYLOAD_BYTES = 262_144;
@@ -21,22 +23,34 @@ final class Checks {
 
   @SuppressWarnings("AnnotateFormatMethod") // The annotation would be one more dependency.
   static void require(boolean condition, String message, Object... values) {
-    if (!condition) { throw new IllegalArgumentException(message.formatted(values)); }
+    if (!condition) {
+      throw new IllegalArgumentException(message.formatted(values));
+    }
   }
 
   static <T extends Comparable<T>> T range(String name, T value, T min, T max) {
     requireNonNull(value, name);
-    require(value.compareTo(min) >= 0 && value.compareTo(max) <= 0, "%s must be from %s to %s, but is %s.", name, min, max, value);
+    require(
+        value.compareTo(min) >= 0 && value.compareTo(max) <= 0,
+        "%s must be from %s to %s, but is %s.",
+        name,
+        min,
+        max,
+        value);
     return value;
   }
 
   static String queue(String name) {
-    require(QUEUE.matcher(requireNonNull(name, "queue")).matches(),
-        "\"%s\" is not a queue name. Use 1 to 100 of A-Z, a-z, 0-9, dot, underscore and hyphen.", name);
+    require(
+        QUEUE.matcher(requireNonNull(name, "queue")).matches(),
+        "\"%s\" is not a queue name. Use 1 to 100 of A-Z, a-z, 0-9, dot, underscore and hyphen.",
+        name);
     return name;
   }
 
-  static Instant time(String name, Instant time) { return range(name, time, Instant.EPOCH, LATEST); }
+  static Instant time(String name, Instant time) {
+    return range(name, time, Instant.EPOCH, LATEST);
+  }
 
   static String label(String name, String text) {
     plain(name, text);
@@ -57,7 +71,12 @@ final class Checks {
   }
 
   private static void plain(String name, String text) {
-    require(requireNonNull(text, name).codePoints().noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE),
-        "%s must be well-formed text without control characters.", name);
+    require(
+        requireNonNull(text, name)
+            .codePoints()
+            .noneMatch(
+                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE),
+        "%s must be well-formed text without control characters.",
+        name);
   }
 }

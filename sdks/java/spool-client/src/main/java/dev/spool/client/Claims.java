@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+
 /** Asks Spool for tasks, and gives back those that the worker will not run or never received. */
 final class Claims {
   static final int MAX_TASKS = 500;
@@ -30,88 +31,182 @@ final class Claims {
   private long latestTimeoutMs;
 
   Claims(Transport transport, WorkerSettings settings, Consumer<Lease> onLease, Runnable onChange) {
-    this.transport = transport; this.settings = settings; this.onLease = onLease; this.onChange = onChange;
-    fallbackTimeoutMs = settings.keepaliveTimeout() == null ? 30_000 : settings.keepaliveTimeout().toMillis();
+    this.transport = transport;
+    this.settings = settings;
+    this.onLease = onLease;
+    this.onChange = onChange;
+    fallbackTimeoutMs =
+        settings.keepaliveTimeout() == null ? 30_000 : settings.keepaliveTimeout().toMillis();
   }
 
   /** How many tasks the open requests can bring. */
-  int asked() { return asked; }
+  int asked() {
+    return asked;
+  }
 
-  boolean isIdle() { return asked == 0 && givingBack == 0; }
+  boolean isIdle() {
+    return asked == 0 && givingBack == 0;
+  }
 
-  Optional<SpoolException> problem() { return Optional.ofNullable(problem); }
+  Optional<SpoolException> problem() {
+    return Optional.ofNullable(problem);
+  }
 
   /** Waits for tasks, unless a dequeue is already open. */
   void poll(int max) {
-    if (abortPoll != null || pausing) { return; }
+    if (abortPoll != null || pausing) {
+      return;
+    }
     // After a failure, a call that does not wait shows at once that Spool is back.
     long waitMs = problem == null ? WAIT_MS : 0;
-    abortPoll = send("dequeue", dequeue(max).put("waitMs", waitMs), max, waitMs + CALL_MS, response -> response.list("tasks", Json.class).isEmpty(), empty -> {
-      abortPoll = null;
-      // A stopping replica responds without waiting.
-      if (empty) { pause(100); }
-    }, failure -> {
-      abortPoll = null;
-      if (failures % 30 == 0 || problem == null || !problem.code().equals(failure.code())) {
-        Log.warn("The worker of queue " + settings.queue() + " cannot get tasks, and keeps trying. " + failure.getMessage());
-      }
-      problem = failure;
-      pause(Time.pause(++failures, failure));
-    });
+    abortPoll =
+        send(
+            "dequeue",
+            dequeue(max).put("waitMs", waitMs),
+            max,
+            waitMs + CALL_MS,
+            response -> response.list("tasks", Json.class).isEmpty(),
+            empty -> {
+              abortPoll = null;
+              // A stopping replica responds without waiting.
+              if (empty) {
+                pause(100);
+              }
+            },
+            failure -> {
+              abortPoll = null;
+              if (failures % 30 == 0 || problem == null || !problem.code().equals(failure.code())) {
+                Log.warn(
+                    "The worker of queue "
+                        + settings.queue()
+                        + " cannot get tasks, and keeps trying. "
+                        + failure.getMessage());
+              }
+              problem = failure;
+              pause(Time.pause(++failures, failure));
+            });
   }
 
-  void abortPoll() { if (abortPoll != null) { abortPoll.run(); } }
+  void abortPoll() {
+    if (abortPoll != null) {
+      abortPoll.run();
+    }
+  }
 
-  <T> void exchange(Json body, int max, long timeoutMs, Function<Json, T> reader, Consumer<T> onSuccess, Consumer<SpoolException> onFailure) {
-    send("exchange", body.put("dequeue", max > 0 ? dequeue(max) : null), max, timeoutMs, reader, onSuccess, onFailure);
+  <T> void exchange(
+      Json body,
+      int max,
+      long timeoutMs,
+      Function<Json, T> reader,
+      Consumer<T> onSuccess,
+      Consumer<SpoolException> onFailure) {
+    send(
+        "exchange",
+        body.put("dequeue", max > 0 ? dequeue(max) : null),
+        max,
+        timeoutMs,
+        reader,
+        onSuccess,
+        onFailure);
   }
 
   void release(Lease lease) {
-    giveBack("tasks/release", new Json().put("items", List.of(lease.identify(new Json()))), lease.timeoutMs);
+    giveBack(
+        "tasks/release",
+        new Json().put("items", List.of(lease.identify(new Json()))),
+        lease.timeoutMs);
   }
 
   private Json dequeue(int max) {
-    return new Json().put("workerId", settings.workerId()).put("max", max).put("keepaliveTimeoutMs", fallbackTimeoutMs)
+    return new Json()
+        .put("workerId", settings.workerId())
+        .put("max", max)
+        .put("keepaliveTimeoutMs", fallbackTimeoutMs)
         .put("types", settings.others() == null ? settings.routes().keySet() : null);
   }
 
   private void pause(long millis) {
     pausing = true;
-    Loop.after(millis, () -> { pausing = false; onChange.run(); });
+    Loop.after(
+        millis,
+        () -> {
+          pausing = false;
+          onChange.run();
+        });
   }
 
-  private <T> Runnable send(String action, Json body, int max, long timeoutMs, Function<Json, T> reader, Consumer<T> onSuccess, Consumer<SpoolException> onFailure) {
+  private <T> Runnable send(
+      String action,
+      Json body,
+      int max,
+      long timeoutMs,
+      Function<Json, T> reader,
+      Consumer<T> onSuccess,
+      Consumer<SpoolException> onFailure) {
     String id = UUID.randomUUID().toString();
     // An aborted call can still respond or fail, and only its first end counts.
     var open = new AtomicBoolean(true);
-    Consumer<Runnable> end = step -> {
-      if (open.getAndSet(false)) {
-        asked -= max;
-        onChange.run();
-        step.run();
-      }
-    };
+    Consumer<Runnable> end =
+        step -> {
+          if (open.getAndSet(false)) {
+            asked -= max;
+            onChange.run();
+            step.run();
+          }
+        };
     asked += max;
-    Runnable abort = Loop.call(() -> post(action, body, id, timeoutMs, reader), answer -> end.accept(() -> {
-      onSuccess.accept(answer.value());
-      if (max > 0) { accept(answer.leases()); }
-    }), failure -> end.accept(() -> {
-      if (max > 0 && failure.mayHaveTakenEffect()) { cancel(id); }
-      onFailure.accept(failure);
-    }));
-    return () -> end.accept(() -> { abort.run(); cancel(id); });
+    Runnable abort =
+        Loop.call(
+            () -> post(action, body, id, timeoutMs, reader),
+            answer ->
+                end.accept(
+                    () -> {
+                      onSuccess.accept(answer.value());
+                      if (max > 0) {
+                        accept(answer.leases());
+                      }
+                    }),
+            failure ->
+                end.accept(
+                    () -> {
+                      if (max > 0 && failure.mayHaveTakenEffect()) {
+                        cancel(id);
+                      }
+                      onFailure.accept(failure);
+                    }));
+    return () ->
+        end.accept(
+            () -> {
+              abort.run();
+              cancel(id);
+            });
   }
 
-  private <T> Answer<T> post(String action, Json body, String id, long timeoutMs, Function<Json, T> reader) {
-    var request = transport.post("queues/" + settings.queue() + "/" + action, body).header("Spool-Dequeue-Id", id);
-    if (settings.keepaliveTimeout() == null) { request.header("Spool-Keepalive-Timeout", "queue"); }
+  private <T> Answer<T> post(
+      String action, Json body, String id, long timeoutMs, Function<Json, T> reader) {
+    var request =
+        transport
+            .post("queues/" + settings.queue() + "/" + action, body)
+            .header("Spool-Dequeue-Id", id);
+    if (settings.keepaliveTimeout() == null) {
+      request.header("Spool-Keepalive-Timeout", "queue");
+    }
     long sentAt = Time.now();
-    return transport.send(request, timeoutMs, response -> new Answer<>(reader.apply(response),
-        response.list("tasks", Json.class).stream().map(task -> new Lease(task, response, sentAt, fallbackTimeoutMs)).toList()));
+    return transport.send(
+        request,
+        timeoutMs,
+        response ->
+            new Answer<>(
+                reader.apply(response),
+                response.list("tasks", Json.class).stream()
+                    .map(task -> new Lease(task, response, sentAt, fallbackTimeoutMs))
+                    .toList()));
   }
 
   private void accept(List<Lease> leases) {
-    if (problem != null) { Log.info("The worker of queue " + settings.queue() + " can get tasks again."); }
+    if (problem != null) {
+      Log.info("The worker of queue " + settings.queue() + " can get tasks again.");
+    }
     problem = null;
     failures = 0;
     for (Lease lease : leases) {
@@ -121,7 +216,10 @@ final class Claims {
   }
 
   private void cancel(String id) {
-    giveBack("queues/" + settings.queue() + "/cancel-dequeues", new Json().put("dequeueIds", List.of(id)), Math.max(fallbackTimeoutMs, latestTimeoutMs));
+    giveBack(
+        "queues/" + settings.queue() + "/cancel-dequeues",
+        new Json().put("dequeueIds", List.of(id)),
+        Math.max(fallbackTimeoutMs, latestTimeoutMs));
   }
 
   private void giveBack(String path, Json body, long leaseMs) {
@@ -131,10 +229,22 @@ final class Claims {
   }
 
   private void repeat(String path, Json body, long deadline, int tries) {
-    Runnable done = () -> { givingBack--; onChange.run(); };
-    Loop.call(() -> transport.send(transport.post(path, body), Math.min(CALL_MS, 1_000L * tries), Function.identity()), response -> done.run(), failure -> {
-      if (failure.isTransient() && Time.now() < deadline) { Loop.after(Time.pause(tries, failure), () -> repeat(path, body, deadline, tries + 1)); }
-      else { done.run(); }
-    });
+    Runnable done =
+        () -> {
+          givingBack--;
+          onChange.run();
+        };
+    Loop.call(
+        () ->
+            transport.send(
+                transport.post(path, body), Math.min(CALL_MS, 1_000L * tries), Function.identity()),
+        response -> done.run(),
+        failure -> {
+          if (failure.isTransient() && Time.now() < deadline) {
+            Loop.after(Time.pause(tries, failure), () -> repeat(path, body, deadline, tries + 1));
+          } else {
+            done.run();
+          }
+        });
   }
 }

@@ -8,6 +8,8 @@ final class ClassPath {
     try {
       Class.forName(className, false, ClassPath.class.getClassLoader());
       return true;
-    } catch (ClassNotFoundException e) { return false; }
+    } catch (ClassNotFoundException e) {
+      return false;
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.spool.client;
 
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
+
 /** Converts payloads, results and progress values to and from JSON. A codec must be thread-safe. */
 public interface Codec {
   /** Returns one JSON value. */
@@ -10,14 +11,20 @@ public interface Codec {
   /**
    * Returns an instance of the type.
    *
-   * @throws IllegalArgumentException if the JSON does not fit the type. A task with such a payload dies at once. After any other exception, the task is retried.
+   * @throws IllegalArgumentException if the JSON does not fit the type. A task with such a payload
+   *     dies at once. After any other exception, the task is retried.
    */
   @Nullable Object decode(String json, Type type);
 
   /** The default codec: Jackson 3 if it is on the class path, and otherwise Jackson 2. */
   static Codec detect() {
-    if (ClassPath.has("tools.jackson.databind.ObjectMapper")) { return new Jackson3Codec(); }
-    if (ClassPath.has("com.fasterxml.jackson.databind.ObjectMapper")) { return new Jackson2Codec(); }
-    throw new IllegalStateException("Spool needs a JSON library for your payloads. Add jackson-databind 2 or 3 to your dependencies, or pass your own Codec.");
+    if (ClassPath.has("tools.jackson.databind.ObjectMapper")) {
+      return new Jackson3Codec();
+    }
+    if (ClassPath.has("com.fasterxml.jackson.databind.ObjectMapper")) {
+      return new Jackson2Codec();
+    }
+    throw new IllegalStateException(
+        "Spool needs a JSON library for your payloads. Add jackson-databind 2 or 3 to your dependencies, or pass your own Codec.");
   }
 }

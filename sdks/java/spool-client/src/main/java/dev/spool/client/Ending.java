@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** What a worker reports for an attempt: an item of an exchange, without the id and the token. */
 record Ending(Json item, @Nullable Throwable thrown) {
   private static final int MAX_CAUSES = 20;
@@ -14,42 +15,68 @@ record Ending(Json item, @Nullable Throwable thrown) {
     var item = new Json();
     Throwable named = thrown;
     // Futures and proxies wrap the exception with which a handler chose its retry.
-    for (Throwable cause : Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList()) {
-      if (cause instanceof NonRetryableException) { item.put("retryable", false); }
-      else if (cause instanceof RetryAfterException retry) { item.put("retryAfterMs", retry.delay()); }
-      else { continue; }
+    for (Throwable cause :
+        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList()) {
+      if (cause instanceof NonRetryableException) {
+        item.put("retryable", false);
+      } else if (cause instanceof RetryAfterException retry) {
+        item.put("retryAfterMs", retry.delay());
+      } else {
+        continue;
+      }
       named = cause;
       break;
     }
     var stack = new StringWriter();
     thrown.printStackTrace(new PrintWriter(stack));
-    String type = named instanceof InvalidPayloadException ? "INVALID_PAYLOAD" : named.getClass().getName();
-    var error = error(type, Objects.toString(named.getMessage(), "")).put("stack", shorten(stack.toString(), 131_072));
+    String type =
+        named instanceof InvalidPayloadException ? "INVALID_PAYLOAD" : named.getClass().getName();
+    var error =
+        error(type, Objects.toString(named.getMessage(), ""))
+            .put("stack", shorten(stack.toString(), 131_072));
     return new Ending(item.put("error", error), thrown);
   }
 
   static Ending followUpRefused(String why) {
-    return new Ending(new Json().put("retryable", false).put("error", error("FOLLOW_UP_REFUSED", why)), null);
+    return new Ending(
+        new Json().put("retryable", false).put("error", error("FOLLOW_UP_REFUSED", why)), null);
   }
 
   /** Bounds the size of a request. Spool makes the final cut. */
   static String shorten(String text, int max) {
-    return text.length() <= max ? text : text.substring(0, max / 2) + "\n...\n" + text.substring(text.length() - max / 2);
+    return text.length() <= max
+        ? text
+        : text.substring(0, max / 2) + "\n...\n" + text.substring(text.length() - max / 2);
   }
 
-  boolean isFailure() { return item.has("error"); }
+  boolean isFailure() {
+    return item.has("error");
+  }
 
   /** What to send if this is refused, with the smallest loss. Empty if nothing can be left out. */
   Optional<Ending> reduced(String why) {
     Json less = item.copy();
     if (isFailure()) {
       Json error = item.get("error", Json.class);
-      if (error.string("type").equals("ERROR_REFUSED")) { return Optional.empty(); }
-      less.put("error", error.has("stack") ? error.copy().put("stack", null) : error("ERROR_REFUSED", "The error of the handler was refused. See the log of the worker."));
-    } else if (item.has("result")) { less.put("result", null); }
-    else { return item.has("followUps") ? Optional.of(followUpRefused(why)) : Optional.empty(); }
+      if (error.string("type").equals("ERROR_REFUSED")) {
+        return Optional.empty();
+      }
+      less.put(
+          "error",
+          error.has("stack")
+              ? error.copy().put("stack", null)
+              : error(
+                  "ERROR_REFUSED",
+                  "The error of the handler was refused. See the log of the worker."));
+    } else if (item.has("result")) {
+      less.put("result", null);
+    } else {
+      return item.has("followUps") ? Optional.of(followUpRefused(why)) : Optional.empty();
+    }
     return Optional.of(new Ending(less, thrown));
   }
 
-  private static Json error(String type, String message) { return new Json().put("type", type).put("message", shorten(message, 32_768)); }
+  private static Json error(String type, String message) {
+    return new Json().put("type", type).put("message", shorten(message, 32_768));
+  }
 }

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-/** Keeps a task from starting beside an old handler of its thread, in any worker of this process. */
+
+/**
+ * Keeps a task from starting beside an old handler of its thread, in any worker of this process.
+ */
 final class Exclusion {
   private static final Map<String, List<Lease>> RUNNING = new HashMap<>();
 
@@ -19,14 +22,18 @@ final class Exclusion {
       free &= rival.confirmSince(since);
       free &= lease.confirmSince(since);
     }
-    if (free) { rivals.add(lease); }
+    if (free) {
+      rivals.add(lease);
+    }
     return free;
   }
 
   static void leave(Lease lease) {
-    RUNNING.computeIfPresent(lease.key, (key, leases) -> {
-      leases.remove(lease);
-      return leases.isEmpty() ? null : leases;
-    });
+    RUNNING.computeIfPresent(
+        lease.key,
+        (key, leases) -> {
+          leases.remove(lease);
+          return leases.isEmpty() ? null : leases;
+        });
   }
 }

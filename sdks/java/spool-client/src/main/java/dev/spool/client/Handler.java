@@ -1,6 +1,7 @@
 package dev.spool.client;
 
 import org.jspecify.annotations.Nullable;
+
 /** The work for one type of task. A worker calls it from several threads at once. */
 @FunctionalInterface
 public interface Handler<P> {

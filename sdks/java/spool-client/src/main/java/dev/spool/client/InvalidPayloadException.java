@@ -1,6 +1,7 @@
 package dev.spool.client;
 
 import java.lang.reflect.Type;
+
 /** The payload of a task does not fit the class that you asked for. */
 public final class InvalidPayloadException extends NonRetryableException {
   private static final long serialVersionUID = 1;

@@ -1,14 +1,14 @@
 package dev.spool.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import java.lang.reflect.Type;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /** A codec for Jackson 2. Decimals stay exact, also in a map or a tree. */
 public final class Jackson2Codec implements Codec {
@@ -17,24 +17,41 @@ public final class Jackson2Codec implements Codec {
 
   /** Uses the Jackson modules on the class path, and ignores unknown properties. */
   public Jackson2Codec() {
-    this(JsonMapper.builder().findAndAddModules().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-        .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS).disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS).build());
+    this(
+        JsonMapper.builder()
+            .findAndAddModules()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+            .build());
   }
 
   /** Uses your mapper, without changing it. */
   public Jackson2Codec(ObjectMapper mapper) {
     this.mapper = mapper;
-    this.reader = mapper.reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+    this.reader =
+        mapper
+            .reader()
+            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
   }
 
-  @Override public String encode(@Nullable Object value) {
-    try { return mapper.writeValueAsString(value); }
-    catch (JsonProcessingException e) { throw new IllegalArgumentException(e.getMessage(), e); }
+  @Override
+  public String encode(@Nullable Object value) {
+    try {
+      return mapper.writeValueAsString(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
-  @Override public @Nullable Object decode(String json, Type type) {
-    try { return reader.forType(mapper.constructType(type)).readValue(json); }
-    catch (JsonProcessingException e) { throw new IllegalArgumentException(e.getMessage(), e); }
+  @Override
+  public @Nullable Object decode(String json, Type type) {
+    try {
+      return reader.forType(mapper.constructType(type)).readValue(json);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 }

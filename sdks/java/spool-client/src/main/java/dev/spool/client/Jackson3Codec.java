@@ -15,9 +15,13 @@ public final class Jackson3Codec implements Codec {
 
   /** Uses the Jackson modules on the class path, and ignores unknown properties. */
   public Jackson3Codec() {
-    this(JsonMapper.builder().findAndAddModules().disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-        // Tasks that were enqueued before a record got a new component must stay readable.
-        .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).build());
+    this(
+        JsonMapper.builder()
+            .findAndAddModules()
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            // Tasks that were enqueued before a record got a new component must stay readable.
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build());
   }
 
   /** Uses your mapper. */
@@ -26,13 +30,21 @@ public final class Jackson3Codec implements Codec {
     this.reader = mapper.reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
   }
 
-  @Override public String encode(@Nullable Object value) {
-    try { return mapper.writeValueAsString(value); }
-    catch (JacksonException e) { throw new IllegalArgumentException(e.getMessage(), e); }
+  @Override
+  public String encode(@Nullable Object value) {
+    try {
+      return mapper.writeValueAsString(value);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
-  @Override public @Nullable Object decode(String json, Type type) {
-    try { return reader.forType(mapper.constructType(type)).readValue(json); }
-    catch (JacksonException e) { throw new IllegalArgumentException(e.getMessage(), e); }
+  @Override
+  public @Nullable Object decode(String json, Type type) {
+    try {
+      return reader.forType(mapper.constructType(type)).readValue(json);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 }

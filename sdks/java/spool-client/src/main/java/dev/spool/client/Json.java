@@ -1,5 +1,7 @@
 package dev.spool.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -16,8 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
-/** An object in Spool's protocol. The values of users stay text, so that only their codec interprets them. */
+
+/**
+ * An object in Spool's protocol. The values of users stay text, so that only their codec interprets
+ * them.
+ */
 final class Json {
   /** JSON text that is written as it is. */
   record Raw(String text) {}
@@ -25,15 +30,22 @@ final class Json {
   private static final int MAX_LEVELS = 100;
   private static final int MAX_NUMBER_CHARACTERS = 1000;
   // With the parser's own limits on names, one odd payload would make a whole response unreadable.
-  private static final JsonFactory FACTORY = JsonFactory.builder()
-      .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-      .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build()).build();
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
+          .build();
 
   private final Map<String, Object> members = new LinkedHashMap<>();
 
   /** Sets a member, or removes it if the value is null. */
   Json put(String name, @Nullable Object value) {
-    if (value == null) { members.remove(name); } else { members.put(name, value); }
+    if (value == null) {
+      members.remove(name);
+    } else {
+      members.put(name, value);
+    }
     return this;
   }
 
@@ -43,23 +55,34 @@ final class Json {
     return copy;
   }
 
-  boolean has(String name) { return members.containsKey(name); }
+  boolean has(String name) {
+    return members.containsKey(name);
+  }
 
   <T> Optional<T> find(String name, Class<T> type) {
     return Optional.ofNullable(members.get(name)).filter(type::isInstance).map(type::cast);
   }
 
   <T> T get(String name, Class<T> type) {
-    return find(name, type).orElseThrow(() -> new IllegalArgumentException("\"" + name + "\" is missing."));
+    return find(name, type)
+        .orElseThrow(() -> new IllegalArgumentException("\"" + name + "\" is missing."));
   }
 
-  String string(String name) { return get(name, String.class); }
+  String string(String name) {
+    return get(name, String.class);
+  }
 
-  Optional<String> findString(String name) { return find(name, String.class); }
+  Optional<String> findString(String name) {
+    return find(name, String.class);
+  }
 
-  long number(String name, long fallback) { return find(name, Number.class).map(Number::longValue).orElse(fallback); }
+  long number(String name, long fallback) {
+    return find(name, Number.class).map(Number::longValue).orElse(fallback);
+  }
 
-  String raw(String name) { return find(name, Raw.class).map(Raw::text).orElse("null"); }
+  String raw(String name) {
+    return find(name, Raw.class).map(Raw::text).orElse("null");
+  }
 
   <T> List<T> list(String name, Class<T> type) {
     List<?> items = get(name, List.class);
@@ -75,7 +98,8 @@ final class Json {
 
   static Json parse(String text) {
     try (var parser = FACTORY.createParser(text.toCharArray())) {
-      Checks.require(parser.nextToken() == JsonToken.START_OBJECT, "The text is not a JSON object.");
+      Checks.require(
+          parser.nextToken() == JsonToken.START_OBJECT, "The text is not a JSON object.");
       return readObject(parser, text);
     } catch (IOException e) {
       throw new IllegalArgumentException("The text is not valid JSON.", e);
@@ -87,17 +111,20 @@ final class Json {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
       parser.nextToken();
-      object.put(name, switch (name) {
-        case "payload", "result", "progress" -> readRaw(parser, text);
-        default -> read(parser, text);
-      });
+      object.put(
+          name,
+          switch (name) {
+            case "payload", "result", "progress" -> readRaw(parser, text);
+            default -> read(parser, text);
+          });
     }
     return object;
   }
 
   private static Raw readRaw(JsonParser parser, String text) throws IOException {
     if (!parser.currentToken().isStructStart()) {
-      return new Raw(parser.hasToken(JsonToken.VALUE_STRING) ? write(parser.getText()) : parser.getText());
+      return new Raw(
+          parser.hasToken(JsonToken.VALUE_STRING) ? write(parser.getText()) : parser.getText());
     }
     int start = (int) parser.currentTokenLocation().getCharOffset();
     parser.skipChildren();
@@ -109,7 +136,9 @@ final class Json {
       case START_OBJECT -> readObject(parser, text);
       case START_ARRAY -> {
         var items = new ArrayList<@Nullable Object>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) { items.add(read(parser, text)); }
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+          items.add(read(parser, text));
+        }
         yield items;
       }
       case VALUE_STRING -> parser.getText();
@@ -122,24 +151,33 @@ final class Json {
   /** Checks the output of a codec as Spool would, and removes its white space. */
   static Raw checked(String what, String text, int maxBytes) {
     var compact = new StringWriter();
-    try (var parser = FACTORY.createParser(text); var out = FACTORY.createGenerator(compact)) {
+    try (var parser = FACTORY.createParser(text);
+        var out = FACTORY.createGenerator(compact)) {
       parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       do {
         JsonToken token = parser.nextToken();
         Checks.require(token != null, "The codec wrote no JSON for the %s.", what);
-        Checks.require(parser.getParsingContext().getNestingDepth() <= MAX_LEVELS, "The %s has more than %s levels.", what, MAX_LEVELS);
+        Checks.require(
+            parser.getParsingContext().getNestingDepth() <= MAX_LEVELS,
+            "The %s has more than %s levels.",
+            what,
+            MAX_LEVELS);
         if (token.isNumeric()) {
           Checks.range("The length of a number", parser.getTextLength(), 1, MAX_NUMBER_CHARACTERS);
           out.writeNumber(parser.getText());
-        } else { out.copyCurrentEvent(parser); }
+        } else {
+          out.copyCurrentEvent(parser);
+        }
       } while (!parser.getParsingContext().inRoot());
       Checks.require(parser.nextToken() == null, "The %s is more than one JSON value.", what);
     } catch (IOException e) {
-      throw new IllegalArgumentException("The " + what + " is not valid JSON: " + e.getMessage(), e);
+      throw new IllegalArgumentException(
+          "The " + what + " is not valid JSON: " + e.getMessage(), e);
     }
     String json = escapeLoneSurrogates(compact.toString());
     int bytes = json.getBytes(UTF_8).length;
-    Checks.require(bytes <= maxBytes, "The %s has %s bytes as JSON. The limit is %s.", what, bytes, maxBytes);
+    Checks.require(
+        bytes <= maxBytes, "The %s has %s bytes as JSON. The limit is %s.", what, bytes, maxBytes);
     return new Raw(json);
   }
 
@@ -154,9 +192,11 @@ final class Json {
   }
 
   private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
-    if (value instanceof Json object) { write(out, object.members); }
-    else if (value instanceof Raw raw) { out.writeRawValue(raw.text()); }
-    else if (value instanceof Map<?, ?> map) {
+    if (value instanceof Json object) {
+      write(out, object.members);
+    } else if (value instanceof Raw raw) {
+      out.writeRawValue(raw.text());
+    } else if (value instanceof Map<?, ?> map) {
       out.writeStartObject();
       for (var member : map.entrySet()) {
         out.writeFieldName(member.getKey().toString());
@@ -165,11 +205,17 @@ final class Json {
       out.writeEndObject();
     } else if (value instanceof Collection<?> items) {
       out.writeStartArray();
-      for (Object item : items) { write(out, item); }
+      for (Object item : items) {
+        write(out, item);
+      }
       out.writeEndArray();
-    } else if (value instanceof Duration duration) { out.writeNumber(duration.toMillis()); }
-    else if (value == null || value instanceof Number || value instanceof Boolean) { out.writeObject(value); }
-    else { out.writeString(value.toString()); }
+    } else if (value instanceof Duration duration) {
+      out.writeNumber(duration.toMillis());
+    } else if (value == null || value instanceof Number || value instanceof Boolean) {
+      out.writeObject(value);
+    } else {
+      out.writeString(value.toString());
+    }
   }
 
   /** Encoding as UTF-8 would turn them into question marks. */
@@ -187,9 +233,18 @@ final class Json {
     return copied == 0 ? json : escaped.append(json, copied, json.length()).toString();
   }
 
-  @Override public boolean equals(@Nullable Object other) { return other instanceof Json json && members.equals(json.members); }
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Json json && members.equals(json.members);
+  }
 
-  @Override public int hashCode() { return members.hashCode(); }
+  @Override
+  public int hashCode() {
+    return members.hashCode();
+  }
 
-  @Override public String toString() { return write(this); }
+  @Override
+  public String toString() {
+    return write(this);
+  }
 }

@@ -3,29 +3,43 @@ package dev.spool.client;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+
 /** Extends the leases of a worker, and stops a handler before its lease can end. */
 final class Keepalives {
-  private static final Set<String> ENDED = Set.of("lease_lost", "task_not_found", "already_settled");
+  private static final Set<String> ENDED =
+      Set.of("lease_lost", "task_not_found", "already_settled");
   private static final long MAX_CALL_MS = 30_000;
 
   private final Transport transport;
   private final Set<Lease> leases = new LinkedHashSet<>();
   private boolean failing;
 
-  Keepalives(Transport transport) { this.transport = transport; }
+  Keepalives(Transport transport) {
+    this.transport = transport;
+  }
 
-  void add(Lease lease) { leases.add(lease); }
+  void add(Lease lease) {
+    leases.add(lease);
+  }
 
-  void remove(Lease lease) { leases.remove(lease); }
+  void remove(Lease lease) {
+    leases.remove(lease);
+  }
 
-  boolean isEmpty() { return leases.isEmpty(); }
+  boolean isEmpty() {
+    return leases.isEmpty();
+  }
 
   void tick() {
     long now = Time.now();
     boolean due = false;
     for (Lease lease : leases) {
       if (lease.isEnding(now)) {
-        abandon(lease, lease.isFinal() ? "The queue's maxRunMs is nearly over." : "Keepalives do not get through, and the lease is about to end.");
+        abandon(
+            lease,
+            lease.isFinal()
+                ? "The queue's maxRunMs is nearly over."
+                : "Keepalives do not get through, and the lease is about to end.");
       }
       if (!lease.lost) {
         due |= now >= lease.keepaliveAt;
@@ -34,8 +48,13 @@ final class Keepalives {
     }
     if (due) {
       // Leases that are nearly due come along, so that many slots need few requests.
-      var batch = leases.stream().filter(lease -> !lease.lost && now >= lease.keepaliveAt - lease.timeoutMs / 6).toList();
-      for (int i = 0; i < batch.size(); i += Checks.BATCH_ITEMS) { send(batch.subList(i, Math.min(batch.size(), i + Checks.BATCH_ITEMS)), now); }
+      var batch =
+          leases.stream()
+              .filter(lease -> !lease.lost && now >= lease.keepaliveAt - lease.timeoutMs / 6)
+              .toList();
+      for (int i = 0; i < batch.size(); i += Checks.BATCH_ITEMS) {
+        send(batch.subList(i, Math.min(batch.size(), i + Checks.BATCH_ITEMS)), now);
+      }
     }
   }
 
@@ -46,39 +65,62 @@ final class Keepalives {
       lease.keepaliveAt = sentAt + lease.timeoutMs / 5;
     }
     var items = batch.stream().map(lease -> lease.identify(new Json())).toList();
-    Loop.call(() -> post(items, batch.get(0).timeoutMs), results -> {
-      failing = false;
-      for (int i = 0; i < batch.size(); i++) { apply(batch.get(i), results.get(i), sentAt); }
-    }, failure -> {
-      if (!failing) { Log.warn("A keepalive failed. " + failure.getMessage()); }
-      failing = true;
-      for (Lease lease : batch) { lease.keepaliveAt = Math.min(lease.keepaliveAt, Time.now() + Math.min(1_000, lease.timeoutMs / 15)); }
-    });
+    Loop.call(
+        () -> post(items, batch.get(0).timeoutMs),
+        results -> {
+          failing = false;
+          for (int i = 0; i < batch.size(); i++) {
+            apply(batch.get(i), results.get(i), sentAt);
+          }
+        },
+        failure -> {
+          if (!failing) {
+            Log.warn("A keepalive failed. " + failure.getMessage());
+          }
+          failing = true;
+          for (Lease lease : batch) {
+            lease.keepaliveAt =
+                Math.min(lease.keepaliveAt, Time.now() + Math.min(1_000, lease.timeoutMs / 15));
+          }
+        });
   }
 
   /** In a request of its own, so that a value that a gateway refuses endangers no lease. */
   private void sendProgress(Lease lease, long now) {
     Attempt attempt = lease.attempt;
-    if (attempt == null || now < lease.progressAt || attempt.progress.get() == null) { return; }
+    if (attempt == null || now < lease.progressAt || attempt.progress.get() == null) {
+      return;
+    }
     var value = attempt.progress.getAndSet(null);
     lease.progressAt = Time.NEVER;
-    Loop.call(() -> post(List.of(lease.identify(new Json().put("progress", value))), lease.timeoutMs), results -> {
-      lease.progressAt = now + 1_000;
-      apply(lease, results.get(0), now);
-    }, failure -> {
-      lease.progressAt = Time.now() + lease.timeoutMs / 3;
-      if (failure.isTransient()) { attempt.progress.compareAndSet(null, value); }
-      else { Log.warn("A progress value of task " + lease.id + " is dropped. " + failure.getMessage()); }
-    });
+    Loop.call(
+        () -> post(List.of(lease.identify(new Json().put("progress", value))), lease.timeoutMs),
+        results -> {
+          lease.progressAt = now + 1_000;
+          apply(lease, results.get(0), now);
+        },
+        failure -> {
+          lease.progressAt = Time.now() + lease.timeoutMs / 3;
+          if (failure.isTransient()) {
+            attempt.progress.compareAndSet(null, value);
+          } else {
+            Log.warn(
+                "A progress value of task " + lease.id + " is dropped. " + failure.getMessage());
+          }
+        });
   }
 
   private List<Json> post(List<Json> items, long timeoutMs) {
-    return transport.send(transport.post("tasks/keepalive", new Json().put("items", items)), Math.min(timeoutMs, MAX_CALL_MS), response -> response.results("results", items.size()));
+    return transport.send(
+        transport.post("tasks/keepalive", new Json().put("items", items)),
+        Math.min(timeoutMs, MAX_CALL_MS),
+        response -> response.results("results", items.size()));
   }
 
   private static void apply(Lease lease, Json result, long sentAt) {
-    if (result.findString("status").orElse("").equals("ok")) { lease.renew(sentAt); }
-    else if (ENDED.contains(result.findString("code").orElse(""))) {
+    if (result.findString("status").orElse("").equals("ok")) {
+      lease.renew(sentAt);
+    } else if (ENDED.contains(result.findString("code").orElse(""))) {
       lease.lost = true;
       abandon(lease, "The lease is lost (" + result.string("code") + ").");
     }

@@ -1,5 +1,8 @@
 package dev.spool.client;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -8,15 +11,17 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
+
 /**
- * The one thread that owns the leases of all workers, which therefore need no locks. It runs no handler, codec or request, so its timers always fire. Workers share it because a thread of Spool can span queues.
+ * The one thread that owns the leases of all workers, which therefore need no locks. It runs no
+ * handler, codec or request, so its timers always fire. Workers share it because a thread of Spool
+ * can span queues.
  */
 final class Loop {
   static final ExecutorService BACKGROUND = Executors.newCachedThreadPool(daemons("spool-io"));
 
-  private static final ScheduledThreadPoolExecutor THREAD = new ScheduledThreadPoolExecutor(1, daemons("spool-leases"));
+  private static final ScheduledThreadPoolExecutor THREAD =
+      new ScheduledThreadPoolExecutor(1, daemons("spool-leases"));
 
   static {
     THREAD.setKeepAliveTime(60, SECONDS);
@@ -25,26 +30,53 @@ final class Loop {
 
   private Loop() {}
 
-  static void run(Runnable step) { after(0, step); }
+  static void run(Runnable step) {
+    after(0, step);
+  }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The step cannot throw.
   static void after(long delayMs, Runnable step) {
-    THREAD.schedule(() -> {
-      try { step.run(); } catch (Throwable e) { Log.warn("A step of a worker failed.", e); }
-    }, delayMs, MILLISECONDS);
+    THREAD.schedule(
+        () -> {
+          try {
+            step.run();
+          } catch (Throwable e) {
+            Log.warn("A step of a worker failed.", e);
+          }
+        },
+        delayMs,
+        MILLISECONDS);
   }
 
-  /** Makes a call in the background and continues on the loop. Returns an action that aborts the call. */
-  static <T> Runnable call(Supplier<T> call, Consumer<T> onSuccess, Consumer<SpoolException> onFailure) {
-    Consumer<Throwable> fail = e -> run(() -> onFailure.accept(e instanceof SpoolException known ? known
-        : new SpoolException(SpoolException.UNREACHABLE, 0, "The call to Spool failed: " + e, e)));
+  /**
+   * Makes a call in the background and continues on the loop. Returns an action that aborts the
+   * call.
+   */
+  static <T> Runnable call(
+      Supplier<T> call, Consumer<T> onSuccess, Consumer<SpoolException> onFailure) {
+    Consumer<Throwable> fail =
+        e ->
+            run(
+                () ->
+                    onFailure.accept(
+                        e instanceof SpoolException known
+                            ? known
+                            : new SpoolException(
+                                SpoolException.UNREACHABLE,
+                                0,
+                                "The call to Spool failed: " + e,
+                                e)));
     try {
-      Future<?> future = BACKGROUND.submit(() -> {
-        try {
-          T value = call.get();
-          run(() -> onSuccess.accept(value));
-        } catch (Throwable e) { fail.accept(e); }
-      });
+      Future<?> future =
+          BACKGROUND.submit(
+              () -> {
+                try {
+                  T value = call.get();
+                  run(() -> onSuccess.accept(value));
+                } catch (Throwable e) {
+                  fail.accept(e);
+                }
+              });
       return () -> future.cancel(true);
     } catch (OutOfMemoryError noThread) {
       fail.accept(noThread);

@@ -1,27 +1,41 @@
 package dev.spool.client;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /** What happens when all tasks of a batch, and their follow-ups, have ended. Immutable. */
 public final class NewJoin {
   private final NewTask finalTask;
   private final @Nullable String queue;
   private final Json options;
 
-  private NewJoin(NewTask finalTask, @Nullable String queue, Json options) { this.finalTask = finalTask; this.queue = queue; this.options = options; }
+  private NewJoin(NewTask finalTask, @Nullable String queue, Json options) {
+    this.finalTask = finalTask;
+    this.queue = queue;
+    this.options = options;
+  }
 
   /** A join that enqueues this final task, which cannot have dedup options or be awaited. */
-  public static NewJoin of(NewTask finalTask) { return new NewJoin(requireNonNull(finalTask), null, new Json()); }
+  public static NewJoin of(NewTask finalTask) {
+    return new NewJoin(requireNonNull(finalTask), null, new Json());
+  }
 
   /** The queue of the final task. The default is the queue of the batch. */
-  public NewJoin withQueue(String queue) { return new NewJoin(finalTask, Checks.queue(queue), options); }
+  public NewJoin withQueue(String queue) {
+    return new NewJoin(finalTask, Checks.queue(queue), options);
+  }
 
   /** A name by which people can recognise the join. */
-  public NewJoin withName(String name) { return new NewJoin(finalTask, queue, options.copy().put("name", Checks.label("name", name))); }
+  public NewJoin withName(String name) {
+    return new NewJoin(finalTask, queue, options.copy().put("name", Checks.label("name", name)));
+  }
 
   /** With true, the final task also waits while a task of the join is dead. */
-  public NewJoin withWaitForDead(boolean wait) { return new NewJoin(finalTask, queue, options.copy().put("waitForDead", wait)); }
+  public NewJoin withWaitForDead(boolean wait) {
+    return new NewJoin(finalTask, queue, options.copy().put("waitForDead", wait));
+  }
 
   Json encode(Codec codec) {
     Json task = finalTask.encode(codec);

@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
- * A task to enqueue. It is immutable: each {@code with} method returns a copy, or throws {@link IllegalArgumentException} for a value that Spool would refuse.
+ * A task to enqueue. It is immutable: each {@code with} method returns a copy, or throws {@link
+ * IllegalArgumentException} for a value that Spool would refuse.
  */
 public final class NewTask {
   /** What a repeated dedup key does to a task that has not started. */
@@ -32,34 +34,57 @@ public final class NewTask {
   private final @Nullable Object payload;
   private final Json options;
 
-  private NewTask(@Nullable Object payload, Json options) { this.payload = payload; this.options = options; }
+  private NewTask(@Nullable Object payload, Json options) {
+    this.payload = payload;
+    this.options = options;
+  }
 
   /** A task without a type. */
-  public static NewTask of(@Nullable Object payload) { return new NewTask(payload, new Json()); }
+  public static NewTask of(@Nullable Object payload) {
+    return new NewTask(payload, new Json());
+  }
 
   /** A task with a type, by which a worker chooses the handler. */
-  public static NewTask of(String type, @Nullable Object payload) { return of(payload).with("type", Checks.label("type", type)); }
+  public static NewTask of(String type, @Nullable Object payload) {
+    return of(payload).with("type", Checks.label("type", type));
+  }
 
   /** Tasks with the same thread id run one at a time. */
-  public NewTask withThreadId(String threadId) { return with("threadId", Checks.key("threadId", threadId, 255)); }
+  public NewTask withThreadId(String threadId) {
+    return with("threadId", Checks.key("threadId", threadId, 255));
+  }
 
   /** The earliest time at which the task may run. Replaces a delay. */
-  public NewTask withScheduledAt(Instant time) { return with("scheduledAt", Checks.time("scheduledAt", time)).with("delayMs", null); }
+  public NewTask withScheduledAt(Instant time) {
+    return with("scheduledAt", Checks.time("scheduledAt", time)).with("delayMs", null);
+  }
 
   /** How long after the enqueue the task becomes due. Replaces a scheduled time. */
-  public NewTask withDelay(Duration delay) { return with("delayMs", Checks.range("delay", delay, Duration.ZERO, Checks.MAX_DELAY)).with("scheduledAt", null); }
+  public NewTask withDelay(Duration delay) {
+    return with("delayMs", Checks.range("delay", delay, Duration.ZERO, Checks.MAX_DELAY))
+        .with("scheduledAt", null);
+  }
 
   /** Spool starts no attempt at or after this time. Replaces a time to live. */
-  public NewTask withExpiresAt(Instant time) { return with("expiresAt", Checks.time("expiresAt", time)).with("ttlMs", null); }
+  public NewTask withExpiresAt(Instant time) {
+    return with("expiresAt", Checks.time("expiresAt", time)).with("ttlMs", null);
+  }
 
   /** The task expires this long after it is first due. Replaces a time of expiry. */
-  public NewTask withTtl(Duration ttl) { return with("ttlMs", Checks.range("ttl", ttl, Duration.ofMillis(1), Checks.MAX_DELAY)).with("expiresAt", null); }
+  public NewTask withTtl(Duration ttl) {
+    return with("ttlMs", Checks.range("ttl", ttl, Duration.ofMillis(1), Checks.MAX_DELAY))
+        .with("expiresAt", null);
+  }
 
   /** From 0 (most urgent) to 9. The default is 5. */
-  public NewTask withPriority(int priority) { return with("priority", Checks.range("priority", priority, 0, 9)); }
+  public NewTask withPriority(int priority) {
+    return with("priority", Checks.range("priority", priority, 0, 9));
+  }
 
   /** Tasks with the same key share the per-key limits of their queue. */
-  public NewTask withLimitKey(String key) { return with("limitKey", Checks.key("limitKey", key, 255)); }
+  public NewTask withLimitKey(String key) {
+    return with("limitKey", Checks.key("limitKey", key, 255));
+  }
 
   /** Up to 8 labels by which you can find the task. */
   public NewTask withTags(String... tags) {
@@ -68,57 +93,98 @@ public final class NewTask {
   }
 
   /** How many attempts the task gets, including the first. */
-  public NewTask withMaxAttempts(int attempts) { return with("maxAttempts", Checks.range("maxAttempts", attempts, 1, 1000)); }
+  public NewTask withMaxAttempts(int attempts) {
+    return with("maxAttempts", Checks.range("maxAttempts", attempts, 1, 1000));
+  }
 
   /** Replaces the backoff of the queue. */
-  public NewTask withBackoff(Backoff backoff) { return with("backoff", backoff.json); }
+  public NewTask withBackoff(Backoff backoff) {
+    return with("backoff", backoff.json);
+  }
 
   /** If you enqueue the same key again within the dedup window, Spool returns the first task. */
-  public NewTask withDedupKey(String key) { return with("dedupKey", Checks.label("dedupKey", key)); }
+  public NewTask withDedupKey(String key) {
+    return with("dedupKey", Checks.label("dedupKey", key));
+  }
 
   /** What Spool compares when the dedup key is repeated. */
-  public NewTask withDedupMatch(DedupMatch match) { return with("dedupMatch", match.name().toLowerCase(Locale.ROOT)); }
+  public NewTask withDedupMatch(DedupMatch match) {
+    return with("dedupMatch", match.name().toLowerCase(Locale.ROOT));
+  }
 
   /** What a repeated dedup key does. */
-  public NewTask withDedupMode(DedupMode mode) { return with("dedupMode", mode == DedupMode.KEEP ? null : mode.name().toLowerCase(Locale.ROOT)); }
+  public NewTask withDedupMode(DedupMode mode) {
+    return with("dedupMode", mode == DedupMode.KEEP ? null : mode.name().toLowerCase(Locale.ROOT));
+  }
 
   /** How long Spool remembers the dedup key, up to 30 days. */
-  public NewTask withDedupWindow(Duration window) { return with("dedupWindowMs", Checks.range("dedupWindow", window, Duration.ZERO, Duration.ofDays(30))); }
+  public NewTask withDedupWindow(Duration window) {
+    return with(
+        "dedupWindowMs", Checks.range("dedupWindow", window, Duration.ZERO, Duration.ofDays(30)));
+  }
 
   /** A W3C trace context. The default is the current span of OpenTelemetry. */
   public NewTask withTraceparent(String traceparent) {
-    Checks.require(Traces.TRACEPARENT.matcher(traceparent).matches(), "\"%s\" is not a W3C traceparent.", traceparent);
+    Checks.require(
+        Traces.TRACEPARENT.matcher(traceparent).matches(),
+        "\"%s\" is not a W3C traceparent.",
+        traceparent);
     return with("traceparent", traceparent);
   }
 
   /** Lets you wait for the outcome even in a queue that keeps no finished tasks. */
-  public NewTask withAwaited(boolean awaited) { return with("awaited", awaited ? true : null); }
+  public NewTask withAwaited(boolean awaited) {
+    return with("awaited", awaited ? true : null);
+  }
 
   /** The dedup key, if you set one. */
-  public Optional<String> dedupKey() { return options.findString("dedupKey"); }
+  public Optional<String> dedupKey() {
+    return options.findString("dedupKey");
+  }
 
   /** The dedup window, if you set one. */
-  public Optional<Duration> dedupWindow() { return options.find("dedupWindowMs", Duration.class); }
+  public Optional<Duration> dedupWindow() {
+    return options.find("dedupWindowMs", Duration.class);
+  }
 
   /** What a repeated dedup key does. */
-  public DedupMode dedupMode() { return DedupMode.valueOf(options.findString("dedupMode").orElse("keep").toUpperCase(Locale.ROOT)); }
+  public DedupMode dedupMode() {
+    return DedupMode.valueOf(
+        options.findString("dedupMode").orElse("keep").toUpperCase(Locale.ROOT));
+  }
 
   Json encode(Codec codec) {
-    Checks.require(!options.has("dedupMode") || options.has("dedupKey"), "A dedupMode needs a dedupKey.");
-    Checks.require(dedupMode() != DedupMode.DEBOUNCE || options.has("delayMs") || options.has("scheduledAt"), "A debounce needs a delay.");
-    return options.copy().put("traceparent", options.findString("traceparent").orElseGet(Traces::current))
+    Checks.require(
+        !options.has("dedupMode") || options.has("dedupKey"), "A dedupMode needs a dedupKey.");
+    Checks.require(
+        dedupMode() != DedupMode.DEBOUNCE || options.has("delayMs") || options.has("scheduledAt"),
+        "A debounce needs a delay.");
+    return options
+        .copy()
+        .put("traceparent", options.findString("traceparent").orElseGet(Traces::current))
         .put("payload", Json.checked("payload", codec.encode(payload), Checks.PAYLOAD_BYTES));
   }
 
-  private NewTask with(String name, @Nullable Object value) { return new NewTask(payload, options.copy().put(name, value)); }
-
-  /** Equal tasks have equal payloads and the same options, so that a mock can match them. */
-  @Override public boolean equals(@Nullable Object other) {
-    return other instanceof NewTask task && Objects.equals(payload, task.payload) && options.equals(task.options);
+  private NewTask with(String name, @Nullable Object value) {
+    return new NewTask(payload, options.copy().put(name, value));
   }
 
-  @Override public int hashCode() { return Objects.hash(payload, options); }
+  /** Equal tasks have equal payloads and the same options, so that a mock can match them. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NewTask task
+        && Objects.equals(payload, task.payload)
+        && options.equals(task.options);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(payload, options);
+  }
 
   /** Leaves out the payload, which may be confidential. */
-  @Override public String toString() { return "NewTask" + options; }
+  @Override
+  public String toString() {
+    return "NewTask" + options;
+  }
 }

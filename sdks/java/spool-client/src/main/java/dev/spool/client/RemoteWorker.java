@@ -12,11 +12,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+
 /** Fills the slots of a worker, and stops it. Its state belongs to the {@link Loop}. */
 final class RemoteWorker extends SpoolWorker {
   private static final long TICK_MS = 25;
+
   /** How long an outcome waits for those of other handlers, to share their exchange. */
   private static final long LINGER_MS = 2;
+
   private static final long LAST_CALLS_MS = 3_000;
 
   private final Transport transport;
@@ -45,7 +48,9 @@ final class RemoteWorker extends SpoolWorker {
   }
 
   SpoolWorker start() {
-    if (settings.shutdownHook()) { Runtime.getRuntime().addShutdownHook(shutdownHook); }
+    if (settings.shutdownHook()) {
+      Runtime.getRuntime().addShutdownHook(shutdownHook);
+    }
     // The only thread that keeps the JVM alive, so that a stuck handler cannot after a stop.
     var keeper = new Thread(this::awaitStop, "spool-" + queue());
     keeper.setDaemon(false);
@@ -54,67 +59,128 @@ final class RemoteWorker extends SpoolWorker {
     return this;
   }
 
-  @Override public int running() { return running.size(); }
+  @Override
+  public int running() {
+    return running.size();
+  }
 
-  @Override public State state() { return state.get(); }
+  @Override
+  public State state() {
+    return state.get();
+  }
 
-  @Override public Optional<SpoolException> problem() { return claims.problem(); }
+  @Override
+  public Optional<SpoolException> problem() {
+    return claims.problem();
+  }
 
-  @Override public CompletableFuture<Boolean> stopAsync(Duration timeout) {
+  @Override
+  public CompletableFuture<Boolean> stopAsync(Duration timeout) {
     long deadline = Time.now() + Checks.millis("timeout", timeout);
     state.compareAndSet(State.RUNNING, State.STOPPING);
-    Loop.run(() -> { cancelAt = Math.min(cancelAt, deadline); wake(); });
+    Loop.run(
+        () -> {
+          cancelAt = Math.min(cancelAt, deadline);
+          wake();
+        });
     return stopped.copy();
   }
 
   private void awaitStop() {
     boolean clean = finished.join();
     handlers.shutdown();
-    try { Runtime.getRuntime().removeShutdownHook(shutdownHook); }
-    catch (IllegalStateException expected) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
+    } catch (IllegalStateException expected) {
       // The JVM is already shutting down.
     }
-    if (!clean) { Log.LOGGER.log(Level.WARNING, "The worker of queue " + queue() + " has stopped with unfinished tasks. Their leases will expire."); }
+    if (!clean) {
+      Log.LOGGER.log(
+          Level.WARNING,
+          "The worker of queue "
+              + queue()
+              + " has stopped with unfinished tasks. Their leases will expire.");
+    }
     stopped.complete(clean);
   }
 
-  private void hold(Lease lease) { keepalives.add(lease); waiting.add(lease); }
+  private void hold(Lease lease) {
+    keepalives.add(lease);
+    waiting.add(lease);
+  }
 
   /** Plans one step after all the events that are already in line. */
   private void wake() {
-    if (!stepping) { stepping = true; Loop.run(this::step); }
+    if (!stepping) {
+      stepping = true;
+      Loop.run(this::step);
+    }
   }
 
   private void step() {
     stepping = false;
-    if (state() == State.STOPPED) { return; }
-    if (!ticking && (!keepalives.isEmpty() || state() == State.STOPPING)) { ticking = true; Loop.after(TICK_MS, this::tick); }
-    for (int left = waiting.size(); left > 0; left--) { admit(waiting.remove()); }
-    reports.resend();
-    if (running.isEmpty()) { report(); }
-    else if (reports.canSend() && !lingering) {
-      lingering = true;
-      Loop.after(LINGER_MS, () -> { lingering = false; report(); });
+    if (state() == State.STOPPED) {
+      return;
     }
-    if (state() == State.STOPPING) { windDown(); }
-    else if (freeSlots() > 0) { claims.poll(Math.min(freeSlots(), Claims.MAX_TASKS)); }
+    if (!ticking && (!keepalives.isEmpty() || state() == State.STOPPING)) {
+      ticking = true;
+      Loop.after(TICK_MS, this::tick);
+    }
+    for (int left = waiting.size(); left > 0; left--) {
+      admit(waiting.remove());
+    }
+    reports.resend();
+    if (running.isEmpty()) {
+      report();
+    } else if (reports.canSend() && !lingering) {
+      lingering = true;
+      Loop.after(
+          LINGER_MS,
+          () -> {
+            lingering = false;
+            report();
+          });
+    }
+    if (state() == State.STOPPING) {
+      windDown();
+    } else if (freeSlots() > 0) {
+      claims.poll(Math.min(freeSlots(), Claims.MAX_TASKS));
+    }
   }
 
   private void tick() {
     ticking = false;
-    if (state() != State.STOPPED) { wake(); keepalives.tick(); }
+    if (state() != State.STOPPED) {
+      wake();
+      keepalives.tick();
+    }
   }
 
-  private int freeSlots() { return concurrency() - waiting.size() - running.size() - claims.asked() - reports.occupiedSlots(); }
+  private int freeSlots() {
+    return concurrency()
+        - waiting.size()
+        - running.size()
+        - claims.asked()
+        - reports.occupiedSlots();
+  }
 
-  private void report() { while (reports.canSend()) { reports.sendBatch(state() == State.RUNNING, freeSlots()); } }
+  private void report() {
+    while (reports.canSend()) {
+      reports.sendBatch(state() == State.RUNNING, freeSlots());
+    }
+  }
 
   private void admit(Lease lease) {
     long now = Time.now();
-    if (lease.lost) { keepalives.remove(lease); }
-    else if (state() != State.RUNNING || lease.canNeverStart(now)) { release(lease); }
-    else if (lease.hasTimeToStart(now) && Exclusion.tryEnter(lease)) { launch(lease); }
-    else { waiting.add(lease); }
+    if (lease.lost) {
+      keepalives.remove(lease);
+    } else if (state() != State.RUNNING || lease.canNeverStart(now)) {
+      release(lease);
+    } else if (lease.hasTimeToStart(now) && Exclusion.tryEnter(lease)) {
+      launch(lease);
+    } else {
+      waiting.add(lease);
+    }
   }
 
   private void launch(Lease lease) {
@@ -122,8 +188,9 @@ final class RemoteWorker extends SpoolWorker {
     var attempt = new Attempt(log::add);
     lease.attempt = attempt;
     running.put(lease, attempt);
-    try { handlers.execute(() -> run(lease, attempt, log)); }
-    catch (RuntimeException | OutOfMemoryError e) {
+    try {
+      handlers.execute(() -> run(lease, attempt, log));
+    } catch (RuntimeException | OutOfMemoryError e) {
       Log.warn("The worker cannot create a thread for task " + lease.id + ".", e);
       end(lease, new Reports.Report(lease, Ending.failure(e)), false);
     }
@@ -133,31 +200,51 @@ final class RemoteWorker extends SpoolWorker {
   private void run(Lease lease, Attempt attempt, TaskLog log) {
     Runnable next = () -> end(lease, null, false);
     try {
-      var report = new Reports.Report(lease, attempt.run(lease.task, settings.routeOf(lease.task).orElseThrow(), settings.codec(), settings.listeners()));
+      var report =
+          new Reports.Report(
+              lease,
+              attempt.run(
+                  lease.task,
+                  settings.routeOf(lease.task).orElseThrow(),
+                  settings.codec(),
+                  settings.listeners()));
       boolean cancelled = attempt.cancellation.reason() != null;
       next = () -> end(lease, report, cancelled);
       log.close();
-    } finally { Loop.run(next); }
+    } finally {
+      Loop.run(next);
+    }
   }
 
   private void end(Lease lease, Reports.@Nullable Report report, boolean cancelled) {
     lease.attempt = null;
     running.remove(lease);
     Exclusion.leave(lease);
-    if (report == null || (cancelled && lease.abandoned) || state() == State.STOPPED) { keepalives.remove(lease); }
-    else if (cancelled && report.isFailure()) { release(lease); }
-    else { reports.add(report); }
+    if (report == null || (cancelled && lease.abandoned) || state() == State.STOPPED) {
+      keepalives.remove(lease);
+    } else if (cancelled && report.isFailure()) {
+      release(lease);
+    } else {
+      reports.add(report);
+    }
     wake();
   }
 
-  private void release(Lease lease) { keepalives.remove(lease); claims.release(lease); }
+  private void release(Lease lease) {
+    keepalives.remove(lease);
+    claims.release(lease);
+  }
 
   private void windDown() {
     long now = Time.now();
     claims.abortPoll();
     // Without tasks, an outage must not use up the whole timeout.
-    if (keepalives.isEmpty()) { cancelAt = Math.min(cancelAt, now); }
-    if (now >= cancelAt) { running.values().forEach(attempt -> attempt.cancellation.cancel("The worker is stopping.")); }
+    if (keepalives.isEmpty()) {
+      cancelAt = Math.min(cancelAt, now);
+    }
+    if (now >= cancelAt) {
+      running.values().forEach(attempt -> attempt.cancellation.cancel("The worker is stopping."));
+    }
     if ((keepalives.isEmpty() && claims.isIdle()) || now >= cancelAt + LAST_CALLS_MS) {
       state.set(State.STOPPED);
       finished.complete(keepalives.isEmpty());

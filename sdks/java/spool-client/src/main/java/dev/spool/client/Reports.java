@@ -7,15 +7,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-/** Brings outcomes to Spool: together at first, and one by one after a failure, so that one refused outcome harms no other. */
+
+/**
+ * Brings outcomes to Spool: together at first, and one by one after a failure, so that one refused
+ * outcome harms no other.
+ */
 final class Reports {
   private static final int MAX_EXCHANGES = 4;
   private static final int MAX_RESENDS = 16;
   private static final int MAX_BATCH_CHARACTERS = 1 << 20;
+
   /** So many troubled outcomes occupy no slot. */
   private static final int SPARE_SLOTS = 32;
+
   private static final long MAX_OUTAGE_MS = 300_000;
-  private static final Set<String> FOLLOW_UP_REFUSALS = Set.of("forbidden", "queue_not_found", "dedup_conflict");
+  private static final Set<String> FOLLOW_UP_REFUSALS =
+      Set.of("forbidden", "queue_not_found", "dedup_conflict");
 
   /** An outcome on its way. It is created on the handler's thread, which also writes its JSON. */
   static final class Report {
@@ -23,8 +30,10 @@ final class Reports {
     private final Ending ending;
     private final Json.Raw item;
     private int failures;
+
     /** Failures in a row while a probe got through. */
     private int strikes;
+
     private int renewalsAtFirstFailure;
 
     Report(Lease lease, Ending ending) {
@@ -33,7 +42,9 @@ final class Reports {
       item = new Json.Raw(lease.identify(ending.item().copy()).toString());
     }
 
-    boolean isFailure() { return ending.isFailure(); }
+    boolean isFailure() {
+      return ending.isFailure();
+    }
   }
 
   private final Claims claims;
@@ -45,26 +56,45 @@ final class Reports {
   private int exchanges;
   private int resends;
 
-  Reports(Claims claims, Keepalives keepalives, Runnable onChange) { this.claims = claims; this.keepalives = keepalives; this.onChange = onChange; }
+  Reports(Claims claims, Keepalives keepalives, Runnable onChange) {
+    this.claims = claims;
+    this.keepalives = keepalives;
+    this.onChange = onChange;
+  }
 
-  void add(Report report) { fresh.add(report); }
+  void add(Report report) {
+    fresh.add(report);
+  }
 
-  int occupiedSlots() { return fresh.size() + Math.max(0, troubled.size() - SPARE_SLOTS); }
+  int occupiedSlots() {
+    return fresh.size() + Math.max(0, troubled.size() - SPARE_SLOTS);
+  }
 
-  boolean canSend() { return !fresh.isEmpty() && exchanges < MAX_EXCHANGES; }
+  boolean canSend() {
+    return !fresh.isEmpty() && exchanges < MAX_EXCHANGES;
+  }
 
   /** Sends one exchange, which can ask for the free slots and for those that it frees. */
   void sendBatch(boolean wantsTasks, int freeSlots) {
     var batch = new ArrayList<Report>();
-    for (int size = 0; !fresh.isEmpty() && batch.size() < Claims.MAX_TASKS && size < MAX_BATCH_CHARACTERS; ) {
+    for (int size = 0;
+        !fresh.isEmpty() && batch.size() < Claims.MAX_TASKS && size < MAX_BATCH_CHARACTERS; ) {
       size += fresh.element().item.text().length();
       batch.add(fresh.remove());
     }
     exchanges++;
-    send(batch, wantsTasks ? Math.max(0, Math.min(Claims.MAX_TASKS, freeSlots + batch.size())) : 0, () -> exchanges--, failure -> {
-      Log.warn("The worker could not report " + batch.size() + " outcome(s), and tries again. " + failure.getMessage());
-      batch.forEach(report -> retry(report, failure));
-    });
+    send(
+        batch,
+        wantsTasks ? Math.max(0, Math.min(Claims.MAX_TASKS, freeSlots + batch.size())) : 0,
+        () -> exchanges--,
+        failure -> {
+          Log.warn(
+              "The worker could not report "
+                  + batch.size()
+                  + " outcome(s), and tries again. "
+                  + failure.getMessage());
+          batch.forEach(report -> retry(report, failure));
+        });
   }
 
   void resend() {
@@ -75,29 +105,53 @@ final class Reports {
     }
   }
 
-  private void send(List<Report> batch, int max, Runnable onEnd, Consumer<SpoolException> onFailure) {
+  private void send(
+      List<Report> batch, int max, Runnable onEnd, Consumer<SpoolException> onFailure) {
     var complete = batch.stream().filter(report -> !report.isFailure()).toList();
     var fail = batch.stream().filter(Report::isFailure).toList();
     var body = new Json().put("complete", itemsOf(complete)).put("fail", itemsOf(fail));
-    claims.exchange(body, max, timeoutOf(batch.get(0)),
-        response -> List.of(response.results("complete", complete.size()), response.results("fail", fail.size())),
-        results -> { onEnd.run(); settle(complete, results.get(0)); settle(fail, results.get(1)); },
-        failure -> { onEnd.run(); onFailure.accept(failure); });
+    claims.exchange(
+        body,
+        max,
+        timeoutOf(batch.get(0)),
+        response ->
+            List.of(
+                response.results("complete", complete.size()),
+                response.results("fail", fail.size())),
+        results -> {
+          onEnd.run();
+          settle(complete, results.get(0));
+          settle(fail, results.get(1));
+        },
+        failure -> {
+          onEnd.run();
+          onFailure.accept(failure);
+        });
   }
 
-  private static List<Json.Raw> itemsOf(List<Report> reports) { return reports.stream().map(report -> report.item).toList(); }
+  private static List<Json.Raw> itemsOf(List<Report> reports) {
+    return reports.stream().map(report -> report.item).toList();
+  }
 
   /** The first try ends early enough to cancel its dequeue before those leases expire. */
-  private static long timeoutOf(Report report) { return Math.min(30_000, Math.max(1_000, report.lease.timeoutMs / 3) * (report.failures + 1)); }
+  private static long timeoutOf(Report report) {
+    return Math.min(30_000, Math.max(1_000, report.lease.timeoutMs / 3) * (report.failures + 1));
+  }
 
   private void settle(List<Report> reports, List<Json> results) {
     for (int i = 0; i < reports.size(); i++) {
       Report report = reports.get(i);
       String code = results.get(i).findString("code").orElse(null);
-      if (code == null || code.equals("already_settled")) { finish(report); continue; }
+      if (code == null || code.equals("already_settled")) {
+        finish(report);
+        continue;
+      }
       String why = results.get(i).findString("detail").orElse("") + " (" + code + ")";
-      if (FOLLOW_UP_REFUSALS.contains(code) && report.ending.item().has("followUps")) { replace(report, Ending.followUpRefused(why), why); }
-      else { drop(report, why); }
+      if (FOLLOW_UP_REFUSALS.contains(code) && report.ending.item().has("followUps")) {
+        replace(report, Ending.followUpRefused(why), why);
+      } else {
+        drop(report, why);
+      }
     }
   }
 
@@ -105,13 +159,30 @@ final class Reports {
     String why = failure.getMessage();
     switch (failure.code()) {
       case "queue_not_found" -> drop(report, why);
-      case "validation_failed", "payload_too_large" -> report.ending.reduced(why).ifPresentOrElse(less -> replace(report, less, why), () -> drop(report, why));
-      case "unauthenticated", "forbidden" -> { if (Time.now() < report.lease.end) { retry(report, failure); } else { drop(report, why); } }
+      case "validation_failed", "payload_too_large" ->
+          report
+              .ending
+              .reduced(why)
+              .ifPresentOrElse(less -> replace(report, less, why), () -> drop(report, why));
+      case "unauthenticated", "forbidden" -> {
+        if (Time.now() < report.lease.end) {
+          retry(report, failure);
+        } else {
+          drop(report, why);
+        }
+      }
       case "unavailable", "rate_limited" -> retryInOutage(report, failure);
       default -> {
         // The gateway's own words might be refused as well.
-        String how = failure.status() == 0 ? "without a response." : "with the status " + failure.status() + ".";
-        report.ending.reduced("A gateway before Spool refuses the completion " + how).ifPresentOrElse(less -> probe(report, less, failure), () -> retryInOutage(report, failure));
+        String how =
+            failure.status() == 0
+                ? "without a response."
+                : "with the status " + failure.status() + ".";
+        report
+            .ending
+            .reduced("A gateway before Spool refuses the completion " + how)
+            .ifPresentOrElse(
+                less -> probe(report, less, failure), () -> retryInOutage(report, failure));
       }
     }
   }
@@ -120,31 +191,61 @@ final class Reports {
   private void probe(Report report, Ending less, SpoolException failure) {
     var item = new Json().put("id", Long.toString(Long.MAX_VALUE)).put("leaseToken", "1");
     resends++;
-    claims.exchange(new Json().put("complete", List.of(item)), 0, timeoutOf(report), response -> response.results("complete", 1), passed -> {
-      resends--;
-      if (++report.strikes >= (isRefusal(failure) ? 3 : 7)) { replace(report, less, failure.getMessage()); }
-      else { retry(report, failure); }
-    }, outage -> { resends--; retryInOutage(report, failure); });
+    claims.exchange(
+        new Json().put("complete", List.of(item)),
+        0,
+        timeoutOf(report),
+        response -> response.results("complete", 1),
+        passed -> {
+          resends--;
+          if (++report.strikes >= (isRefusal(failure) ? 3 : 7)) {
+            replace(report, less, failure.getMessage());
+          } else {
+            retry(report, failure);
+          }
+        },
+        outage -> {
+          resends--;
+          retryInOutage(report, failure);
+        });
   }
 
   /** A report that never gets through must not hold its thread for ever, even if keepalives do. */
   private void retryInOutage(Report report, SpoolException failure) {
     report.strikes = 0;
     int renewals = report.failures == 0 ? 0 : report.lease.renewals - report.renewalsAtFirstFailure;
-    if (renewals >= (isRefusal(failure) ? 6 : 30) || Time.now() > report.lease.end + MAX_OUTAGE_MS) { drop(report, failure.getMessage()); }
-    else { retry(report, failure); }
+    if (renewals >= (isRefusal(failure) ? 6 : 30)
+        || Time.now() > report.lease.end + MAX_OUTAGE_MS) {
+      drop(report, failure.getMessage());
+    } else {
+      retry(report, failure);
+    }
   }
 
-  private static boolean isRefusal(SpoolException failure) { return !failure.isTransient() && failure.status() != 401; }
+  private static boolean isRefusal(SpoolException failure) {
+    return !failure.isTransient() && failure.status() != 401;
+  }
 
   private void retry(Report report, SpoolException failure) {
-    if (report.failures++ == 0) { report.renewalsAtFirstFailure = report.lease.renewals; }
+    if (report.failures++ == 0) {
+      report.renewalsAtFirstFailure = report.lease.renewals;
+    }
     troubled.add(report.lease);
-    Loop.after(Math.min(Time.pause(report.failures, failure), report.lease.timeoutMs / 3), () -> { again.add(report); onChange.run(); });
+    Loop.after(
+        Math.min(Time.pause(report.failures, failure), report.lease.timeoutMs / 3),
+        () -> {
+          again.add(report);
+          onChange.run();
+        });
   }
 
   private void replace(Report report, Ending less, String why) {
-    String loss = report.isFailure() ? "fails without its full error" : less.isFailure() ? "dies, because its follow-ups are refused" : "is reported without its result";
+    String loss =
+        report.isFailure()
+            ? "fails without its full error"
+            : less.isFailure()
+                ? "dies, because its follow-ups are refused"
+                : "is reported without its result";
     Log.warn("Task " + report.lease.id + " " + loss + ". " + why);
     troubled.add(report.lease);
     again.add(new Report(report.lease, less));

@@ -1,49 +1,71 @@
 package dev.spool.client;
 
+import static java.util.Objects.requireNonNull;
+
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
+
 /**
- * Enqueues tasks and creates workers. A client is thread-safe and needs no closing, so share one in your application. In tests, use a {@link FakeSpool}.
+ * Enqueues tasks and creates workers. A client is thread-safe and needs no closing, so share one in
+ * your application. In tests, use a {@link FakeSpool}.
  *
- * <p>A call is repeated during an outage until its timeout, and a repeated enqueue never creates a second task. A failed call throws {@link SpoolException}. An invalid argument throws {@link IllegalArgumentException} before anything is sent.
+ * <p>A call is repeated during an outage until its timeout, and a repeated enqueue never creates a
+ * second task. A failed call throws {@link SpoolException}. An invalid argument throws {@link
+ * IllegalArgumentException} before anything is sent.
  */
 public abstract class SpoolClient {
   private static final Pattern TASK_ID = Pattern.compile("[1-9][0-9]{0,18}");
 
   private final Codec codec;
 
-  SpoolClient(Codec codec) { this.codec = requireNonNull(codec, "codec"); }
+  SpoolClient(Codec codec) {
+    this.codec = requireNonNull(codec, "codec");
+  }
 
   /** Starts with the environment variables {@code SPOOL_URL} and {@code SPOOL_API_KEY}. */
-  public static Builder builder() { return new Builder(); }
+  public static Builder builder() {
+    return new Builder();
+  }
 
-  /** Creates a queue, or replaces all its settings. The names are those of the REST API. Use a map for a nested setting, and a {@link Duration} or a number for milliseconds. */
+  /**
+   * Creates a queue, or replaces all its settings. The names are those of the REST API. Use a map
+   * for a nested setting, and a {@link Duration} or a number for milliseconds.
+   */
   public abstract void putQueue(String queue, Map<String, ?> settings);
 
   /** Enqueues a task. */
-  public Enqueued enqueue(String queue, NewTask task) { return store(Checks.queue(queue), task.encode(codec)); }
+  public Enqueued enqueue(String queue, NewTask task) {
+    return store(Checks.queue(queue), task.encode(codec));
+  }
 
   /** Enqueues up to 1,000 tasks. Spool stores either all of them or none. */
   public List<Enqueued> enqueueBatch(String queue, List<NewTask> tasks) {
     Checks.queue(queue);
-    return tasks.isEmpty() ? List.of() : storeBatch(queue, batchOf(tasks), response -> Enqueued.allOf(response, tasks.size()));
+    return tasks.isEmpty()
+        ? List.of()
+        : storeBatch(queue, batchOf(tasks), response -> Enqueued.allOf(response, tasks.size()));
   }
 
   /** Enqueues 1 to 1,000 tasks, with a final task that follows when they have all ended. */
   public EnqueuedJoin enqueueJoin(String queue, List<NewTask> tasks, NewJoin join) {
-    return storeBatch(Checks.queue(queue), batchOf(tasks).put("join", join.encode(codec)), response -> new EnqueuedJoin(response, tasks.size()));
+    return storeBatch(
+        Checks.queue(queue),
+        batchOf(tasks).put("join", join.encode(codec)),
+        response -> new EnqueuedJoin(response, tasks.size()));
   }
 
-  /** Enqueues a task and then {@linkplain #waitFor waits for it}. If an exception has a {@link SpoolException#taskId()}, the task exists, so do not enqueue it again. */
-  public <R> @Nullable R enqueueAndWait(String queue, NewTask task, Class<R> resultType, Duration timeout) {
+  /**
+   * Enqueues a task and then {@linkplain #waitFor waits for it}. If an exception has a {@link
+   * SpoolException#taskId()}, the task exists, so do not enqueue it again.
+   */
+  public <R> @Nullable R enqueueAndWait(
+      String queue, NewTask task, Class<R> resultType, Duration timeout) {
     Checks.millis("timeout", timeout);
     return waitFor(enqueue(queue, task.withAwaited(true)).id(), resultType, timeout);
   }
@@ -60,17 +82,24 @@ public abstract class SpoolClient {
     try {
       Json task = awaitEnd(taskId, Checks.millis("timeout", timeout));
       if (!task.string("state").equals("COMPLETED")) {
-        throw new TaskFailedException(taskId, task.string("state"), task.find("error", Json.class).orElseGet(Json::new));
+        throw new TaskFailedException(
+            taskId, task.string("state"), task.find("error", Json.class).orElseGet(Json::new));
       }
       return resultOf(task, resultType);
-    } catch (SpoolException e) { throw e.withTaskId(taskId); }
+    } catch (SpoolException e) {
+      throw e.withTaskId(taskId);
+    }
   }
 
   /** Begins to configure a worker for a queue. */
-  public SpoolWorker.Builder worker(String queue) { return new SpoolWorker.Builder(this, Checks.queue(queue)); }
+  public SpoolWorker.Builder worker(String queue) {
+    return new SpoolWorker.Builder(this, Checks.queue(queue));
+  }
 
   /** The codec for payloads, results and progress values. */
-  public Codec codec() { return codec; }
+  public Codec codec() {
+    return codec;
+  }
 
   /** Checks a task as Spool would, and returns the JSON that an outbox stores. */
   public String toJson(String queue, NewTask task) {
@@ -78,7 +107,10 @@ public abstract class SpoolClient {
     return task.encode(codec).toString();
   }
 
-  /** Sends tasks from {@link #toJson} as one batch, for a relay. It makes no checks and only one try. */
+  /**
+   * Sends tasks from {@link #toJson} as one batch, for a relay. It makes no checks and only one
+   * try.
+   */
   public abstract List<Enqueued> enqueueJson(String queue, List<String> tasks);
 
   abstract Enqueued store(String queue, Json task);
@@ -95,7 +127,14 @@ public abstract class SpoolClient {
     try {
       return json.equals("null") ? null : (R) codec.decode(json, type);
     } catch (RuntimeException e) {
-      throw new SpoolException("invalid_result", 0, "The task has completed, but its result does not fit " + type.getName() + ": " + e.getMessage(), e);
+      throw new SpoolException(
+          "invalid_result",
+          0,
+          "The task has completed, but its result does not fit "
+              + type.getName()
+              + ": "
+              + e.getMessage(),
+          e);
     }
   }
 
@@ -115,33 +154,70 @@ public abstract class SpoolClient {
     private Builder() {}
 
     /** The address of Spool, such as {@code https://spool.example.com}. */
-    public Builder url(String url) { this.url = requireNonNull(url, "url"); return this; }
+    public Builder url(String url) {
+      this.url = requireNonNull(url, "url");
+      return this;
+    }
 
     /** The API key. */
-    public Builder apiKey(String apiKey) { this.apiKey = requireNonNull(apiKey, "apiKey"); return this; }
+    public Builder apiKey(String apiKey) {
+      this.apiKey = requireNonNull(apiKey, "apiKey");
+      return this;
+    }
 
     /** How long a call may take with all its retries, up to an hour. The default is 30 seconds. */
-    public Builder timeout(Duration timeout) { timeoutMs = Checks.range("timeout", timeout, Duration.ofMillis(1), Duration.ofHours(1)).toMillis(); return this; }
+    public Builder timeout(Duration timeout) {
+      timeoutMs =
+          Checks.range("timeout", timeout, Duration.ofMillis(1), Duration.ofHours(1)).toMillis();
+      return this;
+    }
 
     /** The default is {@link Codec#detect()}. */
-    public Builder codec(Codec codec) { this.codec = requireNonNull(codec, "codec"); return this; }
+    public Builder codec(Codec codec) {
+      this.codec = requireNonNull(codec, "codec");
+      return this;
+    }
 
-    /** For a proxy or your own certificates. Set its version to HTTP/1.1 for an http address, and give it no executor that handlers can block. */
-    public Builder httpClient(HttpClient http) { this.http = requireNonNull(http, "httpClient"); return this; }
+    /**
+     * For a proxy or your own certificates. Set its version to HTTP/1.1 for an http address, and
+     * give it no executor that handlers can block.
+     */
+    public Builder httpClient(HttpClient http) {
+      this.http = requireNonNull(http, "httpClient");
+      return this;
+    }
 
     /** Checks the options. The client does not connect until its first call. */
     public SpoolClient build() {
-      Checks.require(!url.isBlank(), "The address of Spool is missing. Set SPOOL_URL, or call url().");
+      Checks.require(
+          !url.isBlank(), "The address of Spool is missing. Set SPOOL_URL, or call url().");
       String base = url.strip().replaceAll("/+$", "");
-      Checks.require(base.matches("(?i)https?://[^\\s@?#]+"), "The address of Spool must begin with http:// or https://, and have no spaces, credentials or query.");
+      Checks.require(
+          base.matches("(?i)https?://[^\\s@?#]+"),
+          "The address of Spool must begin with http:// or https://, and have no spaces, credentials or query.");
       URI uri = URI.create(base);
-      Checks.require(uri.getHost() != null && uri.getPort() <= 65_535, "The host or port of %s is invalid. Java allows no underscore in a host name.", base);
-      Checks.require(!apiKey.isBlank(), "The API key is missing. Set SPOOL_API_KEY, or call apiKey().");
+      Checks.require(
+          uri.getHost() != null && uri.getPort() <= 65_535,
+          "The host or port of %s is invalid. Java allows no underscore in a host name.",
+          base);
+      Checks.require(
+          !apiKey.isBlank(), "The API key is missing. Set SPOOL_API_KEY, or call apiKey().");
       // The JDK would print an invalid header, and with it the key.
-      Checks.require(apiKey.strip().matches("[!-~]+"), "The API key has a space or another character that no key has.");
+      Checks.require(
+          apiKey.strip().matches("[!-~]+"),
+          "The API key has a space or another character that no key has.");
       // By default, the JDK asks for an upgrade to HTTP/2, which some gateways refuse.
-      var client = http != null ? http : HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5)).build();
-      return new RemoteClient(new Transport(base, apiKey.strip(), client), codec != null ? codec : Codec.detect(), timeoutMs);
+      var client =
+          http != null
+              ? http
+              : HttpClient.newBuilder()
+                  .version(HttpClient.Version.HTTP_1_1)
+                  .connectTimeout(Duration.ofSeconds(5))
+                  .build();
+      return new RemoteClient(
+          new Transport(base, apiKey.strip(), client),
+          codec != null ? codec : Codec.detect(),
+          timeoutMs);
     }
   }
 }

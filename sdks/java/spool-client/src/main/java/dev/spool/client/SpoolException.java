@@ -5,6 +5,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /** A call to Spool failed. Branch on {@link #code()}. */
 public class SpoolException extends RuntimeException {
   static final String UNEXPECTED_ANSWER = "unexpected_answer";
@@ -25,34 +26,56 @@ public class SpoolException extends RuntimeException {
   }
 
   /**
-   * Spool's error code, such as {@code queue_not_found}. The library adds {@code unreachable}, {@code timeout}, {@code unexpected_answer} for a response that is not Spool's, {@code interrupted}, {@code wait_timeout}, {@code task_failed}, {@code invalid_result} and {@code invalid_signature}.
+   * Spool's error code, such as {@code queue_not_found}. The library adds {@code unreachable},
+   * {@code timeout}, {@code unexpected_answer} for a response that is not Spool's, {@code
+   * interrupted}, {@code wait_timeout}, {@code task_failed}, {@code invalid_result} and {@code
+   * invalid_signature}.
    */
-  public String code() { return code; }
+  public String code() {
+    return code;
+  }
 
   /** The HTTP status of the failure, or 0 if it has none. */
-  public int status() { return status; }
+  public int status() {
+    return status;
+  }
 
   /** Whether a later try can succeed. Such a call may have taken effect. */
   public boolean isTransient() {
-    return status == 0 ? code.equals(UNREACHABLE) || code.equals(TIMEOUT) : status < 300 || status >= 500 || status == 408 || status == 429;
+    return status == 0
+        ? code.equals(UNREACHABLE) || code.equals(TIMEOUT)
+        : status < 300 || status >= 500 || status == 408 || status == 429;
   }
 
   /** The pause that the response asked for. */
-  public Optional<Duration> retryAfter() { return Optional.ofNullable(retryAfter); }
+  public Optional<Duration> retryAfter() {
+    return Optional.ofNullable(retryAfter);
+  }
 
   /** The task that you waited for, or the earlier task of a {@code dedup_conflict}. */
-  public Optional<String> taskId() { return Optional.ofNullable(taskId); }
+  public Optional<String> taskId() {
+    return Optional.ofNullable(taskId);
+  }
 
-  SpoolException withRetryAfter(@Nullable Duration pause) { retryAfter = pause; return this; }
+  SpoolException withRetryAfter(@Nullable Duration pause) {
+    retryAfter = pause;
+    return this;
+  }
 
-  SpoolException withTaskId(@Nullable String id) { taskId = id; return this; }
+  SpoolException withTaskId(@Nullable String id) {
+    taskId = id;
+    return this;
+  }
 
   boolean mayHaveTakenEffect() {
-    return isTransient() && !(getCause() instanceof ConnectException) && !(getCause() instanceof HttpConnectTimeoutException);
+    return isTransient()
+        && !(getCause() instanceof ConnectException)
+        && !(getCause() instanceof HttpConnectTimeoutException);
   }
 
   static SpoolException interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
-    return new SpoolException("interrupted", 0, "The call to Spool was interrupted, and may have taken effect.", cause);
+    return new SpoolException(
+        "interrupted", 0, "The call to Spool was interrupted, and may have taken effect.", cause);
   }
 }

@@ -1,5 +1,7 @@
 package dev.spool.client;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,8 +13,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
-/** Runs the tasks of one queue, and keeps the JVM alive until it has stopped. Create one with {@link SpoolClient#worker}. */
+
+/**
+ * Runs the tasks of one queue, and keeps the JVM alive until it has stopped. Create one with {@link
+ * SpoolClient#worker}.
+ */
 public abstract class SpoolWorker implements AutoCloseable {
   /** A worker passes through these states once. */
   public enum State {
@@ -26,13 +31,19 @@ public abstract class SpoolWorker implements AutoCloseable {
 
   final WorkerSettings settings;
 
-  SpoolWorker(WorkerSettings settings) { this.settings = settings; }
+  SpoolWorker(WorkerSettings settings) {
+    this.settings = settings;
+  }
 
   /** The name of the queue. */
-  public String queue() { return settings.queue(); }
+  public String queue() {
+    return settings.queue();
+  }
 
   /** How many handlers may run at once. */
-  public int concurrency() { return settings.concurrency(); }
+  public int concurrency() {
+    return settings.concurrency();
+  }
 
   /** How many handlers are running. */
   public abstract int running();
@@ -43,18 +54,28 @@ public abstract class SpoolWorker implements AutoCloseable {
   /** Why the latest request for tasks failed, for a health check. The worker keeps trying. */
   public abstract Optional<SpoolException> problem();
 
-  /** Like {@link #stop}, but does not wait. Use it to stop several workers at once, or from a handler. */
+  /**
+   * Like {@link #stop}, but does not wait. Use it to stop several workers at once, or from a
+   * handler.
+   */
   public abstract CompletableFuture<Boolean> stopAsync(Duration timeout);
 
   /**
-   * Takes no more tasks, and lets the handlers finish. After the timeout, it cancels the remaining handlers and waits up to 3 more seconds. The task of a handler that then throws is released. The lease of a handler that does not end is left to expire.
+   * Takes no more tasks, and lets the handlers finish. After the timeout, it cancels the remaining
+   * handlers and waits up to 3 more seconds. The task of a handler that then throws is released.
+   * The lease of a handler that does not end is left to expire.
    *
    * @return whether all handlers have ended and no outcome is still waiting to be reported
    */
-  public boolean stop(Duration timeout) { return stopAsync(timeout).join(); }
+  public boolean stop(Duration timeout) {
+    return stopAsync(timeout).join();
+  }
 
   /** Stops with the {@linkplain Builder#stopTimeout configured timeout}. */
-  @Override public void close() { stop(settings.stopTimeout()); }
+  @Override
+  public void close() {
+    stop(settings.stopTimeout());
+  }
 
   /** The handlers and options of a worker. */
   public static final class Builder {
@@ -64,59 +85,121 @@ public abstract class SpoolWorker implements AutoCloseable {
     private final List<WorkerListener> listeners = new ArrayList<>();
     private WorkerSettings.@Nullable Route<?> others;
     private int concurrency = 10;
-    private String workerId = "%.70s-%s-%.4s".formatted(System.getenv().getOrDefault("HOSTNAME", "java"), ProcessHandle.current().pid(), UUID.randomUUID());
+    private String workerId =
+        "%.70s-%s-%.4s"
+            .formatted(
+                System.getenv().getOrDefault("HOSTNAME", "java"),
+                ProcessHandle.current().pid(),
+                UUID.randomUUID());
     private @Nullable Duration keepaliveTimeout;
     private Duration stopTimeout = Duration.ofSeconds(25);
     private boolean shutdownHook = true;
     private ThreadFactory threads;
 
-    Builder(SpoolClient client, String queue) { this.client = client; this.queue = queue; this.threads = Loop.daemons("spool-" + queue); }
+    Builder(SpoolClient client, String queue) {
+      this.client = client;
+      this.queue = queue;
+      this.threads = Loop.daemons("spool-" + queue);
+    }
 
-    /** Handles the tasks of a type, or with null the tasks without a type. Tasks that have no handler stay in the queue. */
-    public <P> Builder handle(@Nullable String type, Class<P> payloadType, Handler<P> handler) { return handle(type, (Type) payloadType, handler); }
+    /**
+     * Handles the tasks of a type, or with null the tasks without a type. Tasks that have no
+     * handler stay in the queue.
+     */
+    public <P> Builder handle(@Nullable String type, Class<P> payloadType, Handler<P> handler) {
+      return handle(type, (Type) payloadType, handler);
+    }
 
     /** Handles tasks with a generic payload, such as {@code List<Order>}. */
     public <P> Builder handle(@Nullable String type, Type payloadType, Handler<P> handler) {
-      Checks.require(!routes.containsKey(type), "The type %s of queue %s already has a handler.", String.valueOf(type), queue);
-      routes.put(type == null ? null : Checks.label("type", type), new WorkerSettings.Route<>(requireNonNull(payloadType), requireNonNull(handler)));
+      Checks.require(
+          !routes.containsKey(type),
+          "The type %s of queue %s already has a handler.",
+          String.valueOf(type),
+          queue);
+      routes.put(
+          type == null ? null : Checks.label("type", type),
+          new WorkerSettings.Route<>(requireNonNull(payloadType), requireNonNull(handler)));
       return this;
     }
 
     /** Handles every task that has no other handler. */
-    public <P> Builder handleOthers(Class<P> payloadType, Handler<P> handler) { return handleOthers((Type) payloadType, handler); }
+    public <P> Builder handleOthers(Class<P> payloadType, Handler<P> handler) {
+      return handleOthers((Type) payloadType, handler);
+    }
 
     /** Handles every task that has no other handler, with a generic payload. */
     public <P> Builder handleOthers(Type payloadType, Handler<P> handler) {
-      Checks.require(others == null, "The queue %s already has a handler for all other types.", queue);
+      Checks.require(
+          others == null, "The queue %s already has a handler for all other types.", queue);
       others = new WorkerSettings.Route<>(requireNonNull(payloadType), requireNonNull(handler));
       return this;
     }
 
     /** How many handlers may run at once, up to 10,000. The default is 10. */
-    public Builder concurrency(int concurrency) { this.concurrency = Checks.range("concurrency", concurrency, 1, 10_000); return this; }
+    public Builder concurrency(int concurrency) {
+      this.concurrency = Checks.range("concurrency", concurrency, 1, 10_000);
+      return this;
+    }
 
     /** The name that the console shows for this worker. */
-    public Builder workerId(String workerId) { this.workerId = Checks.label("workerId", workerId); return this; }
+    public Builder workerId(String workerId) {
+      this.workerId = Checks.label("workerId", workerId);
+      return this;
+    }
 
     /** How long a lease lasts without a keepalive. The default is the setting of the queue. */
-    public Builder keepaliveTimeout(Duration timeout) { keepaliveTimeout = Checks.range("keepaliveTimeout", timeout, Duration.ofSeconds(1), Duration.ofDays(1)); return this; }
+    public Builder keepaliveTimeout(Duration timeout) {
+      keepaliveTimeout =
+          Checks.range("keepaliveTimeout", timeout, Duration.ofSeconds(1), Duration.ofDays(1));
+      return this;
+    }
 
     /** How long handlers may go on after SIGTERM or {@code close()}. The default is 25 seconds. */
-    public Builder stopTimeout(Duration timeout) { stopTimeout = Duration.ofMillis(Checks.millis("stopTimeout", timeout)); return this; }
+    public Builder stopTimeout(Duration timeout) {
+      stopTimeout = Duration.ofMillis(Checks.millis("stopTimeout", timeout));
+      return this;
+    }
 
     /** Whether the worker stops when the JVM shuts down, as on SIGTERM. The default is true. */
-    public Builder shutdownHook(boolean enabled) { shutdownHook = enabled; return this; }
+    public Builder shutdownHook(boolean enabled) {
+      shutdownHook = enabled;
+      return this;
+    }
 
     /** Creates the threads of the handlers, for example virtual threads. */
-    public Builder threadFactory(ThreadFactory threads) { this.threads = requireNonNull(threads); return this; }
+    public Builder threadFactory(ThreadFactory threads) {
+      this.threads = requireNonNull(threads);
+      return this;
+    }
 
     /** Adds a listener. */
-    public Builder listener(WorkerListener listener) { listeners.add(requireNonNull(listener)); return this; }
+    public Builder listener(WorkerListener listener) {
+      listeners.add(requireNonNull(listener));
+      return this;
+    }
 
-    /** Starts the worker and returns at once. If Spool is away or refuses the worker, the worker logs the cause and keeps trying. */
+    /**
+     * Starts the worker and returns at once. If Spool is away or refuses the worker, the worker
+     * logs the cause and keeps trying.
+     */
     public SpoolWorker start() {
-      if (others == null) { Checks.range("The number of handlers", routes.size(), 1, 200); }
-      return client.start(new WorkerSettings(queue, client.codec(), new LinkedHashMap<>(routes), others, concurrency, workerId, keepaliveTimeout, stopTimeout, shutdownHook, threads, List.copyOf(listeners)));
+      if (others == null) {
+        Checks.range("The number of handlers", routes.size(), 1, 200);
+      }
+      return client.start(
+          new WorkerSettings(
+              queue,
+              client.codec(),
+              new LinkedHashMap<>(routes),
+              others,
+              concurrency,
+              workerId,
+              keepaliveTimeout,
+              stopTimeout,
+              shutdownHook,
+              threads,
+              List.copyOf(listeners)));
     }
   }
 }

@@ -1,54 +1,85 @@
 package dev.spool.client;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.concurrent.CancellationException;
-import static java.util.Objects.requireNonNull;
+
 /** A task as a handler gets it. You can call its methods from any thread. */
 public final class Task<P> extends TaskView<P> {
   private final Attempt attempt;
 
-  Task(Json fields, Codec codec, Type payloadType, Attempt attempt) { super(fields, codec, payloadType); this.attempt = attempt; }
+  Task(Json fields, Codec codec, Type payloadType, Attempt attempt) {
+    super(fields, codec, payloadType);
+    this.attempt = attempt;
+  }
 
   /**
-   * Whether the handler must stop, because the lease is lost or about to end, or because a stopping worker has waited long enough. The worker also interrupts the handler. Leave unfinished work by throwing, because returning means that the work is done.
+   * Whether the handler must stop, because the lease is lost or about to end, or because a stopping
+   * worker has waited long enough. The worker also interrupts the handler. Leave unfinished work by
+   * throwing, because returning means that the work is done.
    */
-  public boolean isCancelled() { return attempt.cancellation.reason() != null; }
+  public boolean isCancelled() {
+    return attempt.cancellation.reason() != null;
+  }
 
   /** Throws {@link CancellationException} if the handler must stop. */
   public void throwIfCancelled() {
-    if (isCancelled()) { throw new CancellationException(attempt.cancellation.reason()); }
+    if (isCancelled()) {
+      throw new CancellationException(attempt.cancellation.reason());
+    }
   }
 
-  /** Runs an action, such as {@code statement::cancel}, on another thread when the handler must stop. If that has already happened, the action runs at once. */
-  public void onCancel(AutoCloseable action) { attempt.cancellation.add(requireNonNull(action)); }
+  /**
+   * Runs an action, such as {@code statement::cancel}, on another thread when the handler must
+   * stop. If that has already happened, the action runs at once.
+   */
+  public void onCancel(AutoCloseable action) {
+    attempt.cancellation.add(requireNonNull(action));
+  }
 
   /** Reports any value of up to 8 KiB. The worker sends the latest value about once a second. */
   public void progress(Object value) {
-    try { attempt.progress.set(Json.checked("progress", codec.encode(value), Checks.PROGRESS_BYTES)); }
-    catch (IllegalArgumentException e) { Log.warn("A progress value of " + this + " is dropped. " + e.getMessage()); }
+    try {
+      attempt.progress.set(Json.checked("progress", codec.encode(value), Checks.PROGRESS_BYTES));
+    } catch (IllegalArgumentException e) {
+      Log.warn("A progress value of " + this + " is dropped. " + e.getMessage());
+    }
   }
 
   /** Adds a line to the log that Spool keeps with the task. It does not wait for Spool. */
-  public void log(String message) { log(Level.INFO, message); }
+  public void log(String message) {
+    log(Level.INFO, message);
+  }
 
   /** Adds a line with a level. */
   public void log(Level level, String message) {
-    String name = switch (level) {
-      case ALL, TRACE, DEBUG -> "debug";
-      case INFO -> "info";
-      case WARNING -> "warn";
-      case ERROR, OFF -> "error";
-    };
-    attempt.log.accept(new Json().put("level", name).put("message", Ending.shorten(String.valueOf(message), 8_192)));
+    String name =
+        switch (level) {
+          case ALL, TRACE, DEBUG -> "debug";
+          case INFO -> "info";
+          case WARNING -> "warn";
+          case ERROR, OFF -> "error";
+        };
+    attempt.log.accept(
+        new Json()
+            .put("level", name)
+            .put("message", Ending.shorten(String.valueOf(message), 8_192)));
   }
 
-  /** Adds a task that Spool enqueues into the same queue, in one transaction with the completion. */
-  public void followUp(NewTask task) { followUp(queue(), task); }
+  /**
+   * Adds a task that Spool enqueues into the same queue, in one transaction with the completion.
+   */
+  public void followUp(NewTask task) {
+    followUp(queue(), task);
+  }
 
   /** Adds a follow-up for another queue. */
   public void followUp(String queue, NewTask task) {
-    Checks.require(task.dedupMode() == NewTask.DedupMode.KEEP, "A follow-up cannot replace or debounce a task.");
+    Checks.require(
+        task.dedupMode() == NewTask.DedupMode.KEEP,
+        "A follow-up cannot replace or debounce a task.");
     attempt.addFollowUp(task.encode(codec).put("queue", Checks.queue(queue)));
   }
 }

@@ -1,5 +1,8 @@
 package dev.spool.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -16,25 +19,34 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 /** Sends one request, and turns every failure into a {@link SpoolException}. */
 final class Transport {
   final String url;
   private final String apiKey;
   private final HttpClient http;
 
-  Transport(String url, String apiKey, HttpClient http) { this.url = url; this.apiKey = apiKey; this.http = http; }
-
-  HttpRequest.Builder get(String path) {
-    return HttpRequest.newBuilder(URI.create(url + "/v1/" + path)).header("Authorization", "Bearer " + apiKey)
-        .header("Accept", "application/json").header("Spool-Numbers", "exact");
+  Transport(String url, String apiKey, HttpClient http) {
+    this.url = url;
+    this.apiKey = apiKey;
+    this.http = http;
   }
 
-  HttpRequest.Builder post(String path, Json body) { return request("POST", path, body); }
+  HttpRequest.Builder get(String path) {
+    return HttpRequest.newBuilder(URI.create(url + "/v1/" + path))
+        .header("Authorization", "Bearer " + apiKey)
+        .header("Accept", "application/json")
+        .header("Spool-Numbers", "exact");
+  }
+
+  HttpRequest.Builder post(String path, Json body) {
+    return request("POST", path, body);
+  }
 
   HttpRequest.Builder request(String method, String path, Object body) {
-    return get(path).header("Content-Type", "application/json").method(method, HttpRequest.BodyPublishers.ofString(Json.write(body)));
+    return get(path)
+        .header("Content-Type", "application/json")
+        .method(method, HttpRequest.BodyPublishers.ofString(Json.write(body)));
   }
 
   /** The reader throws IllegalArgumentException if the body is not what the call returns. */
@@ -49,15 +61,27 @@ final class Transport {
       throw SpoolException.interrupted(e);
     } catch (IOException e) {
       if (e instanceof HttpTimeoutException || e.getCause() instanceof TimeoutException) {
-        throw new SpoolException(SpoolException.TIMEOUT, 0, "Spool at " + url + " did not respond within " + timeoutMs + " ms.", e);
+        throw new SpoolException(
+            SpoolException.TIMEOUT,
+            0,
+            "Spool at " + url + " did not respond within " + timeoutMs + " ms.",
+            e);
       }
-      throw new SpoolException(SpoolException.UNREACHABLE, 0, "Cannot reach Spool at " + url + ": " + reason(e), e);
+      throw new SpoolException(
+          SpoolException.UNREACHABLE, 0, "Cannot reach Spool at " + url + ": " + reason(e), e);
     }
-    String pause = response.headers().firstValue("Retry-After").filter(text -> text.matches("\\d{1,9}")).orElse(null);
+    String pause =
+        response
+            .headers()
+            .firstValue("Retry-After")
+            .filter(text -> text.matches("\\d{1,9}"))
+            .orElse(null);
     SpoolException failure;
     try {
       Json body = response.statusCode() == 204 ? new Json() : Json.parse(response.body());
-      if (response.statusCode() < 300) { return reader.apply(body); }
+      if (response.statusCode() < 300) {
+        return reader.apply(body);
+      }
       failure = problem(response, body);
     } catch (IllegalArgumentException | DateTimeException e) {
       failure = unexpected(response, e);
@@ -67,9 +91,13 @@ final class Transport {
 
   private static String reason(IOException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnresolvedAddressException) { return "the host name is unknown."; }
+      if (cause instanceof UnresolvedAddressException) {
+        return "the host name is unknown.";
+      }
     }
-    return failure instanceof ConnectException ? "nothing accepts connections there." : failure.toString();
+    return failure instanceof ConnectException
+        ? "nothing accepts connections there."
+        : failure.toString();
   }
 
   private static SpoolException problem(HttpResponse<String> response, Json body) {
@@ -77,39 +105,74 @@ final class Transport {
     var message = new StringBuilder(body.string("detail"));
     if (body.has("errors")) {
       for (Json error : body.list("errors", Json.class)) {
-        message.append(' ').append(error.string("path")).append(": ").append(error.string("message"));
+        message
+            .append(' ')
+            .append(error.string("path"))
+            .append(": ")
+            .append(error.string("message"));
       }
     }
     message.append(" (").append(code).append(" from ").append(response.uri());
     body.findString("requestId").ifPresent(id -> message.append(", request ").append(id));
-    return new SpoolException(code, response.statusCode(), message + ")", null).withTaskId(body.findString("taskId").orElse(null));
+    return new SpoolException(code, response.statusCode(), message + ")", null)
+        .withTaskId(body.findString("taskId").orElse(null));
   }
 
   private static SpoolException unexpected(HttpResponse<String> response, Exception cause) {
     var headers = response.headers();
-    String content = headers.firstValue("Location").map(to -> "a redirect to " + to).or(() -> headers.firstValue("Content-Type")).orElse("no content type");
-    return new SpoolException(SpoolException.UNEXPECTED_ANSWER, response.statusCode(),
-        "The response from %s is not Spool's: status %s with %s. Check the URL and any gateway before Spool.".formatted(response.uri(), response.statusCode(), content), cause);
+    String content =
+        headers
+            .firstValue("Location")
+            .map(to -> "a redirect to " + to)
+            .or(() -> headers.firstValue("Content-Type"))
+            .orElse("no content type");
+    return new SpoolException(
+        SpoolException.UNEXPECTED_ANSWER,
+        response.statusCode(),
+        "The response from %s is not Spool's: status %s with %s. Check the URL and any gateway before Spool."
+            .formatted(response.uri(), response.statusCode(), content),
+        cause);
   }
 
   /** The timeout of a request ends with the headers, so a body that stalls would hang for ever. */
   private static final class TimedBody implements HttpResponse.BodySubscriber<String> {
-    private final HttpResponse.BodySubscriber<String> text = HttpResponse.BodySubscribers.ofString(UTF_8);
+    private final HttpResponse.BodySubscriber<String> text =
+        HttpResponse.BodySubscribers.ofString(UTF_8);
     private final CompletionStage<String> body;
 
-    TimedBody(long timeoutMs) { body = text.getBody().toCompletableFuture().orTimeout(timeoutMs, MILLISECONDS); }
+    TimedBody(long timeoutMs) {
+      body = text.getBody().toCompletableFuture().orTimeout(timeoutMs, MILLISECONDS);
+    }
 
-    @Override public CompletionStage<String> getBody() { return body; }
+    @Override
+    public CompletionStage<String> getBody() {
+      return body;
+    }
 
-    @Override public void onSubscribe(Flow.Subscription subscription) {
-      body.whenComplete((value, failure) -> { if (failure instanceof TimeoutException) { subscription.cancel(); } });
+    @Override
+    public void onSubscribe(Flow.Subscription subscription) {
+      body.whenComplete(
+          (value, failure) -> {
+            if (failure instanceof TimeoutException) {
+              subscription.cancel();
+            }
+          });
       text.onSubscribe(subscription);
     }
 
-    @Override public void onNext(List<ByteBuffer> buffers) { text.onNext(buffers); }
+    @Override
+    public void onNext(List<ByteBuffer> buffers) {
+      text.onNext(buffers);
+    }
 
-    @Override public void onError(Throwable failure) { text.onError(failure); }
+    @Override
+    public void onError(Throwable failure) {
+      text.onError(failure);
+    }
 
-    @Override public void onComplete() { text.onComplete(); }
+    @Override
+    public void onComplete() {
+      text.onComplete();
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.spool.client;
 
 import java.time.Duration;
+
 /** Observes handlers, for meters or a logging context. Its methods run on the handler's thread. */
 public interface WorkerListener {
   /** How a handler ended. */

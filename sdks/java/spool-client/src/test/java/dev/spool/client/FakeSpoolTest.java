@@ -1,0 +1,65 @@
+package dev.spool.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+class FakeSpoolTest {
+  private final FakeSpool spool = new FakeSpool();
+
+  @Test
+  void recordsTasksByQueue() {
+    spool.enqueue("a", NewTask.of(1));
+    spool.enqueueJoin("a", List.of(NewTask.of(2)), NewJoin.of(NewTask.of(3)).withQueue("b"));
+    assertThat(spool.enqueued("a", Long.class))
+        .extracting(TaskView::payload)
+        .containsExactly(1L, 2L);
+    assertThat(spool.enqueued("b", Long.class)).extracting(TaskView::payload).containsExactly(3L);
+    spool.clear();
+    assertThat(spool.enqueued("a", Long.class)).isEmpty();
+  }
+
+  @Test
+  void runsTheHandlerOfAWorkerUntilItStops() {
+    var worker =
+        spool
+            .worker("a")
+            .handle(
+                "half",
+                Long.class,
+                task -> {
+                  task.log("halving");
+                  task.followUp(NewTask.of("next"));
+                  return task.payload() / 2;
+                })
+            .start();
+    var run = spool.run("a", NewTask.of("half", 8));
+    assertThat(run.logs()).containsExactly("halving");
+    assertThat(run.followUps(String.class)).extracting(TaskView::payload).containsExactly("next");
+    assertThat(spool.enqueueAndWait("a", NewTask.of("half", 8), long.class, Duration.ZERO))
+        .isEqualTo(4);
+    worker.close();
+    assertThatThrownBy(() -> spool.run("a", NewTask.of("half", 8)))
+        .hasMessageContaining("the type half");
+  }
+
+  @Test
+  @SuppressWarnings("FutureReturnValueIgnored")
+  void waitsForAReturnedFuture() {
+    var run =
+        spool.run(NewTask.of(1), Long.class, task -> CompletableFuture.supplyAsync(task::payload));
+    assertThat(run.result(Long.class)).isEqualTo(1);
+  }
+
+  @Test
+  void refusesAFollowUpAfterTheHandlerHasReturned() {
+    var leaked = new AtomicReference<Task<Long>>();
+    spool.run(NewTask.of(1), Long.class, leaked::getAndSet);
+    assertThatThrownBy(() -> leaked.get().followUp(NewTask.of(2))).hasMessageContaining("too late");
+  }
+}

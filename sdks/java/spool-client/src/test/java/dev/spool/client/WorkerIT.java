@@ -1,0 +1,173 @@
+package dev.spool.client;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class WorkerIT extends WithSpool {
+  private TaskFailedException failureOf(NewTask task) {
+    return assertThrows(TaskFailedException.class, () -> resultOf(task));
+  }
+
+  @Test
+  void keepsItsOnlySlotWhateverAHandlerDoes() {
+    var threads = new AtomicInteger();
+    try (var worker =
+        spool
+            .worker(queue)
+            .concurrency(1)
+            .threadFactory(work -> threads.getAndIncrement() == 0 ? null : new Thread(work))
+            .handle(
+                "error",
+                Long.class,
+                task -> {
+                  throw new NoClassDefFoundError();
+                })
+            .handle(
+                "wrapped",
+                Long.class,
+                task -> CompletableFuture.failedFuture(new NonRetryableException("never")))
+            .handle("large", Long.class, task -> "x".repeat(Checks.RESULT_BYTES))
+            .handleOthers(
+                Long.class,
+                task -> {
+                  Thread.sleep(1);
+                  Thread.currentThread().interrupt();
+                  return "done";
+                })
+            .start()) {
+      assertThat(failureOf(NewTask.of(1)).errorType())
+          .contains("java.util.concurrent.RejectedExecutionException");
+      assertThat(failureOf(NewTask.of("error", 1)).errorType())
+          .contains("java.lang.NoClassDefFoundError");
+      assertThat(failureOf(NewTask.of("wrapped", 1).withMaxAttempts(100)))
+          .hasMessageEndingWith("DEAD: never");
+      var invalid = failureOf(NewTask.of(Map.of("k".repeat(60_000), 1)).withMaxAttempts(100));
+      assertThat(invalid.errorType()).contains("INVALID_PAYLOAD");
+      assertThat(invalid).hasMessageContaining("java.lang.Long");
+      assertThat(resultOf(NewTask.of("large", 1))).isNull();
+      assertThat(List.of(resultOf(NewTask.of(1)), resultOf(NewTask.of(1)))).containsOnly("done");
+    }
+  }
+
+  @Test
+  void reportsAMissingQueueUntilItExists() throws Exception {
+    try (var worker =
+        spool.worker(queue + "-later").handleOthers(Long.class, Task::payload).start()) {
+      until(() -> worker.problem().isPresent());
+      assertThat(worker.problem().map(SpoolException::code)).contains("queue_not_found");
+      spool.putQueue(worker.queue(), Map.of());
+      until(() -> worker.problem().isEmpty());
+      assertThat(worker.stop(LONG)).isTrue();
+      assertThat(worker.state()).isEqualTo(SpoolWorker.State.STOPPED);
+    }
+  }
+
+  @Test
+  void startsNoTaskBesideAnOldHandlerInAnotherWorker() throws Exception {
+    String other = newQueue(Map.of());
+    var cancelled = new CountDownLatch(1);
+    var mayEnd = new CompletableFuture<Void>();
+    try (var first =
+            spool
+                .worker(queue)
+                .handleOthers(
+                    Long.class,
+                    task -> {
+                      task.onCancel(cancelled::countDown);
+                      return mayEnd.join();
+                    })
+                .start();
+        var second =
+            spool.worker(other).handleOthers(Long.class, task -> mayEnd.isDone()).start()) {
+      String old = spool.enqueue(queue, NewTask.of(1).withThreadId(queue)).id();
+      String next = spool.enqueue(other, NewTask.of(2).withThreadId(queue)).id();
+      until(() -> first.running() == 1);
+      call(rest.post("tasks/" + old + "/take-back", new Json()));
+      cancelled.await();
+      assertThat(spool.enqueueAndWait(other, NewTask.of(3), Boolean.class, LONG)).isFalse();
+      mayEnd.complete(null);
+      assertThat(spool.waitFor(next, Boolean.class, LONG)).isTrue();
+    }
+  }
+
+  @Test
+  void runsDifferentThreadsWithTheSameIdAtOnce() {
+    String other = newQueue(Map.of("threadScope", "queue"));
+    var both = new CountDownLatch(2);
+    Handler<Long> meet =
+        task -> {
+          both.countDown();
+          return both.await(20, SECONDS);
+        };
+    try (var first = spool.worker(queue).handleOthers(Long.class, meet).start();
+        var second = spool.worker(other).handleOthers(Long.class, meet).start()) {
+      var ids =
+          Stream.of(queue, other)
+              .map(name -> spool.enqueue(name, NewTask.of(1).withThreadId(queue)).id())
+              .toList();
+      assertThat(ids).allMatch(id -> spool.waitFor(id, Boolean.class, LONG));
+    }
+  }
+
+  @Test
+  void continuesTheTraceOfTheProducer() throws Exception {
+    var span =
+        SpanContext.create(
+            "a".repeat(32), "b".repeat(16), TraceFlags.getSampled(), TraceState.getDefault());
+    var seen = new CompletableFuture<String>();
+    try (var worker =
+            spool
+                .worker(queue)
+                .handle(
+                    "first",
+                    Long.class,
+                    task -> {
+                      task.followUp(NewTask.of(2));
+                      return null;
+                    })
+                .handleOthers(
+                    Long.class, task -> seen.complete(Span.current().getSpanContext().getTraceId()))
+                .start();
+        var scope = Span.wrap(span).makeCurrent()) {
+      spool.enqueue(queue, NewTask.of("first", 1));
+      assertThat(seen.get()).isEqualTo(span.getTraceId());
+    }
+  }
+
+  @Test
+  void runsEachTaskOnceAndInOrderAcrossStops() throws Exception {
+    spool.putQueue(queue, Map.of("maxAttempts", 1, "lookahead", 10));
+    var seen = new CopyOnWriteArrayList<Integer>();
+    spool.enqueueBatch(
+        queue,
+        IntStream.range(0, 600).mapToObj(i -> NewTask.of(i).withThreadId(queue + i % 30)).toList());
+    for (int count : List.of(1, 100, 200, 300, 600)) {
+      var worker =
+          spool
+              .worker(queue)
+              .concurrency(64)
+              .handleOthers(Integer.class, task -> seen.add(task.payload()))
+              .start();
+      until(() -> seen.size() >= count);
+      assertThat(worker.stop(LONG)).isTrue();
+    }
+    assertThat(seen).hasSize(600).doesNotHaveDuplicates();
+    IntStream.range(0, 30)
+        .forEach(thread -> assertThat(seen.stream().filter(i -> i % 30 == thread)).isSorted());
+  }
+}
