@@ -24,6 +24,7 @@ class WorkerIT extends WithSpool {
   }
 
   @Test
+  @SuppressWarnings("FutureReturnValueIgnored")
   void keepsItsOnlySlotWhateverAHandlerDoes() {
     var threads = new AtomicInteger();
     try (var worker =
