@@ -1,0 +1,154 @@
+package dev.spool.client.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the statements of an outbox. All but the insert borrow a connection and commit at once. */
+record OutboxTable(DataSource dataSource, String name) {
+  static final int PAGE_ROWS = 100;
+  private static final int REFUSAL_CHARACTERS = 1_000;
+  private static final int NETWORK_TIMEOUT_MS = 60_000;
+
+  private interface Work<T> {
+    T run(PreparedStatement statement) throws SQLException;
+  }
+
+  private interface Reset extends AutoCloseable {
+    @Override
+    void close() throws SQLException;
+  }
+
+  OutboxTable {
+    Objects.requireNonNull(dataSource, "dataSource");
+    if (!name.matches("[a-z_][a-z0-9_]{0,49}")) {
+      throw new IllegalArgumentException(
+          "The table of an outbox has 1 to 50 characters of a-z, 0-9 and _, and no digit first: "
+              + name);
+    }
+  }
+
+  void create() throws SQLException {
+    try {
+      run(dialect -> dialect.create(name), PreparedStatement::execute);
+    } catch (SQLException e) {
+      // PostgreSQL reports a duplicate when another process creates the table at the same moment.
+      if (!Arrays.asList("23505", "42P07", "42710").contains(e.getSQLState())) {
+        throw e;
+      }
+    }
+  }
+
+  void insert(Connection transaction, String queue, @Nullable String threadId, String task)
+      throws SQLException {
+    String sql =
+        "INSERT INTO " + name + " (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ?)";
+    try (var statement = transaction.prepareStatement(sql)) {
+      statement.setString(1, queue);
+      statement.setString(2, threadId);
+      statement.setString(3, task);
+      statement.setLong(4, System.currentTimeMillis());
+      statement.executeUpdate();
+    }
+  }
+
+  List<StoredRow> readPage(long nowMs) throws SQLException {
+    return run(
+        dialect -> dialect.readPage(name, nowMs),
+        statement -> {
+          var page = new ArrayList<StoredRow>();
+          try (var rows = statement.executeQuery()) {
+            while (rows.next()) {
+              page.add(
+                  new StoredRow(
+                      rows.getLong(1),
+                      new String(rows.getBytes(2), UTF_8),
+                      rows.getBytes(3),
+                      rows.getBytes(4)));
+            }
+          }
+          return page;
+        });
+  }
+
+  Outbox.Status readStatus() throws SQLException {
+    return run(
+        dialect -> "SELECT COUNT(*), COUNT(refusal), MIN(created_at_ms) FROM " + name,
+        statement -> {
+          try (var row = statement.executeQuery()) {
+            row.next();
+            long pending = row.getLong(1);
+            long ageMs =
+                pending == 0 ? 0 : Math.max(0, System.currentTimeMillis() - row.getLong(3));
+            return new Outbox.Status(pending, row.getLong(2), Duration.ofMillis(ageMs));
+          }
+        });
+  }
+
+  /** Returns the refusal as it is stored. */
+  String markRefused(long id, String refusal, long retryAtMs) throws SQLException {
+    String ascii = TaskText.toAscii(refusal);
+    String stored = ascii.substring(0, Math.min(ascii.length(), REFUSAL_CHARACTERS));
+    return run(
+        dialect -> "UPDATE " + name + " SET refusal = ?, retry_at_ms = ? WHERE id = ?",
+        statement -> {
+          statement.setString(1, stored);
+          statement.setLong(2, retryAtMs);
+          statement.setLong(3, id);
+          statement.executeUpdate();
+          return stored;
+        });
+  }
+
+  void delete(List<Long> ids) throws SQLException {
+    run(dialect -> dialect.delete(name, ids), PreparedStatement::executeUpdate);
+  }
+
+  /** The pool is the application's, so it may have any defaults, and must get them back. */
+  private <T> T run(Function<Dialect, String> sql, Work<T> work) throws SQLException {
+    try (var connection = dataSource.getConnection();
+        var timeout = limitWaits(connection);
+        var autoCommit = commitAtOnce(connection);
+        var isolation = hideUncommittedRows(connection);
+        var statement = connection.prepareStatement(sql.apply(Dialect.of(connection)))) {
+      return work.run(statement);
+    }
+  }
+
+  /** By default, drivers wait forever for a server that has vanished. */
+  private static Reset limitWaits(Connection connection) throws SQLException {
+    if (connection.getNetworkTimeout() != 0) {
+      return () -> {};
+    }
+    connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MS);
+    return () -> connection.setNetworkTimeout(Runnable::run, 0);
+  }
+
+  private static Reset commitAtOnce(Connection connection) throws SQLException {
+    if (connection.getAutoCommit()) {
+      return () -> {};
+    }
+    connection.setAutoCommit(true);
+    return () -> connection.setAutoCommit(false);
+  }
+
+  private static Reset hideUncommittedRows(Connection connection) throws SQLException {
+    int level = connection.getTransactionIsolation();
+    int needed = Dialect.of(connection).isolationInPlaceOf(level);
+    if (level == needed) {
+      return () -> {};
+    }
+    connection.setTransactionIsolation(needed);
+    return () -> connection.setTransactionIsolation(level);
+  }
+}
