@@ -14,6 +14,7 @@
 
   <modules>
     <module>spool-client</module>
+    <module>spool-spring-boot-starter</module>
   </modules>
 
   <properties>
@@ -99,6 +100,9 @@
     <!-- Not part of a user's build, because these tools depend on the internals of particular JDKs. -->
     <profile>
       <id>checks</id>
+      <modules>
+        <module>spring-boot-4-tests</module>
+      </modules>
       <build>
         <plugins>
           <plugin>

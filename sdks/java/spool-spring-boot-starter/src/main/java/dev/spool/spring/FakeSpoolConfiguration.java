@@ -1,0 +1,21 @@
+package dev.spool.spring;
+
+import dev.spool.client.Codec;
+import dev.spool.client.FakeSpool;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+
+/**
+ * Import this class in a test to replace the client with a {@link FakeSpool}. The fake runs the
+ * application's handlers on request, and records the tasks of the outbox at their commit.
+ */
+// Without @Configuration, so that no component scan can bring the fake into production.
+public final class FakeSpoolConfiguration {
+  FakeSpoolConfiguration() {}
+
+  @Bean
+  @Primary
+  FakeSpool fakeSpool(Codec codec) {
+    return new FakeSpool(codec);
+  }
+}

@@ -1,0 +1,26 @@
+package dev.spool.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Makes a bean's method the handler of tasks. It takes the payload, a {@link
+ * dev.spool.client.Task}, both or neither. Its return value is the task's result, and an exception
+ * fails the attempt.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface SpoolHandler {
+  /** The queue. It may contain <code>${...}</code> placeholders. */
+  String queue();
+
+  /**
+   * The type of task. It may contain placeholders. By default, the method gets all tasks of the
+   * queue that have no other handler.
+   */
+  String type() default "";
+}

@@ -1,0 +1,144 @@
+package dev.spool.spring;
+
+import dev.spool.client.SpoolWorker;
+import dev.spool.client.Task;
+import dev.spool.client.WorkerListener;
+import dev.spool.client.outbox.Outbox;
+import dev.spool.client.outbox.OutboxRelay;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Configuration;
+
+/** No MeterBinder, because a binder can be called before the beans with handlers exist. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(MeterRegistry.class)
+class SpoolMeters implements SmartInitializingSingleton {
+  private final ObjectProvider<MeterRegistry> registries;
+  private final WorkerLifecycle workers;
+  private final ObjectProvider<RelayLifecycle> relays;
+
+  SpoolMeters(
+      ObjectProvider<MeterRegistry> registries,
+      WorkerLifecycle workers,
+      ObjectProvider<RelayLifecycle> relays) {
+    this.registries = registries;
+    this.workers = workers;
+    this.relays = relays;
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    registries.ifUnique(
+        registry -> {
+          workers.handlers().forEach((queue, handlers) -> bindWorker(registry, queue, handlers));
+          relays.ifAvailable(relay -> bindRelay(registry, relay));
+        });
+  }
+
+  private void bindWorker(MeterRegistry registry, String queue, List<HandlerMethod> handlers) {
+    Supplier<Optional<SpoolWorker>> worker =
+        () -> Optional.ofNullable(workers.workers().get(queue));
+    Gauge.builder("spool.worker.running", () -> worker.get().map(SpoolWorker::running).orElse(0))
+        .tag("queue", queue)
+        .register(registry);
+    Gauge.builder("spool.worker.slots", () -> worker.get().map(SpoolWorker::concurrency).orElse(0))
+        .tag("queue", queue)
+        .register(registry);
+    // Producers choose types freely, so only those of handlers become tags.
+    Set<String> types =
+        handlers.stream()
+            .map(HandlerMethod::type)
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    workers.listen(
+        queue,
+        new WorkerListener() {
+          @Override
+          public void onEnd(Task<?> task, Outcome outcome, Duration duration) {
+            Timer.builder("spool.worker.attempts")
+                .tag("queue", queue)
+                .tag("type", task.type().filter(types::contains).orElse("other"))
+                .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
+                .register(registry)
+                .record(duration);
+          }
+        });
+  }
+
+  /** In Prometheus, these have the names of the metrics of {@code spool relay}. */
+  private static void bindRelay(MeterRegistry registry, RelayLifecycle relay) {
+    Gauge.builder(
+            "spool.outbox.relay.up", () -> relay.isRunning() && relay.problem().isEmpty() ? 1 : 0)
+        .register(registry);
+    FunctionCounter.builder(
+            "spool.outbox.relayed", relay, it -> it.relay().map(OutboxRelay::relayed).orElse(0L))
+        .register(registry);
+    FunctionCounter.builder(
+            "spool.outbox.failures", relay, it -> it.relay().map(OutboxRelay::failures).orElse(0L))
+        .register(registry);
+    var backlog = new Backlog(relay.outbox());
+    Gauge.builder("spool.outbox.pending.rows", () -> backlog.read(Outbox.Status::pending))
+        .register(registry);
+    Gauge.builder("spool.outbox.refused.rows", () -> backlog.read(Outbox.Status::refused))
+        .register(registry);
+    TimeGauge.builder(
+            "spool.outbox.oldest.age",
+            () -> backlog.read(status -> status.oldestAge().toMillis()),
+            TimeUnit.MILLISECONDS)
+        .register(registry);
+  }
+
+  /**
+   * The gauges of a scrape share one query. A slow database must not hold up the application's
+   * other meters.
+   */
+  private static final class Backlog {
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Outbox outbox;
+    private @Nullable FutureTask<Outbox.Status> query;
+    private long deadline;
+
+    Backlog(Outbox outbox) {
+      this.outbox = outbox;
+    }
+
+    synchronized Number read(Function<Outbox.Status, Number> figure) {
+      if (query == null || (query.isDone() && System.nanoTime() - deadline > 0)) {
+        query = new FutureTask<>(outbox::status);
+        deadline = System.nanoTime() + WAIT_NANOS;
+        var thread = new Thread(query, "spool-outbox-status");
+        thread.setDaemon(true);
+        thread.start();
+      }
+      try {
+        return figure.apply(query.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Double.NaN;
+      } catch (ExecutionException | TimeoutException e) {
+        return Double.NaN;
+      }
+    }
+  }
+}

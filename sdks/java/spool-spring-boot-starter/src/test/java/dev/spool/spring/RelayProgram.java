@@ -1,0 +1,45 @@
+package dev.spool.spring;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.spool.client.Jackson2Codec;
+import dev.spool.client.NewTask;
+import dev.spool.client.SpoolClient;
+import dev.spool.client.outbox.Outbox;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+
+/** The writer and the relay for sdks/test. The pool has the defaults that suit a relay least. */
+final class RelayProgram {
+  private RelayProgram() {}
+
+  public static void main(String[] queues) throws Exception {
+    var pool = new HikariDataSource();
+    pool.setJdbcUrl(System.getenv("JDBC_URL"));
+    pool.setMaximumPoolSize(1);
+    pool.setAutoCommit(false);
+    pool.setTransactionIsolation("TRANSACTION_READ_UNCOMMITTED");
+    var client =
+        SpoolClient.builder()
+            .url(System.getenv("SPOOL_URL"))
+            .apiKey(System.getenv("SPOOL_API_KEY"))
+            .codec(new Jackson2Codec())
+            .build();
+    var outbox = new Outbox(client, pool);
+    outbox.createTable();
+    for (String queue : queues) {
+      try (var connection = pool.getConnection()) {
+        outbox.enqueue(connection, queue, NewTask.of("undone", 1));
+        connection.rollback();
+        var payload = List.of(9007199254740993L, new BigDecimal("19.90"), "🚚");
+        outbox.enqueue(connection, queue, NewTask.of(payload).withThreadId(queue + "🚚"));
+        connection.commit();
+      }
+    }
+    long pending = outbox.status().pending();
+    try (var relay = outbox.startRelay(Duration.ofMillis(10), Duration.ofHours(1))) {
+      System.out.println("Relaying " + pending);
+      System.in.read();
+    }
+  }
+}
