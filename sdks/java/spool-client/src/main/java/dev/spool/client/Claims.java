@@ -235,9 +235,7 @@ final class Claims {
           onChange.run();
         };
     Loop.call(
-        () ->
-            transport.send(
-                transport.post(path, body), Math.min(CALL_MS, 1_000L * tries), Function.identity()),
+        () -> transport.send(transport.post(path, body), CALL_MS, Function.identity()),
         response -> done.run(),
         failure -> {
           if (failure.isTransient() && Time.now() < deadline) {

@@ -13,13 +13,9 @@ import java.util.function.Consumer;
  * outcome harms no other.
  */
 final class Reports {
-  private static final int MAX_EXCHANGES = 4;
-  private static final int MAX_RESENDS = 16;
+  private static final int MAX_EXCHANGES = 2;
+  private static final int MAX_RESENDS = 4;
   private static final int MAX_BATCH_CHARACTERS = 1 << 20;
-
-  /** So many troubled outcomes occupy no slot. */
-  private static final int SPARE_SLOTS = 32;
-
   private static final long MAX_OUTAGE_MS = 300_000;
   private static final Set<String> FOLLOW_UP_REFUSALS =
       Set.of("forbidden", "queue_not_found", "dedup_conflict");
@@ -67,7 +63,7 @@ final class Reports {
   }
 
   int occupiedSlots() {
-    return fresh.size() + Math.max(0, troubled.size() - SPARE_SLOTS);
+    return fresh.size() + troubled.size();
   }
 
   boolean canSend() {
@@ -133,9 +129,12 @@ final class Reports {
     return reports.stream().map(report -> report.item).toList();
   }
 
-  /** The first try ends early enough to cancel its dequeue before those leases expire. */
+  /**
+   * The first try ends in time to cancel its dequeue before a default lease expires. Less patience
+   * would flood a slow Spool with repeats.
+   */
   private static long timeoutOf(Report report) {
-    return Math.min(30_000, Math.max(1_000, report.lease.timeoutMs / 3) * (report.failures + 1));
+    return report.failures == 0 ? 10_000 : 30_000;
   }
 
   private void settle(List<Report> reports, List<Json> results) {
@@ -171,7 +170,7 @@ final class Reports {
           drop(report, why);
         }
       }
-      case "unavailable", "rate_limited" -> retryInOutage(report, failure);
+      case "unavailable", "rate_limited", SpoolException.TIMEOUT -> retryInOutage(report, failure);
       default -> {
         // The gateway's own words might be refused as well.
         String how =
