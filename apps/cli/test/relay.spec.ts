@@ -1,5 +1,4 @@
 // @slow It starts and kills database servers and relays.
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
@@ -15,7 +14,8 @@ import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spoo
 import * as fc from 'fast-check';
 import { Pool } from 'pg';
 import { commandLine, type Run } from './support/command-line.js';
-import { password, shopKinds, startShopServer } from './support/shop-server.js';
+import { password, shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.js';
+import { insertOf, malformed, task, type Row } from '@spool/test-bed/support/outbox-rows.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const folder = setUpFolder();
@@ -35,8 +35,6 @@ const releasedTable = (isMysql: boolean) => `CREATE TABLE released (
 /** Without a window of its own: only the relay's window prevents duplicates. */
 const makeQueue = async (name = freshName('queue')) =>
   (await client().queues.put(name, { dedupWindowMs: 0 })).name;
-const task = (type: string, more = {}) =>
-  JSON.stringify({ dedupKey: randomUUID(), payload: null, type, ...more });
 
 const typesIn = async (threadId: string) => {
   const types = [];
@@ -50,58 +48,12 @@ const takePayload = async (queue: string) => {
   return (taken.payload as JsonText).text;
 };
 
-type Row = [queue: string | Buffer, thread: string | Buffer | null, task: string | Buffer];
-
-const insertOf = ({ dialect }: OutboxDriver<unknown>, rows: Row[]) => {
-  const literal = (value: Row[number]) => {
-    if (value === null) return 'NULL';
-    const hex = Buffer.from(value).toString('hex');
-    return dialect === 'mysql' ? `X'${hex}'` : `convert_from('\\x${hex}', getdatabaseencoding())`;
-  };
-  const values = rows.map((row) => `(${row.map(literal).join()}, ${Date.now()})`);
-  return `INSERT INTO spool_outbox (queue, thread_id, task, created_at_ms) VALUES ${values.join()}`;
-};
-
 const flushOn = async (driver: OutboxDriver<unknown>) => {
   const logger = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
   await new Outbox(driver).relay({ client: client(), logger, refusedRetryMs: 3_600_000 }).flush();
 };
 
 const codesOf = (rows: { refusal: string }[]) => rows.map(({ refusal }) => refusal.split(':')[0]);
-const deep = `${'['.repeat(20_000)}${']'.repeat(20_000)}`;
-
-const malformed: [code: string, text: string, queue?: string][] = [
-  ['invalid_json', 'card 4111'],
-  ['invalid_json', ''],
-  ['invalid_json', 'null'],
-  ['invalid_json', `[${task('x')}]`],
-  ['invalid_json', `\uFEFF${task('x')}`],
-  ['invalid_json', `${task('x')},${task('y')}`],
-  ['invalid_json', `${task('x')}],"join":{"task":{"payload":1}},"x":[{}`],
-  ['invalid_task', '{"order":1}'],
-  ['invalid_task', '{"dedupKey":"k","payload":1,"p\\u0061yload":2}'],
-  ['invalid_task', '{"dedupKey":"k","payload":1,"delayMs":1e999}'],
-  ['invalid_task', `{"dedupKey":"k","payload":1,"tags":${deep}}`],
-  ['invalid_task', task('x', { threadId: 42 })],
-  ['missing_dedup_key', '{"payload":1}'],
-  ['missing_dedup_key', task('x', { dedupKey: null })],
-  ['invalid_dedup_mode', task('x', { dedupMode: 'replace' })],
-  ['invalid_dedup_mode', task('x', { dedupMode: 'debounce', delayMs: 1 })],
-  ['thread_mismatch', task('x', { threadId: 'another' })],
-  ['invalid_queue', task('x'), ''],
-  ['invalid_queue', task('x'), '..'],
-  ['invalid_queue', task('x'), 'a/b?ü'],
-  ['queue_not_found', task('x'), 'absent'],
-  ['row_too_large', task('x').padEnd(2_097_153)],
-  ['payload_too_large', task('x', { payload: 'x'.repeat(262_144) })],
-  ['validation_failed', task('x', { [`\0'\\🚚${'x'.repeat(70_000)}`]: 1 })],
-  ['validation_failed', task('x', { dedupWindowMs: '5' })],
-  ['validation_failed', task('x', { toJSON: 1 })],
-  ['validation_failed', '{"dedupKey":"k","payload":{"a":1,"a":2}}'],
-  ['validation_failed', '{"dedupKey":"k","payload":1.0,"priority":1541815603606036481}'],
-  ['validation_failed', `{"dedupKey":"k","payload":${deep}}`],
-  ['validation_failed', `{"dedupKey":"k","payload":${'9'.repeat(1_001)}}`],
-];
 
 describe.each(shopKinds)('The relay on %s', (kind) => {
   const isMysql = kind !== 'postgres';

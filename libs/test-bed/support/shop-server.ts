@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { mysql2Driver, pgDriver, type OutboxDriver } from '@spool/client/outbox';
 import { DatabaseServer, findServerKinds } from '@spool/test-bed/database-server.js';
 import { findFreePort } from '@spool/test-bed/replica.js';
-import { until } from '@spool/test-bed/support/eventually.js';
+import { until } from './eventually.js';
 import { createPool } from 'mysql2/promise';
 import { Pool } from 'pg';
 
