@@ -1,0 +1,211 @@
+// @slow It starts database servers, and kills relays.
+// @builds @spool/cli
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text as readText } from 'node:stream/consumers';
+import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { SpoolClient } from '@spool/client';
+import { Outbox } from '@spool/client/outbox';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { inRepository } from '@spool/test-bed/support/manual.js';
+import { insertOf, malformed, task, type Row } from '@spool/test-bed/support/outbox-rows.js';
+import { shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.js';
+import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { buildTimeoutMs, builtJava, classpathOf, quickStart } from './java/maven.js';
+import { setUpProcesses } from './java/processes.js';
+
+beforeAll(() => builtJava(), buildTimeoutMs);
+const spool = setUpSpool({ atEnd: expectConsistent });
+const start = setUpProcesses();
+const client = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey, json: 'text' });
+
+/** Without a window of its own: only the relay's window prevents duplicates. */
+const makeQueue = async (name = freshName('queue')) =>
+  (await client().queues.put(name, { dedupWindowMs: 0 })).name;
+
+const typesIn = async (threadId: string) => {
+  const types = [];
+  for await (const { type } of client().tasks.list({ threadId, limit: 200 })) types.unshift(type);
+  return types;
+};
+
+/** Returns the status of a gateway's page, or passes the request on. */
+type Gate = (request: string, forward: () => Promise<Response>) => Promise<Response | number> | number;
+let gate: Gate;
+
+const gateway = forAllTests(
+  async () => {
+    const server = createServer(async (request, response) => {
+      const body = await readText(request).catch(() => '');
+      const headers = ['authorization', 'content-type', 'spool-numbers']
+        .filter((name) => name in request.headers)
+        .map((name): [string, string] => [name, String(request.headers[name])]);
+      const answer = await gate(`${request.url} ${body}`, () =>
+        fetch(`${spool.url}${request.url}`, { method: 'POST', headers, body }),
+      );
+      if (typeof answer === 'number')
+        response.writeHead(answer).end(answer === 201 ? '{"tasks":[]}' : '<html>');
+      else
+        response
+          .writeHead(answer.status, { 'content-type': answer.headers.get('content-type') ?? '' })
+          .end(await answer.text());
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return server;
+  },
+  async (server) => void server.close(),
+);
+const gatewayUrl = () => `http://127.0.0.1:${(gateway().address() as AddressInfo).port}`;
+
+describe.each(shopKinds)('The Java outbox on %s', (kind) => {
+  const shop = forAllTests(
+    () => startShopServer(kind),
+    (server) => server.close(),
+  );
+  const sql = (statement: string) => shop().driver.read(statement);
+  const insert = (...rows: Row[]) => sql(insertOf(shop().driver, rows));
+  const outbox = () => new Outbox(shop().driver);
+  const codes = async () => (await outbox().refused()).map(({ refusal }) => refusal.split(':')[0]);
+  const address = () => shop().url.replace(/^.*@localhost/, '127.0.0.1');
+  const startJava = (url: string, ...queues: string[]) =>
+    start(
+      [
+        'java',
+        ...quickStart,
+        '-cp',
+        classpathOf('spool-spring-boot-starter'),
+        'dev.spool.spring.RelayProgram',
+        ...queues,
+      ],
+      {
+        JDBC_URL: `jdbc:${kind === 'postgres' ? 'postgresql' : kind}://${address()}?user=root`,
+        SPOOL_URL: url,
+        SPOOL_API_KEY: spool.apiKey,
+      },
+    );
+  const startNode = (url: string) =>
+    start([process.execPath, inRepository('apps/cli/bin/spool.js'), 'relay', '--poll', '10ms'], {
+      SPOOL_OUTBOX_DATABASE_URL: `${shop().driver.dialect}://root@${address()}`,
+      SPOOL_URL: url,
+      SPOOL_API_KEY: spool.apiKey,
+    });
+  const untilPending = (relay: ReturnType<typeof start>, count: number) =>
+    relay.until(`${count} rows`, async () => (await outbox().status()).pending === count);
+  let queue: string;
+
+  beforeEach(async () => {
+    queue = await makeQueue();
+    await sql('DROP TABLE IF EXISTS spool_outbox');
+  });
+
+  it('sends committed rows exactly, and refuses the rows that spool relay refuses', async () => {
+    const relay = startJava(spool.url, queue);
+    await relay.untilPrinted('Relaying 1');
+    await untilPending(relay, 0);
+    expect((await client().tasks.dequeue(queue, { workerId: 'w', max: 2 })).tasks).toMatchObject([
+      { threadId: `${queue}🚚`, payload: { text: '[9007199254740993,19.90,"🚚"]' } },
+    ]);
+
+    const open = await shop().connect();
+    const notUtf8: Row[] = kind === 'postgres' ? [] : [[queue, Buffer.from([0xff]), task('x')]];
+    try {
+      for (const statement of ['BEGIN', insertOf(shop().driver, [[queue, queue, task('late')]])])
+        await open.query(statement);
+      await insert(
+        ...malformed.flatMap(([, text, name = queue], index): Row[] => [
+          [queue, `${queue}-${index}`, task('before')],
+          [name, `${queue}-${index}`, text],
+          [queue, `${queue}-${index}`, task('behind')],
+          [queue, queue, ` {\n"priority" : 5 , "threadId" : null ,${task(String(index)).slice(1)} `],
+        ]),
+        ...notUtf8,
+      );
+      // These MySQL servers also count the uncommitted row.
+      await untilPending(relay, 2 * malformed.length + notUtf8.length + Number(kind !== 'postgres'));
+    } finally {
+      await open.query('COMMIT');
+      open.release();
+    }
+    await untilPending(relay, 2 * malformed.length + notUtf8.length);
+
+    expect(await codes()).toEqual([
+      ...malformed.map(([code]) => code),
+      ...notUtf8.map(() => 'invalid_encoding'),
+    ]);
+    expect(await typesIn(queue)).toEqual([...Object.keys(malformed), 'late']);
+    for (const index of malformed.keys()) expect(await typesIn(`${queue}-${index}`)).toEqual(['before']);
+    expect(await relay.end()).not.toContain('card 4111');
+  });
+
+  it('keeps each row once and in order beside spool relay, with refused rows and kills', async () => {
+    const [other, absent, named] = [await makeQueue(), freshName('absent'), `${queue}: ü`];
+    const threads = ['a', 'A', 'ä'].map((name) => `${queue}-${name}`);
+    const types = Array.from({ length: 80 }, (_, index) => String(index));
+    await outbox().createTable();
+    await insert(
+      [absent, queue, task('refused')],
+      [queue, null, task('torn', { threadId: named })],
+      ...[queue, named].map((thread): Row => [queue, thread, task('behind')]),
+    );
+    const write = (some: string[]) =>
+      insert(
+        ...some.flatMap((type) =>
+          threads.map((thread): Row => [Number(type) % 7 ? queue : other, thread, task(type)]),
+        ),
+      );
+    await write(types.slice(0, 40));
+    for (const startRelay of [startJava, startNode]) {
+      const victim = startRelay(gatewayUrl());
+      let stored = 0;
+      // The kill comes when Spool has a batch whose rows are still in the table.
+      gate = async (_request, forward) => {
+        const answer = await forward();
+        if (answer.ok && (stored += 1) === 2) await victim.end();
+        return answer;
+      };
+      await victim.until('the kill', () => stored === 2);
+    }
+    const relays = [startJava(spool.url), startNode(spool.url)];
+    await Promise.all(relays.map((relay) => relay.untilPrinted('Relaying')));
+    for (const type of types.slice(40)) await write([type]);
+    await untilPending(relays[0], 4);
+
+    for (const thread of threads) expect(await typesIn(thread)).toEqual(types);
+    expect(await codes()).toEqual(['queue_not_found', 'thread_mismatch']);
+    expect([await typesIn(queue), await typesIn(named)]).toEqual([[], []]);
+
+    await relays[1].end();
+    await makeQueue(absent);
+    await sql(`UPDATE spool_outbox SET thread_id = COALESCE(thread_id, '${named}'), retry_at_ms = 1`);
+    await untilPending(relays[0], 0);
+    expect([await typesIn(queue), await typesIn(named)]).toEqual([
+      ['refused', 'behind'],
+      ['torn', 'behind'],
+    ]);
+  });
+
+  it('marks a row that a gateway refuses, and none in an outage', async () => {
+    const closed = await makeQueue();
+    await outbox().createTable();
+    await insert(
+      [closed, closed, task('first')],
+      [queue, closed, task('second')],
+      [queue, null, task('forbidden')],
+      [queue, queue, task('free')],
+    );
+    const outages = [502, 502, 201, 201];
+    let isClosed = true;
+    gate = (request, forward) =>
+      outages.shift() ??
+      (request.includes('forbidden') || (isClosed && request.includes(`/${closed}/`)) ? 403 : forward());
+    const relay = startJava(gatewayUrl());
+    await untilPending(relay, 3);
+    expect([await typesIn(queue), await typesIn(closed)]).toEqual([['free'], []]);
+
+    isClosed = false;
+    await untilPending(relay, 1);
+    expect(await typesIn(closed)).toEqual(['first', 'second']);
+    expect(await outbox().refused()).toMatchObject([{ task: { type: 'forbidden' } }]);
+  });
+});
