@@ -16,6 +16,7 @@ const sourceRoots = [
   'apps',
   'examples/src',
   'libs',
+  'sdks/conformance/src',
   'tsconfig.base.json',
   'package-lock.json',
   'package.json',

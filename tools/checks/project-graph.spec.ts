@@ -14,7 +14,7 @@ const filesIn = (folder: string): string[] =>
     if (!entry.isDirectory()) return /\.(tsx?|mjs)$/.test(file) ? [file] : [];
     return /^(node_modules|dist|\..*)$/.test(entry.name) ? [] : filesIn(file);
   });
-const files = ['apps', 'bench', 'examples', 'libs', 'prove', 'tools'].flatMap(filesIn);
+const files = ['apps', 'bench', 'examples', 'libs', 'prove', 'sdks/conformance', 'tools'].flatMap(filesIn);
 const specs = files.filter((file) => file.endsWith('.spec.ts'));
 
 /** These need more than Node and a database, or take long, so `nx test` does not run them. */

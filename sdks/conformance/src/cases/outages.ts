@@ -1,0 +1,111 @@
+import { randomInt } from 'node:crypto';
+import { orderType } from '../contract.js';
+import { does } from '../messages.js';
+import { exactNumbers, hasExactNumbers } from '../numbers.js';
+import { type Case, check, longPatienceMs, shortLease, type Stage } from '../stage.js';
+
+/** Orders come in waves with one kill each, so that a fast worker cannot finish before the kills. */
+const victims = ['worker', 'spool', 'worker', 'spool', 'worker'] as const;
+const waveSize = 200;
+const threads = 50;
+
+const enqueueWave = async (stage: Stage, from: number): Promise<string[]> => {
+  const wave = Array.from({ length: waveSize }, (_, index) => ({
+    type: orderType,
+    threadId: `customer-${randomInt(threads)}`,
+    payload: { sleepMs: randomInt(40), followUpQueue: 'receipts', ...exactNumbers(from + index) },
+  }));
+  return (await stage.client.tasks.enqueueBatch(stage.queue, wave)).tasks.map(({ id }) => id);
+};
+
+export const outageCases: readonly Case[] = [
+  {
+    name: 'random-kills',
+    rule: 'While Spool and workers are killed, 1,000 orders complete with exact numbers, and no process overlaps a thread.',
+    source: 'worker-protocol.md',
+    hasOwnSpool: true,
+    slots: 8,
+    queue: { keepaliveTimeoutMs: 3_000, maxAttempts: 100 },
+    async run(stage) {
+      await stage.client.queues.put('receipts');
+      const workers = [stage.program, stage.startProgram()];
+      const ids: string[] = [];
+      for (const victim of victims) {
+        const killAt = ids.length + randomInt(10, waveSize / 2);
+        ids.push(...(await enqueueWave(stage, ids.length)));
+        await stage.until(`${killAt} starts`, () => stage.referee.runs.size >= killAt, longPatienceMs);
+        stage.note(`kills: ${victim}`);
+        if (victim === 'spool') await stage.spool.crash();
+        else {
+          await workers.shift()?.kill();
+          workers.push(stage.startProgram());
+        }
+      }
+      for (const [index, id] of ids.entries()) {
+        const { result, followUpIds } = await stage.completed(id, longPatienceMs);
+        check(
+          hasExactNumbers(String(result), index),
+          `The result of task ${id} has other numbers: ${String(result)}`,
+        );
+        check(followUpIds?.length === 1, `Task ${id} should have one follow-up.`);
+      }
+    },
+  },
+  {
+    name: 'frozen-spool',
+    rule: 'Stop a handler while Spool is frozen, and do not start its retry before it has returned.',
+    source: 'worker-protocol.md#a-handler-that-cannot-be-stopped',
+    hasOwnSpool: true,
+    queue: { keepaliveTimeoutMs: 4_000, maxAttempts: 10 },
+    async run(stage) {
+      const gate = stage.gate();
+      const run = await stage.begin({ ignoreStopUntil: gate.file });
+      // A keepalive that waited in Spool's socket could save the lease after the thaw.
+      stage.proxy.before = (request) => (does(request, 'keepalive') ? 'hang' : undefined);
+      stage.note('freezes Spool');
+      stage.spool.replica.signal('SIGSTOP');
+      await stage.stopped(run);
+      stage.note('thaws Spool');
+      stage.spool.replica.signal('SIGCONT');
+      await stage.lapsed(run.id);
+      stage.proxy.heal();
+      // Spool hands out this task after the retry.
+      await stage.completed(await stage.enqueue({}), longPatienceMs);
+      gate.open();
+      await stage.completed(run.id);
+    },
+  },
+  {
+    name: 'restarted-spool',
+    rule: 'Repeat a report until Spool is back, and then go on working.',
+    source: 'worker-protocol.md#repeating-a-report',
+    hasOwnSpool: true,
+    queue: { keepaliveTimeoutMs: longPatienceMs },
+    async run(stage) {
+      const gate = stage.gate();
+      const { id } = await stage.begin({ waitFor: gate.file });
+      stage.note('kills Spool');
+      await stage.spool.replica.kill();
+      gate.open();
+      await stage.spool.crash();
+      await stage.completed(id);
+      await stage.completed(await stage.enqueue({}));
+    },
+  },
+  {
+    name: 'frozen-worker',
+    rule: 'A worker that wakes up after the end of a lease stops the handler before it starts the retry.',
+    source: 'worker-protocol.md#when-to-stop-the-work',
+    queue: { ...shortLease, maxAttempts: 10 },
+    async run(stage) {
+      const gate = stage.gate();
+      const run = await stage.begin({ waitFor: gate.file });
+      stage.program.signal('SIGSTOP');
+      await stage.lapsed(run.id);
+      stage.program.signal('SIGCONT');
+      await stage.stopped(run);
+      gate.open();
+      await stage.completed(run.id);
+    },
+  },
+];

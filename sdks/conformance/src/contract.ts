@@ -1,0 +1,18 @@
+/** The payload of a task, which the program under test obeys. README.md describes each field. */
+export interface Order {
+  readonly log?: string;
+  readonly progress?: string;
+  readonly sleepMs?: number;
+  readonly waitFor?: string;
+  readonly ignoreStopUntil?: string;
+  readonly blockUntil?: string;
+  readonly followUpQueue?: string;
+  readonly fail?: string;
+  readonly retryable?: boolean;
+  readonly retryAfterMs?: number;
+  readonly text?: string;
+  readonly serial?: unknown;
+  readonly amount?: unknown;
+}
+
+export const orderType = 'order';

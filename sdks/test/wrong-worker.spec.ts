@@ -1,0 +1,62 @@
+import { expect, it } from '@jest/globals';
+import { cases } from '../conformance/src/suite.js';
+import { nodeProgram, testConformance } from './support/conformance.js';
+
+const overlap = /started beside the handler/;
+const notKeptAlive = /was not kept alive/;
+const stoppedLate = /still running when its lease ended/;
+const lapsed = /should complete, but died of KEEPALIVE_LAPSED/;
+const notReleased = /should be back in the queue/;
+const rounded = /has other numbers/;
+
+const findings = {
+  // Whether a handler outlives its lease depends on the moments of the kills.
+  'random-kills': /has other numbers|started beside the handler/,
+  'frozen-spool': overlap,
+  'restarted-spool': /in vain for the end of task/,
+  'frozen-worker': overlap,
+  'unstoppable-keepalives': notKeptAlive,
+  'unstoppable-handler': overlap,
+  'unstoppable-slot': /no slot was free/,
+  'take-back': /in vain for the worker to stop the handler/,
+  'hanging-keepalives': stoppedLate,
+  'max-run': stoppedLate,
+  'revoked-key': stoppedLate,
+  'long-handler': notKeptAlive,
+  'blocked-handler': notKeptAlive,
+  'late-dequeue': /started under a lease that had ended/,
+  'older-replica': notKeptAlive,
+  'sigterm-with-time': notKeptAlive,
+  'sigterm-without-time': notReleased,
+  'sigterm-unstoppable': /tried to release task \d+ while its handler was still running/,
+  'lost-release': notReleased,
+  'lost-keepalive': /died of KEEPALIVE_LAPSED|was not kept alive/,
+  'lost-dequeue': lapsed,
+  'lost-cancel': lapsed,
+  'lost-exchange': /ran twice under one lease/,
+  'hanging-log': lapsed,
+  'refused-progress': notKeptAlive,
+  'error-pages': lapsed,
+  'foreign-200': lapsed,
+  'refused-result': /ran again/,
+  'passing-refusal': /has lost its result/,
+  'refused-error': /not ERROR_REFUSED/,
+  pauses: /less than 20 ms apart/,
+  result: /lacks its line/,
+  failures: /should die at its first attempt/,
+  'oversized-result': /ran again/,
+  'refused-follow-up': /completed without its follow-up/,
+  'exact-numbers': rounded,
+  'unknown-fields': /ended by itself/,
+  'slots-and-types': /it has no handler/,
+  'producer-lost-response': /stored 2 tasks, not 1/,
+  'producer-numbers': rounded,
+  'producer-wait': /wait ended with "error unknown"/,
+  'producer-error': /The code is task_not_found/,
+};
+
+testConformance('a wrong worker', () => nodeProgram('wrong'), findings);
+
+it('has a mistake of the wrong worker for every case', () => {
+  expect(Object.keys(findings)).toEqual(cases.map(({ name }) => name));
+});
