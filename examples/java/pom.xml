@@ -1,4 +1,4 @@
-<!-- `mvn` copies the libraries into dist/. Then: java -cp 'dist/*' Worker.java -->
+<!-- `mvn` copies the libraries into dist/. Then: java -cp 'dist/*' Receiver.java -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>spool</groupId>

@@ -73,16 +73,22 @@ export const setUpPrograms = () => {
   };
 };
 
-/** Compiles an example of each language, and returns the commands that start them. */
-export const buildExamples = async (name: 'Worker' | 'Receiver', folder: string) => {
-  const file = name.toLowerCase();
-  const libraries = inRepository('examples/java/dist/*');
-  await run(inRepository('examples/go'), ['go', 'build', '-buildvcs=false', '-o', folder, `./${file}`]);
-  await run(inRepository('examples/java'), ['javac', '-cp', libraries, '-d', folder, `${name}.java`]);
+/** Returns the commands that start an example in Python and in Go. */
+export const buildExamples = async (name: 'worker' | 'receiver', folder: string) => {
+  await run(inRepository('examples/go'), ['go', 'build', '-buildvcs=false', '-o', folder, `./${name}`]);
   return {
-    Python: [python, inRepository(`examples/python/${file}.py`)],
-    Go: [path.join(folder, file)],
-    Java: [...java, '-cp', [libraries, folder].join(path.delimiter), name],
+    Python: [python, inRepository(`examples/python/${name}.py`)],
+    Go: [path.join(folder, name)],
+  } satisfies Record<string, Command>;
+};
+
+/** Returns the command that starts the receiver of each language. */
+export const buildReceivers = async (folder: string) => {
+  const libraries = inRepository('examples/java/dist/*');
+  await run(inRepository('examples/java'), ['javac', '-cp', libraries, '-d', folder, 'Receiver.java']);
+  return {
+    ...(await buildExamples('receiver', folder)),
+    Java: [...java, '-cp', [libraries, folder].join(path.delimiter), 'Receiver'],
   } satisfies Record<string, Command>;
 };
 

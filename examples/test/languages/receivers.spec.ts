@@ -6,15 +6,22 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { codeOf } from '@spool/test-bed/support/manual.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { buildExamples, buildTimeoutMs, type Command, languages, python, setUpPrograms } from './programs.js';
+import {
+  buildReceivers,
+  buildTimeoutMs,
+  type Command,
+  languages,
+  python,
+  setUpPrograms,
+} from './programs.js';
 
 const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8' }, atEnd: expectConsistent });
 const folder = setUpFolder();
 const start = setUpPrograms();
-let commands: Awaited<ReturnType<typeof buildExamples>>;
+let commands: Awaited<ReturnType<typeof buildReceivers>>;
 
 beforeAll(async () => {
-  commands = await buildExamples('Receiver', folder());
+  commands = await buildReceivers(folder());
 }, buildTimeoutMs);
 
 /** Starts a receiver, and a queue that pushes to it. */

@@ -3,7 +3,7 @@ import type { TaskDetail } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { buildExamples, buildTimeoutMs, languages, setUpPrograms } from './programs.js';
+import { buildExamples, buildTimeoutMs, setUpPrograms } from './programs.js';
 import { type Fault, setUpProxies } from './proxy.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
@@ -13,7 +13,7 @@ const startProxy = setUpProxies();
 let commands: Awaited<ReturnType<typeof buildExamples>>;
 
 beforeAll(async () => {
-  commands = await buildExamples('Worker', folder());
+  commands = await buildExamples('worker', folder());
 }, buildTimeoutMs);
 
 const leaseMs = 6_000;
@@ -24,7 +24,7 @@ const read = async (id: string, waitMs = 0) =>
   (await spool.call<TaskDetail>('GET', `/v1/tasks/${id}?waitMs=${waitMs}`)).body;
 const ended = (id: string) => read(id, 30_000);
 
-describe.each(languages)('The worker in %s', (language) => {
+describe.each(['Python', 'Go'] as const)('The worker in %s', (language) => {
   const [complete, fail] = language === 'Go' ? ['exchange', 'exchange'] : ['complete', 'fail'];
 
   /** Starts it behind a proxy, on a thread with these payloads. A task has one attempt. */
@@ -110,14 +110,11 @@ describe.each(languages)('The worker in %s', (language) => {
     expect(calls.filter((action) => action === complete || action === fail)).toEqual([complete]);
   });
 
-  // The JVM reports the signal even after an orderly end.
-  const orderlyEnd = language === 'Java' ? 143 : 0;
-
   it('finishes its task after SIGTERM, and starts no other', async () => {
     const { first, second, worker } = await startOn([{ seconds: 3 }, quick]);
     await worker.untilPrinted(`started ${first}`);
     worker.terminate();
-    expect(await worker.ended).toBe(orderlyEnd);
+    expect(await worker.ended).toBe(0);
     expect((await read(first)).state).toBe('COMPLETED');
     expect(await read(second)).toMatchObject({ state: 'ENQUEUED', attempt: 0 });
   });
@@ -128,7 +125,7 @@ describe.each(languages)('The worker in %s', (language) => {
     worker.terminate();
     // Nothing shows when a program has seen a signal, so the task is due a second later.
     const id = await enqueue(quick, 1_000);
-    expect(await worker.ended).toBe(orderlyEnd);
+    expect(await worker.ended).toBe(0);
     expect(worker.lines()).toEqual([]);
     expect(await read(id)).toMatchObject({ state: 'ENQUEUED', attempt: 0 });
   });
