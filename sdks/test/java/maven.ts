@@ -14,9 +14,17 @@ export const quickStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 const root = inRepository('sdks/java');
 
 /** Returns a program's standard output. Rejects with the end of all its output. */
-export const run = (cwd: string, [program = '', ...options]: readonly string[], variables: Readonly<Record<string, string>> = {}): Promise<string> =>
+export const run = (
+  cwd: string,
+  [program = '', ...options]: readonly string[],
+  variables: Readonly<Record<string, string>> = {},
+): Promise<string> =>
   new Promise((resolve, reject) => {
-    const env = { ...process.env, MAVEN_OPTS: [process.env['MAVEN_OPTS'], ...quickStart].join(' '), ...variables };
+    const env = {
+      ...process.env,
+      MAVEN_OPTS: [process.env['MAVEN_OPTS'], ...quickStart].join(' '),
+      ...variables,
+    };
     execFile(program, options, { cwd, env, timeout: buildTimeoutMs, maxBuffer: 2 ** 26 }, (error, stdout) => {
       if (error === null) resolve(stdout);
       else reject(new Error(`${error.message.slice(-3_000)}\n${stdout.slice(-12_000)}`));
@@ -24,12 +32,15 @@ export const run = (cwd: string, [program = '', ...options]: readonly string[], 
   });
 
 /** Every version is pinned, so Maven uses the network only for what its local repository lacks. */
-export const maven = (cwd: string, ...options: string[]): Promise<string> => run(cwd, ['mvn', '-B', '-ntp', ...options]);
+export const maven = (cwd: string, ...options: string[]): Promise<string> =>
+  run(cwd, ['mvn', '-B', '-ntp', ...options]);
 
 const sourcesIn = (folder: string): string[] =>
   readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => name !== 'target')
-    .flatMap((entry) => entry.isDirectory() ? sourcesIn(path.join(folder, entry.name)) : [path.join(folder, entry.name)]);
+    .flatMap((entry) =>
+      entry.isDirectory() ? sourcesIn(path.join(folder, entry.name)) : [path.join(folder, entry.name)],
+    );
 
 /** Builds, checks, tests and installs all modules, unless that has been done for these sources. */
 export const builtJava = (): Promise<void> =>
@@ -46,5 +57,7 @@ export const builtJava = (): Promise<void> =>
 /** The classes, the test classes and all dependencies of a module. */
 export const classpathOf = (module: string): string => {
   const built = (name: string) => path.join(root, module, 'target', name);
-  return [built('classes'), built('test-classes'), readFileSync(built('classpath.txt'), 'utf8')].join(path.delimiter);
+  return [built('classes'), built('test-classes'), readFileSync(built('classpath.txt'), 'utf8')].join(
+    path.delimiter,
+  );
 };
