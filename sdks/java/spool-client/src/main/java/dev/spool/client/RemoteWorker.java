@@ -4,8 +4,10 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class RemoteWorker extends SpoolWorker {
   private static final long TICK_MS = 25;
 
-  /** How long an outcome waits for those of other handlers, to share their exchange. */
-  private static final long LINGER_MS = 2;
+  /** How long outcomes wait for handlers that have just started, to share one exchange. */
+  private static final long LINGER_MS = 10;
 
   private static final long LAST_CALLS_MS = 3_000;
 
@@ -29,6 +31,7 @@ final class RemoteWorker extends SpoolWorker {
   private final ExecutorService handlers;
   private final Thread shutdownHook = new Thread(this::close, "spool-shutdown");
   private final Deque<Lease> waiting = new ArrayDeque<>();
+  private final Set<Lease> justStarted = new HashSet<>();
   private final Map<Lease, Attempt> running = new ConcurrentHashMap<>();
   private final AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
   private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
@@ -36,7 +39,7 @@ final class RemoteWorker extends SpoolWorker {
   private long cancelAt = Time.NEVER;
   private boolean stepping;
   private boolean ticking;
-  private boolean lingering;
+  private long launches;
 
   RemoteWorker(Transport transport, WorkerSettings settings) {
     super(settings);
@@ -130,16 +133,8 @@ final class RemoteWorker extends SpoolWorker {
       admit(waiting.remove());
     }
     reports.resend();
-    if (running.isEmpty()) {
+    if (justStarted.isEmpty()) {
       report();
-    } else if (reports.canSend() && !lingering) {
-      lingering = true;
-      Loop.after(
-          LINGER_MS,
-          () -> {
-            lingering = false;
-            report();
-          });
     }
     if (state() == State.STOPPING) {
       windDown();
@@ -188,12 +183,28 @@ final class RemoteWorker extends SpoolWorker {
     var attempt = new Attempt(log::add);
     lease.attempt = attempt;
     running.put(lease, attempt);
+    lingerFor(lease);
     try {
       handlers.execute(() -> run(lease, attempt, log));
     } catch (RuntimeException | OutOfMemoryError e) {
       Log.warn("The worker cannot create a thread for task " + lease.id + ".", e);
       end(lease, new Reports.Report(lease, Ending.failure(e)), false);
     }
+  }
+
+  private void lingerFor(Lease lease) {
+    if (justStarted.isEmpty()) {
+      long launch = ++launches;
+      Loop.after(
+          LINGER_MS,
+          () -> {
+            if (launch == launches) {
+              justStarted.clear();
+              report();
+            }
+          });
+    }
+    justStarted.add(lease);
   }
 
   /** Runs on the handler's thread. */
@@ -219,6 +230,7 @@ final class RemoteWorker extends SpoolWorker {
   private void end(Lease lease, Reports.@Nullable Report report, boolean cancelled) {
     lease.attempt = null;
     running.remove(lease);
+    justStarted.remove(lease);
     Exclusion.leave(lease);
     if (report == null || (cancelled && lease.abandoned) || state() == State.STOPPED) {
       keepalives.remove(lease);

@@ -14,6 +14,10 @@ import java.util.function.Consumer;
  */
 final class Reports {
   private static final int MAX_EXCHANGES = 2;
+
+  /** One large exchange costs Spool less than two small ones, so only a slow one is overtaken. */
+  private static final long OVERTAKE_MS = 250;
+
   private static final int MAX_RESENDS = 4;
   private static final int MAX_BATCH_CHARACTERS = 1 << 20;
   private static final long MAX_OUTAGE_MS = 300_000;
@@ -50,6 +54,7 @@ final class Reports {
   private final Deque<Report> again = new ArrayDeque<>();
   private final Set<Lease> troubled = new LinkedHashSet<>();
   private int exchanges;
+  private long sentAt;
   private int resends;
 
   Reports(Claims claims, Keepalives keepalives, Runnable onChange) {
@@ -67,7 +72,8 @@ final class Reports {
   }
 
   boolean canSend() {
-    return !fresh.isEmpty() && exchanges < MAX_EXCHANGES;
+    return !fresh.isEmpty()
+        && (exchanges == 0 || (exchanges < MAX_EXCHANGES && Time.now() >= sentAt + OVERTAKE_MS));
   }
 
   /** Sends one exchange, which can ask for the free slots and for those that it frees. */
@@ -79,6 +85,7 @@ final class Reports {
       batch.add(fresh.remove());
     }
     exchanges++;
+    sentAt = Time.now();
     send(
         batch,
         wantsTasks ? Math.max(0, Math.min(Claims.MAX_TASKS, freeSlots + batch.size())) : 0,
