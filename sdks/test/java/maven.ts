@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { inRepository } from '@spool/test-bed/support/manual.js';
-import { withExclusiveLock } from '../../../tools/system/processes.mjs';
 
 /** With an empty local repository, on a loaded machine. */
 export const buildTimeoutMs = 900_000;
@@ -43,16 +42,15 @@ const sourcesIn = (folder: string): string[] =>
     );
 
 /** Builds, checks, tests and installs all modules, unless that has been done for these sources. */
-export const builtJava = (): Promise<void> =>
-  withExclusiveLock(inRepository('node_modules/.cache/java.lock'), async () => {
-    const hash = createHash('sha256');
-    for (const file of sourcesIn(root)) hash.update(file).update(readFileSync(file));
-    const stamp = path.join(root, 'spool-client', 'target', hash.digest('hex'));
-    if (existsSync(stamp)) return;
-    // Classes from a build without the checks would count as up to date.
-    await maven(root, '-Pchecks', 'clean', 'install');
-    writeFileSync(stamp, '');
-  });
+export const builtJava = async (): Promise<void> => {
+  const hash = createHash('sha256');
+  for (const file of sourcesIn(root)) hash.update(file).update(readFileSync(file));
+  const stamp = path.join(root, 'spool-client', 'target', hash.digest('hex'));
+  if (existsSync(stamp)) return;
+  // Classes from a build without the checks would count as up to date.
+  await maven(root, '-Pchecks', 'clean', 'install');
+  writeFileSync(stamp, '');
+};
 
 /** The classes, the test classes and all dependencies of a module. */
 export const classpathOf = (module: string): string => {
