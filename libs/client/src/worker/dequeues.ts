@@ -1,7 +1,7 @@
 import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask, type LeaseTerms } from '@spool/contracts';
 import type { WorkerEmitter } from './events.js';
 import { clockOffsetMsOf } from './expiry.js';
-import type { HeldTask, HeldTasks } from './held-task.js';
+import { stopMarginMs, type HeldTask, type HeldTasks } from './held-task.js';
 import {
   keepaliveDelayMs,
   leaseEndAfterWaitMs,
@@ -73,8 +73,8 @@ export class Dequeues {
     return hasOwnTimeout ? headers : { [keepaliveTimeoutHeader]: 'queue', ...headers };
   }
 
-  /** Holds the tasks of a response. Only a call that may have waited needs its `terms`. */
-  take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number, terms: LeaseTerms = {}): void {
+  /** Holds the tasks of a response. Only a call that may have waited needs the `leaseMs` of its `terms`. */
+  take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number, terms: LeaseTerms): void {
     const { held, leases, reservations, events, loopWatch, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
     const [first] = tasks;
@@ -86,11 +86,13 @@ export class Dequeues {
     const unreadMs = now.monotonicMs - arrivedAtMs;
     const times = { sentAtMs: read.sentAtMs, respondedAtMs: Math.min(read.respondedAtMs, arrivedAtMs) };
     const promisedMs = promisedEndMs(read, terms);
-    const isLate = promisedMs !== null && promisedMs - now.monotonicMs < keepaliveDelayMs(timeoutMs, false);
+    const neededMs = keepaliveDelayMs(timeoutMs, false) + stopMarginMs(timeoutMs);
+    const isLate = promisedMs !== null && promisedMs - now.monotonicMs < neededMs;
     // These leases may end before their first keepalive. A release costs no attempt, and is worth sending while they may last.
     const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
       endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),
+      maxEndsAtMs: read.sentAtMs + (terms.maxLeaseMs ?? Number.POSITIVE_INFINITY),
       unreadMs,
       timeoutMs,
       isTakenAtStop: isStopping(),

@@ -62,7 +62,7 @@ export type LeaseLoss = 'refused' | 'lapsed' | 'stopped';
 
 const lossTexts: Record<LeaseLoss, string> = {
   refused: 'Spool refused the lease: the task was deleted, or another worker has it.',
-  lapsed: 'The lease ended before a keepalive reached Spool.',
+  lapsed: 'The lease ran out: no keepalive reached Spool, or the attempt reached the maxRunMs of its queue.',
   stopped: 'The worker ended before the task was settled.',
 };
 

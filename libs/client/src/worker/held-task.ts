@@ -9,10 +9,15 @@ export type Stage = 'waiting' | 'running' | 'unsent' | 'unreported' | 'sending' 
 export type HeldStage = Exclude<Stage, 'done'>;
 type TasksByStage = Readonly<Record<HeldStage, Set<HeldTask>>>;
 
+/** A handler gets its signal this long before its lease ends, or a sixth of a short lease before. */
+export const stopMarginMs = (leaseMs: number): number => Math.min(1_000, Math.max(0, leaseMs) / 6);
+
 /** A lease as the worker got it. */
 export interface Grant {
   /** The end of the lease by the worker's monotonic clock, unless it is extended. */
   readonly endsAtMs: number;
+  /** No keepalive extends the lease beyond this time, because of the queue's `maxRunMs`. */
+  readonly maxEndsAtMs?: number;
   /** How long the lease lasts without a keepalive. A change of the queue applies only to later leases. */
   readonly timeoutMs: number;
   /** Whether it arrived during the stop, whose cancel may release the task before the worker does. */
@@ -72,6 +77,7 @@ export class HeldTask {
   /** Set by a typed job, whose schema may require a result. */
   needsResult: (() => Promise<boolean>) | null = null;
   readonly #byStage: TasksByStage;
+  readonly #maxEndsAtMs: number;
   readonly #controller = new AbortController();
   #stage: Stage = 'waiting';
   #settlement: Settlement | null = null;
@@ -96,6 +102,7 @@ export class HeldTask {
     this.unreadMs = grant.unreadMs ?? 0;
     this.clockOffsetMs = grant.clockOffsetMs;
     this.#leaseEndsAtMs = grant.endsAtMs;
+    this.#maxEndsAtMs = grant.maxEndsAtMs ?? Number.POSITIVE_INFINITY;
     this.#byStage = byStage;
     byStage.waiting.add(this);
   }
@@ -189,8 +196,15 @@ export class HeldTask {
     return this.#leaseEndsAtMs;
   }
 
-  /** A run must end when its lease may have ended, but a settlement is worth sending while its lease may last. */
+  /** From this time on its handler must not run, so that it has returned when the lease ends. */
+  get stopsAtMs(): number {
+    const marginMs = stopMarginMs(Math.min(this.timeoutMs, this.#maxEndsAtMs - this.takenAtMs));
+    return Math.min(this.#leaseEndsAtMs, this.#maxEndsAtMs) - marginMs;
+  }
+
+  /** A run must end before its lease may end, but a settlement is worth sending while its lease may last. */
   get lapsesAtMs(): number {
+    if (this.#stage === 'running') return this.stopsAtMs;
     return Math.max(this.#leaseEndsAtMs, this.#settlement === null ? 0 : this.#mayLastUntilMs);
   }
 

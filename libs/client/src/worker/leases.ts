@@ -48,6 +48,8 @@ export class Leases {
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
+  /** Given up, but their handlers still run and Spool has not refused their leases. */
+  readonly #overdue = new Set<HeldTask>();
   readonly progress: ProgressSender;
   readonly #ending = new AbortController();
 
@@ -92,12 +94,23 @@ export class Leases {
 
   /**
    * The one path of every lost lease, also during a stop (`shutdown.ts`). The run is cancelled and does not count, and
-   * nothing more is sent for the task.
+   * nothing more is sent for the task, except by {@link keepDuring}.
    */
   lose(held: HeldTask, loss: LeaseLoss): void {
     if (held.isLost || held.stage === 'done') return;
     held.lose(new LeaseLostError(loss), () => this.events.emit('leaseLost', { task: held.task, loss }));
     this.onLost();
+  }
+
+  /** Goes on with the keepalives of a task that was given up, until its handler returns or Spool refuses one. */
+  keepDuring(held: HeldTask, running: Promise<unknown>): void {
+    const { cancelReason, reservation } = held;
+    if (reservation !== null || (cancelReason instanceof LeaseLostError && cancelReason.loss === 'refused'))
+      return;
+    const end = () => this.#overdue.delete(held);
+    this.#overdue.add(held);
+    running.then(end, end);
+    this.#scheduleKeepalive(true);
   }
 
   /** Whether Spool confirms a lease now. A refused lease is lost. Only its reports can tell about a reservation. */
@@ -148,12 +161,16 @@ export class Leases {
   /** Never puts off a keepalive that is scheduled. */
   #scheduleKeepalive(hasFailed: boolean): void {
     if (this.#ending.signal.aborted) return;
-    const delayMs = keepaliveDelayMs(this.#shortestTimeoutMs(this.held.leased()), hasFailed);
+    const delayMs = keepaliveDelayMs(this.#shortestTimeoutMs(this.#kept()), hasFailed);
     const atMs = performance.now() + delayMs;
     if (atMs >= this.#keepaliveAtMs) return;
     clearTimeout(this.#keepaliveTimer);
     this.#keepaliveAtMs = atMs;
     this.#keepaliveTimer = setTimeout(() => void this.#extendAll(), delayMs);
+  }
+
+  #kept(): HeldTask[] {
+    return [...this.held.leased(), ...this.#overdue];
   }
 
   #shortestTimeoutMs(tasks: readonly HeldTask[]): number {
@@ -162,7 +179,7 @@ export class Leases {
 
   async #extendAll(): Promise<void> {
     this.#keepaliveAtMs = Number.POSITIVE_INFINITY;
-    const batches = inBatches(this.held.leased().filter(({ reservation }) => reservation === null));
+    const batches = inBatches(this.#kept().filter(({ reservation }) => reservation === null));
     const failures = await Promise.all(batches.map((batch) => this.#extend(batch)));
     this.#scheduleKeepalive(failures.some((failure) => failure !== null));
     this.progress.sendAll();
@@ -208,6 +225,7 @@ export class Leases {
       held.extendLease(sentAtMs);
       return true;
     }
+    this.#overdue.delete(held);
     // Its reservation has begun in the meantime, and the lease may be with a later member.
     if (held.reservation !== null) return false;
     // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.

@@ -1,7 +1,7 @@
 import type { LeasedTask } from '@spool/contracts';
 import type { InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
-import { errorOf, HandlerTimeoutError, NoHandlerError } from './errors.js';
+import { errorOf, HandlerTimeoutError, NoHandlerError, WorkerStoppedError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
 import { Exclusion } from './exclusion.js';
 import { hasExpiredWaiting } from './expiry.js';
@@ -110,7 +110,7 @@ export class Runs {
       if (!this.#exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
       const nowMs = performance.now();
       // The handler before it may have blocked the event loop, and with it the timer that finds lapsed leases.
-      if (next.leaseEndsAtMs <= nowMs || hasExpiredWaiting(next, nowMs)) {
+      if (next.stopsAtMs <= nowMs || hasExpiredWaiting(next, nowMs)) {
         next.release();
         continue;
       }
@@ -136,6 +136,7 @@ export class Runs {
 
   async #run(held: HeldTask): Promise<void> {
     const startedAtMs = performance.now();
+    this.parts.leases.watchUntil(held.stopsAtMs);
     const log = new RunLog(held, this.parts);
     const ending = await this.#handle(held, log);
     // A stop that finds the handler finished and its log under way changes nothing about the outcome.
@@ -180,8 +181,10 @@ export class Runs {
     const ending = await endingOf(running, held, handler.timeoutMs);
     const added = followUps.close();
     const areIncomplete = openHandlers > 0;
-    if (ending.kind === 'abandoned') this.#keepSlot(held, running, leave);
-    else leave();
+    if (ending.kind === 'abandoned') {
+      this.#keepSlot(held, running, leave);
+      this.#keepLease(held, running, handler.timeoutMs);
+    } else leave();
     if (ending.kind !== 'returned' || added.length === 0) return ending;
     if (!areIncomplete) return { ...ending, followUps: added };
     const thrown = new Error('Middleware returned before the handler, whose follow-ups may be incomplete.');
@@ -215,6 +218,13 @@ export class Runs {
     };
     running.then(end, end);
     events.reportOverdue(task);
+  }
+
+  /** Keeps other workers from the thread of an abandoned run. Only a time limit frees the thread of a hung handler. */
+  #keepLease(held: HeldTask, running: Promise<unknown>, timeoutMs: number | undefined): void {
+    const { leases } = this.parts;
+    if (held.cancelReason instanceof WorkerStoppedError) leases.lose(held, 'stopped');
+    if (held.isLost && timeoutMs === undefined) leases.keepDuring(held, running);
   }
 
   #endRun(held: HeldTask, ending: RunEnding, cancelReason: Error | null, durationMs: number): void {

@@ -60,11 +60,12 @@ export class Settler {
     const sentAtMs = performance.now();
     try {
       const response = await this.#send(batch.items, size, keepaliveTimeoutMs);
-      const { tasks } = response;
+      const { tasks, maxLeaseMs } = response;
       batch.applyExchange(response);
       sizer.noteExchange(size, tasks, sentAtMs, performance.now());
       // Counted from the request, the leases never end later than by Spool's clock.
-      if (size.max > 0) this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs);
+      if (size.max > 0)
+        this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs, { maxLeaseMs });
       const counts = { settled: batch.itemCount, asked: size.max, taken: tasks.length };
       events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
     } catch (error) {

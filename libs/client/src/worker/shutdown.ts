@@ -34,14 +34,15 @@ export interface ShutdownParts {
  * ```text
  * at once          polls are cancelled, and waiting tasks are released
  * after 2 s        polls that are still open are aborted
- * after graceMs    running handlers get a WorkerStoppedError; a task is released unless its handler returns a result
- * 5.5 s later      every task that is still held is lost as `stopped`, and the stop ends
+ * after graceMs    running handlers get a WorkerStoppedError; a task is released when its handler throws
+ * 0.5 s later      a task whose handler still runs is lost as `stopped`, because a release would free its thread
+ * 5 s later        every task that is still held is lost as `stopped`, and the stop ends
  * ```
  *
  * Keepalives and settlements go on until the end, so a lease can be lost during a stop as at any other time. Every loss
  * goes through `Leases.lose`:
  *
- * - The worker emits `leaseLost`, and sends nothing more for the task, not even a release.
+ * - The worker emits `leaseLost`, and sends no settlement for the task, not even a release.
  * - A task that does not run is `done` at once.
  * - A running handler gets a LeaseLostError, unless its signal has fired already. Its task is `done` when the handler
  *   returns, or half a second after the signal, and its log has ended. The result is dropped.

@@ -148,7 +148,7 @@ export class Worker {
 
   /**
    * Dequeues nothing more, releases waiting tasks, and lets running handlers finish within the grace period. Then it
-   * fires their signals and releases the tasks of handlers that throw or go on. Resolves when Spool has confirmed all
+   * fires their signals and releases the tasks of handlers that then throw. Resolves when Spool has confirmed all
    * settlements, at the latest 5.5 s after the grace period. A second call waits for the same end. Rejects with a
    * RangeError, and stops nothing, for a `graceMs` that is no duration.
    */

@@ -1,0 +1,66 @@
+import { describe, expect, it } from '@jest/globals';
+import { pass } from './fake-clock.js';
+import { hang, page, setUpGateways, sleep } from './gateway.js';
+
+const setUp = setUpGateways();
+
+describe('The signal of a handler', () => {
+  it.each([
+    ['a lease without keepalives', { keepaliveTimeoutMs: 30_000 }, 29_000],
+    ['a short lease without keepalives', { keepaliveTimeoutMs: 3_000 }, 2_500],
+    ['maxRunMs', { maxRunMs: 45_000 }, 44_000],
+    ['a short maxRunMs', { maxRunMs: 1_200 }, 1_000],
+  ])('fires before the end of %s, after a dequeue and after an exchange', async (_, queue, atMs) => {
+    const { work, enqueue, events } = setUp(
+      ({ url }) => (url.endsWith('/keepalive') && !('maxRunMs' in queue) ? page(502) : undefined),
+      queue,
+    );
+    await enqueue(3);
+    work(({ payload, signal }) => payload === 1 || hang(signal), { concurrency: 2, prefetch: 0 });
+    await pass(atMs - 50);
+    expect(events).toEqual([]);
+    await pass(100);
+    expect(events).toEqual(['leaseLost 0', 'leaseLost 2']);
+  });
+});
+
+describe('A handler that ignores its signal', () => {
+  it.each([0, 10])(
+    'keeps its task from other workers at a stop, with a lookahead of %d',
+    async (lookahead) => {
+      const { work, enqueue, events, states } = setUp(undefined, { lookahead });
+      await enqueue(5, { threadId: 'customer' });
+      const worker = work(({ payload }) => payload !== 3 || sleep(10_000));
+      await pass(20);
+      await Promise.all([worker.stop({ graceMs: 0 }), pass(6_000)]);
+      expect(events).toEqual(['overdue 3', 'leaseLost 3']);
+      expect(states()).toEqual(['COMPLETED', 'COMPLETED', 'COMPLETED', 'IN_PROGRESS', 'ENQUEUED']);
+    },
+  );
+
+  it.each([
+    ['until it returns', {}, true],
+    ['only if it has no time limit', { timeoutMs: 40_000 }, false],
+  ])('gets keepalives after an outage %s', async (_, options, isKept) => {
+    let isDown = true;
+    let keepalives = 0;
+    const { work, enqueue } = setUp(
+      ({ url, send }) => {
+        if (!url.endsWith('/keepalive')) return undefined;
+        if (isDown) return send().then(() => page(502));
+        keepalives += 1;
+        return undefined;
+      },
+      { maxAttempts: 1 },
+    );
+    await enqueue(1);
+    work(() => sleep(70_000), options);
+    await pass(30_000);
+    isDown = false;
+    await pass(41_000);
+    expect(keepalives >= 3).toBe(isKept);
+    keepalives = 0;
+    await pass(30_000);
+    expect(keepalives).toBe(0);
+  });
+});
