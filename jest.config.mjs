@@ -121,7 +121,7 @@ export default {
     ...onServers('languages', { kinds: oneServer, setup: 'languages' }, [
       '<rootDir>/examples/test/languages/*.spec.ts',
     ]),
-    ...onServers('sdks', { kinds: oneServer, setup: 'servers' }, ['<rootDir>/sdks/test/*.spec.ts']),
+    ...onServers('sdks', { kinds: oneServer, setup: 'servers' }, ['<rootDir>/sdks/test/**/*.spec.ts']),
     ...onServers('size', { kinds: eachServer, setup: 'servers' }, [
       '<rootDir>/apps/api/test/size/**/*.spec.ts',
     ]),

@@ -6,7 +6,11 @@ import { createConnection } from 'mysql2/promise';
 
 const execute = async (serverUrl: string, statement: string): Promise<void> => {
   const connection = await createConnection(serverUrl);
-  await connection.query(statement).finally(() => connection.end());
+  try {
+    await connection.query(statement);
+  } finally {
+    await connection.end();
+  }
 };
 
 /** One Spool process with a database of its own. */

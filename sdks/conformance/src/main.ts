@@ -33,13 +33,18 @@ const main = async (): Promise<number> => {
     if (!signal.aborted) print(failure === null ? `ok     ${name}` : `FAILED ${name}\n${failure.report}`);
   };
   const server = await DatabaseServer.start();
-  const verdicts = await runSuite({
-    command: [program, ...options],
-    serverUrl: server.rootUrl,
-    selected,
-    signal,
-    onVerdict,
-  }).finally(() => server.close());
+  let verdicts: Verdict[];
+  try {
+    verdicts = await runSuite({
+      command: [program, ...options],
+      serverUrl: server.rootUrl,
+      selected,
+      signal,
+      onVerdict,
+    });
+  } finally {
+    await server.close();
+  }
   if (signal.aborted) return 1;
   const failed = verdicts.filter(({ failure }) => failure !== null).map(({ name }) => name);
   if (failed.length > 0) print(`\nFailed: ${failed.join(', ')}`);
