@@ -1,0 +1,80 @@
+"""Turns the user's values into JSON and back."""
+
+import dataclasses
+import json
+from datetime import date, time
+from decimal import Decimal
+from enum import Enum
+from typing import Protocol
+from uuid import UUID
+
+from . import _checks, _json, _pydantic
+from ._convert import convert
+
+_decoder = json.JSONDecoder(parse_float=Decimal)
+
+
+class Codec(Protocol):
+    """Writes and reads payloads, results and progress values. Several threads call it at once."""
+
+    def encode(self, value: object, /) -> str:
+        """Returns the text of one JSON value."""
+
+    def decode(self, text: str, annotation: object, /) -> object:
+        """Returns an instance of the annotation, which is `object` if there is none.
+
+        Raise ValueError if the text can never fit: the task then dies at once. After any other
+        exception, the task is retried.
+        """
+
+
+class JsonCodec:
+    """The default codec, which keeps every digit of an int or a Decimal.
+
+    It handles JSON's own values, dataclasses, pydantic models, TypedDict, collections, unions,
+    Literal, Enum, UUID, datetime, date and time. It ignores fields that a class does not have.
+    A fraction becomes a Decimal unless its annotation is float.
+    """
+
+    def encode(self, value: object, /) -> str:
+        """Raises TypeError for an unknown class, and ValueError for a value such as NaN."""
+        return _json.write(value, _simplify)
+
+    def decode(self, text: str, annotation: object, /) -> object:
+        """Raises ValueError with the path of the value that does not fit."""
+        try:
+            return convert(_decoder.decode(text), annotation, "$")
+        except ArithmeticError as error:
+            raise ValueError("A number is out of range.") from error
+
+
+def _simplify(value: object) -> object:
+    if _pydantic.is_model(type(value)):
+        return _pydantic.dump(value)
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+    if isinstance(value, Enum):
+        return value.value
+    if isinstance(value, date | time):
+        return value.isoformat()
+    if isinstance(value, UUID):
+        return str(value)
+    if isinstance(value, set | frozenset):
+        # The order of a set differs between processes, and deduplication compares payloads.
+        return sorted(value, key=repr)
+    raise TypeError(
+        f"Cannot write {type(value).__qualname__} as JSON. "
+        "Use a dataclass, a pydantic model or a codec of your own."
+    )
+
+
+def encode_checked(codec: Codec, name: str, value: object, max_bytes: int) -> _json.Raw:
+    text = codec.encode(value)
+    if type(codec) is not JsonCodec:
+        try:
+            text = _json.write(_json.parse(_checks.instance("The output of a codec", text, str)))
+        except ValueError as error:
+            raise ValueError(f"The codec wrote no valid JSON for the {name}: {error}") from error
+    if (size := len(text.encode())) > max_bytes:
+        raise ValueError(f"The {name} has {size:,} bytes, but the limit is {max_bytes:,}.")
+    return _json.Raw(text)

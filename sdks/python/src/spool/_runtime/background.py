@@ -1,0 +1,72 @@
+"""The threads that all workers of a process share. A forked child gets its own."""
+
+import asyncio
+import logging
+import os
+import threading
+from collections.abc import Callable, Coroutine
+from concurrent.futures import Future
+from contextlib import suppress
+from typing import Literal
+
+from .._types import T
+
+logger = logging.getLogger("spool")
+
+_loops: dict[tuple[int, str], asyncio.AbstractEventLoop] = {}
+
+
+def shared_loop(name: Literal["leases", "handlers", "log"]) -> asyncio.AbstractEventLoop:
+    key = os.getpid(), name
+    if key not in _loops:
+        loop = asyncio.new_event_loop()
+        # A lock could be held during a fork, and would then never be released in the child.
+        if _loops.setdefault(key, loop) is loop:
+            threading.Thread(target=_serve, args=[loop], name=f"spool-{name}", daemon=True).start()
+        else:
+            loop.close()
+    return _loops[key]
+
+
+def _serve(loop: asyncio.AbstractEventLoop) -> None:
+    while True:
+        # These leave the loop if a subtask of a handler raises them.
+        with suppress(SystemExit, KeyboardInterrupt):
+            loop.run_forever()
+
+
+def log(message: str, *values: object, level: int = logging.WARNING) -> None:
+    """Logs from the lease loop, which a full pipe or a slow log handler must not hold up."""
+    shared_loop("log").call_soon_threadsafe(logger.log, level, message, *values)
+
+
+async def flush_log() -> None:
+    written: Future[None] = Future()
+    shared_loop("log").call_soon_threadsafe(written.set_result, None)
+    await asyncio.wait([asyncio.wrap_future(written)], timeout=1)
+
+
+class Jobs:
+    """The asyncio tasks of a worker, like the TaskGroup that Python 3.10 lacks."""
+
+    def __init__(self, on_crash: Callable[[BaseException], None]) -> None:
+        self._on_crash = on_crash
+        self._tasks: set[asyncio.Task[object]] = set()
+
+    def spawn(self, coroutine: Coroutine[object, None, T]) -> asyncio.Task[T]:
+        task = asyncio.create_task(coroutine)
+        self._tasks.add(task)
+        task.add_done_callback(self._forget)
+        return task
+
+    async def cancel(self) -> None:
+        # A cancelled job can spawn another, and `wait_for` can swallow a cancellation.
+        while self._tasks:
+            for task in self._tasks:
+                task.cancel()
+            await asyncio.wait(self._tasks, timeout=0.1)
+
+    def _forget(self, task: asyncio.Task[object]) -> None:
+        self._tasks.remove(task)
+        if not task.cancelled() and (error := task.exception()):
+            self._on_crash(error)

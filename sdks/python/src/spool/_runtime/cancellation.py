@@ -1,0 +1,79 @@
+"""Tells a handler to stop, from any thread."""
+
+import asyncio
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+
+from .background import log, logger
+
+
+class Cancellation:
+    def __init__(self) -> None:
+        self.reason: str | None = None
+        self.closed = False
+        self._changed = threading.Condition()
+        self._callbacks: list[Callable[[], object]] = []
+        self._running_callbacks = 0
+        self._task: asyncio.Task[object] | None = None
+
+    def cancel(self, reason: str) -> None:
+        with self._changed:
+            if self.closed or self.reason is not None:
+                return
+            self.reason = reason
+            for callback in self._callbacks:
+                self._start(callback)
+            self._interrupt()
+            self._changed.notify_all()
+
+    def add(self, callback: Callable[[], object]) -> None:
+        with self._changed:
+            if self.reason is None:
+                self._callbacks.append(callback)
+            elif not self.closed:
+                self._start(callback)
+
+    def bind_current_task(self) -> None:
+        with self._changed:
+            self._task = asyncio.current_task()
+            self._interrupt()
+
+    def wait(self, seconds: float) -> None:
+        with self._changed:
+            self._changed.wait_for(lambda: self.reason, min(seconds, threading.TIMEOUT_MAX))
+
+    def close(self) -> None:
+        """The handler has ended, so a later cancellation does not spoil its outcome."""
+        with self._changed:
+            self.closed = True
+            self._callbacks.clear()
+            self._task = None
+
+    def wait_for_callbacks(self) -> None:
+        """Keeps a late `connection.cancel` away from the next handler on the same thread."""
+        with self._changed:
+            self._changed.wait_for(lambda: not self._running_callbacks, 1)
+
+    def _interrupt(self) -> None:
+        if self._task and self.reason:
+            # The application may have closed its loop.
+            with suppress(RuntimeError):
+                self._task.get_loop().call_soon_threadsafe(self._task.cancel, self.reason)
+
+    def _start(self, callback: Callable[[], object]) -> None:
+        try:
+            threading.Thread(target=self._call, args=[callback], daemon=True).start()
+            self._running_callbacks += 1
+        except RuntimeError as error:
+            log("A callback of on_cancel cannot run: %s", error)
+
+    def _call(self, callback: Callable[[], object]) -> None:
+        try:
+            callback()
+        except Exception:
+            logger.exception("A callback of on_cancel failed.")
+        finally:
+            with self._changed:
+                self._running_callbacks -= 1
+                self._changed.notify_all()

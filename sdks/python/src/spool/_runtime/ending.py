@@ -1,0 +1,82 @@
+"""What a worker reports for an attempt."""
+
+from __future__ import annotations
+
+import traceback
+from dataclasses import dataclass
+
+from .._errors import InvalidPayloadError, NonRetryableError, RetryAfterError
+from .._json import Fields, present
+
+_MAX_CAUSES = 20
+
+
+@dataclass(slots=True)
+class Ending:
+    item: dict[str, object]
+    """An item of an exchange, without the id and the token."""
+    returned: object = None
+    raised: BaseException | None = None
+
+    @classmethod
+    def failure(cls, raised: BaseException) -> Ending:
+        named = _deciding(raised)
+        kind = type(named)
+        try:
+            message = str(named)
+        except Exception:
+            message = ""
+        error = {
+            "type": "INVALID_PAYLOAD" if kind is InvalidPayloadError else kind.__name__,
+            "message": _shorten(message, 32_768),
+            "stack": _shorten("".join(traceback.format_exception(raised)), 131_072),
+        }
+        item = present(
+            error=error,
+            retryable=False if isinstance(named, NonRetryableError) else None,
+            retryAfterMs=round(named.delay * 1000) if isinstance(named, RetryAfterError) else None,
+        )
+        return cls(item, raised=raised)
+
+    @classmethod
+    def follow_up_refused(cls, why: str) -> Ending:
+        return cls({"retryable": False, "error": {"type": "FOLLOW_UP_REFUSED", "message": why}})
+
+    @property
+    def failed(self) -> bool:
+        return "error" in self.item
+
+    def reduced(self, why: str) -> Ending | None:
+        """What to send if this is refused, with the smallest loss."""
+        if "result" in self.item:
+            return Ending(present(followUps=self.item.get("followUps")))
+        if not self.failed:
+            return Ending.follow_up_refused(why) if "followUps" in self.item else None
+        error = dict(Fields(self.item["error"]).members)
+        if error.pop("stack", None) is None:
+            if error["type"] == "ERROR_REFUSED":
+                return None
+            error = {
+                "type": "ERROR_REFUSED",
+                "message": "The error of the handler was refused. See the log of the worker.",
+            }
+        return Ending(self.item | {"error": error})
+
+
+def _deciding(raised: BaseException) -> BaseException:
+    """Task groups and decorators wrap the exception with which a handler chose its retry."""
+    cause: object = raised
+    for _ in range(_MAX_CAUSES):
+        if isinstance(cause, NonRetryableError | RetryAfterError):
+            return cause
+        match getattr(cause, "exceptions", None):
+            case [first, *_]:
+                cause = first
+            case _:
+                cause = getattr(cause, "__cause__", None)
+    return raised
+
+
+def _shorten(text: str, most: int) -> str:
+    """Bounds the size of a request. Spool makes the final cut."""
+    return text if len(text) <= most else f"{text[: most // 2]}\n...\n{text[-most // 2 :]}"

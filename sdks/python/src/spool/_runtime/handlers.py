@@ -1,0 +1,132 @@
+"""Takes attempts from the lease loop to the threads and the event loop of the handlers."""
+
+import asyncio
+import contextvars
+import sys
+import threading
+from collections import deque
+from collections.abc import Callable, Coroutine
+from functools import partial
+from queue import SimpleQueue
+from time import monotonic
+
+from .attempt import Attempt
+from .background import logger, shared_loop
+from .ending import Ending
+from .lease import Lease
+
+
+class _Mailbox:
+    """Wakes a loop once for many callbacks. Each wake-up is a system call that gives up the GIL."""
+
+    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+        self.loop = loop
+        self._callbacks: deque[Callable[[], object]] = deque()
+        self._woken = False
+
+    def post(self, callback: Callable[[], object]) -> None:
+        self._callbacks.append(callback)
+        if not self._woken:
+            self._woken = True
+            self.loop.call_soon_threadsafe(self._drain)
+
+    def _drain(self) -> None:
+        self._woken = False
+        while self._callbacks:
+            self._callbacks.popleft()()
+
+
+class Handlers:
+    """It has no ThreadPoolExecutor, whose threads would let a stuck handler prevent the exit."""
+
+    def __init__(self, queue: str, loop: asyncio.AbstractEventLoop | None) -> None:
+        self._queue = queue
+        self._to_handlers = _Mailbox(loop or shared_loop("handlers"))
+        self._to_leases = _Mailbox(shared_loop("leases"))
+        self._work: SimpleQueue[Callable[[], None] | None] = SimpleQueue()
+        self._threads = 0
+        self._busy = 0
+        # An event loop keeps only weak references to its tasks.
+        self._tasks: set[asyncio.Task[Ending | None]] = set()
+
+    def start(self, lease: Lease, attempt: Attempt) -> asyncio.Future[Ending | None]:
+        """The future ends when the handler has, and with None if the handler was never called."""
+        ended: asyncio.Future[Ending | None] = self._to_leases.loop.create_future()
+        try:
+            if attempt.route.is_async:
+                self._to_handlers.post(partial(self._create_task, lease, attempt, ended))
+            else:
+                self._reserve_thread()
+                ended.add_done_callback(self._free_thread)
+                context = contextvars.copy_context()
+                self._work.put(lambda: context.run(self._run, lease, attempt, ended))
+        except RuntimeError as error:
+            ended.set_result(Ending.failure(error))
+        return ended
+
+    def close(self) -> None:
+        for _ in range(self._threads):
+            self._work.put(None)
+
+    def _reserve_thread(self) -> None:
+        if self._busy == self._threads:
+            name = f"spool-{self._queue}-{self._threads}"
+            threading.Thread(target=self._serve, name=name, daemon=True).start()
+            self._threads += 1
+        self._busy += 1
+
+    def _free_thread(self, ended: object) -> None:
+        self._busy -= 1
+
+    def _serve(self) -> None:
+        while work := self._work.get():
+            work()
+
+    def _run(self, lease: Lease, attempt: Attempt, ended: asyncio.Future[Ending | None]) -> None:
+        _refresh_django()
+        try:
+            ending = attempt.run(self._on_loop) if _may_start(lease, attempt) else None
+        except BaseException as error:
+            # A log handler can raise, and the slot must still come back.
+            ending = Ending.failure(error)
+        if attempt.cancellation.reason:
+            attempt.cancellation.wait_for_callbacks()
+        _refresh_django()
+        self._to_leases.post(partial(ended.set_result, ending))
+
+    def _on_loop(self, rest: Coroutine[object, None, Ending]) -> Ending:
+        return asyncio.run_coroutine_threadsafe(rest, self._to_handlers.loop).result()
+
+    def _create_task(
+        self, lease: Lease, attempt: Attempt, ended: asyncio.Future[Ending | None]
+    ) -> None:
+        async def run() -> Ending | None:
+            return await attempt.run_async() if _may_start(lease, attempt) else None
+
+        def finish(task: asyncio.Task[Ending | None]) -> None:
+            self._tasks.remove(task)
+            try:
+                ending = task.result()
+            except BaseException as error:
+                ending = Ending.failure(error)
+            self._to_leases.post(partial(ended.set_result, ending))
+
+        task = asyncio.create_task(run(), name=f"spool-task-{lease.id}")
+        self._tasks.add(task)
+        task.add_done_callback(finish)
+
+
+def _may_start(lease: Lease, attempt: Attempt) -> bool:
+    """Checked at the last moment, because a blocked event loop can delay a start for long."""
+    now = monotonic()
+    return not attempt.cancellation.reason and now < lease.expires_at and not lease.is_ending(now)
+
+
+def _refresh_django() -> None:
+    """Django drops a thread's broken and old connections only around requests."""
+    if (db := sys.modules.get("django.db")) and hasattr(db, "close_old_connections"):
+        try:
+            if sys.modules["django.conf"].settings.configured:
+                db.close_old_connections()
+        except Exception:
+            logger.exception("Django could not close its old connections.")

@@ -1,0 +1,84 @@
+"""A task that a worker holds, and the times of its lease."""
+
+import math
+from time import monotonic
+
+from .._json import Fields
+from .attempt import Attempt
+
+
+class Lease:
+    def __init__(
+        self, task: Fields, response: Fields, sent_at: float, fallback_timeout: float
+    ) -> None:
+        self.task = task
+        self.id = task.get("id", str)
+        self.token = task.get("leaseToken", str)
+        thread = task.find("threadId", str)
+        self.key = self.id if thread is None else f"thread {thread}"
+        """Tasks with the same key must not overlap."""
+        self.arrived_at = monotonic()
+        self.timeout = response.seconds(
+            "keepaliveTimeoutMs", task.seconds("keepaliveTimeoutMs", fallback_timeout)
+        )
+        self.end = sent_at + response.seconds("leaseMs", 0)
+        self._max_end = sent_at + response.seconds("maxLeaseMs", math.inf)
+        self._margin = max(0, min(self.timeout, self._max_end - self.arrived_at)) / 5
+        self.keepalive_at = (
+            self.arrived_at + self.timeout / 3 if self.is_final else self.end - self.timeout * 2 / 3
+        )
+        self.expires_at = sent_at + self._time_to_live(response)
+        self.progress_at = -math.inf
+        self.asked_at = -math.inf
+        """When the latest keepalive was sent."""
+        self._confirmed_at = -math.inf
+        self.renewals = 0
+        self.lost = False
+        """Spool has refused a keepalive."""
+        self.abandoned = False
+        """The handler was stopped because of the lease, so its outcome does not count."""
+        self.attempt: Attempt | None = None
+        """Set while the handler runs."""
+
+    @property
+    def is_final(self) -> bool:
+        """Whether the queue's maxRunMs allows no extension."""
+        return self.end >= self._max_end
+
+    def item(self, **members: object) -> dict[str, object]:
+        return {"id": self.id, "leaseToken": self.token, **members}
+
+    def renew(self, sent_at: float) -> None:
+        self.renewals += 1
+        self._confirmed_at = max(self._confirmed_at, sent_at)
+        self.end = min(self._confirmed_at + self.timeout, self._max_end)
+        self.keepalive_at = self._confirmed_at + self.timeout / 3
+
+    def confirm_since(self, time: float) -> bool:
+        """Whether a keepalive from after that time has succeeded. Otherwise it asks for one."""
+        if self.asked_at <= time:
+            self.keepalive_at = -math.inf
+        return not self.lost and self._confirmed_at > time
+
+    def is_ending(self, now: float) -> bool:
+        return now >= self.end - self._margin
+
+    def has_time_to_start(self, now: float) -> bool:
+        return not self.is_ending(now) and (
+            self.is_final or self.renewals > 0 or self.end - now >= self.timeout * 2 / 3
+        )
+
+    def can_never_start(self, now: float) -> bool:
+        if self.lost or now >= self.expires_at:
+            return True
+        if self.is_final:
+            return self.is_ending(now)
+        return now >= max(self.end, self.arrived_at + self.timeout)
+
+    def _time_to_live(self, response: Fields) -> float:
+        if "expiresAt" not in self.task:
+            return math.inf
+        expiry = self.task.time("expiresAt")
+        if "receivedAt" in response:
+            return (expiry - response.time("receivedAt")).total_seconds()
+        return (expiry - self.task.time("leaseExpiresAt")).total_seconds() + self.timeout

@@ -1,0 +1,86 @@
+"""Which handler gets a task, and which payload it expects."""
+
+import inspect
+from collections.abc import Callable
+from functools import cached_property, partial
+from types import SimpleNamespace
+from typing import cast, get_args, get_origin, get_type_hints
+
+from .. import _checks
+from .._task import Task, TaskView
+from .._types import T
+
+_MAX_TYPES = 200
+
+
+class Route:
+    def __init__(self, handler: Callable[[Task[T]], object]) -> None:
+        self.handler = cast(Callable[[Task[object]], object], handler)
+        self.is_async = inspect.iscoroutinefunction(handler)
+        self._name = getattr(handler, "__qualname__", repr(handler))
+        if inspect.isgeneratorfunction(handler) or inspect.isasyncgenfunction(handler):
+            raise TypeError(f"The handler {self._name} must not be a generator.")
+        try:
+            # A decorator can supply the other arguments of the function that it wraps.
+            inspect.signature(handler, follow_wrapped=not inspect.isfunction(handler)).bind(None)
+        except TypeError as error:
+            raise TypeError(
+                f"The handler {self._name} must take one argument, the task."
+            ) from error
+
+    @cached_property
+    def annotation(self) -> object:
+        """Resolved late, because the class of a payload can be defined below its handler."""
+        first = next(iter(inspect.signature(self.handler).parameters.values()), None)
+        if first is None or first.annotation is first.empty:
+            return object
+        function = inspect.unwrap(
+            self.handler.func if isinstance(self.handler, partial) else self.handler
+        )
+        names = getattr(
+            function if inspect.isroutine(function) else function.__call__, "__globals__", {}
+        )
+        try:
+            # Only this annotation, because the others need not exist at run time.
+            hint = get_type_hints(
+                SimpleNamespace(__annotations__={"task": first.annotation}), names
+            )["task"]
+        except NameError as error:
+            raise TypeError(
+                f"Cannot read the annotation of the handler {self._name}: {error}. "
+                "Define or import it at the top level of the module, outside TYPE_CHECKING."
+            ) from error
+        hint = getattr(hint, "__value__", hint)
+        if (get_origin(hint) or hint) not in (Task, TaskView, object):
+            raise TypeError(
+                f"Annotate the argument of the handler {self._name} as Task[YourPayload], "
+                "and read task.payload."
+            )
+        return next(iter(get_args(hint)), object)
+
+
+class Routes:
+    def __init__(self) -> None:
+        self._by_type: dict[str | None, Route] = {}
+        self._default: Route | None = None
+
+    def add(self, kind: str | None, route: Route) -> None:
+        if self._by_type.setdefault(kind, route) is not route:
+            raise ValueError(f"The type {kind!r} already has a handler.")
+
+    def add_default(self, route: Route) -> None:
+        if self._default:
+            raise ValueError("The worker already has a default handler.")
+        self._default = route
+
+    def find(self, kind: str | None) -> Route | None:
+        return self._by_type.get(kind, self._default)
+
+    def types(self) -> list[str | None] | None:
+        return None if self._default else list(self._by_type)
+
+    def check(self) -> None:
+        if not self._default:
+            _checks.integer("The number of handlers", len(self._by_type), 1, _MAX_TYPES)
+        for route in filter(None, [*self._by_type.values(), self._default]):
+            _ = route.annotation

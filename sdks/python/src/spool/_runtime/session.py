@@ -1,0 +1,172 @@
+"""A worker from its start to its stop, with one coroutine for each task that it holds."""
+
+import asyncio
+import logging
+import math
+import os
+import traceback
+from concurrent.futures import Future
+from contextvars import ContextVar
+from time import monotonic
+
+from .._codec import Codec
+from .._endpoint import Endpoint
+from .._errors import SpoolError
+from .._transport import AsyncTransport
+from . import exclusion
+from .attempt import Attempt
+from .background import Jobs, flush_log, log, shared_loop
+from .claims import Claims
+from .handlers import Handlers
+from .keepalives import Keepalives
+from .lease import Lease
+from .reports import Reports
+from .settings import Settings
+from .task_logs import TaskLogs
+
+_TICK_SECONDS = 0.025
+_LAST_CALLS_SECONDS = 3
+
+current_session: ContextVar[object] = ContextVar("spool_session", default=None)
+"""Handlers inherit it from their session."""
+
+
+class Session:
+    """Any thread can use the public members. The others belong to the lease loop."""
+
+    def __init__(
+        self,
+        settings: Settings,
+        endpoint: Endpoint,
+        codec: Codec,
+        handler_loop: asyncio.AbstractEventLoop | None,
+    ) -> None:
+        self.pid = os.getpid()
+        self.stopped: Future[bool] = Future()
+        self._settings = settings
+        self._codec = codec
+        self._transport = AsyncTransport(endpoint)
+        self._jobs = Jobs(self._on_crash)
+        self._handlers = Handlers(settings.queue, handler_loop)
+        self._claims = Claims(self._transport, settings, self._jobs, self._accept)
+        self._reports = Reports(self._claims, self._jobs)
+        self._keepalives = Keepalives(self._transport, self._jobs)
+        self._logs = TaskLogs(self._transport, self._jobs)
+        self._leases: set[Lease] = set()
+        self._has_leases = asyncio.Event()
+        self._stopping = asyncio.Event()
+        self._cancel_at = math.inf
+        self._crash: SpoolError | None = None
+
+    @property
+    def problem(self) -> SpoolError | None:
+        return self._crash or self._claims.problem
+
+    def is_running(self) -> bool:
+        return self.pid == os.getpid() and not self.stopped.done()
+
+    def start(self) -> None:
+        asyncio.run_coroutine_threadsafe(self._run(), shared_loop("leases"))
+
+    def stop(self, timeout: float) -> None:
+        self._claims.stopping = True
+        shared_loop("leases").call_soon_threadsafe(self._stop_at, monotonic() + timeout)
+
+    def _stop_at(self, deadline: float) -> None:
+        self._cancel_at = min(self._cancel_at, deadline)
+        self._stopping.set()
+
+    def _on_crash(self, error: BaseException) -> None:
+        """A worker that has lost one of its parts must not look alive."""
+        self._crash = SpoolError("internal_error", f"The worker has failed: {error!r}")
+        self._crash.__cause__ = error
+        log("%s", "".join(traceback.format_exception(self._crash)), level=logging.ERROR)
+        self.stop(0)
+
+    async def _run(self) -> None:
+        current_session.set(self)
+        queue, clean = self._settings.queue, False
+        try:
+            log("The worker of queue %s has started.", queue, level=logging.INFO)
+            self._jobs.spawn(self._tick())
+            self._jobs.spawn(self._reports.send_batches())
+            polling = self._jobs.spawn(self._claims.poll())
+            await self._stopping.wait()
+            log("The worker of queue %s is stopping.", queue, level=logging.INFO)
+            polling.cancel()
+            await self._wind_down()
+            clean = not self._leases and not self._crash
+            if self._leases:
+                log("The worker of queue %s leaves unfinished tasks. Their leases expire.", queue)
+            await self._jobs.cancel()
+            self._handlers.close()
+            await self._transport.close()
+            await flush_log()
+        finally:
+            self.stopped.set_result(clean)
+
+    async def _wind_down(self) -> None:
+        while (
+            self._leases or not self._claims.is_idle
+        ) and monotonic() < self._cancel_at + _LAST_CALLS_SECONDS:
+            # Without tasks, an outage must not use up the whole timeout.
+            if not self._leases:
+                self._stop_at(monotonic())
+            if monotonic() >= self._cancel_at:
+                self._cancel_handlers()
+            await asyncio.sleep(_TICK_SECONDS)
+        # A process that was frozen can have missed the deadline.
+        self._cancel_handlers()
+
+    def _cancel_handlers(self) -> None:
+        for lease in self._leases:
+            if lease.attempt:
+                lease.attempt.cancellation.cancel("The worker is stopping.")
+
+    async def _tick(self) -> None:
+        while await self._has_leases.wait():
+            self._keepalives.tick(self._leases)
+            self._logs.tick(self._leases)
+            await asyncio.sleep(_TICK_SECONDS)
+            if not self._leases:
+                self._has_leases.clear()
+
+    def _accept(self, lease: Lease) -> None:
+        self._leases.add(lease)
+        self._has_leases.set()
+        self._reports.expect(lease)
+        self._jobs.spawn(self._hold(lease))
+
+    async def _hold(self, lease: Lease) -> None:
+        try:
+            route = self._settings.routes.find(lease.task.find("type", str))
+            if route and await self._admit(lease):
+                await self._work(lease, Attempt(lease.task, route, self._codec))
+            elif not lease.lost:
+                self._claims.release(lease)
+        finally:
+            self._leases.remove(lease)
+            self._claims.free_slot(lease)
+
+    async def _admit(self, lease: Lease) -> bool:
+        while not self._claims.stopping and not lease.can_never_start(now := monotonic()):
+            if lease.has_time_to_start(now) and exclusion.try_enter(lease):
+                return True
+            await asyncio.sleep(_TICK_SECONDS)
+        return False
+
+    async def _work(self, lease: Lease, attempt: Attempt) -> None:
+        lease.attempt = attempt
+        ended = self._handlers.start(lease, attempt)
+        # A handler that outlives this session still keeps its thread from other workers.
+        ended.add_done_callback(lambda _: exclusion.leave(lease))
+        ending = await asyncio.shield(ended)
+        lease.attempt = None
+        await self._logs.flush(lease, attempt)
+        cancelled = attempt.cancellation.reason is not None
+        if ending and cancelled and lease.abandoned:
+            return
+        if not ending or (cancelled and ending.failed):
+            self._claims.release(lease)
+        else:
+            await self._reports.deliver(lease, ending)
