@@ -8,13 +8,17 @@ import { run } from '../java/maven.js';
 export const pythonRoot = inRepository('sdks/python');
 const venv = inRepository('node_modules/.cache/python-sdk');
 
+// Pip compiles nothing here, so each start of Python would otherwise compile all that it imports.
+delete process.env['PYTHONDONTWRITEBYTECODE'];
+
 export const inVenv = (program: string): string => path.join(venv, 'bin', program);
 
 /** Creates the one virtual environment of all Python tests, with the pinned tools and a link to the library. */
 export const pythonEnvironment = (): Promise<void> =>
   withExclusiveLock(`${venv}.lock`, async () => {
     const hash = createHash('sha256').update(venv);
-    for (const file of ['pyproject.toml', 'requirements-dev.txt']) hash.update(readFileSync(path.join(pythonRoot, file)));
+    for (const file of ['pyproject.toml', 'requirements-dev.txt'])
+      hash.update(readFileSync(path.join(pythonRoot, file)));
     const stamp = path.join(venv, hash.digest('hex'));
     if (existsSync(stamp)) return;
     await run(pythonRoot, ['python3', '-m', 'venv', '--clear', venv]);

@@ -13,24 +13,27 @@ export const nodeProgram = (name: string): string[] => [
 
 /**
  * Runs the suite once, and declares a test for each case. `prepare` builds the program, and returns its command. A case
- * in `findings` must fail with that finding, and every other case must pass.
+ * in `findings` must fail with that finding, and every other case that matches `only` must pass.
  */
 export const testConformance = (
   subject: string,
   prepare: () => readonly string[] | Promise<readonly string[]>,
   findings: Readonly<Record<string, RegExp>> = {},
+  only = /./,
 ): void => {
+  const selected = cases.filter(({ name }) => only.test(name));
   describe(`The conformance suite finds that ${subject}`, () => {
     let verdicts: Verdict[] = [];
     beforeAll(async () => {
       const [program = '', ...options] = await prepare();
       verdicts = await runSuite({
         command: [program, ...options],
+        selected,
         serverUrl: process.env['SPOOL_TEST_DATABASE_URL'] ?? '',
       });
     }, 900_000);
 
-    it.each(cases.map(({ name }) => [name in findings ? 'fails' : 'passes', name]))('%s %s', (_, name) => {
+    it.each(selected.map(({ name }) => [name in findings ? 'fails' : 'passes', name]))('%s %s', (_, name) => {
       const failure = verdicts.find((verdict) => verdict.name === name)?.failure;
       const expected = findings[name];
       if (failure === undefined) throw new Error('The case did not run.');

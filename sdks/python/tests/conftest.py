@@ -1,0 +1,63 @@
+"""Fixtures for the tests that need a Spool, which `npm run test:sdks python` starts."""
+
+import os
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from uuid import uuid4
+
+import httpx
+import pytest
+
+from spool import Client
+
+
+@pytest.fixture(scope="session")
+def access():
+    return {"url": os.environ["SPOOL_TEST_URL"], "api_key": os.environ["SPOOL_TEST_API_KEY"]}
+
+
+@pytest.fixture(scope="session")
+def rest(access):
+    headers = {"Authorization": f"Bearer {access['api_key']}"}
+    with httpx.Client(base_url=f"{access['url']}/v1", headers=headers, trust_env=False) as http:
+        yield http
+
+
+@pytest.fixture
+def client(access):
+    with Client(**access) as client:
+        yield client
+
+
+@pytest.fixture
+def queue(client):
+    name = uuid4().hex
+    client.put_queue(name, {"maxAttempts": 1})
+    return name
+
+
+@pytest.fixture
+def server():
+    """Records requests, and answers each with its `reply`."""
+
+    class Handler(BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1"
+
+        def do_POST(self):
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            server.requests.append((body, self.headers, self.client_address))
+            if server.reply:
+                status, headers, content = server.reply
+                self.send_response_only(status)
+                for header in {"Content-Length": len(content), **headers}.items():
+                    self.send_header(*header)
+                self.end_headers()
+                self.wfile.write(content)
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.url = f"http://127.0.0.1:{server.server_port}"
+        server.requests = []
+        server.reply = (200, {}, b'{"id":"1"}')
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        yield server
+        server.shutdown()

@@ -1,0 +1,153 @@
+import asyncio
+import multiprocessing
+import socket
+from datetime import datetime, timedelta, timezone
+from decimal import Decimal
+from enum import Enum
+
+import pytest
+
+from spool import AsyncClient, Backoff, Client, Enqueued, NewTask, SpoolError, verify_push
+
+
+@pytest.fixture(params=["plain", "async"])
+def failure_of(request):
+    def enqueue(url, api_key="key", timeout=0.25):
+        kind, resolve = (Client, id) if request.param == "plain" else (AsyncClient, asyncio.run)
+        with pytest.raises(SpoolError) as caught:
+            resolve(kind(url, api_key, timeout=timeout).enqueue("missing", NewTask(1)))
+        return caught.value
+
+    return enqueue
+
+
+def test_every_option_reaches_spool(client, queue, rest):
+    task = NewTask(
+        None,
+        type="a",
+        thread_id=queue,
+        scheduled_at=datetime(2090, 1, 1, 2, tzinfo=timezone(timedelta(hours=2))),
+        ttl=timedelta(days=1),
+        priority=0,
+        limit_key="k",
+        tags=("x",),
+        max_attempts=7,
+        backoff=Backoff(1, factor=1.5, max=9, jitter=0.1),
+        dedup_key="d",
+        dedup_match="key",
+        dedup_window=60,
+        traceparent=f"00-{'a' * 32}-{'b' * 16}-01",
+        awaited=True,
+    )
+    first = client.enqueue(queue, task)
+    expected = {
+        "payload": None,
+        "type": "a",
+        "threadId": queue,
+        "scheduledAt": "2090-01-01T00:00:00.000Z",
+        "expiresAt": "2090-01-02T00:00:00.000Z",
+        "priority": 0,
+        "limitKey": "k",
+        "tags": ["x"],
+        "maxAttempts": 7,
+        "traceId": "a" * 32,
+    }
+    assert rest.get(f"tasks/{first.id}").json().items() >= expected.items()
+    assert client.enqueue_batch(queue, iter([task])) == [Enqueued(first.id, True)]
+    for payload in (1, 2):
+        last = client.enqueue(
+            queue,
+            NewTask(
+                payload,
+                dedup_key="e",
+                dedup_mode="debounce",
+                delay=60,
+                expires_at=task.scheduled_at,
+            ),
+        )
+    assert (last.deduplicated, rest.get(f"tasks/{last.id}").json()["payload"]) == (True, 2)
+
+
+def test_settings_and_limits(client, queue, rest):
+    client.put_queue(Enum("Queues", {"A": queue}, type=str).A, {"ttlMs": timedelta(minutes=1)})
+    assert rest.get(f"queues/{queue}").json()["ttlMs"] == 60_000
+    with pytest.raises(SpoolError, match="max_attempts"):
+        client.put_queue(queue, {"max_attempts": 1})
+    deep = []
+    for _ in range(99):
+        deep = [deep]
+    assert len(client.enqueue_batch(queue, [NewTask("x" * 262_142), NewTask(deep)])) == 2
+    assert client.enqueue_batch(queue, []) == []
+    for payloads, message in (
+        (["x" * 262_143], "262,144"),
+        ([[deep]], "100"),
+        ([1] * 1001, "1000"),
+    ):
+        with pytest.raises(ValueError, match=message):
+            client.enqueue_batch(queue, map(NewTask, payloads))
+
+
+def test_a_wait_that_times_out_has_the_task(client, queue, rest):
+    with pytest.raises(SpoolError) as caught:
+        client.enqueue_and_wait(queue, NewTask(7), timeout=0.01)
+    assert caught.value.code == "wait_timeout"
+    assert rest.get(f"tasks/{caught.value.task_id}").json()["payload"] == 7
+
+
+def test_a_failure_names_its_cause(failure_of, access, server):
+    assert failure_of(**access, timeout=30).code == "queue_not_found"
+    assert failure_of(access["url"], timeout=30).code == "unauthenticated"
+    server.reply = (301, {"Location": "/login"}, b"")
+    assert "a redirect to /login" in str(failure_of(server.url, timeout=30))
+    server.reply = (503, {"Retry-After": "40"}, b"<html>")
+    assert failure_of(server.url, timeout=30).retry_after == 40
+    server.reply = None
+    assert failure_of(server.url).code == "timeout"
+    with socket.socket() as unused:
+        unused.bind(("127.0.0.1", 0))
+        url = f"http://127.0.0.1:{unused.getsockname()[1]}"
+        assert f"{url}: nothing accepts connections" in str(failure_of(url))
+
+
+def test_uses_the_proxy_of_the_environment(server, access, queue, monkeypatch):
+    monkeypatch.setenv("http_proxy", server.url)
+    for exempt in ("", "127.0.0.1,localhost"):
+        monkeypatch.setenv("no_proxy", exempt)
+        Client(**access).enqueue(queue, NewTask(1))
+        assert len(server.requests) == 1
+
+
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+def test_a_forked_child_leaves_the_connection_of_its_parent_alone(server):
+    with Client(server.url, "key") as client:
+        client.enqueue("q", NewTask(1))
+        child = multiprocessing.get_context("fork").Process(
+            target=client.enqueue, args=["q", NewTask(2)]
+        )
+        child.start()
+        child.join()
+        client.enqueue("q", NewTask(3))
+    before, forked, after = (address for *_, address in server.requests)
+    assert before == after != forked
+
+
+def test_an_async_client_serves_one_loop_after_another(access, queue):
+    client = AsyncClient(**access)
+
+    async def burst():
+        return await asyncio.gather(*(client.enqueue(queue, NewTask(1)) for _ in range(40)))
+
+    assert len({*asyncio.run(burst()), *asyncio.run(burst())}) == 80
+
+
+def test_verifies_a_push(client, queue, server):
+    secret = f"whsec_{queue}"
+    client.put_queue(queue, {"push": {"url": server.url, "secret": secret}})
+    client.enqueue_and_wait(queue, NewTask({"größe": Decimal("1.10")}), timeout=30)
+    [(body, headers, _)] = server.requests
+    assert str(verify_push(body, headers, secret).payload["größe"]) == "1.10"
+    for wrong in ((body + b"\xff", headers, secret), (body, {}, secret), (body, headers, "abcd")):
+        with pytest.raises(SpoolError, match="no valid signature"):
+            verify_push(*wrong)
+    with pytest.raises(ValueError, match="whsec_"):
+        verify_push(body, headers, "")

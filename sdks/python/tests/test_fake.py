@@ -1,0 +1,110 @@
+from __future__ import annotations
+
+import asyncio
+import functools
+from dataclasses import dataclass
+
+import pytest
+
+from spool import InvalidPayloadError, JsonCodec, NewTask, SpoolError, Task, TaskFailedError, Worker
+from spool.testing import AsyncFakeClient, FakeClient
+
+worker = Worker("orders", client=FakeClient())
+
+
+@worker.handler("plain")
+def charge(task: Task[Order], factor=2):
+    task.log("Charged.")
+    task.follow_up(NewTask(task.payload), queue="mail")
+    return task.payload.id * factor
+
+
+@worker.default_handler
+async def charge_async(task: Task[Order]):
+    await asyncio.sleep(0)
+    return charge(task)
+
+
+@functools.wraps(charge_async)
+def decorated(*arguments):
+    return charge_async(*arguments)
+
+
+class Charger:
+    async def __call__(self, task: Task[Order]):
+        return charge(task)
+
+
+@dataclass
+class Order:
+    id: int
+
+
+@pytest.mark.parametrize(
+    "handler",
+    [
+        worker,
+        charge,
+        charge_async,
+        decorated,
+        Charger(),
+        Charger().__call__,
+        functools.partial(charge, factor=2),
+    ],
+)
+def test_runs_every_kind_of_handler(handler):
+    task = NewTask({"id": 4})
+    for run in (FakeClient().run(handler, task), asyncio.run(AsyncFakeClient().run(handler, task))):
+        assert (run.result, run.logs) == (8, ["Charged."])
+        assert [(t.queue, t.payload) for t in run.follow_ups(Order)] == [("mail", Order(4))]
+    with pytest.raises(InvalidPayloadError, match="id is missing"):
+        FakeClient().run(handler, NewTask({}))
+
+
+def test_records_enqueues_and_answers_waits():
+    with FakeClient(worker) as fake, worker:
+        fake.put_queue("orders")
+        fake.enqueue_join("a", [NewTask(1), NewTask(2)], NewTask(3), final_queue="b")
+        assert [[task.payload for task in fake.enqueued(name)] for name in "ab"] == [[1, 2], [3]]
+        fake.clear()
+        assert fake.enqueued("a") == []
+        assert fake.enqueue_and_wait("orders", NewTask(Order(1), type="plain"), timeout=1) == 2
+        with pytest.raises(TaskFailedError, match="does not fit Order"):
+            fake.enqueue_and_wait("orders", NewTask(1), timeout=1)
+        with pytest.raises(SpoolError, match="result does not fit str"):
+            fake.enqueue_and_wait("orders", NewTask(Order(1)), str, timeout=1)
+
+
+def test_checks_the_output_of_a_codec():
+    class Broken(JsonCodec):
+        def encode(self, value):
+            return "not json"
+
+    with pytest.raises(ValueError, match="codec wrote no valid JSON"):
+        FakeClient(codec=Broken()).enqueue("a", NewTask(1))
+
+
+def test_a_mistake_in_a_handler_shows_before_the_first_task():
+    class Local: ...
+
+    def bare(order: Order): ...
+
+    def hidden(task: Task[Local]): ...
+
+    def start(handler):
+        other = Worker("a", client=FakeClient())
+        other.default_handler(handler)
+        other.start()
+
+    for handler, message in (
+        (bare, "YourPayload"),
+        (hidden, "Local"),
+        (lambda: 1, "one argument"),
+        (lambda task: (yield), "generator"),
+    ):
+        with pytest.raises(TypeError, match=message):
+            start(handler)
+    with pytest.raises(TypeError, match="Name the type"):
+        worker.handler(charge)
+    with pytest.raises(ValueError, match="already has a handler"):
+        worker.handler("plain")(charge)

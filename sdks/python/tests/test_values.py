@@ -1,0 +1,162 @@
+from __future__ import annotations
+
+import pickle
+import re
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta, timezone
+from decimal import Decimal
+from enum import Enum
+from typing import Generic, Literal, NewType, TypedDict, TypeVar
+from uuid import UUID
+
+import pydantic
+import pytest
+
+from spool import Client, JsonCodec, NewTask, RetryAfterError, SpoolError, TaskFailedError
+
+T = TypeVar("T")
+codec = JsonCodec()
+NOON = datetime(2030, 1, 1, 12, tzinfo=timezone.utc)
+
+
+class Colour(Enum):
+    RED = "red"
+
+
+@dataclass
+class Line:
+    id: int
+
+
+@dataclass
+class Priced(Line):
+    price: Decimal
+    parts: list[Priced] = field(default_factory=list)
+
+
+@dataclass
+class Page(Generic[T]):
+    items: list[T]
+
+
+class Point(TypedDict):
+    x: float
+
+
+class Invoice(pydantic.BaseModel, strict=True):
+    total: Decimal = pydantic.Field(alias="grandTotal")
+    due: date
+    extra: pydantic.JsonValue
+
+
+@pytest.mark.parametrize(
+    ("value", "annotation", "text"),
+    [
+        (
+            Priced(2**70, Decimal("0.10")),
+            Line | Priced,
+            f'{{"id":{2**70},"price":0.10,"parts":[]}}',
+        ),
+        (Page([Line(1)]), Page[Line], '{"items":[{"id":1}]}'),
+        ({"x": 0.1}, Point, '{"x":0.1}'),
+        ({7: (Colour.RED, None)}, dict[int, tuple[Colour, None]], '{"7":["red",null]}'),
+        ({2, 1}, set[NewType("Id", int)], "[1,2]"),
+        (NOON, datetime | None, '"2030-01-01T12:00:00+00:00"'),
+        (UUID(int=0), UUID, '"00000000-0000-0000-0000-000000000000"'),
+        ("1", Decimal | str, '"1"'),
+        (["ü\ud800\0", Decimal("1.50")], object, '["ü\\ud800\\u0000",1.50]'),
+        (
+            Invoice(grandTotal=Decimal("12345678901234567890.10"), due=NOON.date(), extra=[1.5]),
+            Invoice,
+            '{"grandTotal":12345678901234567890.10,"due":"2030-01-01","extra":[1.5]}',
+        ),
+    ],
+)
+def test_a_value_comes_back_unchanged(value, annotation, text):
+    assert codec.encode(value) == text
+    assert repr(codec.decode(text, annotation)) == repr(value)
+
+
+def test_reads_what_other_languages_write():
+    assert codec.decode('{"id":1.0,"price":"2.5","new":0}', Priced) == Priced(1, Decimal("2.5"))
+    assert codec.decode('"2030-01-01T12:00:00.000000000Z"', datetime) == NOON
+
+
+@pytest.mark.parametrize(
+    ("text", "annotation", "message"),
+    [
+        ('{"items":[{}]}', Page[Line], "$.items[0].id is missing"),
+        ('{"id":true}', Line, "$.id is not a valid int"),
+        ('{"id":1.5}', Line, "$.id is not a valid int"),
+        ("1e999999999", int, "not a valid int"),
+        ("1e99999999999999999999999", object, "out of range"),
+        ("null", Line, "got null"),
+        ('"private"', Literal["a"], "Literal"),
+        ('{"due":"private"}', Invoice, "$.grandTotal: Field required"),
+    ],
+)
+def test_a_mismatch_names_its_path_but_no_value(text, annotation, message):
+    with pytest.raises(ValueError, match=re.escape(message)) as caught:
+        codec.decode(text, annotation)
+    assert "private" not in str(caught.value)
+
+
+def test_refuses_what_json_would_spoil():
+    class Login(pydantic.BaseModel):
+        password: pydantic.SecretStr
+
+    cycle = []
+    cycle.append(cycle)
+    for value in (float("nan"), Decimal("inf"), {1: 0, "1": 0}, cycle, b"", Login(password="x")):
+        with pytest.raises((TypeError, ValueError)):
+            codec.encode(value)
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"thread_id": 42},
+        {"thread_id": "ü" * 128},
+        {"type": ""},
+        {"type": "a\n"},
+        {"priority": 10},
+        {"tags": "vip"},
+        {"tags": ["a"] * 9},
+        {"delay": -1},
+        {"delay": timedelta(days=401)},
+        {"ttl": float("nan")},
+        {"scheduled_at": NOON.replace(tzinfo=None)},
+        {"delay": 0, "scheduled_at": NOON},
+        {"dedup_mode": "replace"},
+        {"traceparent": "x"},
+    ],
+)
+def test_a_wrong_option_is_named(options):
+    with pytest.raises((TypeError, ValueError), match=next(iter(options))):
+        NewTask(None, **options)
+
+
+@pytest.mark.parametrize(
+    ("url", "key", "message"),
+    [
+        ("", "k", "SPOOL_URL"),
+        ("spool.invalid", "k", "http://"),
+        ("http://spool.invalid:99999", "k", "port"),
+        ("http://spool..invalid", "k", "host"),
+        ("http://spool.invalid", "", "SPOOL_API_KEY"),
+        ("http://spool.invalid", "a b", "API key"),
+    ],
+)
+def test_a_wrong_setting_is_named(url, key, message):
+    with pytest.raises(ValueError, match=message):
+        Client(url, key)
+
+
+def test_errors_can_cross_processes():
+    for error in (
+        SpoolError("a", "No.", status=400),
+        TaskFailedError("No.", state="CANCELLED"),
+        RetryAfterError("No.", 5),
+    ):
+        copy = pickle.loads(pickle.dumps(error))
+        assert (str(copy), vars(copy)) == ("No.", vars(error))

@@ -1,0 +1,215 @@
+"""What is particular to Python. The conformance suite checks the rules of the protocol."""
+
+import asyncio
+import json
+import logging
+import os
+import subprocess
+import sys
+import threading
+import time
+
+import pytest
+from opentelemetry.sdk.trace import TracerProvider
+
+from spool import Client, EndedJoin, JsonCodec, NewTask, Task, TaskFailedError, Worker
+
+
+def until(condition):
+    deadline = time.monotonic() + 30
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.01)
+
+
+@pytest.fixture
+def worker(client, queue):
+    worker = Worker(queue, client=client)
+    yield worker
+    worker.stop(0)
+
+
+@pytest.fixture
+def result_of(client, queue):
+    return lambda payload=None, **options: client.enqueue_and_wait(
+        queue, NewTask(payload, **options), timeout=30
+    )
+
+
+@pytest.fixture(params=["plain", "async", "wrapped"])
+def handle(request, worker):
+    def register(function):
+        async def as_async(task):
+            await asyncio.sleep(0)
+            return function(task)
+
+        kinds = {"plain": function, "async": as_async, "wrapped": lambda task: as_async(task)}
+        worker.default_handler(kinds[request.param])
+        worker.start()
+
+    return register
+
+
+def test_async_handlers_share_the_loop_of_each_lifespan(worker, result_of):
+    @worker.handler(None)
+    async def loop_id(task):
+        return id(asyncio.get_running_loop())
+
+    async def lifespan():
+        async with worker:
+            assert await asyncio.to_thread(result_of) == id(asyncio.get_running_loop())
+
+    asyncio.run(lifespan())
+    asyncio.run(lifespan())
+
+
+def test_any_exception_fails_only_its_task(handle, result_of):
+    errors = [SystemExit(1), asyncio.CancelledError(), KeyboardInterrupt(), OSError("\udc80\0")]
+
+    @handle
+    def fail(task):
+        raise errors[task.payload]
+
+    for index, error in enumerate(errors):
+        with pytest.raises(TaskFailedError) as caught:
+            result_of(index)
+        assert caught.value.error_type == type(error).__name__
+
+
+def test_a_trace_reaches_its_handler_and_no_other(handle, result_of):
+    tracer = TracerProvider().get_tracer("test")
+    handle(lambda task: tracer.start_span("handle").get_span_context().trace_id)
+    with tracer.start_as_current_span("enqueue") as span:
+        assert result_of() == span.get_span_context().trace_id
+    assert result_of() != span.get_span_context().trace_id
+
+
+def test_a_handler_can_stop_its_worker(handle, worker, result_of):
+    handle(lambda task: worker.stop(60))
+    assert result_of() is False
+    assert worker.stop()
+
+
+def test_a_join_counts_a_payload_that_does_not_fit(worker, client, queue, rest):
+    joins = []
+
+    @worker.default_handler
+    def record(task: Task[int]):
+        joins.append(task.join)
+
+    join = client.enqueue_join(
+        queue, [NewTask(1), NewTask("x", max_attempts=5)], NewTask(2), name="n"
+    )
+    worker.start()
+    until(lambda: len(joins) == 2)
+    assert joins == [None, EndedJoin(id=join.id, name="n", completed=1, dead=1, removed=0)]
+    dead = rest.get(f"tasks/{join.tasks[1].id}").json()
+    assert (dead["attempt"], dead["error"]["type"]) == (1, "INVALID_PAYLOAD")
+
+
+def test_a_codec_covers_payload_and_result(access, queue, rest):
+    class Reversed(JsonCodec):
+        def encode(self, value):
+            return json.dumps(super().encode(value)[::-1])
+
+        def decode(self, text, annotation):
+            return super().decode(json.loads(text)[::-1], annotation)
+
+    client = Client(**access, codec=Reversed())
+    worker = Worker(queue, client=client)
+    worker.default_handler(lambda task: task.payload + 1)
+    task = client.enqueue(queue, NewTask(12))
+    with worker:
+        assert client.wait_for(task.id, int, timeout=30) == 13
+    assert rest.get(f"tasks/{task.id}").json()["result"] == "31"
+
+
+def test_a_task_that_expires_behind_a_blocked_loop_does_not_start(worker, client, queue):
+    started = []
+
+    @worker.default_handler
+    async def block(task):
+        started.append(task.payload)
+        late = client.enqueue(queue, NewTask("late", ttl=0.3))
+        time.sleep(0.4)  # noqa: ASYNC251
+        return late.id
+
+    worker.start()
+    late = client.enqueue_and_wait(queue, NewTask("first"), str, timeout=30)
+    with pytest.raises(TaskFailedError, match="xpired"):
+        client.wait_for(late, timeout=30)
+    assert started == ["first"]
+
+
+def test_a_missing_queue_is_named_and_a_stuck_log_holds_up_nothing(client, queue, caplog):
+    gate = threading.Event()
+    worker = Worker(f"{queue}-later", client=client)
+    worker.default_handler(lambda task: 1)
+
+    def stuck(record):
+        return gate.wait()
+
+    logging.getLogger("spool").addFilter(stuck)
+    with worker:
+        try:
+            until(lambda: worker.problem)
+            assert worker.problem.code == "queue_not_found"
+            client.put_queue(f"{queue}-later")
+            assert client.enqueue_and_wait(f"{queue}-later", NewTask(0), timeout=30) == 1
+            assert worker.problem is None
+        finally:
+            gate.set()
+            logging.getLogger("spool").removeFilter(stuck)
+    assert "queue_not_found" in caplog.text
+
+
+SHOP = """
+import multiprocessing, os, time, spool
+
+worker = spool.Worker(os.environ["QUEUE"], stop_timeout=600)
+worker.handler("sleep")(lambda task: print("started", flush=True) or task.sleep(600))
+
+@worker.handler("fork")
+def fork(task):
+    context = multiprocessing.get_context("fork")
+    ready = context.Event()
+    child = context.Process(target=lambda: [ready.set() or time.sleep(0.01) for _ in range(999)])
+    child.start()
+    ready.wait()
+    child.terminate()
+    child.join()
+    return child.exitcode
+"""
+
+
+def test_the_command(tmp_path, access, client, queue, rest, result_of):
+    (tmp_path / "shop.py").write_text(SHOP)
+    variables = {"SPOOL_URL": access["url"], "SPOOL_API_KEY": access["api_key"], "QUEUE": queue}
+
+    def start(target, **changes):
+        return subprocess.Popen(
+            [sys.executable, "-m", "spool", target],
+            cwd=tmp_path,
+            env=os.environ | variables | changes,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+
+    for target, message in (
+        ("shp:worker", "no module shp"),
+        ("shop:fork", "no Worker named fork"),
+        ("shop:worker", "Set SPOOL_API_KEY"),
+    ):
+        assert message in start(target, SPOOL_API_KEY="").communicate()[0]
+    with start("shop:worker") as process:
+        try:
+            assert result_of(type="fork") == -15
+            task = client.enqueue(queue, NewTask(0, type="sleep"))
+            for awaited in ("started\n", "is stopping"):
+                assert any(awaited in line for line in process.stdout)
+                process.terminate()
+            assert process.wait(30) == 0
+        finally:
+            process.kill()
+    assert rest.get(f"tasks/{task.id}").json()["attempt"] == 0
