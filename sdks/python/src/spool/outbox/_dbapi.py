@@ -1,0 +1,43 @@
+import inspect
+from contextlib import closing
+from typing import Protocol
+
+from spool import Codec, JsonCodec, NewTask
+from spool.outbox._table import DEFAULT_TABLE, insert_sql, make_row
+from spool.outbox._transaction import require_transaction
+
+
+class _Cursor(Protocol):
+    def execute(self, statement: str, values: tuple[str | int | None, ...], /) -> object: ...
+    def close(self) -> object: ...
+
+
+class _Connection(Protocol):
+    def cursor(self) -> _Cursor: ...
+    def commit(self) -> None: ...
+
+
+class Outbox:
+    """Writes tasks through a DB-API driver with `%s` parameters, such as psycopg or PyMySQL."""
+
+    def __init__(self, *, table: str = DEFAULT_TABLE, codec: Codec | None = None) -> None:
+        self._insert = insert_sql(table)
+        self._codec = codec or JsonCodec()
+
+    def enqueue(self, connection: _Connection, queue: str, task: NewTask) -> None:
+        """Check the task, and insert it in the connection's transaction. The caller commits."""
+        commit = getattr(connection, "commit", None)
+        # An async connection would accept the calls below, and write nothing.
+        if (
+            commit is None
+            or inspect.iscoroutinefunction(commit)
+            or not hasattr(connection, "cursor")
+        ):
+            raise TypeError(
+                f"Outbox needs a synchronous DB-API connection, not {type(connection).__name__}. "
+                "For a session or for async code, use spool.outbox.sqlalchemy."
+            )
+        row = make_row(queue, task, self._codec)
+        require_transaction(connection)
+        with closing(connection.cursor()) as cursor:
+            cursor.execute(self._insert, tuple(row))

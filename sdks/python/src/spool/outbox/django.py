@@ -1,0 +1,78 @@
+"""The outbox for Django. It needs no entry in INSTALLED_APPS."""
+
+from django.db import DEFAULT_DB_ALIAS, connections, router, transaction
+from django.db.backends.base.schema import BaseDatabaseSchemaEditor
+from django.db.migrations.operations.base import Operation
+from django.db.migrations.state import ProjectState
+
+from spool import Codec, JsonCodec, NewTask
+from spool.outbox._table import DEFAULT_TABLE, check_table, create_table_sql, insert_sql, make_row
+from spool.outbox._transaction import NoTransactionError
+
+__all__ = ["CreateOutboxTable", "DjangoOutbox"]
+
+
+class DjangoOutbox:
+    """Writes tasks into the database with the alias `using`."""
+
+    def __init__(
+        self,
+        *,
+        using: str = DEFAULT_DB_ALIAS,
+        table: str = DEFAULT_TABLE,
+        codec: Codec | None = None,
+    ) -> None:
+        self._using = using
+        self._insert = insert_sql(table)
+        self._codec = codec or JsonCodec()
+
+    def enqueue(self, queue: str, task: NewTask) -> None:
+        """Check the task, and insert it in the current `atomic` block."""
+        row = make_row(queue, task, self._codec)
+        if transaction.get_autocommit(self._using):
+            raise NoTransactionError(
+                f"Call the outbox inside transaction.atomic(using={self._using!r}), "
+                "and not from on_commit."
+            )
+        # As after a failed save(), the outer block rolls back even if the caller catches the error.
+        with (
+            transaction.atomic(self._using, savepoint=False),
+            connections[self._using].cursor() as cursor,
+        ):
+            cursor.execute(self._insert, tuple(row))
+
+
+class CreateOutboxTable(Operation):
+    """An operation for a migration. Reversing it drops the table, with any unsent tasks."""
+
+    def __init__(self, table: str = DEFAULT_TABLE) -> None:
+        self.table = check_table(table)
+
+    def describe(self) -> str:
+        """Return the line that `migrate --plan` prints."""
+        return f"Create the outbox table {self.table}"
+
+    def state_forwards(self, app_label: str, state: ProjectState) -> None:
+        """Change nothing, because the table has no model."""
+
+    def database_forwards(
+        self,
+        app_label: str,
+        schema_editor: BaseDatabaseSchemaEditor,
+        from_state: ProjectState,
+        to_state: ProjectState,
+    ) -> None:
+        """Create the table in each database to which the routers send the app."""
+        if router.allow_migrate(schema_editor.connection.alias, app_label):
+            schema_editor.execute(create_table_sql(schema_editor.connection.vendor, self.table))
+
+    def database_backwards(
+        self,
+        app_label: str,
+        schema_editor: BaseDatabaseSchemaEditor,
+        from_state: ProjectState,
+        to_state: ProjectState,
+    ) -> None:
+        """Drop the table from those databases."""
+        if router.allow_migrate(schema_editor.connection.alias, app_label):
+            schema_editor.execute(f"DROP TABLE {self.table}")

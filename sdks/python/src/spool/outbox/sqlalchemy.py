@@ -1,0 +1,87 @@
+"""The outbox for SQLAlchemy 2."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, TypeVar
+
+import sqlalchemy as sa
+from sqlalchemy.dialects.mysql import MEDIUMTEXT
+from sqlalchemy.orm import Session, scoped_session
+
+from spool import Codec, JsonCodec, NewTask
+from spool.outbox._table import DEFAULT_TABLE, check_table, make_row
+from spool.outbox._transaction import require_transaction
+
+if TYPE_CHECKING:
+    # This module needs greenlet, which a synchronous application may not have.
+    from sqlalchemy.ext.asyncio import AsyncConnection, AsyncSession
+
+__all__ = ["SQLAlchemyOutbox"]
+
+_S = TypeVar("_S", bound=Session)
+
+
+class SQLAlchemyOutbox:
+    """Adds its `table` to the metadata, where `create_all` and Alembic find it."""
+
+    def __init__(
+        self, metadata: sa.MetaData, *, table: str = DEFAULT_TABLE, codec: Codec | None = None
+    ) -> None:
+        self._codec = codec or JsonCodec()
+        self.table = sa.Table(
+            check_table(table),
+            metadata,
+            sa.Column(
+                "id",
+                sa.BigInteger().with_variant(sa.Integer, "sqlite"),
+                sa.Identity(),
+                primary_key=True,
+            ),
+            sa.Column("queue", sa.String(100), nullable=False),
+            sa.Column("thread_id", sa.Text().with_variant(sa.VARBINARY(255), "mysql", "mariadb")),
+            sa.Column(
+                "task", sa.Text().with_variant(MEDIUMTEXT, "mysql", "mariadb"), nullable=False
+            ),
+            sa.Column("created_at_ms", sa.BigInteger, nullable=False),
+            sa.Column("retry_at_ms", sa.BigInteger, nullable=False, server_default=sa.text("0")),
+            sa.Column("refusal", sa.Text),
+            sa.UniqueConstraint("retry_at_ms", "thread_id", "id"),
+            keep_existing=True,
+            mysql_engine="InnoDB",
+            mysql_charset="utf8mb4",
+            mariadb_engine="InnoDB",
+            mariadb_charset="utf8mb4",
+        )
+
+    def enqueue(
+        self, session: Session | scoped_session[_S] | sa.Connection, queue: str, task: NewTask
+    ) -> None:
+        """Check the task, and insert it in the current transaction. The caller commits."""
+        if not isinstance(session, Session | scoped_session | sa.Connection):
+            raise TypeError(
+                f"enqueue needs a Session or a Connection, not {type(session).__name__}. "
+                "For the async ones, await enqueue_async."
+            )
+        row = make_row(queue, task, self._codec)
+        # The binary column of MySQL would refuse a str.
+        values = row._asdict() | {"thread_id": sa.literal(row.thread_id, sa.Text)}
+        # Returning the id would need the privilege SELECT.
+        insert = self.table.insert().values(values).inline()
+        connection = (
+            session
+            if isinstance(session, sa.Connection)
+            else session.connection(bind_arguments={"clause": insert})
+        )
+        require_transaction(connection.connection.dbapi_connection)
+        session.execute(insert)
+
+    async def enqueue_async(
+        self, session: AsyncSession | AsyncConnection, queue: str, task: NewTask
+    ) -> None:
+        """Do the same as `enqueue`, on an async session or connection."""
+        if not hasattr(session, "run_sync"):
+            raise TypeError(
+                "enqueue_async needs an AsyncSession or an AsyncConnection, "
+                f"not {type(session).__name__}."
+            )
+        await session.run_sync(self.enqueue, queue, task)
