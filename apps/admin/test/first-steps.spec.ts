@@ -106,7 +106,17 @@ describe('the first steps', () => {
     await prepareClone();
     await writeFile(path.join(folder(), 'worker.mts'), await codeOf('Worker'));
     const commands = await codeOf('Commands');
-    await page.getByRole('tab', { name: 'A push address' }).click();
+    // sdks/test/first-steps.spec.ts runs these two, which need more than Node.
+    for (const [name, file] of [
+      ['Java', 'Worker.java'],
+      ['Python', 'worker.py'],
+    ]) {
+      await page.getByRole('tab', { name }).click();
+      await expectText(page, `Save this worker as ${file}`);
+      expect(await codeOf('Worker')).toContain(`("${new URL(page.url()).origin}")`);
+      expect(await codeOf('Commands')).toContain(file);
+    }
+    await page.getByRole('tab', { name: 'Push' }).click();
     const pushLink = page.getByRole('link', { name: 'Set the push address of mail' });
     expect(await pushLink.getAttribute('href')).toBe('/queues/mail?edit=push');
 

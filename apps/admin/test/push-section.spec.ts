@@ -45,7 +45,7 @@ describe('the push of a queue', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await expectText(page, '2 of 4 done');
-    await page.getByRole('tab', { name: 'A push address' }).click();
+    await page.getByRole('tab', { name: 'Push' }).click();
     await page.getByRole('link', { name: 'Set the push address of first' }).click();
     const webhook = new Webhook(await page.getByLabel('Signing secret').inputValue());
     const verifying = await startReceiver(({ body, headers, response }) => {

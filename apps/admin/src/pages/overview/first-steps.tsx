@@ -12,7 +12,8 @@ import { describeError } from '../../components/query-result.js';
 import { StatusIcon } from '../../components/task-status.js';
 import { showFailure, showSuccess, showUndoable } from '../../components/toasts.js';
 import { setFirstStepsClosed, type Progress } from './first-steps-progress.js';
-import { failingPayload, FirstWorker, sampleType } from './first-worker.js';
+import { FirstWorker } from './first-worker.js';
+import { failingPayload, sampleType } from './sample-workers.js';
 
 interface QueueProps {
   readonly queue: Queue;

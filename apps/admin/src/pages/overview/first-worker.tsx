@@ -1,41 +1,11 @@
 import { Tabs } from '@mantine/core';
 import type { Queue } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
 import { useSession } from '../../api/session.js';
 import { CopyText } from '../../components/buttons.js';
 import { UntrustedBlock } from '../../components/text.js';
-
-/** The worker asks only for this type, so it never completes a real task of the queue. */
-export const sampleType = 'hello';
-
-/** The payload at which the worker fails. */
-export const failingPayload = 'fail once';
-
-const workerOf = (url: string, queue: string): string => `import { Worker } from 'spool/client';
-
-let hasFailed = false;
-const worker = new Worker({
-  url: '${url}',
-  apiKey: process.env.SPOOL_API_KEY,
-  queue: '${queue}',
-  handlers: {
-    ${sampleType}: ({ id, payload }) => {
-      if (payload === '${failingPayload}' && !hasFailed) {
-        hasFailed = true;
-        throw new Error('The first try fails.');
-      }
-      console.log(\`Task \${id}: \${payload}\`);
-    },
-  },
-});
-process.once('SIGINT', () => worker.stop());
-await worker.start();
-`;
-
-const commands = `export SPOOL_API_KEY=$(node -p "require('./.data/first-credentials.json').apiKey")
-npx --no -- tsc --ignoreConfig --module node20 --types node --skipLibCheck worker.mts
-node worker.mjs
-`;
+import { javaWorker, pythonWorker, typeScriptWorker, type SampleWorker } from './sample-workers.js';
 
 const Code = ({ label, text }: { readonly label: string; readonly text: string }) => (
   <div className="step-code">
@@ -44,12 +14,19 @@ const Code = ({ label, text }: { readonly label: string; readonly text: string }
   </div>
 );
 
-const WorkerGuide = ({ queue }: { readonly queue: string }) => (
+interface WorkerGuideProps {
+  readonly queue: string;
+  readonly worker: SampleWorker;
+  /** What the commands need, and how to get the library into another project. */
+  readonly children: ReactNode;
+}
+
+const WorkerGuide = ({ queue, worker: { file, sourceOf, commands }, children }: WorkerGuideProps) => (
   <>
     <p>
-      Save this as <code>worker.mts</code> in the folder where you started Spool.
+      Save this worker as <code>{file}</code> in the folder where you started Spool.
     </p>
-    <Code label="Worker" text={workerOf(window.location.origin, queue)} />
+    <Code label="Worker" text={sourceOf(window.location.origin, queue)} />
     <p>Run it in a second terminal, and leave it running.</p>
     <Code label="Commands" text={commands} />
     <p className="faint">
@@ -59,11 +36,7 @@ const WorkerGuide = ({ queue }: { readonly queue: string }) => (
       </Link>{' '}
       and export it as <code>SPOOL_API_KEY</code> instead.
     </p>
-    <p className="faint">
-      A clone of Spool’s repository already contains the client and the compiler. For your own project, run{' '}
-      <code>npm run package</code> in a clone. Then install <code>dist/packages/spool-*.tgz</code>, TypeScript
-      6 or newer, and <code>@types/node</code>.
-    </p>
+    <p className="faint">{children} </p>
   </>
 );
 
@@ -90,15 +63,34 @@ const PushGuide = ({ queue }: { readonly queue: string }) => {
   );
 };
 
-/** The two ways to run the tasks of a queue. */
+/** The ways to run the tasks of a queue. */
 export const FirstWorker = ({ queue: { name, push } }: { readonly queue: Queue }) => (
-  <Tabs className="page-tabs" defaultValue={push === null ? 'worker' : 'push'} keepMounted={false}>
+  <Tabs className="page-tabs" defaultValue={push === null ? 'typescript' : 'push'} keepMounted={false}>
     <Tabs.List>
-      <Tabs.Tab value="worker">A worker in TypeScript</Tabs.Tab>
-      <Tabs.Tab value="push">A push address</Tabs.Tab>
+      <Tabs.Tab value="typescript">TypeScript</Tabs.Tab>
+      <Tabs.Tab value="java">Java</Tabs.Tab>
+      <Tabs.Tab value="python">Python</Tabs.Tab>
+      <Tabs.Tab value="push">Push</Tabs.Tab>
     </Tabs.List>
-    <Tabs.Panel value="worker">
-      <WorkerGuide queue={name} />
+    <Tabs.Panel value="typescript">
+      <WorkerGuide queue={name} worker={typeScriptWorker}>
+        A clone of Spool’s repository already contains the client and the compiler. For your own project, run{' '}
+        <code>npm run package</code> in a clone. Then install <code>dist/packages/spool-*.tgz</code>,
+        TypeScript 6 or newer, and <code>@types/node</code>.
+      </WorkerGuide>
+    </Tabs.Panel>
+    <Tabs.Panel value="java">
+      <WorkerGuide queue={name} worker={javaWorker}>
+        The commands need Java 17 or newer, Maven, and a clone of Spool’s repository, which contains the
+        library. For your own project, follow <code>docs/guides/java.md</code> or{' '}
+        <code>docs/guides/spring-boot.md</code> in the clone.
+      </WorkerGuide>
+    </Tabs.Panel>
+    <Tabs.Panel value="python">
+      <WorkerGuide queue={name} worker={pythonWorker}>
+        The commands need Python 3.10 or newer, and a clone of Spool’s repository, which contains the library.
+        For your own project, follow <code>docs/guides/python.md</code> in the clone.
+      </WorkerGuide>
     </Tabs.Panel>
     <Tabs.Panel value="push">
       <PushGuide queue={name} />

@@ -1,0 +1,92 @@
+/** The worker asks only for this type, so it never completes a real task of the queue. */
+export const sampleType = 'hello';
+
+/** The payload at which the worker fails. */
+export const failingPayload = 'fail once';
+
+export interface SampleWorker {
+  readonly file: string;
+  readonly sourceOf: (url: string, queue: string) => string;
+  /** They run in a clone in which Spool was started. */
+  readonly commands: string;
+}
+
+const exportKey = `export SPOOL_API_KEY=$(node -p "require('./.data/first-credentials.json').apiKey")`;
+
+export const typeScriptWorker: SampleWorker = {
+  file: 'worker.mts',
+  sourceOf: (url, queue) => `import { Worker } from 'spool/client';
+
+let hasFailed = false;
+const worker = new Worker({
+  url: '${url}',
+  apiKey: process.env.SPOOL_API_KEY,
+  queue: '${queue}',
+  handlers: {
+    ${sampleType}: ({ id, payload }) => {
+      if (payload === '${failingPayload}' && !hasFailed) {
+        hasFailed = true;
+        throw new Error('The first try fails.');
+      }
+      console.log(\`Task \${id}: \${payload}\`);
+    },
+  },
+});
+process.once('SIGINT', () => worker.stop());
+await worker.start();
+`,
+  commands: `${exportKey}
+npx --no -- tsc --ignoreConfig --module node20 --types node --skipLibCheck worker.mts
+node worker.mjs
+`,
+};
+
+export const javaWorker: SampleWorker = {
+  file: 'Worker.java',
+  sourceOf: (url, queue) => `import dev.spool.client.SpoolClient;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+public class Worker {
+  public static void main(String[] args) {
+    var hasFailed = new AtomicBoolean();
+    var spool = SpoolClient.builder().url("${url}").build();
+    spool.worker("${queue}").handle("${sampleType}", Object.class, task -> {
+      if ("${failingPayload}".equals(task.payload()) && !hasFailed.getAndSet(true)) {
+        throw new IllegalStateException("The first try fails.");
+      }
+      System.out.println("Task " + task.id() + ": " + task.payload());
+      return null;
+    }).start();
+  }
+}
+`,
+  commands: `${exportKey}
+library=sdks/java/spool-client
+mvn -q -f $library compile dependency:copy-dependencies
+java -cp "$library/target/classes:$library/target/dependency/*" Worker.java
+`,
+};
+
+export const pythonWorker: SampleWorker = {
+  file: 'worker.py',
+  sourceOf: (url, queue) => `from threading import Event
+from spool import Client, Task, Worker
+
+worker = Worker("${queue}", client=Client("${url}"))
+has_failed = Event()
+
+@worker.handler("${sampleType}")
+def greet(task: Task[object]) -> None:
+    if task.payload == "${failingPayload}" and not has_failed.is_set():
+        has_failed.set()
+        raise RuntimeError("The first try fails.")
+    print(f"Task {task.id}: {task.payload}", flush=True)
+
+worker.run()
+`,
+  commands: `${exportKey}
+python3 -m venv .venv
+.venv/bin/pip install -q ./sdks/python
+.venv/bin/python worker.py
+`,
+};
