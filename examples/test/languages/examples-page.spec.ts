@@ -26,6 +26,7 @@ const whileRunning = async <Result>(script: string, queue: string, work: () => P
       PATH: [path.dirname(python), inRepository('node_modules/.bin'), process.env['PATH']].join(
         path.delimiter,
       ),
+      PIP_REQUIRE_VIRTUALENV: '1',
       SPOOL_URL: spool.url,
       SPOOL_API_KEY: spool.apiKey,
       SPOOL_QUEUE: queue,

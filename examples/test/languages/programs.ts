@@ -73,13 +73,10 @@ export const setUpPrograms = () => {
   };
 };
 
-/** Returns the commands that start an example in Python and in Go. */
-export const buildExamples = async (name: 'worker' | 'receiver', folder: string) => {
+/** Returns the command that starts the example. */
+export const buildInGo = async (name: 'worker' | 'receiver', folder: string): Promise<Command> => {
   await run(inRepository('examples/go'), ['go', 'build', '-buildvcs=false', '-o', folder, `./${name}`]);
-  return {
-    Python: [python, inRepository(`examples/python/${name}.py`)],
-    Go: [path.join(folder, name)],
-  } satisfies Record<string, Command>;
+  return [path.join(folder, name)];
 };
 
 /** Returns the command that starts the receiver of each language. */
@@ -87,7 +84,8 @@ export const buildReceivers = async (folder: string) => {
   const libraries = inRepository('examples/java/dist/*');
   await run(inRepository('examples/java'), ['javac', '-cp', libraries, '-d', folder, 'Receiver.java']);
   return {
-    ...(await buildExamples('receiver', folder)),
+    Python: [python, inRepository('examples/python/receiver.py')],
+    Go: await buildInGo('receiver', folder),
     Java: [...java, '-cp', [libraries, folder].join(path.delimiter), 'Receiver'],
   } satisfies Record<string, Command>;
 };

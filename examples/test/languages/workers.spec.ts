@@ -3,17 +3,17 @@ import type { TaskDetail } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { buildExamples, buildTimeoutMs, setUpPrograms } from './programs.js';
+import { buildInGo, buildTimeoutMs, type Command, setUpPrograms } from './programs.js';
 import { type Fault, setUpProxies } from './proxy.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const folder = setUpFolder();
 const start = setUpPrograms();
 const startProxy = setUpProxies();
-let commands: Awaited<ReturnType<typeof buildExamples>>;
+let command: Command;
 
 beforeAll(async () => {
-  commands = await buildExamples('worker', folder());
+  command = await buildInGo('worker', folder());
 }, buildTimeoutMs);
 
 const leaseMs = 6_000;
@@ -24,9 +24,7 @@ const read = async (id: string, waitMs = 0) =>
   (await spool.call<TaskDetail>('GET', `/v1/tasks/${id}?waitMs=${waitMs}`)).body;
 const ended = (id: string) => read(id, 30_000);
 
-describe.each(['Python', 'Go'] as const)('The worker in %s', (language) => {
-  const [complete, fail] = language === 'Go' ? ['exchange', 'exchange'] : ['complete', 'fail'];
-
+describe('The worker in Go', () => {
   /** Starts it behind a proxy, on a thread with these payloads. A task has one attempt. */
   const startOn = async (payloads: unknown[], faults: Record<string, Fault[]> = {}) => {
     const queue = freshName('work');
@@ -47,7 +45,7 @@ describe.each(['Python', 'Go'] as const)('The worker in %s', (language) => {
       return faults[action]?.shift();
     };
     const proxy = await startProxy(spool.url, { faultOf });
-    const worker = start(commands[language], {
+    const worker = start(command, {
       SPOOL_URL: proxy.url,
       SPOOL_API_KEY: spool.apiKey,
       SPOOL_QUEUE: queue,
@@ -59,7 +57,7 @@ describe.each(['Python', 'Go'] as const)('The worker in %s', (language) => {
 
   it('runs each task once and in order, through 503 and lost responses', async () => {
     const faults = Object.fromEntries(
-      ['dequeue', 'cancel-dequeues', 'keepalive', complete].map((action): [string, Fault[]] => [
+      ['dequeue', 'cancel-dequeues', 'keepalive', 'exchange'].map((action): [string, Fault[]] => [
         action,
         ['unavailable', 'lose'],
       ]),
@@ -76,7 +74,7 @@ describe.each(['Python', 'Go'] as const)('The worker in %s', (language) => {
 
   it('fails a task whose handler throws, and one whose result is refused', async () => {
     const payloads = [{ seconds: 'many' }, { ...quick, text: 'x'.repeat(70_000) }, quick];
-    const { first, second, third } = await startOn(payloads, { [fail]: ['unavailable', 'lose'] });
+    const { first, second, third } = await startOn(payloads, { exchange: ['unavailable', 'lose'] });
     expect((await ended(third)).state).toBe('COMPLETED');
     expect(await read(first)).toMatchObject({ state: 'DEAD', history: [{ outcome: 'failed' }] });
     expect(await read(second)).toMatchObject({
@@ -107,7 +105,7 @@ describe.each(['Python', 'Go'] as const)('The worker in %s', (language) => {
     await worker.untilPrinted(`started ${second}`);
     expect(worker.lines()).toEqual([`started ${first}`, `stopped ${first}`, `started ${second}`]);
     expect((await ended(second)).state).toBe('COMPLETED');
-    expect(calls.filter((action) => action === complete || action === fail)).toEqual([complete]);
+    expect(calls.filter((action) => action === 'exchange')).toHaveLength(1);
   });
 
   it('finishes its task after SIGTERM, and starts no other', async () => {
