@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { inRepository } from '@spool/test-bed/support/manual.js';
-import { withExclusiveLock } from '../../../tools/system/processes.mjs';
 import { run } from '../java/maven.js';
 
 export const pythonRoot = inRepository('sdks/python');
@@ -14,16 +13,15 @@ delete process.env['PYTHONDONTWRITEBYTECODE'];
 export const inVenv = (program: string): string => path.join(venv, 'bin', program);
 
 /** Creates the one virtual environment of all Python tests, with the pinned tools and a link to the library. */
-export const pythonEnvironment = (): Promise<void> =>
-  withExclusiveLock(`${venv}.lock`, async () => {
-    const hash = createHash('sha256').update(venv);
-    for (const file of ['pyproject.toml', 'requirements-dev.txt'])
-      hash.update(readFileSync(path.join(pythonRoot, file)));
-    const stamp = path.join(venv, hash.digest('hex'));
-    if (existsSync(stamp)) return;
-    await run(pythonRoot, ['python3', '-m', 'venv', '--clear', venv]);
-    const install = [inVenv('pip'), 'install', '--disable-pip-version-check', '--no-compile', '--no-deps'];
-    await run(pythonRoot, [...install, '-r', 'requirements-dev.txt']);
-    await run(pythonRoot, [...install, '--no-build-isolation', '-e', '.']);
-    writeFileSync(stamp, '');
-  });
+export const pythonEnvironment = async (): Promise<void> => {
+  const hash = createHash('sha256').update(venv);
+  for (const file of ['pyproject.toml', 'requirements-dev.txt'])
+    hash.update(readFileSync(path.join(pythonRoot, file)));
+  const stamp = path.join(venv, hash.digest('hex'));
+  if (existsSync(stamp)) return;
+  await run(pythonRoot, ['python3', '-m', 'venv', '--clear', venv]);
+  const install = [inVenv('pip'), 'install', '--disable-pip-version-check', '--no-compile', '--no-deps'];
+  await run(pythonRoot, [...install, '-r', 'requirements-dev.txt']);
+  await run(pythonRoot, [...install, '--no-build-isolation', '-e', '.']);
+  writeFileSync(stamp, '');
+};
