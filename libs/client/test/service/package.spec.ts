@@ -90,6 +90,8 @@ const comparable = (responses: unknown[]): unknown => {
   const text = JSON.stringify(responses, (name, value: unknown) => {
     if (wordingName.test(name)) return undefined;
     if (name.endsWith('At')) return typeof value;
+    // The value includes the time that the call took.
+    if (name === 'leaseMs') return Math.round(Number(value) / 10_000);
     if (idName.test(name) && !ids.includes(value)) ids.push(value);
     return idName.test(name) ? ids.indexOf(value) : value;
   });
