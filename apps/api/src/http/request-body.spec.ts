@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { SpoolError } from '../shared/spool-error.js';
-import { parseBody } from './json-parse.js';
+import { parseBody, turnMs } from './json-parse.js';
 import { JsonScan } from './json-scan.js';
 import { readBody } from './request-body.js';
 
@@ -260,9 +260,13 @@ describe('A large batch', () => {
       immediate = setImmediate(count);
     };
     let immediate = setImmediate(count);
+    // A fast machine parses the whole text within one turn.
+    let nowMs = 0;
+    const clock = jest.spyOn(performance, 'now').mockImplementation(() => (nowMs += turnMs));
     await parse(text, 'batch');
+    clock.mockRestore();
     clearImmediate(immediate);
-    expect(turns).toBeGreaterThan(1);
+    expect(turns).toBeGreaterThan(items.length);
   });
 });
 
