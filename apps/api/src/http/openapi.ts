@@ -60,11 +60,10 @@ const requestHeaders = {
     schema: text,
     description: 'A W3C trace context. Enqueued tasks carry it to their workers.',
   },
-  'Spool-Numbers': {
-    schema: text,
-    description: `With \`${exactNumbers}\`, the only value, each number of a payload, result or progress is stored with the characters that were sent, up to ${limits.numberCharacters} of them.`,
-  },
 };
+
+/** The header is no parameter, because that would add an argument to the methods of a generated Java client. */
+const exactNumbersNote = `With the header \`Spool-Numbers: ${exactNumbers}\`, each number of a payload, result or progress is stored with the characters that were sent, up to ${limits.numberCharacters} of them.`;
 
 const responseHeaders = {
   'X-Request-Id': { schema: text, description: 'The id of the request in the log.' },
@@ -132,8 +131,6 @@ const parametersOf = (name: string, route: Route, schemas: SchemaComponents): Se
     'If-None-Match': isConditionalRead(route) || isVersionedWrite(route),
     traceparent: route === routes.enqueueTask || route === routes.enqueueBatch,
     'X-Request-Id': true,
-    // Generated clients take parameters by position, so a new one goes last.
-    'Spool-Numbers': takesJsonMember(route),
   });
   return [...declared, ...headers.map((header) => ({ $ref: `#/components/parameters/${header}` }))];
 };
@@ -230,6 +227,7 @@ const requestBodyOf = (name: string, route: Route, schemas: SchemaComponents): S
       [type, { schema: schemas.add(form, place), example: exampleBodies.get(route) }] as const,
   );
   return {
+    description: takesJsonMember(route) ? exactNumbersNote : undefined,
     description: `At most ${bodyBytesOf(route)} bytes.`,
     'x-max-bytes': bodyBytesOf(route),
     required: !route.body.safeParse(undefined).success,

@@ -146,7 +146,7 @@ describe('The header Spool-Numbers', () => {
     const { paths } = (await spool.call('GET', routes.openapi.path)).body;
     const names = Object.values(paths)
       .flatMap(Object.values)
-      .filter(({ parameters }) => JSON.stringify(parameters).includes('Spool-Numbers'))
+      .filter(({ requestBody }) => requestBody?.description?.includes('Spool-Numbers'))
       .map(({ operationId }) => String(operationId));
     expect(names.toSorted().join(' ')).toBe(
       'checkSchedule completeTask completeTasks enqueueBatch enqueueTask exchange keepaliveTask keepaliveTasks patchSchedule putSchedule restartDeadTasks testPush',
