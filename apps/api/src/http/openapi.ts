@@ -226,9 +226,9 @@ const requestBodyOf = (name: string, route: Route, schemas: SchemaComponents): S
     ([type, form]) =>
       [type, { schema: schemas.add(form, place), example: exampleBodies.get(route) }] as const,
   );
+  const size = `At most ${bodyBytesOf(route)} bytes.`;
   return {
-    description: takesJsonMember(route) ? exactNumbersNote : undefined,
-    description: `At most ${bodyBytesOf(route)} bytes.`,
+    description: takesJsonMember(route) ? `${size} ${exactNumbersNote}` : size,
     'x-max-bytes': bodyBytesOf(route),
     required: !route.body.safeParse(undefined).success,
     content: Object.fromEntries(content),
