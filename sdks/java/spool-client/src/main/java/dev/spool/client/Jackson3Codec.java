@@ -18,7 +18,6 @@ public final class Jackson3Codec implements Codec {
     this(
         JsonMapper.builder()
             .findAndAddModules()
-            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             // Tasks that were enqueued before a record got a new component must stay readable.
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build());
@@ -27,7 +26,11 @@ public final class Jackson3Codec implements Codec {
   /** Uses your mapper. */
   public Jackson3Codec(ObjectMapper mapper) {
     this.mapper = mapper;
-    this.reader = mapper.reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    this.reader =
+        mapper
+            .reader()
+            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
   }
 
   @Override

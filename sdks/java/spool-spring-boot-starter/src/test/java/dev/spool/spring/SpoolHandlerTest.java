@@ -1,6 +1,7 @@
 package dev.spool.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.spool.client.FakeSpool;
 import dev.spool.client.NewTask;
@@ -144,6 +145,17 @@ class SpoolHandlerTest {
             context ->
                 assertThat(context.getBean(SpoolClient.class).codec().encode(ORDER))
                     .isEqualTo("{\"order_id\":9007199254740993,\"total\":19.90}"));
+  }
+
+  @Test
+  void refusesToCutADecimalToAnInteger() {
+    application.run(
+        context -> {
+          var codec = context.getBean(SpoolClient.class).codec();
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> codec.decode("{\"orderId\":19.90}", Order.class))
+              .withMessageContaining("orderId");
+        });
   }
 
   @Test
