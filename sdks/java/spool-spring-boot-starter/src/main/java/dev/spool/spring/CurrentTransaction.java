@@ -52,6 +52,10 @@ final class CurrentTransaction {
       throw refusal(
           "This one has ended. Give a @TransactionalEventListener the phase BEFORE_COMMIT.");
     }
+    if (CommitWatcher.hasCommitted()) {
+      throw refusal(
+          "This one has committed. Enqueue before the commit, or begin another with REQUIRES_NEW.");
+    }
     if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
       throw refusal("This one is read-only.");
     }

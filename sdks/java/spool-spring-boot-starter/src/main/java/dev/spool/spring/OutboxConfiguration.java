@@ -34,6 +34,11 @@ class OutboxConfiguration {
             .withDedupWindow(settings.dedupWindow());
   }
 
+  @Bean
+  static CommitWatcher spoolCommitWatcher() {
+    return new CommitWatcher();
+  }
+
   // Flyway refuses to begin in a schema that already has a table.
   @Bean
   @Lazy(false)

@@ -23,6 +23,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.event.TransactionalApplicationListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The rules of transactions. The tests in sdks/test run the outbox on real servers. */
@@ -77,6 +79,7 @@ class SpoolOutboxTest {
                   });
               assertRefused(outbox, "@Transactional");
               assertRefusedAfterTheEnd(outbox, transaction);
+              assertNeedsAnotherAfterTheCommit(outbox, transaction);
               var foreign =
                   new DataSourceTransactionManager(
                       new DriverManagerDataSource("jdbc:h2:mem:other"));
@@ -90,8 +93,33 @@ class SpoolOutboxTest {
               transaction.executeWithoutResult(status -> assertRefused(outbox, "read-only"));
 
               assertThat(jdbc.queryForList("SELECT queue FROM spool_outbox", String.class))
-                  .containsExactly("kept");
+                  .containsExactly("kept", "before", "another");
             });
+  }
+
+  private static void assertNeedsAnotherAfterTheCommit(
+      SpoolOutbox outbox, TransactionTemplate requiresNew) {
+    var callback =
+        new TransactionSynchronization() {
+          @Override
+          public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+          }
+
+          @Override
+          public void beforeCommit(boolean readOnly) {
+            outbox.enqueue("before", TASK);
+          }
+
+          @Override
+          public void afterCommit() {
+            assertRefused(outbox, "REQUIRES_NEW");
+            requiresNew.executeWithoutResult(status -> outbox.enqueue("another", TASK));
+            assertRefused(outbox, "REQUIRES_NEW");
+          }
+        };
+    requiresNew.executeWithoutResult(
+        status -> TransactionSynchronizationManager.registerSynchronization(callback));
   }
 
   private static void assertRefusedAfterTheEnd(
