@@ -8,6 +8,7 @@ import subprocess
 import sys
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
@@ -139,6 +140,43 @@ def test_a_task_that_expires_behind_a_blocked_loop_does_not_start(worker, client
     with pytest.raises(TaskFailedError, match="xpired"):
         client.wait_for(late, timeout=30)
     assert started == ["first"]
+
+
+@pytest.mark.parametrize("cause", ["lost lease", "stop"])
+def test_a_cancelled_handler_lasts_as_long_as_its_threads(client, queue, rest, cause):
+    worker = Worker(queue, client=client, keepalive_timeout=1)
+    events, gate, pool = [], threading.Event(), ThreadPoolExecutor(1)
+
+    def block():
+        events.append("began")
+        gate.wait(30)
+        events.append("ended")
+
+    @worker.default_handler
+    async def hand_over(task):
+        if events:
+            return events.append("next")
+        try:
+            if cause == "stop":
+                # The second call never gets a thread.
+                loop = asyncio.get_running_loop()
+                await asyncio.gather(*(loop.run_in_executor(pool, block) for _ in range(2)))
+            else:
+                await asyncio.wait_for(asyncio.to_thread(block), 60)
+        finally:
+            events.append("cancelled")
+            threading.Timer(0.3, gate.set).start()
+
+    first, _ = (client.enqueue(queue, NewTask(n, thread_id=queue)) for n in range(2))
+    with pool, worker:
+        until(lambda: events)
+        if cause == "stop":
+            assert worker.stop(0)
+            events.append("next")
+        else:
+            rest.post("tasks/delete", json={"ids": [first.id]}).raise_for_status()
+        until(lambda: "next" in events)
+    assert events == ["began", "cancelled", "ended", "next"]
 
 
 def test_a_missing_queue_is_named_and_a_stuck_log_holds_up_nothing(client, queue, caplog):

@@ -13,6 +13,7 @@ from .background import logger
 from .cancellation import Cancellation
 from .ending import Ending
 from .routes import Route
+from .thread_calls import ThreadCalls
 
 _MAX_LINES = 1_000
 _MAX_LINE_LENGTH = 4_096
@@ -53,14 +54,19 @@ class Attempt:
 
     async def run_async(self, begun: Awaitable[object] | None = None) -> Ending:
         self.cancellation.bind_current_task()
+        thread_calls = ThreadCalls()
         try:
             with _traces.within(self._fields.find("traceparent", str)):
                 result = begun or self._call()
                 while inspect.isawaitable(result):
                     result = await result
         except BaseException as error:
-            return self._fail(error)
-        return self._complete(result)
+            ending = self._fail(error)
+        else:
+            ending = self._complete(result)
+        if self.cancellation.reason:
+            await thread_calls.wait_for_abandoned()
+        return ending
 
     def _call(self) -> object:
         task: Task[object] = Task(self._fields, self._codec, self.route.annotation, self)
