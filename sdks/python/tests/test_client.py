@@ -1,6 +1,9 @@
 import asyncio
 import multiprocessing
 import socket
+import socketserver
+import struct
+import threading
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
 from enum import Enum
@@ -91,6 +94,7 @@ def test_a_wait_that_times_out_has_the_task(client, queue, rest):
     with pytest.raises(SpoolError) as caught:
         client.enqueue_and_wait(queue, NewTask(7), timeout=0.01)
     assert caught.value.code == "wait_timeout"
+    assert f"spool tasks explain {caught.value.task_id}" in str(caught.value)
     assert rest.get(f"tasks/{caught.value.task_id}").json()["payload"] == 7
 
 
@@ -107,6 +111,28 @@ def test_a_failure_names_its_cause(failure_of, access, server):
         unused.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{unused.getsockname()[1]}"
         assert f"{url}: nothing accepts connections" in str(failure_of(url))
+
+
+def test_a_port_with_another_protocol_is_named(failure_of, access):
+    class Reset(socketserver.BaseRequestHandler):
+        def handle(self):
+            received = b""
+            while not received.endswith(b"}") and (more := self.request.recv(4096)):
+                received += more
+            self.request.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            self.request.close()
+
+    def says(url, words):
+        # On a busy machine, a short call can end as a timeout.
+        return any(words in str(failure_of(url, timeout=seconds)) for seconds in (0.2, 1, 5))
+
+    assert says(access["url"].replace("http:", "https:"), "does not speak TLS")
+    with socketserver.TCPServer(("127.0.0.1", 0), Reset) as other:
+        threading.Thread(target=other.serve_forever, args=[0.01]).start()
+        try:
+            assert says(f"http://127.0.0.1:{other.server_address[1]}", "the connection broke")
+        finally:
+            other.shutdown()
 
 
 def test_uses_the_proxy_of_the_environment(server, access, queue, monkeypatch):

@@ -168,7 +168,11 @@ def _reason(error: Exception) -> str:
         if isinstance(cause, ConnectionRefusedError):
             return "nothing accepts connections there."
         if isinstance(cause, ssl.SSLError):
-            break
+            if re.search("WRONG_VERSION_NUMBER|record layer failure", str(cause)):
+                return "that port does not speak TLS. Check the port and the https:// in the URL."
+            return str(error) or str(cause)
         # A host with several addresses fails with a group.
         cause = getattr(cause, "exceptions", [cause.__cause__ or cause.__context__])[0]
+    if isinstance(error, httpx.ReadError | httpx.WriteError):
+        return f"the connection broke before a full HTTP response arrived. {error}".strip()
     return str(error) or type(error).__name__

@@ -144,7 +144,8 @@ class Producer:
             await self.transport.sleep(max(0, min(pause, deadline - monotonic())))
             if monotonic() >= deadline:
                 message = f"The wait for task {task_id} timed out after {timeout:g} s."
-                raise SpoolError("wait_timeout", f"{message} {outage or ''}".strip()) from outage
+                why = outage or f"To see why, run: spool tasks explain {task_id}"
+                raise SpoolError("wait_timeout", f"{message} {why}") from outage
 
     def _batch(self, tasks: Iterable[NewTask], least: int) -> list[dict[str, object]]:
         batch = [encode_task(task, self.codec) for task in tasks]
