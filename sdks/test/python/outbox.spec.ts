@@ -32,6 +32,15 @@ describe('The shop on FastAPI', () => {
     expect(await ruff('format', '--check')).toContain('already formatted');
   });
 
+  it(
+    'passes strict mypy',
+    async () => {
+      const cache = `--cache-dir=${pythonRoot}/.mypy_cache/shop`;
+      expect(await run(example, [inVenv('mypy'), '--strict', cache, '.'])).toContain('no issues found');
+    },
+    buildTimeoutMs,
+  );
+
   it('requires the versions with which it is tested', () =>
     run(example, [inVenv('pip'), 'install', '--dry-run', '--no-index', '-r', 'requirements.txt']).then(
       (output) => expect(output).not.toContain('Would install'),
