@@ -458,6 +458,7 @@ CREATE TABLE operators (
   `subject` VARBINARY(255),
   `last_signed_in_at` DATETIME(3),
   `password_changed_at` DATETIME(3),
+  `own_queue_patterns` VARCHAR(6000) CHARACTER SET ascii,
   PRIMARY KEY (username),
   UNIQUE KEY operators_by_id (id),
   UNIQUE KEY operators_by_subject (issuer, subject)

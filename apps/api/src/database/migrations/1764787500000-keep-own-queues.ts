@@ -1,0 +1,18 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const addPatterns =
+  'ALTER TABLE operators ADD COLUMN own_queue_patterns VARCHAR(6000) CHARACTER SET ascii COLLATE ascii_bin NULL';
+const dropPatterns = 'ALTER TABLE operators DROP COLUMN own_queue_patterns';
+
+/** Keeps the queues that an administrator has set, while an operator's groups give other queues. */
+export class KeepOwnQueues1764787500000 implements MigrationInterface {
+  readonly name = 'KeepOwnQueues1764787500000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    if (!(await runner.hasColumn('operators', 'own_queue_patterns'))) await runner.query(addPatterns);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    if (await runner.hasColumn('operators', 'own_queue_patterns')) await runner.query(dropPatterns);
+  }
+}
