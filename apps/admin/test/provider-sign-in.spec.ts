@@ -86,6 +86,40 @@ describe('Signing in at the identity provider', () => {
     expect((await callWith(cookie)('GET', '/v1/session')).body).toMatchObject({ username: 'ann', role });
   });
 
+  it('gives the queues of the groups, and returns to the queues that were set by hand', async () => {
+    const signInWith = async (...groups: string[]) => {
+      provider.accounts.set('11', { name: 'eve', groups });
+      return await finish(await begin('11'));
+    };
+    const queuesOf = async (signedIn: ApiResponse<unknown>) => {
+      const { body } = await callWith(cookieOf(signedIn))<Page<{ name: string }>>('GET', '/v1/queues');
+      return body.items.map(({ name }) => name);
+    };
+    const queues = ['hr', 'pay', 'shop-eu'];
+    for (const queue of queues) await spool.call('PUT', `/v1/queues/${queue}`, {});
+
+    expect(await queuesOf(await signInWith('watchers', 'shop'))).toEqual(['shop-eu']);
+    expect(await queuesOf(await signInWith('watchers'))).toEqual(queues);
+    const { body } = await spool.call<Page<Operator>>('GET', '/v1/operators');
+    const eve = body.items.find(({ username }) => username === 'eve');
+    await spool.call('PATCH', `/v1/operators/${eve?.id}`, { queues: ['hr'] });
+    const wider = await signInWith('on-call', 'shop');
+    expect(await queuesOf(wider)).toEqual(['hr', 'shop-eu']);
+    expect(await queuesOf(await signInWith('on-call'))).toEqual(['hr']);
+    await expectEnded(wider);
+
+    const audit = await spool.call<Page<AuditEntry>>('GET', '/v1/audit?actor=operator:eve');
+    expect(audit.body.items[1]).toMatchObject({
+      before: { queues: ['hr', 'mail', 'shop-*'] },
+      after: { queues: ['hr'] },
+    });
+    expect((await signInWith('shop', 'many')).body.detail).toContain(
+      '51 queue patterns, and the limit is 50',
+    );
+    expect((await signInWith('Shop', 'others', '')).body.detail).toContain('none of your groups');
+    for (const queue of queues) await spool.call('DELETE', `/v1/queues/${queue}`);
+  });
+
   it('ends when the operator is barred, and is rejected after that', async () => {
     const signedIn = await finish(await begin());
     const { body } = await spool.call<Page<Operator>>('GET', '/v1/operators');

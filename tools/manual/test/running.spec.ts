@@ -124,7 +124,7 @@ describe('The page on access', () => {
 
   it('has valid settings for an identity provider', () => {
     const config = readConfig({ DATABASE_URL: spool.databaseUrl, ...settingsOf(page) });
-    expect(config.oidcRoles.get('on-call')).toBe('operator');
+    expect(config.oidcRoles.get('on-call')?.role).toBe('operator');
   });
 });
 

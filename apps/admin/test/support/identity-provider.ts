@@ -94,7 +94,10 @@ export class TestIdentityProvider {
       SPOOL_OIDC_ISSUER: this.issuer,
       SPOOL_OIDC_CLIENT_ID: clientId,
       SPOOL_OIDC_CLIENT_SECRET: clientSecret,
-      SPOOL_OIDC_ROLES: 'watchers=viewer; on-call=operator; owners=admin',
+      SPOOL_OIDC_ROLES: [
+        'watchers=viewer; on-call=operator; owners=admin; shop=operator:shop-*,mail',
+        `many=operator:${Array.from({ length: 49 }, (_, index) => `queue-${index}`).join()}`,
+      ].join(';'),
       SPOOL_OIDC_NAME: 'Example Login',
     };
   }

@@ -217,7 +217,11 @@ describe('The settings of the connection to the database', () => {
 describe('The roles of groups', () => {
   const rolesOf = (roles: string) => {
     const environment = { DATABASE_URL: databaseUrl, ...provider, SPOOL_OIDC_ROLES: roles };
-    return [...readConfig(environment).oidcRoles];
+    return [...readConfig(environment).oidcRoles].map(([group, grant]) => [
+      group,
+      grant.role,
+      ...(grant.queuePatterns ?? []),
+    ]);
   };
 
   it('are separated by semicolons', () => {
@@ -236,6 +240,21 @@ describe('The roles of groups', () => {
     (roles) => {
       expect(() => rolesOf(roles)).toThrow(
         'SPOOL_OIDC_ROLES must be group=role, several separated by semicolons',
+      );
+    },
+  );
+
+  it('may name queues, also for a group with colons in its name', () => {
+    expect(rolesOf('urn:a=b:c = operator : shop-*, mail')).toEqual([
+      ['urn:a=b:c', 'operator', 'shop-*', 'mail'],
+    ]);
+  });
+
+  it.each(['', 'a,', 'a b', 'a:b', 'ü', `${'a,'.repeat(50)}a`])(
+    'are refused with the queues %j',
+    (queues) => {
+      expect(() => rolesOf(`shop=operator:${queues}`)).toThrow(
+        'must give the group "shop" 1 to 50 queue names',
       );
     },
   );

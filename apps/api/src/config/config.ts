@@ -2,6 +2,7 @@ import { issueMessage } from '@spool/contracts';
 import { parseAllowed } from './allowed-hosts.js';
 import { parameterWarnings, parseDatabaseUrl } from './database-url.js';
 import { readSecretFiles } from './secret-files.js';
+import type { GroupGrant } from './group-roles.js';
 import { type Environment, environmentSchema, tlsSettingsOf } from './settings.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
 
@@ -25,7 +26,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   oidcIssuer: environment.SPOOL_OIDC_ISSUER,
   oidcClientId: environment.SPOOL_OIDC_CLIENT_ID,
   oidcClientSecret: environment.SPOOL_OIDC_CLIENT_SECRET,
-  oidcRoles: environment.SPOOL_OIDC_ROLES ?? new Map(),
+  oidcRoles: environment.SPOOL_OIDC_ROLES ?? new Map<string, GroupGrant>(),
   oidcGroupsClaim: environment.SPOOL_OIDC_GROUPS_CLAIM,
   oidcScopes: environment.SPOOL_OIDC_SCOPES,
   oidcName: environment.SPOOL_OIDC_NAME,

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { BlockList, isIP } from 'node:net';
 import { isNativeError } from 'node:util/types';
-import { role, type Role } from '@spool/contracts';
 import { z } from 'zod';
 import { isKeyEntry } from '../shared/keyring.js';
 import { parseAllowed } from './allowed-hosts.js';
@@ -106,35 +105,6 @@ export const isAddressRange = (value: string): boolean => {
     doesNotThrow(() => new BlockList().addSubnet(address, Number(prefix), family))
   );
 };
-
-/** The role of the members of each group of the identity provider. */
-export type GroupRoles = ReadonlyMap<string, Role>;
-
-const groupRole = (entry: string): readonly [group: string, role: Role] | null => {
-  // The last equals sign separates: names of directory groups contain others, as in CN=spool,OU=groups=admin.
-  const separator = Math.max(entry.lastIndexOf('='), 0);
-  const group = entry.slice(0, separator).trim();
-  const { data } = role.safeParse(entry.slice(separator + 1).trim());
-  return group === '' || data === undefined ? null : [group, data];
-};
-
-export const groupRoles = z
-  .string()
-  .transform((value, context): GroupRoles => {
-    const parts = value.split(';').filter((part) => part.trim() !== '');
-    const entries = parts.flatMap((part) => {
-      const entry = groupRole(part);
-      return entry === null ? [] : [entry];
-    });
-    const roles = new Map(entries);
-    if (entries.length < parts.length || entries.length === 0)
-      context.addIssue(
-        `must be group=role, several separated by semicolons; roles are ${role.options.join(', ')}`,
-      );
-    else if (roles.size < entries.length) context.addIssue('must not name a group twice');
-    return roles;
-  })
-  .meta({ range: 'pairs of the form `group=role`, separated by semicolons' });
 
 /** A file may have one key per line. */
 export const encryptionKeys = z

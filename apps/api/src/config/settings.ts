@@ -4,9 +4,9 @@ import { parseApiKey } from '../shared/credentials.js';
 import { databaseTlsOf } from './database-tls.js';
 import { DatabaseUrlError, parseDatabaseUrl } from './database-url.js';
 import { isRedactionPath } from './redaction-path.js';
+import { groupRoles } from './group-roles.js';
 import {
   encryptionKeys,
-  groupRoles,
   hostList,
   isAddressRange,
   isHttpUrl,
@@ -108,7 +108,7 @@ export const environmentSchema = z
       'The client secret that the OpenID Connect provider issued for Spool.',
     ),
     SPOOL_OIDC_ROLES: optional(groupRoles).describe(
-      'Maps groups of the OpenID Connect provider to roles in Spool, as in `on-call=operator;owners=admin`. A user who is in none of these groups cannot sign in through the provider.',
+      'Maps groups of the OpenID Connect provider to roles in Spool, and optionally to queues, as in `shop-on-call=operator:shop-*,mail;owners=admin`. A user who is in none of these groups cannot sign in through the provider.',
     ),
     SPOOL_OIDC_GROUPS_CLAIM: text('the name of a claim, or a path with dots to a nested claim')
       .default('groups')

@@ -13,6 +13,9 @@ export class OperatorRecord {
   @Column('varchar', { transformer: storedRole }) declare readonly role: Role;
   @JsonColumn('queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly queuePatterns: readonly string[];
+  /** The queues that were set by hand, or every queue. Null unless groups have replaced them in `queuePatterns`. */
+  @JsonColumn('own_queue_patterns', (json) => queuePatterns.parse(json))
+  declare readonly ownQueuePatterns: readonly string[] | null;
   @FlagColumn('enabled') declare readonly isEnabled: boolean;
   /** Null for an operator of OpenID Connect. */
   @Column('varchar', { name: 'password_hash' }) declare readonly passwordHash: string | null;
@@ -82,9 +85,13 @@ export const insertOperator = async ({ manager }: Sql, operator: NewOperatorReco
 /** Stores what an operator may do. */
 export const storeRights = async (
   { manager }: Sql,
-  { id, role: newRole, queuePatterns: patterns, isEnabled }: OperatorRecord,
+  { id, role: newRole, queuePatterns: patterns, ownQueuePatterns, isEnabled }: OperatorRecord,
 ): Promise<void> => {
-  await manager.update(OperatorRecord, { id }, { role: newRole, queuePatterns: patterns, isEnabled });
+  await manager.update(
+    OperatorRecord,
+    { id },
+    { role: newRole, queuePatterns: patterns, ownQueuePatterns, isEnabled },
+  );
 };
 
 /** Stores an operator's new password, changed now. */

@@ -243,6 +243,11 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
     >
       <RoleField field={field('role')} isManaged={!isLocal} />
       <QueuesField field={field('queues')} />
+      {!isLocal && (
+        <p className="dialog-text">
+          If the groups of this operator name queues, the next sign-in applies those queues again.
+        </p>
+      )}
       <p className="dialog-text">If you reduce the rights, Spool signs the operator out.</p>
     </PanelForm>
   );

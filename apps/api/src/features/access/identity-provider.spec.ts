@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { groupsIn, nameIn, roleOf } from './identity-provider.js';
+import { groupsIn, nameIn } from './identity-provider.js';
 
 describe('groupsIn', () => {
   it.each([
@@ -14,24 +14,6 @@ describe('groupsIn', () => {
     [{}, 'constructor.name', null],
   ])('reads %j by %s', (claims, path, groups) => {
     expect(groupsIn(claims, path)).toEqual(groups);
-  });
-});
-
-describe('roleOf', () => {
-  const roles = new Map([
-    ['staff', 'viewer'],
-    ['on-call', 'operator'],
-    ['root', 'admin'],
-  ] as const);
-
-  it('returns the highest role of the groups', () => {
-    expect(roleOf(['root', 'staff'], roles)).toBe('admin');
-    expect(roleOf(['staff', 'on-call', 'others'], roles)).toBe('operator');
-  });
-
-  it('returns null when no group has a role', () => {
-    expect(roleOf(['others', 'Root', ''], roles)).toBeNull();
-    expect(roleOf([], roles)).toBeNull();
   });
 });
 

@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { role, type Role } from '@spool/contracts';
 import * as openid from 'openid-client';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../../config/config.js';
-import { type GroupRoles, isSecureOrigin } from '../../config/setting-types.js';
+import type { GroupGrant } from '../../config/group-roles.js';
+import { isSecureOrigin } from '../../config/setting-types.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { ClientAuthentication } from './client-authentication.js';
@@ -36,12 +36,6 @@ export const groupsClaimIn = (claims: object, path: string): GroupsClaim => {
   return isElsewhere || isLeftOut ? 'overage' : 'absent';
 };
 
-/** The highest role of the groups; null when no group has a role. */
-export const roleOf = (groups: readonly string[], roles: GroupRoles): Role | null => {
-  const granted = new Set(groups.map((group) => roles.get(group)));
-  return role.options.findLast((option) => granted.has(option)) ?? null;
-};
-
 /** The first characters of a name, none of them split. */
 export const truncateName = (name: string, characters: number): string =>
   [...name].slice(0, characters).join('');
@@ -69,8 +63,8 @@ export interface ProviderIdentity {
   /** Unique at the issuer; names are not. */
   readonly subject: string;
   readonly name: string;
-  /** Null when none of the groups has a role. */
-  readonly role: Role | null;
+  /** Empty when none of the groups has a role. */
+  readonly grants: readonly GroupGrant[];
   readonly groupsClaim: GroupsClaim;
   /** Identifies the sign-in to the provider at the sign-out. */
   readonly idToken: string;
@@ -180,7 +174,7 @@ export class IdentityProvider {
         issuer: idToken.iss,
         subject: idToken.sub,
         name: nameIn(claims, idToken.sub),
-        role: roleOf(groups, this.config.oidcRoles),
+        grants: groups.flatMap((group) => this.config.oidcRoles.get(group) ?? []),
         groupsClaim: groupsClaimIn(claims, this.config.oidcGroupsClaim),
         idToken: tokens.id_token,
       };

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CreatedOperator, NewOperator, Operator, OperatorPatch, Page, Role } from '@spool/contracts';
+import type { CreatedOperator, NewOperator, Operator, OperatorPatch, Page } from '@spool/contracts';
 import { errorKindOf } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -23,6 +23,7 @@ import {
 import { deleteViews, readOwnViews } from '../../store/saved-views.js';
 import { deleteSessionsOf } from '../../store/sessions.js';
 import { FirstCredentialsFile } from './first-credentials.js';
+import { losesRights } from './operator-rights.js';
 
 const nameValue = textValue(/^[^]+$/);
 
@@ -83,6 +84,7 @@ export class OperatorsService {
         ...before,
         role: patch.role ?? before.role,
         queuePatterns: patch.queues ?? before.queuePatterns,
+        ownQueuePatterns: patch.queues === undefined ? before.ownQueuePatterns : null,
         isEnabled: patch.enabled ?? before.isEnabled,
       };
       requireAdministrator(all, id, after);
@@ -124,15 +126,6 @@ export class OperatorsService {
     await this.firstPassword.removeChangedPassword();
   }
 }
-
-const rank: Readonly<Record<Role, number>> = { viewer: 0, operator: 1, admin: 2 };
-
-/** Whether an operator loses rights. A removed pattern counts, unless all queues are covered. */
-const losesRights = (before: OperatorRecord, after: OperatorRecord): boolean =>
-  rank[after.role] < rank[before.role] ||
-  (before.isEnabled && !after.isEnabled) ||
-  (!after.queuePatterns.includes('*') &&
-    before.queuePatterns.some((pattern) => !after.queuePatterns.includes(pattern)));
 
 /** Whether an operator can manage operators. */
 const isAdministrator = ({ role, isEnabled, queuePatterns }: OperatorRecord): boolean =>

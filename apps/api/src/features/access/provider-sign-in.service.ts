@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import type { Role } from '@spool/contracts';
+import { limits } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, operatorCaller, unverifiedCaller } from '../../shared/caller.js';
@@ -17,6 +18,7 @@ import {
 import { deleteSessionsOf } from '../../store/sessions.js';
 import { insertProviderSignIn, type ProviderSignIn, takeProviderSignIn } from '../../store/sign-ins.js';
 import { IdentityProvider, type ProviderIdentity, truncateName } from './identity-provider.js';
+import { losesQueues, type Rights, rightsOf } from './operator-rights.js';
 import {
   newToken,
   SessionsService,
@@ -94,16 +96,11 @@ export class ProviderSignInService {
 
   /** The enabled operator of an identity. Throws `forbidden`. */
   private async operatorOf(identity: ProviderIdentity, client: SignInClient): Promise<OperatorRecord> {
-    const { role } = identity;
-    const operator =
-      role === null
-        ? null
-        : await this.database.write((sql) => storeOperator(sql, { ...identity, role }, client));
-    if (operator?.isEnabled === true) return operator;
+    const stored = await this.database.write((sql) => storeOperator(sql, identity, client));
+    if ('isEnabled' in stored && stored.isEnabled) return stored;
     await this.database.write((sql) => refuse(sql, identity, client));
     const subject = `You are known at ${this.provider.name ?? 'the provider'} as ${identity.name}, but`;
-    const reason =
-      operator === null ? reasonsWithoutRole[identity.groupsClaim] : 'your account is disabled in Spool.';
+    const reason = 'refusal' in stored ? stored.refusal : 'your account is disabled in Spool.';
     throw new SpoolError('forbidden', `${subject} ${reason}`);
   }
 }
@@ -119,43 +116,62 @@ const reasonsWithoutRole: Readonly<Record<ProviderIdentity['groupsClaim'], strin
     'SPOOL_OIDC_GROUPS_CLAIM=roles.',
 };
 
-type IdentityWithRole = ProviderIdentity & { readonly role: Role };
+const tooManyPatterns = (count: number): string =>
+  `your groups give you ${count} queue patterns, and the limit is ${limits.queuePatterns}. ` +
+  'An administrator can combine patterns with * in SPOOL_OIDC_ROLES.';
 
-/**
- * Creates or updates the operator of an identity. It keeps its name and the queues that an administrator gave it; its role
- * follows its groups.
- */
+/** Creates or updates the operator of an identity. The operator keeps its name, and its rights follow its groups. */
 const storeOperator = async (
   sql: Sql,
-  identity: IdentityWithRole,
+  identity: ProviderIdentity,
   client: SignInClient,
-): Promise<OperatorRecord> => {
+): Promise<OperatorRecord | { readonly refusal: string }> => {
   const all = await lockOperators(sql);
   const existing = all.find(
     ({ issuer, subject }) => issuer === identity.issuer && subject === identity.subject,
   );
-  const operator = { ...(existing ?? (await insertNew(sql, identity, all))), role: identity.role };
-  if (existing?.role === identity.role) return operator;
+  const rights = rightsOf(identity.grants, existing);
+  if (rights === null) return { refusal: reasonsWithoutRole[identity.groupsClaim] };
+  if (rights.queuePatterns.length > limits.queuePatterns)
+    return { refusal: tooManyPatterns(rights.queuePatterns.length) };
+  const before = existing ?? (await insertNew(sql, { ...identity, ...rights }, all));
+  const operator = { ...before, ...rights };
   await storeRights(sql, operator);
-  const action = existing === undefined ? 'operator.create' : 'operator.update';
-  recordAudit(sql, signInAuditContext(action, operatorCaller(operator), client), {
-    target: { type: 'operator', id: operator.id },
-    before: existing === undefined ? null : { role: existing.role },
-    after: { username: operator.username, role: operator.role },
-  });
+  if (losesQueues(before, operator)) await deleteSessionsOf(sql, operator.username);
+  auditRights(sql, existing, operator, client);
   return operator;
+};
+
+const auditRights = (
+  sql: Sql,
+  before: OperatorRecord | undefined,
+  after: OperatorRecord,
+  client: SignInClient,
+): void => {
+  const keepsQueues = isDeepStrictEqual(before?.queuePatterns ?? ['*'], after.queuePatterns);
+  if (keepsQueues && before?.role === after.role) return;
+  const stateOf = ({ role, queuePatterns }: Rights) => ({
+    role,
+    ...(keepsQueues ? {} : { queues: [...queuePatterns] }),
+  });
+  const action = before === undefined ? 'operator.create' : 'operator.update';
+  recordAudit(sql, signInAuditContext(action, operatorCaller(after), client), {
+    target: { type: 'operator', id: after.id },
+    before: before === undefined ? null : stateOf(before),
+    after: { username: after.username, ...stateOf(after) },
+  });
 };
 
 const insertNew = async (
   sql: Sql,
-  identity: IdentityWithRole,
+  identity: ProviderIdentity & Rights,
   all: readonly OperatorRecord[],
 ): Promise<OperatorRecord> => {
-  const { issuer, subject, role } = identity;
+  const { issuer, subject, role, queuePatterns } = identity;
   await insertOperator(sql, {
     username: freeName(identity, all),
     role,
-    queuePatterns: ['*'],
+    queuePatterns,
     passwordHash: null,
     issuer,
     subject,

@@ -1,0 +1,35 @@
+import { role } from '@spool/contracts';
+import type { GroupGrant } from '../../config/group-roles.js';
+import type { OperatorRecord } from '../../store/operators.js';
+
+type Queues = Pick<OperatorRecord, 'queuePatterns' | 'ownQueuePatterns'>;
+
+export type Rights = Queues & Pick<OperatorRecord, 'role'>;
+
+const everyQueue: Queues = { queuePatterns: ['*'], ownQueuePatterns: null };
+
+/**
+ * The highest role of the grants, on the queues of the grants with that role. A grant without patterns stands for the
+ * operator's own queues, so it never widens what an administrator has set. Null without a grant.
+ */
+export const rightsOf = (grants: readonly GroupGrant[], before = everyQueue): Rights | null => {
+  const highest = role.options.findLast((option) => grants.some((grant) => grant.role === option));
+  if (highest === undefined) return null;
+  const own = before.ownQueuePatterns ?? before.queuePatterns;
+  const lists = grants.filter((grant) => grant.role === highest).map((grant) => grant.queuePatterns);
+  if (lists.every((list) => list === null))
+    return { role: highest, queuePatterns: own, ownQueuePatterns: null };
+  const patterns = new Set(lists.flatMap((list) => list ?? own));
+  const queuePatterns = patterns.has('*') ? ['*'] : [...patterns].toSorted();
+  return { role: highest, queuePatterns, ownQueuePatterns: own };
+};
+
+/** A removed pattern counts, unless all queues are covered. */
+export const losesQueues = (before: Queues, after: Queues): boolean =>
+  !after.queuePatterns.includes('*') &&
+  before.queuePatterns.some((pattern) => !after.queuePatterns.includes(pattern));
+
+export const losesRights = (before: OperatorRecord, after: OperatorRecord): boolean =>
+  role.options.indexOf(after.role) < role.options.indexOf(before.role) ||
+  (before.isEnabled && !after.isEnabled) ||
+  losesQueues(before, after);
