@@ -152,6 +152,15 @@ CREATE TABLE dedup_keys (
   KEY dedup_keys_by_expiry (expires_at)
 );
 
+CREATE TABLE deleted_tasks (
+  `task_id` BIGINT NOT NULL,
+  `queue_id` INT UNSIGNED NOT NULL,
+  `deleted_at` DATETIME(3) NOT NULL,
+  PRIMARY KEY (task_id),
+  KEY deleted_tasks_by_age (deleted_at),
+  KEY deleted_tasks_by_queue (queue_id, deleted_at)
+);
+
 CREATE TABLE deploys (
   `id` BIGINT NOT NULL AUTO_INCREMENT,
   `at` DATETIME(3) NOT NULL,
@@ -520,6 +529,7 @@ CREATE TABLE recent_attempts (
   `last_completed_at` DATETIME(3),
   `failures` TEXT,
   `responses` TEXT,
+  `erased_at` DATETIME(3),
   PRIMARY KEY (queue_id)
 );
 

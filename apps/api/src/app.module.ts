@@ -89,6 +89,7 @@ import { QueueCheckService } from './features/queues/queue-check.service.js';
 import { QueueCountsService } from './features/queues/queue-counts.service.js';
 import { QueuesController } from './features/queues/queues.controller.js';
 import { QueuesService } from './features/queues/queues.service.js';
+import { PruneQuotes } from './features/retention/prune-quotes.job.js';
 import { PruneFinished, PruneHousekeeping } from './features/retention/prune.job.js';
 import { RunSchedules } from './features/schedules/run-schedules.job.js';
 import { ScheduleRunsService } from './features/schedules/schedule-runs.service.js';
@@ -266,6 +267,7 @@ const jobs = [
   PruneFinished,
   PruneHousekeeping,
   PruneJoins,
+  PruneQuotes,
   ReconcileThreads,
   RecordStatistics,
   RecordWorkers,

@@ -128,7 +128,11 @@ export const deadTaskGroup = z.object({
   group: z.string(),
   queue: queueName,
   errorType: z.string().nullable(),
-  message: z.string().describe('The error message of the task that died last, cut to 500 characters.'),
+  message: z
+    .string()
+    .describe(
+      'The error message of the newest dead task, cut to 500 characters. Empty when the group has none.',
+    ),
   count: z.int().describe('How many tasks of the group are in the dead letter queue.'),
   threads: z.int().describe('How many threads have a task of the group in the dead letter queue.'),
   firstSeenAt: timestampOut,

@@ -6,26 +6,29 @@ import { listedMessage } from '../shared/attempt-summary.js';
 import { groupBy } from '../shared/collections.js';
 import { hourMs } from '../shared/time.js';
 import { markChanged } from '../store/changes.js';
+import { readDeadErrors } from '../store/dead-tasks.js';
 import {
   addedDeadOf,
   deathsOf,
   type GroupChange,
   hasGroupChanges,
   holdGroupFold,
+  messageCharacters,
   takeGroupChanges,
 } from '../store/error-group-changes.js';
 import {
   addGroupHours,
   addToGroups,
+  type ErrorGroup,
   type GroupHour,
   type GroupThread,
   groupThreadKey,
   type GroupUpdate,
+  listGroupsAfter,
   readGroupThreads,
   readNewestDead,
   writeGroupThreads,
 } from '../store/error-groups.js';
-import { readLatestErrors } from '../store/failed-attempts.js';
 
 interface KnownChange extends GroupChange {
   readonly group: string;
@@ -71,38 +74,57 @@ const hoursOf = (changes: readonly KnownChange[]): GroupHour[] => {
   );
 };
 
+type UnquotedUpdate = Omit<GroupUpdate, 'errorType' | 'message'>;
+
 const updateOf = (
   [first, ...others]: readonly [KnownChange, ...KnownChange[]],
   threads: number,
-  newestDead: string | undefined,
-): GroupUpdate => {
+): UnquotedUpdate => {
   const all = [first, ...others];
   const latest = all.reduce((late, change) => (change.diedAtMs >= late.diedAtMs ? change : late));
   return {
     group: first.group,
-    queueId: first.queueId,
-    errorType: latest.errorType,
-    message: latest.message,
+    queueId: latest.queueId,
     dead: sumOf(all),
     threads,
     firstSeenAtMs: Math.min(...all.map(({ diedAtMs }) => diedAtMs)),
     lastSeenAtMs: latest.diedAtMs,
-    sampleTaskId: newestDead ?? latest.taskId,
+    sampleTaskId: latest.taskId,
   };
 };
 
-/** The journal has the start of a message, and the title of an HTML page can come later. */
-const withTitles = async (sql: Sql, updates: readonly GroupUpdate[]): Promise<GroupUpdate[]> => {
-  const pages = updates.filter(({ message }) => isHtmlPage(message));
-  const errors = await readLatestErrors(
+const quoteOf = (message: string): string =>
+  isHtmlPage(message)
+    ? listedMessage(message)
+    : Array.from(message.slice(0, 2 * messageCharacters))
+        .slice(0, messageCharacters)
+        .join('');
+
+/** A group quotes its newest dead task, or nobody. So a task's text leaves the group when the task does (R8). */
+const withQuotes = async (sql: Sql, updates: readonly UnquotedUpdate[]): Promise<GroupUpdate[]> => {
+  const newest = await readNewestDead(
     sql,
-    pages.map(({ sampleTaskId }) => sampleTaskId),
+    updates.map(({ group }) => group),
   );
-  return updates.map((update) =>
-    isHtmlPage(update.message)
-      ? { ...update, message: listedMessage((errors.get(update.sampleTaskId) ?? update).message) }
-      : update,
+  const errors = await readDeadErrors(sql, [...newest.values()]);
+  return updates.map((update) => {
+    const sampleTaskId = newest.get(update.group) ?? update.sampleTaskId;
+    const { type = null, message = '' } = errors.get(sampleTaskId) ?? {};
+    return { ...update, sampleTaskId, errorType: type, message: quoteOf(message) };
+  });
+};
+
+const findMisquoted = async (sql: Sql, groups: readonly ErrorGroup[]): Promise<UnquotedUpdate[]> => {
+  const errors = await readDeadErrors(
+    sql,
+    groups.map(({ sampleTaskId }) => sampleTaskId),
   );
+  return groups
+    .filter(({ sampleTaskId, errorType, message }) => {
+      const error = errors.get(sampleTaskId);
+      return errorType !== (error?.type ?? null) || message !== quoteOf(error?.message ?? '');
+    })
+    .map((group) => Object.assign({}, group, { dead: 0, threads: 0 }));
 };
 
 /**
@@ -118,14 +140,10 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   const byGroup = [...groupBy(changes, ({ group }) => group)].sort(([left], [right]) =>
     left < right ? -1 : 1,
   );
-  const newest = await readNewestDead(
-    sql,
-    byGroup.map(([group]) => group),
-  );
   const updates = byGroup.flatMap(([group, [first, ...others]]) =>
-    first === undefined ? [] : [updateOf([first, ...others], threadsMore.get(group) ?? 0, newest.get(group))],
+    first === undefined ? [] : [updateOf([first, ...others], threadsMore.get(group) ?? 0)],
   );
-  await addToGroups(sql, await withTitles(sql, updates));
+  await addToGroups(sql, await withQuotes(sql, updates));
   await writeGroupThreads(sql, after);
   await addGroupHours(sql, hoursOf(changes));
   await markChanged(
@@ -136,6 +154,7 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   return taken.length;
 };
 
+const groupsAtOnce = 200;
 const changesAtOnce = 1_000;
 /** The most folds of one call. The scheduled job folds the rest. */
 const foldsACall = 10;
@@ -153,5 +172,20 @@ export class ErrorGroupFolding {
       counted += await this.database.write((sql) => foldErrorGroups(sql, changesAtOnce));
     }
     return counted;
+  }
+
+  /**
+   * Mends the next groups after one: older releases leave the text of removed tasks in them. Returns the group after
+   * which to go on, and an empty text after the last.
+   */
+  async mendQuotes(after: string): Promise<string> {
+    const groups = await this.database.read((sql) => listGroupsAfter(sql, after, groupsAtOnce));
+    const misquoted = await this.database.read((sql) => findMisquoted(sql, groups));
+    if (misquoted.length > 0)
+      await this.database.write(async (sql) => {
+        await holdGroupFold(sql);
+        await addToGroups(sql, await withQuotes(sql, misquoted));
+      });
+    return groups[groupsAtOnce - 1]?.group ?? '';
   }
 }

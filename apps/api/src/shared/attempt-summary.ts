@@ -1,6 +1,7 @@
 /** How the latest attempts of a queue ended, in a bounded size. The summaries of replicas merge in any order. */
 import { errorSummary, limits } from '@spool/contracts';
 import { groupBy } from './collections.js';
+import { dayMs } from './time.js';
 
 export interface ListedError {
   readonly type: string | null;
@@ -56,6 +57,9 @@ export const noAttempts: AttemptSummary = { lastCompletedAtMs: null, failures: n
 
 /** Tasks are dying for so long after a death. Dead tasks stay for weeks, and an alert as long would hide the next outage. */
 export const dyingMs = 5 * 60_000;
+
+/** An error is listed as recent for so long. */
+export const recentMs = dayMs;
 
 const keptMarks = 20;
 /** Failures that are so far apart belong to different outages. */
@@ -146,3 +150,36 @@ export const mergeSummaries = (summaries: readonly AttemptSummary[]): AttemptSum
     responses: newestFirst(responses, limits.pushResponses),
   };
 };
+
+const removedError: ListedError = { type: null, message: '(deleted)' };
+
+/** The entries that hold a task's error. */
+export const quotesOf = ({ failures, responses }: AttemptSummary): AttemptMark[] => {
+  const death = failures?.unkeptDeath ?? null;
+  const isQuoted = death !== null && (death.type !== null || death.message !== removedError.message);
+  return [
+    ...(failures?.errors ?? []),
+    ...(isQuoted ? [death] : []),
+    ...responses.filter(({ error }) => error !== null),
+  ];
+};
+
+/** The summary without these of its entries. A death keeps its time, because its alert stands for other tasks too. */
+export const withoutQuotes = (
+  { lastCompletedAtMs, failures, responses }: AttemptSummary,
+  quotes: ReadonlySet<AttemptMark>,
+): AttemptSummary => {
+  const death = failures?.unkeptDeath ?? null;
+  return {
+    lastCompletedAtMs,
+    failures: failures && {
+      ...failures,
+      errors: failures.errors.filter((tally) => !quotes.has(tally)),
+      unkeptDeath: death !== null && quotes.has(death) ? { ...death, ...removedError } : death,
+    },
+    responses: responses.filter((response) => !quotes.has(response)),
+  };
+};
+
+/** In the message of a problem, a task's error follows these words. */
+export const lastErrorWords = ' Last error: ';

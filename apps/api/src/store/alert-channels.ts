@@ -75,6 +75,7 @@ const updateTold = 'UPDATE alert_channels SET told = ? WHERE name = ?';
 const updateMessage = `
   UPDATE alert_channels SET message_id = ?, message = ?, attempts = 0, retry_at = NULL, leased_until = NULL
   WHERE name = ?`;
+const updateText = 'UPDATE alert_channels SET message = ? WHERE name = ? AND message_id = ?';
 const updateLease = `
   UPDATE alert_channels SET attempts = attempts + 1, leased_until = NOW(3) + INTERVAL ? MICROSECOND WHERE name = ?`;
 const updateRenewed = `
@@ -193,10 +194,18 @@ export const storeCheck = (sql: Sql, name: string, atMs: number): void =>
 export const storeMessage = (sql: Sql, name: string, id: string, message: string): void =>
   sql.defer(updateMessage, [id, message, name]);
 
+/** The message that is on its way, as JSON. */
+export const readMessage = async (sql: Sql, name: string): Promise<string | null> =>
+  (await sql.rows<{ message: string | null }>(selectMessage, [name]))[0]?.message ?? null;
+
+/** Changes the text of a message, unless the channel has gone on to another one. */
+export const rewriteMessage = (sql: Sql, { name, messageId }: ChannelRecord, message: string): void =>
+  sql.defer(updateText, [message, name, messageId]);
+
 /** Keeps other replicas from the message of a locked channel, and returns it as JSON. */
 export const leaseMessage = async (sql: Sql, name: string, leaseMs: number): Promise<string | null> => {
   sql.defer(updateLease, [leaseMs * 1_000, name]);
-  return (await sql.rows<{ message: string | null }>(selectMessage, [name]))[0]?.message ?? null;
+  return await readMessage(sql, name);
 };
 
 export const renewLease = (

@@ -18,8 +18,6 @@ export class GroupChange {
   @HexColumn('error_group') declare readonly group: string | null;
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
   @HexColumn('thread_key') declare readonly threadKey: string | null;
-  @Column('varchar', { name: 'error_type' }) declare readonly errorType: string | null;
-  @Column('varchar') declare readonly message: string;
 }
 
 /** How many deaths a change stands for. */
@@ -30,7 +28,8 @@ export const addedDeadOf = ({ step, times }: GroupChange): number =>
   step === steps.removal ? -times : times;
 
 const changeRows = new EntityRows(GroupChange);
-const messageCharacters = 500;
+export const messageCharacters = 500;
+/** Only older replicas read the error of a change. */
 const insertChanges = (step: number, lock: '' | 'FOR UPDATE'): string => `
   INSERT INTO error_group_changes
     (task_id, died_at, step, times, error_group, queue_id, thread_key, error_type, message)

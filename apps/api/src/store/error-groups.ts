@@ -57,12 +57,11 @@ const upsertThreads =
 const upsertHours =
   'INSERT INTO error_group_hours (error_group, hour_at, deaths) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE deaths = deaths + VALUES(deaths)';
-// Assignments run in order: the times are compared before they change.
+// A queue that is created again under its name has the same groups, and a higher id.
 const upsertGroups =
   'INSERT INTO error_groups (error_group, queue_id, error_type, message, dead, threads, first_seen_at, last_seen_at, ' +
   'sample_task_id) VALUES ? ON DUPLICATE KEY UPDATE ' +
-  'error_type = IF(VALUES(last_seen_at) >= last_seen_at, VALUES(error_type), error_type), ' +
-  'message = IF(VALUES(last_seen_at) >= last_seen_at, VALUES(message), message), ' +
+  'queue_id = GREATEST(queue_id, VALUES(queue_id)), error_type = VALUES(error_type), message = VALUES(message), ' +
   'dead = dead + VALUES(dead), threads = threads + VALUES(threads), ' +
   'first_seen_at = LEAST(first_seen_at, VALUES(first_seen_at)), ' +
   'last_seen_at = GREATEST(last_seen_at, VALUES(last_seen_at)), sample_task_id = VALUES(sample_task_id)';
@@ -204,6 +203,14 @@ export const selectErrorGroups = async (
     WHERE ${whereOf(conditions)} ORDER BY g.dead DESC, g.last_seen_at DESC, g.error_group DESC LIMIT ?`;
   return (await sql.rows<{ queue: string }>(statement, [...valuesOf(conditions), rows])).map(recordOf);
 };
+
+const selectAfter = `
+  SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (PRIMARY)
+  WHERE g.error_group > ? ORDER BY g.error_group LIMIT ?`;
+
+/** The groups after one, also the empty ones and those of deleted queues. */
+export const listGroupsAfter = async (sql: Sql, group: string, limit: number): Promise<ErrorGroup[]> =>
+  (await sql.rows<Record<string, unknown>>(selectAfter, [bytes(group), limit])).map(groupRows.entityOf);
 
 /** A group, or null. */
 export const readErrorGroup = async (sql: Sql, group: string): Promise<ErrorGroupRecord | null> => {

@@ -45,6 +45,7 @@ const selectByTask = `SELECT ${columns} FROM failed_attempts WHERE task_id = ? O
 const joinByTask = `${idTable} j STRAIGHT_JOIN failed_attempts a FORCE INDEX (PRIMARY) ON a.task_id = j.id`;
 const selectByTasks = `SELECT ${columns} FROM failed_attempts FORCE INDEX (PRIMARY) WHERE task_id IN (?) ORDER BY task_id, attempt`;
 const selectTokensByTask = `SELECT a.task_id, a.attempt, a.token FROM ${joinByTask} WHERE a.lapsed = 0`;
+const selectQueuesByTask = `SELECT DISTINCT a.queue_id FROM ${joinByTask} WHERE a.queue_id IS NOT NULL`;
 const selectLatestByTask = `
   SELECT a.task_id, a.error_type, a.error_message FROM ${joinByTask}
   WHERE a.attempt = (SELECT MAX(b.attempt) FROM failed_attempts b WHERE b.task_id = j.id)`;
@@ -118,6 +119,10 @@ export const readLatestErrors = async (
   const rows = await sql.rows<FailedAttemptRow>(selectLatestByTask, [idList(taskIds)]);
   return new Map(rows.map((row) => [row.task_id, { type: row.error_type, message: row.error_message }]));
 };
+
+/** The ids of the queues in which these tasks have failed. */
+export const readQueuesOfFailures = async (sql: Sql, taskIds: readonly string[]): Promise<number[]> =>
+  (await sql.rows<{ queue_id: number }>(selectQueuesByTask, [idList(taskIds)])).map((row) => row.queue_id);
 
 /** Deletes the failed attempts of tasks, and in the same statement the logs of their attempts. */
 export const deleteFailedAttempts = (sql: Sql, taskIds: readonly string[]): void => {

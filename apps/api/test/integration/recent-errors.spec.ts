@@ -68,14 +68,17 @@ describe('The recent errors', () => {
   });
 
   it('go with their queue, also where a replica writes them after it', async () => {
-    const [early, late] = [await here.makeQueue({ backoff }), await here.makeQueue({ backoff })];
+    const [early, late] = [
+      await here.makeQueue({ deadLetter: { mode: 'discard' } }),
+      await here.makeQueue({ deadLetter: { mode: 'discard' } }),
+    ];
     const readLeft = () =>
       readRows(spool, "SELECT 1 FROM recent_attempts WHERE failures LIKE '%deleted queue%'");
-    await here.delete([await failOne(here, early, 'Of a deleted queue')]);
+    await failOne(here, early, 'Of a deleted queue', false);
     expect(await errorsOf(early)).toHaveLength(1);
     await spool.call('DELETE', `/v1/queues/${early}`);
     expect(await readLeft()).toEqual([]);
-    await here.delete([await failOne(here, late, 'Of a deleted queue')]);
+    await failOne(here, late, 'Of a deleted queue', false);
     await spool.call('DELETE', `/v1/queues/${late}`);
     await spool.application.app.get(QueueStatsRecorder).flushIfStale();
     await spool.application.app.get(PruneHousekeeping).run();

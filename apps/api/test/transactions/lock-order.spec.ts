@@ -79,6 +79,7 @@ const tablesOfNewRows = [
 /** The tables that the order leaves out, each with the reason why its locks close no cycle. */
 const unorderedTables: Readonly<Record<string, string>> = {
   awaited_endings: 'the lock of the task guards the row',
+  deleted_tasks: 'the lock of the task guards the row',
   expiry_checks: 'the lock of the task guards the row',
   failed_attempts: 'the lock of the task guards the row',
   join_tasks: 'each row is new, or its join has ended',

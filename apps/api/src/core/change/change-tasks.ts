@@ -24,6 +24,7 @@ import {
   type Work,
 } from './changes.js';
 import { countChanges, noteLimits, recordStats, recordSteps } from './count-changes.js';
+import { noteDeleted } from './note-deleted.js';
 import {
   deleteEnded,
   insertCompletions,
@@ -59,6 +60,8 @@ export const changeTasks = async (
   await insertCompletions(work);
   await keepAwaited(work);
   insertCancelled(transaction.sql, idsOf(changes.filter(isCancellation)), locked.nowMs);
+  const quoted = changes.filter(deletesQuotedTask).map(({ task }) => task);
+  if (quoted.length > 0) await noteDeleted(transaction, quoted);
   deleteEnded(work);
   await recordRestartEnds(work);
   insertFailures(work);
@@ -73,6 +76,12 @@ export const changeTasks = async (
   recordSteps(work);
   return promotions;
 };
+
+/** Nothing quotes a task that has not run. But a push delivers reserved members before their attempt is counted. */
+const deletesQuotedTask = (change: Change): boolean =>
+  change.kind === 'deleted' &&
+  !isCancellation(change) &&
+  (change.task.attempt > 0 || change.queue.configuration.push !== null);
 
 /** A thread whose lease passes on holds no election (A3). */
 const planWithAdvances = async (

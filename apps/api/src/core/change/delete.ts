@@ -14,6 +14,7 @@ import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.j
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import type { Promotions } from './changes.js';
+import { noteDeleted } from './note-deleted.js';
 
 /** Tasks in any state, locked in their tables. */
 export interface DeletableTasks {
@@ -64,13 +65,12 @@ export const deleteLocked = async (
   );
   const deadIds = ids.filter((id) => dead.has(id));
   const finishedIds = ids.filter((id) => finished.has(id));
+  const ended = ids.flatMap((id) => dead.get(id) ?? finished.get(id) ?? []);
+  await noteDeleted(transaction, ended);
   await deleteDead(sql, deadIds);
   await deleteFinished(sql, finishedIds);
   deleteFailedAttempts(sql, [...deadIds, ...finishedIds]);
-  deleteTags(
-    sql,
-    ids.flatMap((id) => dead.get(id) ?? finished.get(id) ?? []),
-  );
+  deleteTags(sql, ended);
   countDeletedDead(
     transaction,
     deadIds.flatMap((id) => dead.get(id) ?? []),
@@ -89,6 +89,7 @@ export const deleteDeadTasks = async (
 ): Promise<void> => {
   const { sql } = transaction;
   const ids = idsOf(dead);
+  await noteDeleted(transaction, dead);
   await deleteDead(sql, ids);
   deleteFailedAttempts(sql, ids);
   deleteTags(sql, dead);

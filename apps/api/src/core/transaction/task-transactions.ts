@@ -6,6 +6,7 @@ import { addToJoinCounts, JoinDelta } from '../../store/join-counts.js';
 import { ChangedLanes } from '../../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../../store/operation-tasks.js';
 import { QueueStats } from '../../store/queue-stats.js';
+import { dropQuotes } from '../../store/recent-attempts.js';
 import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
@@ -31,6 +32,8 @@ export class TaskTransaction {
   readonly ready = new ReadyNotices();
   readonly lanes = new ChangedLanes();
   readonly joins = new JoinDelta();
+  /** The queues whose recent attempts may quote a task that the transaction deletes. */
+  readonly quotingQueueIds = new Set<number>();
   followUps = 0;
   readonly newFeatures: Feature[] = [];
   storesFirstExactNumber = false;
@@ -85,6 +88,7 @@ export class TaskTransactions {
         addToJoinCounts(sql, shard, running.joins);
         addToCounters(sql, shard, running.counters);
         addToOperationCounts(sql, shard, running.operationCounts);
+        if (running.quotingQueueIds.size > 0) await dropQuotes(sql, [...running.quotingQueueIds]);
         if (running.storesFirstExactNumber) running.use('exactNumbers');
         return { transaction: running, result: done };
       }, purpose),

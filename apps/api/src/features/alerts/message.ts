@@ -6,6 +6,7 @@ import {
   type HealthProblemSeverity,
   limits,
 } from '@spool/contracts';
+import { lastErrorWords } from '../../shared/attempt-summary.js';
 import { isoTime } from '../../shared/time.js';
 import type { News, NewsItem } from './news.js';
 
@@ -105,6 +106,18 @@ const itemOf = (item: NewsItem, origin: string): MessageItem => ({
     .slice(0, limits.problemsPerAlert)
     .map((problem) => ({ ...problem, message: oneLine(problem.message) })),
   moreProblems: Math.max(0, item.problems.length - limits.problemsPerAlert),
+});
+
+/** An item without the errors of tasks. The problem of an error group begins with its error. */
+export const withoutErrors = (item: MessageItem): MessageItem => ({
+  ...item,
+  problems: item.problems.map((problem) => ({
+    ...problem,
+    message:
+      problem.subject.type === 'dead-task-group'
+        ? `${titles[problem.kind]} in ${problem.queue}.`
+        : (problem.message.split(lastErrorWords, 1)[0] ?? ''),
+  })),
 });
 
 const severityWords = { critical: 'Critical', warning: 'Warning', info: 'Note' } as const;

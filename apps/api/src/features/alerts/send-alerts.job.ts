@@ -26,6 +26,7 @@ import { nothingTold, type Pace, type Situation, type Told } from './news.js';
 import { nextMessage } from './next-message.js';
 import type { AlertSender } from './sender.js';
 import { sendOrShorten } from './shorter-forms.js';
+import { dropUnsentErrors } from './unsent-errors.js';
 
 export interface AlertDependencies {
   readonly database: Database;
@@ -65,6 +66,8 @@ export class SendAlerts implements Job {
     // A message that this replica cannot send would be outdated when the key is back.
     const readable = channels.filter((channel) => ifReadable(() => openChannel(keyring, channel)) !== null);
     try {
+      for (const channel of channels)
+        if (channel.messageId !== null) await database.write((sql) => dropUnsentErrors(sql, channel));
       await this.check(readable.filter((channel) => needsCheck(channel, pace)));
     } finally {
       // A message that is written goes out even while the facts cannot be read.

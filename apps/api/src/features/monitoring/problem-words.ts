@@ -1,4 +1,4 @@
-import { listedMessage, type ListedError } from '../../shared/attempt-summary.js';
+import { lastErrorWords, listedMessage, type ListedError } from '../../shared/attempt-summary.js';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 
 export const formatCount = (count: number): string => count.toLocaleString('en');
@@ -18,4 +18,4 @@ export const errorText = ({ type, message }: ListedError): string =>
 
 /** It ends a message, because an error has no full stop of its own, and alerts truncate the end. */
 export const lastErrorText = (error: ListedError | null | undefined): string =>
-  error === null || error === undefined ? '' : ` Last error: ${errorText(error)}`;
+  error === null || error === undefined ? '' : `${lastErrorWords}${errorText(error)}`;

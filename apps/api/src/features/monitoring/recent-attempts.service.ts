@@ -2,14 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { limits, type PushResponses, type RecentErrorQuery, type RecentErrors } from '@spool/contracts';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
+import { recentMs } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { dayMs, isoTime } from '../../shared/time.js';
+import { isoTime } from '../../shared/time.js';
 import { findQueue, listQueues } from '../../store/queues.js';
 import { readRecentAttempts } from '../../store/recent-attempts.js';
 import { readClock } from '../../store/sql.js';
-
-const recentMs = dayMs;
 
 /** Shows how the latest attempts of queues ended. */
 @Injectable()

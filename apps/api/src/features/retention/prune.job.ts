@@ -13,6 +13,7 @@ import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
 import { deletedQueuesOfCounters, removeCounters } from '../../store/counters.js';
 import { deleteDead, findExpiredDead } from '../../store/dead-tasks.js';
 import { pruneDedupKeys } from '../../store/dedup-keys.js';
+import { pruneDeleted } from '../../store/deleted-tasks.js';
 import { pruneGroupHours, pruneGroups } from '../../store/error-groups.js';
 import { deleteFailedAttempts } from '../../store/failed-attempts.js';
 import {
@@ -203,6 +204,7 @@ export class PruneHousekeeping implements Job {
       pruneDedupKeys,
       pruneIdempotencyKeys,
       pruneAwaitedOutcomes,
+      pruneDeleted,
       pruneBuckets,
       this.pruningOfMarkers(),
       pruneWorkers,

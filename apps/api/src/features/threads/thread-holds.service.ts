@@ -231,6 +231,10 @@ const expire = async (transaction: TaskTransaction, seen: readonly ThreadIdentit
   });
 };
 
+/** The log outlives a dead task, so it does not get the type of the task's error (R8). */
+const toAuditState = (hold: HoldRecord) =>
+  toHoldResponse(hold.deadTaskId === null ? hold : { ...hold, reason: `task ${hold.deadTaskId} died` }, null);
+
 /** Writes the audit entries, and marks the change for event streams: a hold may change no counter. */
 const recordChanges = async (
   sql: Sql,
@@ -244,8 +248,8 @@ const recordChanges = async (
     recordAudit(sql, audit, {
       target: { type: 'thread', id: thread.threadId },
       queue: queues.get(thread.queueId)?.name ?? null,
-      before: change.before && toHoldResponse(change.before, null),
-      after: change.after && toHoldResponse(change.after, null),
+      before: change.before && toAuditState(change.before),
+      after: change.after && toAuditState(change.after),
       ...details,
     });
   }

@@ -1,0 +1,32 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import { type ChannelRecord, readMessage, rewriteMessage } from '../../store/alert-channels.js';
+import { hasDeletedSince } from '../../store/deleted-tasks.js';
+import { findQueue } from '../../store/queues.js';
+import { hasErasedSince } from '../../store/recent-attempts.js';
+import { type AlertMessage, type MessageItem, withoutErrors } from './message.js';
+
+/** The facts of a message may still quote a task that was deleted so much earlier. */
+const lagMs = 15_000;
+
+const mayQuoteDeleted = async (sql: Sql, name: string, writtenAtMs: number): Promise<boolean> => {
+  const queue = await findQueue(sql, name);
+  if (queue === null || queue.createdAtMs > writtenAtMs) return true;
+  const sinceMs = writtenAtMs - lagMs;
+  return (await hasDeletedSince(sql, queue.id, sinceMs)) || (await hasErasedSince(sql, queue.id, sinceMs));
+};
+
+/**
+ * Removes the errors of deleted tasks from a message that still waits (R8). A message does not say whose error it
+ * quotes, so it loses all errors of a queue in which a task was deleted.
+ */
+export const dropUnsentErrors = async (sql: Sql, channel: ChannelRecord): Promise<void> => {
+  const stored = await readMessage(sql, channel.name);
+  if (stored === null) return;
+  const message = JSON.parse(stored) as AlertMessage;
+  const checked = async (item: MessageItem): Promise<MessageItem> =>
+    (await mayQuoteDeleted(sql, item.queue, Date.parse(message.timestamp))) ? withoutErrors(item) : item;
+  const began = await Promise.all(message.data.began.map(checked));
+  const ended = await Promise.all(message.data.ended.map(checked));
+  const changed = JSON.stringify({ ...message, data: { ...message.data, began, ended } });
+  if (changed !== stored) rewriteMessage(sql, channel, changed);
+};

@@ -1,0 +1,41 @@
+import { Injectable } from '@nestjs/common';
+import { ErrorGroupFolding } from '../../core/error-groups.js';
+import { Database } from '../../database/database.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
+import { dropQuoteOfHold, findQuotingHolds } from '../../store/hold-quotes.js';
+import { dropQuotes, findQuotingQueues } from '../../store/recent-attempts.js';
+
+const queuesPerRun = 500;
+const holdsPerRun = 1_000;
+
+/**
+ * Removes the text of tasks that are gone where no deletion has: in holds, in what a replica wrote during the deletion,
+ * in the errors of tasks that were not kept, and in what older releases have left (R8).
+ */
+@Injectable()
+export class PruneQuotes implements Job {
+  readonly name = 'prune-quotes';
+  readonly intervalMs = 10_000;
+  private afterQueueId = 0;
+  private afterGroup = '';
+
+  constructor(
+    private readonly database: Database,
+    private readonly folding: ErrorGroupFolding,
+  ) {}
+
+  async run(): Promise<void> {
+    const { database } = this;
+    const [{ queueIds, nextId }, holds] = await database.read((sql) =>
+      Promise.all([
+        findQuotingQueues(sql, this.afterQueueId, queuesPerRun),
+        findQuotingHolds(sql, holdsPerRun),
+      ]),
+    );
+    if (queueIds.length > 0) await database.write((sql) => dropQuotes(sql, queueIds));
+    this.afterQueueId = nextId;
+    // A transaction with one lock is part of no deadlock.
+    for (const hold of holds) await database.write((sql) => dropQuoteOfHold(sql, hold));
+    this.afterGroup = await this.folding.mendQuotes(this.afterGroup);
+  }
+}
