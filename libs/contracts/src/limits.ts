@@ -58,6 +58,7 @@ export const limits = {
   tagBytes: 100,
   leastUrgentPriority: 9,
   maxInProgress: 100_000,
+  maxLive: 1_000_000_000,
   rateTasks: 1_000_000,
   ratePerMs: 86_400_000,
   breakerAttempts: 1_000_000,

@@ -19,6 +19,7 @@ export const problemStatus = {
   already_settled: 409,
   already_restarted: 409,
   queue_not_empty: 409,
+  queue_full: 409,
   task_not_enqueued: 409,
   task_not_in_progress: 409,
   dedup_conflict: 409,

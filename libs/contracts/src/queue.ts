@@ -87,9 +87,14 @@ const limit = z.strictObject({
     .describe('Limits how many tasks may start in a period. Retries count too.'),
 });
 
-/** How many tasks of a queue run at once (L1), how fast they start (L2), and both for each `limitKey` (L3). */
+/** How many tasks of a queue run at once (L1), how fast they start (L2), both for each `limitKey` (L3), and its size (L8). */
 export const queueLimits = z.strictObject({
   ...limit.shape,
+  maxLive: wholeNumber(1, limits.maxLive)
+    .optional()
+    .describe(
+      'While the queue has this many ENQUEUED and IN_PROGRESS tasks, Spool refuses new tasks with `queue_full`.',
+    ),
   perKey: limit
     .optional()
     .describe(
@@ -205,7 +210,9 @@ export const queueConfiguration = z.strictObject({
     .describe(
       'What happens to a task that expires. With `die`, it becomes a dead task. With `cancel`, Spool cancels it.',
     ),
-  limits: queueLimits.prefault({}).describe('How many tasks may run at once, and how fast they may start.'),
+  limits: queueLimits
+    .prefault({})
+    .describe('How many tasks may run at once, how fast they may start, and how many the queue may hold.'),
   breaker: queueBreaker
     .nullable()
     .default(null)

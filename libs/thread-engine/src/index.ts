@@ -7,6 +7,7 @@ export * from './hold.js';
 export * from './join.js';
 export * from './lease.js';
 export * from './limit.js';
+export * from './queue-size.js';
 export * from './line-start.js';
 export * from './lookahead.js';
 export * from './operation.js';

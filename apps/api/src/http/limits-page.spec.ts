@@ -38,6 +38,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   '`dedupWindowMs`': ['dedupWindowMs'],
   'Each of the durations in `retention`': ['retentionMs'],
   '`maxInProgress`': ['maxInProgress'],
+  '`maxLive`': ['maxLive'],
   '`tasks` and `burst` of a rate limit': ['rateTasks'],
   '`perMs` of a rate limit': ['ratePerMs'],
   '`minAttempts` of a breaker': ['breakerAttempts'],

@@ -23,6 +23,7 @@ const titles: Readonly<Record<ProblemCode, string>> = {
   already_settled: 'The task was settled before',
   already_restarted: 'The task was restarted before',
   queue_not_empty: 'The queue is not empty',
+  queue_full: 'The queue is full',
   task_not_enqueued: 'The task is not ENQUEUED',
   task_not_in_progress: 'The task is not IN_PROGRESS',
   dedup_conflict: 'The dedup key belongs to another task',

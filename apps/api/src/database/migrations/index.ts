@@ -48,6 +48,7 @@ import { CreateJoins1764785000000 } from './1764785000000-create-joins.js';
 import { CreateExpiryChecks1764786000000 } from './1764786000000-create-expiry-checks.js';
 import { KeepExactNumbers1764787000000 } from './1764787000000-keep-exact-numbers.js';
 import { KeepOwnQueues1764787500000 } from './1764787500000-keep-own-queues.js';
+import { LimitQueueSizes1764789000000 } from './1764789000000-limit-queue-sizes.js';
 import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-tasks.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
@@ -104,5 +105,6 @@ export const migrations: readonly Migration[] = [
   CreateExpiryChecks1764786000000,
   KeepExactNumbers1764787000000,
   KeepOwnQueues1764787500000,
+  LimitQueueSizes1764789000000,
   NoteDeletedTasks1764790000000,
 ];

@@ -319,6 +319,7 @@ const featureOfSetting: Readonly<Record<LaterSetting, Feature | null>> = {
 
 const raiseFloorFor = (sql: Sql, configuration: QueueConfiguration): void => {
   const features = usedLaterSettings(configuration).flatMap((name) => featureOfSetting[name] ?? []);
+  if (configuration.limits.maxLive !== undefined) features.push('maxLive');
   for (const feature of new Set(features)) requireReplicasWith(sql, feature);
 };
 

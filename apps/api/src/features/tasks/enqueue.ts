@@ -22,6 +22,7 @@ import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
 import { markAwaited } from '../../store/awaited-outcomes.js';
 import { markChanged } from '../../store/changes.js';
+import { readLiveCount } from '../../store/counters.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
 import type { InsertedIds } from '../../store/task-inserts.js';
 import { readWholeTasks } from '../../store/whole-tasks.js';
@@ -35,6 +36,7 @@ import {
   openWindows,
 } from '../../core/change/deduplication.js';
 import { openJoin, requireAllNew } from './open-join.js';
+import { requireRoom } from './queue-full.js';
 
 /** One request to enqueue tasks. */
 export interface EnqueueCall {
@@ -79,9 +81,15 @@ export const enqueueIn = async (
   const deduplicated = hasKeys ? await applyDedupKeys(transaction, seen, tasks) : allNew(tasks);
   if (joinId !== null) requireAllNew(deduplicated);
   const arrivals = deduplicated.fresh.map((task) => inJoin(arrivalOf(seen, task), joinId));
-  const [queue, placement] = await Promise.all([locking, placeTasks(transaction, arrivals)]);
+  const mayOverflow = seen.configuration.limits.maxLive !== undefined && arrivals.length > 0;
+  const [queue, placement, live] = await Promise.all([
+    locking,
+    placeTasks(transaction, arrivals),
+    mayOverflow ? readLiveCount(transaction.sql, seen.id) : null,
+  ]);
   if (queue.id !== seen.id || queue.version !== seen.version)
     throw new TransactionConflict(`Queue ${queueName} has changed.`);
+  if (live !== null) requireRoom(queue, live, calls, deduplicated);
   const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain });
   const inserted = { queue, placed: placement.tasks, ids, ...deduplicated };
   return { repeated: isPlain ? new Map() : await recordIds(transaction.sql, calls, inserted), ...inserted };
