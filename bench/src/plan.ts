@@ -55,6 +55,7 @@ export const plan: readonly PlannedWorkload[] = [
     rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
+  { workload: 'W26', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'W23', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
   { workload: 'W24', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
   { workload: 'W25', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },

@@ -10,6 +10,9 @@ export const sections = {
     'dequeues the next. The bare Fastify parses an enqueue and stores nothing, so it shows the cost of HTTP alone, ' +
     'and both enqueues and exchanges are compared with that one rate. Restate is a durable server that runs one ' +
     "handler at a time per key. Restate's memory includes its storage, while Spool's excludes the database.",
+  'Node, Java and Python':
+    'One worker process drains tasks in 1,000 threads, after a warm-up with as many tasks. Each handler only prints ' +
+    'when it starts and ends. The Java worker has a heap of at most 128 MB.',
   'At rest':
     'Each queue has one worker that waits in a long poll, and no task is due. A wake-up lasts from the start of an ' +
     'enqueue on another replica, or from the time at which the task falls due, until the worker has the task.',

@@ -7,6 +7,7 @@ import { delayedQueues, emptyQueues, limitedQueues } from './at-rest.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
+import { libraries } from './libraries.js';
 import { threadMemory } from './memory.js';
 import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
 import { plainRequests, postToHandler } from './plain-http.js';
@@ -76,6 +77,7 @@ export const workloads = {
   W23: onSpool(emptyQueues, 'At rest'),
   W24: onSpool(delayedQueues, 'At rest'),
   W25: onSpool(limitedQueues, 'At rest'),
+  W26: onSpool(libraries, 'Node, Java and Python'),
 };
 
 /** The name of a workload. */
