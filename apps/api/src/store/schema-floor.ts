@@ -9,6 +9,7 @@ const floors = {
   joins: 1_764_785_000_000,
   expiry: 1_764_786_000_000,
   exactNumbers: 1_764_787_000_000,
+  erasure: 1_764_788_000_000,
   maxLive: 1_764_789_000_000,
 } as const;
 

@@ -47,6 +47,7 @@ import { LinkFollowUps1764784000000 } from './1764784000000-link-follow-ups.js';
 import { CreateJoins1764785000000 } from './1764785000000-create-joins.js';
 import { CreateExpiryChecks1764786000000 } from './1764786000000-create-expiry-checks.js';
 import { KeepExactNumbers1764787000000 } from './1764787000000-keep-exact-numbers.js';
+import { AllowErasures1764788000000 } from './1764788000000-allow-erasures.js';
 import { KeepOwnQueues1764787500000 } from './1764787500000-keep-own-queues.js';
 import { LimitQueueSizes1764789000000 } from './1764789000000-limit-queue-sizes.js';
 import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-tasks.js';
@@ -104,6 +105,7 @@ export const migrations: readonly Migration[] = [
   CreateJoins1764785000000,
   CreateExpiryChecks1764786000000,
   KeepExactNumbers1764787000000,
+  AllowErasures1764788000000,
   KeepOwnQueues1764787500000,
   LimitQueueSizes1764789000000,
   NoteDeletedTasks1764790000000,
