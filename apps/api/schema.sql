@@ -18,6 +18,7 @@ CREATE TABLE alert_channels (
   `failing_since` DATETIME(3),
   `previous_secret` VARCHAR(255),
   `previous_until` DATETIME(3),
+  `told_newer_kinds` MEDIUMTEXT,
   PRIMARY KEY (name)
 );
 
@@ -658,6 +659,8 @@ CREATE TABLE statistics (
   `run_15` INT UNSIGNED NOT NULL,
   `wait_sketch` TEXT,
   `run_sketch` TEXT,
+  `expired` INT UNSIGNED NOT NULL DEFAULT 0,
+  `refused` INT UNSIGNED NOT NULL DEFAULT 0,
   PRIMARY KEY (queue_id, width_s, bucket_at),
   KEY statistics_by_age (width_s, bucket_at)
 );
@@ -750,6 +753,17 @@ CREATE TABLE transaction_marks (
   `id_step` INT UNSIGNED,
   PRIMARY KEY (mark),
   KEY transaction_marks_by_age (made_at)
+);
+
+CREATE TABLE worker_attempts (
+  `queue_id` INT UNSIGNED NOT NULL,
+  `minute_at` DATETIME(3) NOT NULL,
+  `worker_id` VARBINARY(400) NOT NULL,
+  `completed` INT UNSIGNED NOT NULL,
+  `failed` INT UNSIGNED NOT NULL,
+  PRIMARY KEY (queue_id, minute_at, worker_id),
+  KEY worker_attempts_by_age (minute_at),
+  KEY worker_attempts_by_worker (worker_id)
 );
 
 CREATE TABLE workers (

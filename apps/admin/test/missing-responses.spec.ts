@@ -92,7 +92,7 @@ const ids = new Map<string, string>();
 
 const noteTraffic = ({ spool }: ConsoleStage, queue: string): Promise<void> =>
   spool.database.write(async (sql) => {
-    const counts = { enqueued: 1, completed: 1, failed: 1, died: 0 };
+    const counts = { enqueued: 1, completed: 1, failed: 1, died: 0, expired: 0, refused: 0 };
     const row = { counts, wait: emptyHistogram(), run: emptyHistogram(), depth: 0, inProgress: 0, dead: 0 };
     const queueIds = [everyQueueId, (await findQueue(sql, queue))?.id ?? 0];
     const rows = queueIds.map((queueId) => ({ queueId, ...row }));

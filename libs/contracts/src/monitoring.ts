@@ -118,6 +118,7 @@ export const statisticsPoint = z.object({
   completed: z.int(),
   failed: z.int().describe('Failed attempts, including last attempts.'),
   died: z.int(),
+  expired: z.int().optional().describe('Tasks that expired, whether they died or were cancelled.'),
   wait: quantiles.nullable().describe('How long tasks waited, from their scheduled time to their dequeue.'),
   run: quantiles
     .nullable()
@@ -204,11 +205,24 @@ export type ChangeEvent = z.infer<typeof changeEvent>;
 export const endEvent = z.object({ reason: z.enum(['unauthenticated', 'stopping', 'too-slow']) });
 export type EndEvent = z.infer<typeof endEvent>;
 
+/** The attempts of workers are counted over so many minutes. */
+export const workerAttemptMinutes = 15;
+
 /** A worker that has called in the last minutes, or holds tasks. */
 export const worker = z.object({
   workerId: z.string(),
   queues: z.array(queueName),
   leases: z.int(),
+  completed: z
+    .int()
+    .optional()
+    .describe(`The attempts that the worker completed in the last ${workerAttemptMinutes} minutes.`),
+  failed: z
+    .int()
+    .optional()
+    .describe(
+      `The attempts of the worker that failed in the last ${workerAttemptMinutes} minutes, including expired leases.`,
+    ),
   lastCallAt: timestampOut.describe('When the worker last sent a dequeue or a keepalive.'),
 });
 export type Worker = z.infer<typeof worker>;

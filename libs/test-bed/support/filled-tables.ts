@@ -86,6 +86,7 @@ const copies = [
   'INSERT INTO deleted_tasks SELECT t.id, t.queue_id, NOW(3) FROM tasks t',
   'INSERT INTO join_tasks SELECT t.id % 100, t.id FROM tasks t',
   'INSERT INTO expiry_checks SELECT t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t',
+  'INSERT INTO worker_attempts SELECT t.queue_id, NOW() - INTERVAL t.id % 15 MINUTE, t.id, 1, 0 FROM tasks t',
   'INSERT INTO breakers (queue_id) SELECT t.id FROM tasks t',
   'INSERT INTO recent_attempts (queue_id) SELECT t.id FROM tasks t',
   // In front of the ready tasks: urgent ones that are not due, and parked ones.
@@ -113,6 +114,7 @@ const filledTables = [
   'dedup_keys',
   'transaction_marks',
   'workers',
+  'worker_attempts',
   'audit_log',
   'operations',
   'operation_queues',
@@ -276,7 +278,7 @@ const trafficOf = (minutesAgo: number): StatisticsRow => {
   const [waitMs, runMs] = isOutage(minutesAgo) ? [800, 2_500] : [90, 250];
   return {
     queueId: everyQueueId,
-    counts: { enqueued, completed, failed, died: 0 },
+    counts: { enqueued, completed, failed, died: 0, expired: 0, refused: 0 },
     wait: histogramOf(completed, waitMs / 2, waitMs),
     run: histogramOf(completed, runMs / 2, runMs),
     depth: 0,

@@ -56,8 +56,10 @@ export const quantileOf = (
   return upperBoundsMs[upperBoundsMs.length - 1] ?? null;
 };
 
-/** The counted events of tasks. A lapse is also counted as a failure, and so is a death. */
-type TaskEvent = 'enqueued' | 'completed' | 'failed' | 'died' | 'lapsed' | 'refunded' | 'overtook';
+/** A lapse is also counted as a failure, and so is a death unless the task expired. `refused` counts requests. */
+const storedEvents = ['enqueued', 'completed', 'failed', 'died', 'expired', 'refused'] as const;
+const events = [...storedEvents, 'retried', 'lapsed', 'refunded', 'overtook'] as const;
+type TaskEvent = (typeof events)[number];
 
 /** The events and durations of a queue. */
 export interface StatsOfQueue {
@@ -70,22 +72,23 @@ export interface StatsOfQueue {
 }
 
 const noStats = (): StatsOfQueue => ({
-  counts: { enqueued: 0, completed: 0, failed: 0, died: 0, lapsed: 0, refunded: 0, overtook: 0 },
+  counts: {
+    enqueued: 0,
+    completed: 0,
+    failed: 0,
+    died: 0,
+    expired: 0,
+    refused: 0,
+    retried: 0,
+    lapsed: 0,
+    refunded: 0,
+    overtook: 0,
+  },
   wait: emptyHistogram(),
   run: emptyHistogram(),
   sketches: emptySketches(),
   sumMs: { wait: 0, run: 0 },
 });
-
-const events = [
-  'enqueued',
-  'completed',
-  'failed',
-  'died',
-  'lapsed',
-  'refunded',
-  'overtook',
-] as const satisfies readonly TaskEvent[];
 
 const addHistogram = (sum: Histogram, more: Histogram): void => {
   for (const [bucket, count] of more.entries()) sum[bucket] = (sum[bucket] ?? 0) + count;
@@ -164,7 +167,7 @@ export class QueueStats {
 }
 
 /** The events that statistics store. */
-type StoredEvent = Exclude<TaskEvent, 'lapsed' | 'refunded' | 'overtook'>;
+type StoredEvent = (typeof storedEvents)[number];
 
 /** The widths of buckets in seconds: ten seconds are kept for two hours, five minutes for eight days. */
 export const statisticsWidths = { fine: 10, coarse: 300 } as const;
@@ -200,7 +203,7 @@ export interface StatisticsBucket extends Omit<StatisticsRow, 'queueId'> {
 
 const numbers = Array.from({ length: histogramBuckets }, (_, index) => index);
 const histogramColumns = ['wait', 'run'].flatMap((kind) => numbers.map((bucket) => `${kind}_${bucket}`));
-const addedColumns = ['enqueued', 'completed', 'failed', 'died', ...histogramColumns];
+const addedColumns = [...storedEvents, ...histogramColumns];
 const depthColumns = ['depth', 'in_progress', 'dead'];
 const upsertRows =
   `INSERT INTO statistics (queue_id, width_s, bucket_at, ${[...addedColumns, ...depthColumns].join(', ')}) VALUES ? ` +
@@ -239,10 +242,7 @@ export const addStatistics = async (
       queueId,
       statisticsWidths[width],
       new Date(bucketStartMs(atMs, width)),
-      counts.enqueued,
-      counts.completed,
-      counts.failed,
-      counts.died,
+      ...storedEvents.map((event) => counts[event]),
       ...wait,
       ...run,
       depth,
@@ -315,6 +315,8 @@ export const readStatistics = async (
       completed: Number(row['completed']),
       failed: Number(row['failed']),
       died: Number(row['died']),
+      expired: Number(row['expired']),
+      refused: Number(row['refused']),
     },
     wait: histogramOf(row, 'wait'),
     run: histogramOf(row, 'run'),

@@ -51,7 +51,7 @@ const untilKinds = (
 const addStats = async (queue: string, given: Partial<StatisticsRow>, ageMs: number): Promise<void> => {
   await spool.database.write(async (sql) => {
     const [row] = await sql.rows<{ id: number }>('SELECT id FROM queues WHERE name = ?', [queue]);
-    const none = { enqueued: 0, completed: 0, failed: 0, died: 0 };
+    const none = { enqueued: 0, completed: 0, failed: 0, died: 0, expired: 0, refused: 0 };
     const empty = { counts: none, wait: emptyHistogram(), run: emptyHistogram() };
     const depths = { depth: 0, inProgress: 0, dead: 0 };
     await addStatistics(sql, [{ queueId: row?.id ?? 0, ...empty, ...depths, ...given }], Date.now() - ageMs);
@@ -179,7 +179,10 @@ describe('The problems', () => {
     await spool.call('GET', '/v1/workers');
     await addStats(
       queue,
-      { counts: { enqueued: 160, completed: 60, failed: 0, died: 0 }, wait: histogramOf(50 * minuteMs, 60) },
+      {
+        counts: { enqueued: 160, completed: 60, failed: 0, died: 0, expired: 0, refused: 0 },
+        wait: histogramOf(50 * minuteMs, 60),
+      },
       minuteMs,
     );
     const [behind] = await untilKinds(queue, ['falling-behind']);

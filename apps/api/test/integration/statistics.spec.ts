@@ -164,13 +164,16 @@ describe('The activity of queues', () => {
   it('has the rates of the last minute and the depths of the last hour', async () => {
     const queue = freshName('active');
     await here.putQueue(queue);
-    const before = { counts: { enqueued: 60, completed: 15, failed: 9, died: 3 }, depth: 7 };
+    const before = {
+      counts: { enqueued: 60, completed: 15, failed: 9, died: 3, expired: 0, refused: 0 },
+      depth: 7,
+    };
     await spool.database.write(async (sql) => {
       const queueId = (await findQueue(sql, queue))?.id ?? 0;
       const nowMs = await readClock(sql);
       for (const [agoMs, counts] of [
         [30_000, before.counts],
-        [20 * 60_000, { enqueued: 900, completed: 900, failed: 0, died: 0 }],
+        [20 * 60_000, { enqueued: 900, completed: 900, failed: 0, died: 0, expired: 0, refused: 0 }],
       ] as const) {
         const row = { queueId, counts, wait: emptyHistogram(), run: emptyHistogram() };
         await addStatistics(sql, [{ ...row, depth: before.depth, inProgress: 0, dead: 0 }], nowMs - agoMs);

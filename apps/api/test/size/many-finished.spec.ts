@@ -57,7 +57,7 @@ const statisticsStepMs = 300_000;
 /** Eight days of statistics for every queue, and an audit log. */
 const fillPast = (): Promise<void> =>
   spool.database.write(async (sql) => {
-    const counts = { enqueued: 100, completed: 100, failed: 1, died: 0 };
+    const counts = { enqueued: 100, completed: 100, failed: 1, died: 0, expired: 0, refused: 0 };
     const durations = emptyHistogram().map(() => 5);
     const row = { counts, wait: durations, run: durations, depth: 0, inProgress: 0, dead: 0 };
     const queueIds = [everyQueueId, ...(await listQueues(sql)).map(({ id }) => id)];

@@ -40,7 +40,11 @@ const isUnkeptDeath = (locked: LockedTasks, change: Change): boolean =>
   (routeOf(locked, change) !== 'retain' || change.queue.configuration.retention.deadMs < dyingMs);
 
 /** Counts how attempts ended, and how long they ran. */
-export const recordStats = ({ transaction: { stats, attempts }, locked, changes }: Work): void => {
+export const recordStats = ({
+  transaction: { stats, attempts, workerCounts },
+  locked,
+  changes,
+}: Work): void => {
   for (const change of changes) {
     if (change.kind === 'returned' || change.kind === 'deleted') continue;
     const { queueId, lease, sharedRunMs } = change.task;
@@ -51,8 +55,13 @@ export const recordStats = ({ transaction: { stats, attempts }, locked, changes 
       if (isUnkeptDeath(locked, change)) attempts.addFailure(queueId, mark, change.failure, true);
       continue;
     }
-    if (lease !== null) stats.addDuration(queueId, 'run', sharedRunMs ?? locked.nowMs - lease.startedAtMs);
+    if (lease !== null) {
+      stats.addDuration(queueId, 'run', sharedRunMs ?? locked.nowMs - lease.startedAtMs);
+      const completed = change.kind === 'completed' ? 1 : 0;
+      workerCounts.push({ queueId, workerId: lease.workerId, completed, failed: 1 - completed });
+    }
     stats.add(queueId, change.kind === 'completed' ? 'completed' : 'failed');
+    if (change.kind === 'retrying') stats.add(queueId, 'retried');
     if (change.kind === 'dead') stats.add(queueId, 'died');
     if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');
     if (change.kind === 'completed') attempts.addCompletion(queueId, locked.nowMs);

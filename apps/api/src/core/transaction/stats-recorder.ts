@@ -11,7 +11,9 @@ import {
 } from '../../store/queue-stats.js';
 import { addRecentAttempts } from '../../store/recent-attempts.js';
 import { readClock } from '../../store/sql.js';
+import { addWorkerAttempts, type WorkerCounts } from '../../store/worker-attempts.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
+import { WorkerTally } from './worker-tally.js';
 
 /** Steps begin with a whole second, and a step without a row would show no depth. */
 const secondOfNow = (): number => Math.floor(Date.now() / 1_000);
@@ -25,17 +27,24 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
   followUps = 0;
   private readonly unwritten = new QueueStats();
   private attempts = new UnwrittenAttempts();
+  private readonly workers = new WorkerTally();
   private flushing: Promise<void> | null = null;
   private flushedInSecond = 0;
 
   constructor(private readonly database: Database) {}
 
   /** Records what a committed transaction did. */
-  record(stats: QueueStats, attempts?: UnwrittenAttempts): void {
+  record(stats: QueueStats, attempts?: UnwrittenAttempts, workers: readonly WorkerCounts[] = []): void {
     if (stats.isEmpty) return;
     this.unwritten.addAll(stats);
     this.sinceStart.addAll(stats);
+    this.workers.addAll(workers);
     if (attempts !== undefined) this.attempts.addAll(attempts);
+  }
+
+  /** Records that a full queue refused a request. */
+  recordRefusal(queueId: number): void {
+    this.unwritten.add(queueId, 'refused');
   }
 
   recordResponse(queueId: number, answer: PushAnswer): void {
@@ -67,16 +76,20 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
     const taken = this.unwritten.take();
     const { attempts } = this;
     this.attempts = new UnwrittenAttempts();
+    const workers = this.workers.take(Date.now());
     const second = secondOfNow();
     try {
       await this.database.write(async (sql) => {
-        await addStatistics(sql, rowsOf(taken, await readDepths(sql)), await readClock(sql));
+        const [depths, nowMs] = await Promise.all([readDepths(sql), readClock(sql)]);
+        await addStatistics(sql, rowsOf(taken, depths), nowMs);
+        addWorkerAttempts(sql, workers, nowMs);
         await addRecentAttempts(sql, attempts.byQueue());
       });
       this.flushedInSecond = second;
     } catch (error) {
       this.unwritten.addAll(taken);
       this.attempts.addAll(attempts);
+      this.workers.addAll(workers);
       throw error;
     }
   }

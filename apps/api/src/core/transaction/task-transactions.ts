@@ -8,6 +8,7 @@ import { addToOperationCounts, OperationCounts } from '../../store/operation-tas
 import { QueueStats } from '../../store/queue-stats.js';
 import { dropQuotes } from '../../store/recent-attempts.js';
 import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
+import type { WorkerCounts } from '../../store/worker-attempts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CounterShards } from './counter-shards.js';
@@ -27,6 +28,7 @@ export class TaskTransaction {
   readonly operationCounts = new OperationCounts();
   readonly stats = new QueueStats();
   readonly attempts = new UnwrittenAttempts();
+  readonly workerCounts: WorkerCounts[] = [];
   /** Steps of tasks that belong to a trace. */
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
@@ -98,7 +100,7 @@ export class TaskTransactions {
     if (transaction.joins.byJoin.size > 0) this.joinListener?.(transaction.joins.byJoin.keys());
     for (const feature of transaction.newFeatures) this.cache.features.add(feature);
     this.recorder.followUps += transaction.followUps;
-    this.recorder.record(transaction.stats, transaction.attempts);
+    this.recorder.record(transaction.stats, transaction.attempts, transaction.workerCounts);
     if (transaction.steps.length > 0) this.database.tracing.recordSteps(transaction.steps);
     return result;
   }

@@ -51,6 +51,7 @@ import { AllowErasures1764788000000 } from './1764788000000-allow-erasures.js';
 import { KeepOwnQueues1764787500000 } from './1764787500000-keep-own-queues.js';
 import { LimitQueueSizes1764789000000 } from './1764789000000-limit-queue-sizes.js';
 import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-tasks.js';
+import { CountAttemptsOfWorkers1764791000000 } from './1764791000000-count-attempts-of-workers.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -109,4 +110,5 @@ export const migrations: readonly Migration[] = [
   KeepOwnQueues1764787500000,
   LimitQueueSizes1764789000000,
   NoteDeletedTasks1764790000000,
+  CountAttemptsOfWorkers1764791000000,
 ];

@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import type { Page, Worker } from '@spool/contracts';
+import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import { findVisibleQueue, listQueues } from '../../store/queues.js';
+import { readWorkerAttempts } from '../../store/worker-attempts.js';
 import { readWorkersSeen, WorkersSeen } from '../../store/workers.js';
 
 const workerIdValue = textValue(/^[^]{0,400}$/);
@@ -16,6 +18,7 @@ export class WorkersService {
     private readonly database: Database,
     private readonly seen: WorkersSeen,
     private readonly cursors: Cursors,
+    private readonly recorder: QueueStatsRecorder,
   ) {}
 
   /** A page of workers, by name, on one queue or on all that the caller covers. Throws `queue_not_found`. */
@@ -25,7 +28,7 @@ export class WorkersService {
   ): Promise<Page<Worker>> {
     const page = this.cursors.page('workers', query, [workerIdValue]);
     const after = page.after?.[0] ?? '';
-    await this.seen.flush();
+    await Promise.all([this.seen.flush(), this.recorder.flushIfStale()]);
     return await this.database.read(async (sql) => {
       const queues =
         query.queue !== undefined
@@ -33,12 +36,18 @@ export class WorkersService {
           : (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const rows = await readWorkersSeen(sql, { queueIds: [...names.keys()], after, limit: page.rows });
+      const attempts = await readWorkerAttempts(
+        sql,
+        rows.map(({ workerId }) => workerId),
+        [...names.keys()],
+      );
       return page.of(
         rows,
         ({ workerId, queueIds, lastCallAtMs, leases }) => ({
           workerId,
           queues: queueIds.flatMap((id) => names.get(id) ?? []),
           leases,
+          ...(attempts.get(workerId) ?? { completed: 0, failed: 0 }),
           lastCallAt: isoTime(lastCallAtMs),
         }),
         ({ workerId }) => [workerId],

@@ -170,9 +170,14 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
     counter(
       'spool_tasks_retried_total',
       'Attempts that failed and are tried again.',
-      ({ counts }) => counts.failed - counts.died,
+      ({ counts }) => counts.retried,
     ),
     counter('spool_tasks_died_total', 'Tasks whose last attempt failed.', ({ counts }) => counts.died),
+    counter(
+      'spool_tasks_expired_total',
+      'Tasks that died or were cancelled because they expired.',
+      ({ counts }) => counts.expired,
+    ),
     counter(
       'spool_lease_lapses_total',
       'Attempts that failed since their worker fell silent.',

@@ -8,7 +8,7 @@ const nowMs = Date.parse('2026-11-30T12:34:56.789Z');
 
 const bucketAt = (atMs: number, completed: number, depth: number): StatisticsBucket => ({
   atMs,
-  counts: { enqueued: 0, completed, failed: 0, died: 0 },
+  counts: { enqueued: 0, completed, failed: 0, died: 0, expired: 0, refused: 0 },
   wait: emptyHistogram(),
   run: emptyHistogram(),
   depth,

@@ -199,6 +199,7 @@ const toPointResponse = (atMs: number, buckets: readonly StatisticsBucket[]): St
     completed: sum(({ counts }) => counts.completed),
     failed: sum(({ counts }) => counts.failed),
     died: sum(({ counts }) => counts.died),
+    expired: sum(({ counts }) => counts.expired),
     wait: quantilesOf(buckets, 'wait'),
     run: quantilesOf(buckets, 'run'),
     depth: Math.max(0, last?.depth ?? 0),

@@ -34,6 +34,7 @@ import { type EndedBefore, hasAnyEnded } from '../../store/retention.js';
 import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/sign-ins.js';
 import { readClock } from '../../store/sql.js';
 import { deleteTags, type TaggedTask } from '../../store/task-tags.js';
+import { pruneWorkerAttempts } from '../../store/worker-attempts.js';
 import { pruneWorkers } from '../../store/workers.js';
 
 const tasksPerTransaction = 500;
@@ -208,6 +209,7 @@ export class PruneHousekeeping implements Job {
       pruneBuckets,
       this.pruningOfMarkers(),
       pruneWorkers,
+      pruneWorkerAttempts,
       pruneGroupHours,
       pruneGroups,
       pruneOperations,

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { decideExpiry, isExpiredAt } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { changeTasks } from '../../core/change/change-tasks.js';
-import { queueOf } from '../../core/change/changes.js';
+import { changeOf, queueOf } from '../../core/change/changes.js';
 import {
   loadLockedTasks,
   type LockedTask,
@@ -20,7 +20,6 @@ import { deleteChecks, findDueChecks, storeChecks } from '../../store/expiry-che
 import { hasReserved } from '../../store/leases.js';
 import { readClock } from '../../store/sql.js';
 import { LOGGER } from '../../telemetry/logger.js';
-import { Metrics } from '../../telemetry/metrics.js';
 
 const tasksPerTransaction = 500;
 /** A lease hands its members back without a write to them, so a listed member is looked at often. */
@@ -34,19 +33,12 @@ const retryMs = 5_000;
 export class ExpireTasks implements Job {
   readonly name = 'expire-tasks';
   readonly intervalMs = 250;
-  private readonly expired;
 
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
     @Inject(LOGGER) private readonly logger: Logger,
-    metrics: Metrics,
-  ) {
-    this.expired = metrics.counter({
-      name: 'spool_tasks_expired_total',
-      help: 'Tasks that this replica let die or cancelled, because their expiry had come.',
-    });
-  }
+  ) {}
 
   run(): Promise<void> {
     return workOffInTurns({
@@ -60,9 +52,7 @@ export class ExpireTasks implements Job {
   /** Checks tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */
   private async check(ids: readonly string[]): Promise<void> {
     try {
-      this.expired.inc(
-        await this.transactions.run({ kind: 'expire' }, (transaction) => checkIn(transaction, ids)),
-      );
+      await this.transactions.run({ kind: 'expire' }, (transaction) => checkIn(transaction, ids));
     } catch (error) {
       if (isDatabaseDown(error)) throw error;
       if (ids.length === 1) return await this.postpone(ids, error);
@@ -84,8 +74,7 @@ export class ExpireTasks implements Job {
   }
 }
 
-/** Returns how many tasks have left. */
-const checkIn = async (transaction: TaskTransaction, ids: readonly string[]): Promise<number> => {
+const checkIn = async (transaction: TaskTransaction, ids: readonly string[]): Promise<void> => {
   const { sql } = transaction;
   const locked = await loadLockedTasks(transaction, ids, { areLeased: true });
   const decided = [...locked.tasks.values()].flatMap((task) => decide(locked, task) ?? []);
@@ -100,7 +89,7 @@ const checkIn = async (transaction: TaskTransaction, ids: readonly string[]): Pr
   );
   const outcomes = decided.filter((one) => 'kind' in one);
   await changeTasks(transaction, locked, outcomes);
-  return outcomes.length;
+  for (const outcome of outcomes) transaction.stats.add(changeOf(locked, outcome).queue.id, 'expired');
 };
 
 /** The end of a task, or its next check; null for a task that has no expiry any more. */

@@ -1,0 +1,48 @@
+import { minuteMs } from '../../shared/time.js';
+import { type AttemptCounts, otherWorkers, type WorkerCounts } from '../../store/worker-attempts.js';
+
+/** Of each queue and minute. It bounds the memory and the table where every call has a new worker id. */
+const mostWorkers = 1_000;
+
+type Counts = Record<keyof AttemptCounts, number>;
+
+/** The attempts of workers that a replica has not stored yet. */
+export class WorkerTally {
+  /** A worker keeps its entry until the minute ends, so that later workers cannot take its place. */
+  private readonly byQueue = new Map<number, Map<string, Counts>>();
+  private minute = 0;
+
+  addAll(added: readonly WorkerCounts[]): void {
+    for (const { queueId, workerId, completed, failed } of added) {
+      const counts = this.of(queueId, workerId);
+      counts.completed += completed;
+      counts.failed += failed;
+    }
+  }
+
+  /** Returns the counts, and starts again from zero. */
+  take(nowMs: number): WorkerCounts[] {
+    const taken: WorkerCounts[] = [];
+    for (const [queueId, workers] of this.byQueue)
+      for (const [workerId, counts] of workers) {
+        if (counts.completed + counts.failed === 0) continue;
+        taken.push({ queueId, workerId, ...counts });
+        workers.set(workerId, { completed: 0, failed: 0 });
+      }
+    const minute = Math.floor(nowMs / minuteMs);
+    if (minute !== this.minute) this.byQueue.clear();
+    this.minute = minute;
+    return taken;
+  }
+
+  private of(queueId: number, workerId: string): Counts {
+    const workers = this.byQueue.get(queueId) ?? new Map<string, Counts>();
+    const key = workers.size < mostWorkers || workers.has(workerId) ? workerId : otherWorkers;
+    let counts = workers.get(key);
+    if (counts === undefined) {
+      counts = { completed: 0, failed: 0 };
+      this.byQueue.set(queueId, workers.set(key, counts));
+    }
+    return counts;
+  }
+}
