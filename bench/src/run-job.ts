@@ -30,4 +30,6 @@ const run = async ({ workload, side, endpoint, size }: Job): Promise<JobResult> 
 process.once('message', (job: Job) => {
   void run(job).then((result) => process.send?.(result, () => process.exit(0)));
 });
+// A signal alone would skip the listeners that end the processes of a workload.
+process.once('SIGTERM', () => process.exit(1));
 process.once('disconnect', () => process.exit(1));

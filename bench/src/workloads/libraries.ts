@@ -43,6 +43,7 @@ const drain = async (side: SpoolSide, name: string, command: Command, count: num
   const tasks = await fill(side, 2 * count);
   const ledger = new Ledger({ isOrdered: true });
   const worker = startWorker(side, command);
+  process.once('exit', () => worker.kill('SIGKILL'));
   const stall = setTimeout(() => worker.kill('SIGKILL'), stallTimeoutMs);
   const marks: { atMs: number; memoryMb: number | null }[] = [];
   let ended = 0;
