@@ -22,7 +22,7 @@ describe('the audit log', () => {
     const page = await stage.open('/audit');
     await expectShown(entries(page).filter({ hasText: 'maxAttempts: 3 → 5' }));
 
-    await page.getByLabel('Target (such as task:4812)').fill('queue:noted');
+    await page.getByLabel('Target (name or id)').fill('queue:noted');
     await expectParameter(page, 'target', 'queue:noted');
     await expectGone(entries(page).filter({ hasText: 'other' }));
     await page.getByLabel('Action', { exact: true }).selectOption('queue.put');
@@ -40,6 +40,22 @@ describe('the audit log', () => {
     ]);
     await page.reload();
     await expectShown(panel.getByText('maxAttempts'));
+  });
+
+  it('says who removed a limit, and is filtered by the actor and the target as a row shows them', async () => {
+    await stage.client.queues.put('limited', { limits: { maxInProgress: 50 } });
+    await stage.client.queues.put('limited', {});
+    const page = await stage.open('/audit');
+    const row = entries(page).filter({ hasText: 'limits.maxInProgress: 50, removed' });
+    const actor = await row.getByText(/^key /).innerText();
+    await page.getByLabel('Actor').fill(actor);
+    await expectParameter(page, 'actor', actor);
+    await page.getByLabel('Target (name or id)').fill('limited');
+    await expectCount(entries(page), 2);
+    await row.getByText('queue.put').click();
+    await expectShown(
+      page.getByRole('table', { name: 'Changes' }).getByRole('row', { name: /limits.maxInProgress 50/ }),
+    );
   });
 
   it('is filtered by time in the selected zone', async () => {

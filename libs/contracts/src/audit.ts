@@ -34,6 +34,24 @@ export const auditTarget = z.object({
 });
 export type AuditTarget = z.infer<typeof auditTarget>;
 
+/** The word that the console shows before the id of a target. The filter of the log takes it too. */
+export const auditTargetLabels: Readonly<Record<AuditTarget['type'], string>> = {
+  queue: 'queue',
+  task: 'task',
+  thread: 'thread',
+  'dead-task-group': 'group',
+  schedule: 'schedule',
+  join: 'join',
+  operation: 'operation',
+  session: 'session',
+  'api-key': 'key',
+  operator: 'operator',
+  view: 'view',
+  deploy: 'deploy',
+  'alert-channel': 'channel',
+  'alert-silence': 'silence',
+};
+
 /** An entry of the audit log, with the changed fields before and after. It holds no payloads and no secrets. */
 export const auditEntry = z.object({
   id: decimalId('An audit entry id'),
@@ -59,15 +77,22 @@ export const auditQuery = z.strictObject({
     .max(120)
     .optional()
     .meta({
-      description: '`operator:NAME`, `key:ID` or `system`; an operator’s name or a key’s id alone works too.',
+      description: '`operator:NAME`, `key:ID`, `key:NAME` or `system`. The name or id alone works too.',
       examples: ['operator:admin'],
     }),
   action: auditAction.optional(),
   target: z
     .string()
-    .regex(/^[a-z-]{1,20}:.{1,255}$/su, 'A target is its type, a colon and its id, such as task:4812.')
+    .regex(
+      /^.{1,276}$/su,
+      'A target is a name or an id, with or without its type, such as orders or task:4812.',
+    )
     .optional()
-    .meta({ description: 'A type, a colon and an id, such as `task:4812`.', examples: ['queue:orders'] }),
+    .meta({
+      description:
+        'A type, a colon and an id, such as `task:4812`. An id or a name alone matches every type.',
+      examples: ['queue:orders'],
+    }),
   ...timeRange,
   ...paging,
 });

@@ -187,6 +187,23 @@ export const selectAuditMentions = async (
   return rows.map(recordOf);
 };
 
+const selectKeysByName = `
+  SELECT /* scan: the few keys */ id FROM api_keys WHERE name IN (?) ORDER BY created_at DESC LIMIT ?`;
+const selectRevokedByName = `
+  SELECT /* scan: the latest revocations */ a.target
+  FROM ${latestWith('action', 'api-key.delete')} b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
+  WHERE JSON_UNQUOTE(JSON_EXTRACT(a.before_state, '$.name')) IN (?) ORDER BY a.id DESC LIMIT ?`;
+
+/** The ids of the newest keys with one of these names. The entry of a key's revocation outlives its other entries. */
+export const findKeysNamed = async (sql: Sql, names: readonly string[], most: number): Promise<string[]> => {
+  const [present, revoked] = await Promise.all([
+    sql.rows<{ id: string }>(selectKeysByName, [names, most]),
+    sql.rows<{ target: Buffer }>(selectRevokedByName, [names, most]),
+  ]);
+  const targets = revoked.map(({ target }) => parseTarget(target.toString('utf8')));
+  return [...present, ...targets].flatMap(({ id }) => id ?? []).slice(0, most);
+};
+
 /** The part of an entry that tells whom it concerns. */
 export type AuditHead = Pick<AuditRecord, 'id' | 'atMs' | 'action' | 'target' | 'queue'>;
 

@@ -6,7 +6,7 @@ import {
   type OperationAction,
 } from '@spool/contracts';
 import { formatCounted, formatExactDuration } from '../../format.js';
-import { describeChange, diffStates, type Change } from './audit-text.js';
+import { changesSettings, describeChange, diffStates, type Change } from './audit-text.js';
 
 type Phrase = string | ((entry: AuditEntry) => string);
 
@@ -123,8 +123,8 @@ export const detailOf = ({ action, reason, before, after }: AuditEntry): string 
   const note = action === 'deploy.create' || action === 'dead-task-group.update' ? after?.['note'] : null;
   const said = reason ?? (action === 'thread.hold' ? after?.['reason'] : note);
   if (typeof said === 'string' && said !== '') return `“${said}”`;
-  if (!/\.(put|patch)$/.test(action) || before === null) return null;
-  const changes = diffStates(before, after).map(inPlainWords).map(describeChange);
+  if (!changesSettings(action) || before === null) return null;
+  const changes = diffStates(before, after, action).map(inPlainWords).map(describeChange);
   const rest = changes.length > maxChanges ? [`and ${changes.length - maxChanges} more`] : [];
   return [...changes.slice(0, maxChanges), ...rest].join('; ') || null;
 };

@@ -1,4 +1,4 @@
-import type { AuditActor, AuditEntry, AuditTarget } from '@spool/contracts';
+import { type AuditActor, type AuditEntry, type AuditTarget, auditTargetLabels } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { QueueLink, TaskLink } from '../../components/links.js';
 import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
@@ -14,26 +14,9 @@ export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor })
   </span>
 );
 
-const targetLabels: Readonly<Record<AuditTarget['type'], string>> = {
-  queue: 'queue',
-  task: 'task',
-  thread: 'thread',
-  'dead-task-group': 'group',
-  schedule: 'schedule',
-  join: 'join',
-  operation: 'operation',
-  session: 'session',
-  'api-key': 'key',
-  operator: 'operator',
-  view: 'view',
-  deploy: 'deploy',
-  'alert-channel': 'channel',
-  'alert-silence': 'silence',
-};
-
 /** The target of an action, as a link where it has a page. */
 export const Target = ({ target: { type, id } }: { readonly target: AuditTarget }) => {
-  if (id === null) return targetLabels[type];
+  if (id === null) return auditTargetLabels[type];
   if (type === 'queue') return <QueueLink queue={id} />;
   if (type === 'task') return <TaskLink id={id} />;
   if (type === 'operation')
@@ -44,13 +27,13 @@ export const Target = ({ target: { type, id } }: { readonly target: AuditTarget 
     );
   return (
     <span>
-      {targetLabels[type]} <UntrustedText text={id} />
+      {auditTargetLabels[type]} <UntrustedText text={id} />
     </span>
   );
 };
 
-const Changes = ({ entry: { reason, before, after } }: { readonly entry: AuditEntry }) => {
-  const changes = diffStates(before, after).map(describeChange);
+const Changes = ({ entry: { action, reason, before, after } }: { readonly entry: AuditEntry }) => {
+  const changes = diffStates(before, after, action).map(describeChange);
   const text = (reason === null ? changes : [`“${reason}”`, ...changes]).join('; ');
   return text === '' ? <Dash /> : <UntrustedText text={text} />;
 };

@@ -30,7 +30,7 @@ const changeColumns: readonly Column<Change>[] = [
 
 const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
   const { at, actor, target, queue, reason, address, requestId } = entry;
-  const changes = diffStates(entry.before, entry.after);
+  const changes = diffStates(entry.before, entry.after, entry.action);
   return (
     <>
       <Facts
@@ -175,7 +175,7 @@ export const AuditPage = () => {
           onChange={(value) => filterBy({ action: value })}
         />
         <TextFilter
-          label="Target (such as task:4812)"
+          label="Target (name or id)"
           value={target}
           onChange={(value) => filterBy({ target: value })}
         />

@@ -22,6 +22,24 @@ describe('the changes of an audit entry', () => {
     ]);
   });
 
+  it.each([
+    [{ limits: { maxInProgress: 50 } }, { limits: {} }, 'limits.maxInProgress: 50, removed'],
+    [
+      { limits: { maxInProgress: 50, maxLive: 9 } },
+      { limits: { maxLive: 9 } },
+      'limits.maxInProgress: 50, removed',
+    ],
+    [{ limits: {} }, { limits: { maxInProgress: 50 } }, 'limits.maxInProgress: 50'],
+    [{ breaker: { minAttempts: 5 } }, { breaker: null }, 'breaker.minAttempts: 5, removed'],
+    [{ ttlMs: 9 }, {}, 'ttlMs: 9, removed'],
+  ])('name a setting that was added or removed: %j to %j', (before, after, text) => {
+    expect(textsOf(before, after, 'queue.patch')).toEqual([text]);
+  });
+
+  it('leave out what another action does not list afterwards', () => {
+    expect(textsOf({ deadTaskId: '7' }, { action: 'skip' }, 'thread.resolve')).toEqual(['action: skip']);
+  });
+
   it('show nested values as JSON', () => {
     expect(textsOf(null, { ids: [{ id: '1' }], nothing: {} })).toEqual(['ids: [{"id":"1"}]', 'nothing: {}']);
   });

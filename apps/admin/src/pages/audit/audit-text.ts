@@ -35,15 +35,21 @@ const flatten = (state: Readonly<Record<string, unknown>>, parent = ''): [path: 
       : [[`${parent}${name}`, valueText(value)] satisfies [string, string]],
   );
 
+/** The entry of such an action has all settings before and after. Others may list afterwards only what they changed. */
+export const changesSettings = (action: string): boolean => /\.(put|patch)$/.test(action);
+
 /** Returns the differences between two states; every value when one of the states is null. */
-export const diffStates = (before: AuditState, after: AuditState): Change[] => {
+export const diffStates = (before: AuditState, after: AuditState, action = ''): Change[] => {
   const [oldValues, newValues] = [new Map(flatten(before ?? {})), new Map(flatten(after ?? {}))];
-  const paths = new Set([...oldValues.keys(), ...newValues.keys()]);
-  return [...paths].flatMap((path) => {
+  const paths = [...new Set([...oldValues.keys(), ...newValues.keys()])];
+  return paths.flatMap((path) => {
     const change = { path, before: oldValues.get(path) ?? null, after: newValues.get(path) ?? null };
-    // An entry lists after the action only what it changed, unless the target was deleted.
-    const isUnlisted = before !== null && after !== null && !newValues.has(path);
-    return change.before === change.after || isUnlisted ? [] : [change];
+    const isUnlisted = after !== null && change.after === null && !changesSettings(action);
+    // The members of a group that was filled or emptied say all.
+    const isGroup =
+      ['{}', 'null'].includes(change.before ?? change.after ?? '') &&
+      paths.some((other) => other.startsWith(`${path}.`));
+    return change.before === change.after || isUnlisted || isGroup ? [] : [change];
   });
 };
 

@@ -1,0 +1,49 @@
+/** What a filter of the audit log can mean. It takes actors and targets as the console and the command line show them. */
+import { auditTargetLabels, taskId as taskIdSchema } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { findKeysNamed } from '../../store/audit-log.js';
+import { selectOperationsOfTask } from '../../store/operation-tasks.js';
+
+/** The most operations whose entries are listed with a task. Each costs a statement. */
+const mostOperations = 20;
+/** The most keys of one name that are searched, for the same reason. */
+const mostKeys = 20;
+
+/** The text after one of these words and a colon or a space. */
+const idsAfter = (words: readonly string[], text: string): string[] =>
+  words.flatMap((word) =>
+    text.startsWith(`${word}:`) || text.startsWith(`${word} `) ? text.slice(word.length + 1) : [],
+  );
+
+export const actorsOf = async (sql: Sql, text: string | undefined): Promise<(string | undefined)[]> => {
+  if (text === undefined || text === 'system' || text.startsWith('operator:')) return [text];
+  const keys = [text, ...idsAfter(['key', 'api-key'], text)];
+  const keyIds = new Set([...keys, ...(await findKeysNamed(sql, keys, mostKeys))]);
+  const operators = text.startsWith('key:') ? [] : [text, ...idsAfter(['operator'], text)];
+  return [...operators.map((name) => `operator:${name}`), ...Array.from(keyIds, (id) => `key:${id}`)];
+};
+
+const storedTargetsOf = (text: string): string[] => {
+  const types = Object.entries(auditTargetLabels);
+  if (types.some(([type]) => text.startsWith(`${type}:`))) return [text];
+  return types.flatMap(([type, label]) => [
+    ...[text, ...idsAfter([type, label], text)].map((id) => `${type}:${id}`),
+    // An entry about several targets has only their type.
+    ...(text === label ? [type] : []),
+  ]);
+};
+
+/** A task also matches the entries of the operations that covered it. */
+export const targetsOf = async (
+  sql: Sql,
+  text: string | undefined,
+): Promise<{ readonly targets: readonly (string | undefined)[]; readonly taskId?: string }> => {
+  if (text === undefined) return { targets: [text] };
+  const targets = [...new Set(storedTargetsOf(text))];
+  const taskId = targets
+    .flatMap((target) => idsAfter(['task'], target))
+    .find((id) => taskIdSchema.safeParse(id).success);
+  if (taskId === undefined) return { targets };
+  const operations = await selectOperationsOfTask(sql, taskId, mostOperations);
+  return { targets: [...targets, ...operations.map((operation) => `operation:${operation}`)], taskId };
+};

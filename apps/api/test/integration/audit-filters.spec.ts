@@ -1,0 +1,40 @@
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { auditEntry, pageOf } from '@spool/contracts';
+import { setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+
+const { spool, here } = setUpReplica();
+
+const targetsFor = async (filter: Record<string, string>) =>
+  (await here.pages(pageOf(auditEntry), `/v1/audit?limit=1&${new URLSearchParams(filter).toString()}`))
+    .flat()
+    .map(({ target }) => `${target.type}:${target.id}`);
+
+beforeAll(async () => {
+  for (const queue of ['mail', 'orders']) {
+    const { body } = await spool.call('POST', '/v1/api-keys', { name: 'Zoë’s deploy', scopes: ['admin'] });
+    await new TaskCalls(spool.callWith(body.key)).putQueue(queue);
+    if (queue === 'mail') expect((await spool.call('DELETE', `/v1/api-keys/${body.id}`)).status).toBe(204);
+  }
+  for (const threadId of ['orders', 'customer:7']) await here.command(threadId, 'hold', { reason: 'audit' });
+});
+
+describe('The filters of the audit log', () => {
+  it.each(['', 'key ', 'key:', 'api-key '])('find present and revoked keys by "%sNAME"', async (prefix) => {
+    expect(await targetsFor({ actor: `${prefix}Zoë’s deploy` })).toEqual(['queue:orders', 'queue:mail']);
+  });
+
+  it.each(['Zoë', 'operator:Zoë’s deploy'])('find no key by "%s"', async (actor) => {
+    expect(await targetsFor({ actor })).toEqual([]);
+  });
+
+  it.each([
+    ['orders', ['thread:orders', 'queue:orders']],
+    ['queue:orders', ['queue:orders']],
+    ['thread orders', ['thread:orders']],
+    ['customer:7', ['thread:customer:7']],
+    ['thread customer:7', ['thread:customer:7']],
+    ['9'.repeat(19), []],
+  ])('take the target "%s"', async (target, found) => {
+    expect(await targetsFor({ target })).toEqual(found);
+  });
+});
