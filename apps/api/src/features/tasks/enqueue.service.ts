@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
 import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transaction/call-batcher.js';
+import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
@@ -17,7 +18,10 @@ const runsAlone = ({ tasks, join }: EnqueueCall): boolean => join !== undefined 
 export class EnqueueService {
   private readonly batchers: KeyedCallBatchers<EnqueueCall, EnqueueOutcome | QueueFull>;
 
-  constructor(private readonly transactions: TaskTransactions) {
+  constructor(
+    private readonly transactions: TaskTransactions,
+    private readonly recorder: QueueStatsRecorder,
+  ) {
     this.batchers = new KeyedCallBatchers((queueName, calls) => this.runAdmitted(queueName, calls), {
       ...taskBatches,
       sizeOf: (call) => (runsAlone(call) ? taskBatches.batchSize : call.tasks.length),
@@ -52,8 +56,9 @@ export class EnqueueService {
   private async submit(queueName: string, call: EnqueueCall): Promise<EnqueuedTask[]> {
     const outcome = await this.batchers.submit(queueName, call);
     if (outcome === 'key-reused') throw keyReused();
-    if (outcome instanceof QueueFull) throw outcome;
-    return outcome;
+    if (!(outcome instanceof QueueFull)) return outcome;
+    this.recorder.recordRefusal(outcome.queueId);
+    throw outcome;
   }
 
   /** The batcher would repeat each call alone, so that a flood of a full queue would occupy every connection. */
