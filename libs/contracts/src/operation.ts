@@ -4,7 +4,16 @@ import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { pauseRequest, queueParams } from './queue.js';
 import { listQuery, noMembers, route, type AuditAction } from './route.js';
-import { decimalId, priority, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
+import {
+  decimalId,
+  joinId,
+  priority,
+  queueName,
+  taskId,
+  taskType,
+  threadId,
+  wholeNumber,
+} from './scalars.js';
 import { sideEffects } from './side-effects.js';
 import { liveTaskFilter } from './task-query.js';
 import { deathHold, taskPhase } from './task.js';
@@ -32,11 +41,13 @@ export const operationAction = z.enum([
   'skip',
   'drop',
   'retry-now',
+  'erase',
 ]);
 export type OperationAction = z.infer<typeof operationAction>;
 
 /** The things that the filter of an operation selects. A failed thread is one that a death holds (R23). */
 export type OperationSubject =
+  | 'task'
   | 'dead task'
   | 'enqueued task'
   | 'cancelled task'
@@ -72,6 +83,7 @@ export const actionTraits: Readonly<Record<OperationAction, ActionTraits>> = {
   delete: { subject: 'dead task', done: 'deleted', audit: 'dead-task.delete', isFinal: true },
   cancel: { subject: 'enqueued task', done: 'cancelled', audit: 'task.cancel' },
   purge: { subject: 'enqueued task', done: 'deleted', audit: 'queue.purge', isFinal: true },
+  erase: { subject: 'task', done: 'erased', audit: 'task.delete', isFinal: true },
   reschedule: {
     subject: 'enqueued task',
     done: 'rescheduled',
@@ -105,14 +117,16 @@ export const unitOf = (action: OperationAction): 'task' | 'thread' =>
 export const operationState = z.enum(['running', 'paused', 'canary', 'completed', 'cancelled', 'failed']);
 export type OperationState = z.infer<typeof operationState>;
 
-const deadTaskSelection = deadTaskFilter.extend({ ids: liveTaskFilter.shape.ids });
+const liveTaskSelection = liveTaskFilter.extend({ joinId: joinId.optional() });
+const deadTaskSelection = deadTaskFilter.extend(liveTaskSelection.pick({ ids: true, joinId: true }).shape);
 
 /** The filters that apply to each subject. */
 export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> = {
+  task: liveTaskSelection.omit({ phase: true }).keyof().options,
   'dead task': deadTaskSelection.keyof().options,
-  'enqueued task': liveTaskFilter.keyof().options,
-  'cancelled task': liveTaskFilter.omit({ phase: true }).keyof().options,
-  thread: liveTaskFilter.keyof().options,
+  'enqueued task': liveTaskSelection.keyof().options,
+  'cancelled task': liveTaskSelection.omit({ phase: true }).keyof().options,
+  thread: liveTaskSelection.keyof().options,
   'held thread': ['queue', 'threadId', 'from', 'to'],
   'failed thread': ['queue', 'threadId', 'group', 'ids', 'from', 'to'],
 };
@@ -121,6 +135,7 @@ export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> 
  * The subjects of an operation: the filters of their list, or ids. `from` and `to` bound the time at which one became
  * such a subject: its death, enqueue, cancellation or hold. `hold` selects the threads of the live tasks that match.
  * `retry-now` selects the matching tasks that have failed, with the other failed members of their threads (R30).
+ * `erase` selects tasks in every state by the time of their enqueue, with their restarts and forwarded copies (R32).
  */
 export const operationFilter = z.strictObject({ ...deadTaskSelection.shape, ...liveTaskFilter.shape });
 export type OperationFilter = z.output<typeof operationFilter>;
@@ -144,6 +159,7 @@ const filterOut = z.object({
   threadId: threadId.optional(),
   type: taskType.optional(),
   tag: z.string().optional(),
+  joinId: joinId.optional(),
   phase: taskPhase.optional(),
   priority: z.int().optional(),
   limitKey: z.string().optional(),
@@ -227,7 +243,7 @@ export const operation = z.object({
   verifiedAt: timestampOut.nullable(),
   sideEffects: sideEffects
     .optional()
-    .describe('What the operation does to expiries and joins, as counted at its creation.'),
+    .describe('What the operation does to expiries, joins and holds, as counted at its creation.'),
 });
 export type Operation = z.infer<typeof operation>;
 
@@ -382,7 +398,9 @@ export const operationPreview = z.object({
     ),
   sideEffects: sideEffects
     .optional()
-    .describe('What the operation would do to expiries and joins. Only the first page has this field.'),
+    .describe(
+      'What the operation would do to expiries, joins and holds. Only the first page has this field.',
+    ),
 });
 export type OperationPreview = z.infer<typeof operationPreview>;
 

@@ -3,7 +3,7 @@ import { joinId, taskId } from './scalars.js';
 
 const count = z.int().min(1);
 
-/** What a change does to expiries (E5) and joins (J3). A member that would count nothing is absent. */
+/** What a change does to expiries (E5), joins (J3) and holds (R32). A member that would count nothing is absent. */
 export const sideEffects = z.object({
   expireBeforeDue: z
     .object({ count, sample: z.array(taskId) })
@@ -27,6 +27,9 @@ export const sideEffects = z.object({
   returnExpired: count
     .optional()
     .describe('How many of the tasks in `returnWithoutExpiry` have already expired.'),
+  endedHolds: count
+    .optional()
+    .describe('For `erase`: how many threads go on, because the task whose death holds them is erased.'),
 });
 export type SideEffects = z.infer<typeof sideEffects>;
 
@@ -55,13 +58,14 @@ export const describeSideEffects = ({
   action,
   sideEffects: effects = {},
 }: ChangeWithSideEffects): string[] => {
-  const { expireBeforeDue: expiring, leaveJoin, closedJoins: closed } = effects;
+  const { expireBeforeDue: expiring, leaveJoin, closedJoins: closed, endedHolds } = effects;
   return [
     expiring &&
       `${counted(expiring.count, 'task')} will expire before the new time, and will not run: ${listed(expiring)}. A reschedule does not move the expiry.`,
     leaveJoin && `${counted(leaveJoin, 'task')} will count as removed in a join, which can then close.`,
     closed &&
       `${counted(closed.count, 'join')} will close, and Spool will enqueue ${closed.count === 1 ? 'its final task: join' : 'their final tasks: joins'} ${listed(closed)}. You cannot undo that.`,
+    endedHolds && `${counted(endedHolds, 'held thread')} will go on without the task that died.`,
     ...describeReturn(effects).map((sentence) =>
       action === 'cancel' ? `After an undo, ${sentence}` : sentence,
     ),

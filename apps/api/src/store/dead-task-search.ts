@@ -1,6 +1,7 @@
 import type { DeadTaskFilter, DeadTaskQuery } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import type { Caller } from '../shared/caller.js';
+import { findTasksOfSmallJoin } from './join-tasks.js';
 import { threadKeysOf, visibleQueueIds } from './queues.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, hasTag } from './task-tags.js';
@@ -15,6 +16,7 @@ export interface DeadTaskSelection extends Omit<DeadTaskQuery, 'queue' | 'thread
   readonly threadKeys: readonly string[] | null;
   /** Only these tasks. */
   readonly ids?: readonly string[] | undefined;
+  readonly joinId?: string | undefined;
   readonly before: DeadTaskPosition | null;
   readonly rows: number;
 }
@@ -61,13 +63,17 @@ export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dead
   };
 };
 
-/** The same selection, with the ids of its tag where they are few: the primary key then finds its tasks. */
-export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag'>>(
+/** The same selection, with the ids of its tag or its join where they are few: the primary key then finds its tasks. */
+export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId'>>(
   sql: Sql,
   selection: Selection,
 ): Promise<Selection> => ({
   ...selection,
-  ids: selection.ids ?? (await findRarelyTagged(sql, selection.tag)) ?? undefined,
+  ids:
+    selection.ids ??
+    (await findRarelyTagged(sql, selection.tag)) ??
+    (await findTasksOfSmallJoin(sql, selection.joinId)) ??
+    undefined,
 });
 
 /** The tasks from the newest death down to a position, which is included. */
@@ -77,10 +83,11 @@ export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
 };
 
 const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
-  const { queueIds, threadKeys, ids, type, tag, errorType, group, from, to, before } = selection;
+  const { queueIds, threadKeys, ids, type, tag, joinId, errorType, group, from, to, before } = selection;
   const conditions: Condition[] = [];
   if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids]);
   if (tag !== undefined) conditions.push(hasTag(tag));
+  if (joinId !== undefined) conditions.push(['t.join_id = ?', BigInt(joinId)]);
   if (queueIds !== null) conditions.push(['t.queue_id IN (?)', queueIds]);
   if (threadKeys !== null)
     conditions.push(['t.thread_key IN (?)', threadKeys.map((key) => Buffer.from(key, 'hex'))]);
@@ -122,9 +129,18 @@ export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): P
 };
 
 /** Whether some conditions are outside the index, so that many rows may be read to find few. */
-const needsRows = ({ type, tag, errorType, queueIds, threadKeys, group }: DeadTaskSelection): boolean =>
+const needsRows = ({
+  type,
+  tag,
+  joinId,
+  errorType,
+  queueIds,
+  threadKeys,
+  group,
+}: DeadTaskSelection): boolean =>
   type !== undefined ||
   tag !== undefined ||
+  joinId !== undefined ||
   errorType !== undefined ||
   (queueIds !== null && (queueIds.length > 1 || threadKeys !== null || group !== undefined)) ||
   (threadKeys !== null && group !== undefined);

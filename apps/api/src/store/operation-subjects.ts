@@ -7,6 +7,7 @@ import {
 } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
+import { type ErasureSelection, selectErased } from './erased-tasks.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { byFirstRun, withFirstTokens } from './first-runs.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
@@ -16,7 +17,8 @@ import { liveConditions, sharedConditions } from './task-search.js';
 import { fromView } from './task-views.js';
 
 /** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
-export interface OperationSelection extends Omit<OperationFilter, 'queue' | 'threadId'> {
+export interface OperationSelection
+  extends Omit<OperationFilter, 'queue' | 'threadId'>, Pick<ErasureSelection, 'linkedIds'> {
   readonly action: OperationAction;
   /** Null for every queue. */
   readonly queueIds: readonly number[] | null;
@@ -129,9 +131,11 @@ const heldThreads = (selection: OperationSelection, further: readonly Condition[
   ];
 };
 
-/** Selects one row a subject, with {@link taskColumns}, `since`, `error_group` and `is_pinned`. */
+/** Selects one row a subject, with {@link taskColumns}, `since`, `error_group` and what {@link orderOf} sorts by. */
 const selectSubjects = (selection: OperationSelection): Prepared => {
   switch (actionTraits[selection.action].subject) {
+    case 'task':
+      return selectErased(selection);
     case 'dead task':
       return deadTasks(selection);
     case 'enqueued task':
@@ -194,6 +198,7 @@ export const countSelected = (sql: Sql, selection: OperationSelection, max: numb
 const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters): Prepared => {
   if (action === 'restart') return [byFirstRun('c'), []];
   if (action === 'retry-now') return ['c.thread_key, c.since, c.id', []];
+  if (action === 'erase') return ['c.stage, c.scheduled_at DESC, c.id DESC', []];
   if (action === 'cancel' || action === 'purge') return ['c.is_pinned, c.scheduled_at DESC, c.id DESC', []];
   if (scheduledAt === undefined) return ['c.is_pinned DESC, c.scheduled_at, c.id', []];
   const time = new Date(scheduledAt);

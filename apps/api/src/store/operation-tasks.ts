@@ -8,7 +8,7 @@ import { compareTaskIds } from '@spool/thread-engine';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
 import { BytesTextColumn, EntityRows, HexColumn, JsonColumn, NumberedColumn, TimeColumn } from './columns.js';
-import { idList, idTable, namesByNumber, rowTable } from './sql.js';
+import { idList, idTable, deferRows, namesByNumber, rowTable } from './sql.js';
 import type { HoldRecord } from './thread-holds.js';
 
 /** The reasons of failures, by the number under which each is stored. */
@@ -271,6 +271,33 @@ export const readRestartedFrom = async (
 export const selectOperationsOfTask = async (sql: Sql, taskId: string, limit: number): Promise<string[]> => {
   const rows = await sql.rows<{ operation_id: string | number }>(selectOfTask, [taskId, limit]);
   return rows.map(({ operation_id: id }) => String(id));
+};
+
+const selectOfTasks = `
+  SELECT o.operation_id AS operation, o.place, o.task_id
+  FROM ${idTable} j STRAIGHT_JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id`;
+const selectPendingOfTasks = `${selectOfTasks} WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending}`;
+const clearTexts = `
+  UPDATE ${rowTable({ operation: 'BIGINT', place: 'INT' })} j
+  STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
+  SET o.thread_id = NULL, o.thread_key = NULL, o.previous = NULL`;
+
+/** Those of these tasks that are pending in an operation. */
+export const findPendingTasks = async (
+  sql: Sql,
+  operationId: string,
+  taskIds: readonly string[],
+): Promise<Set<string>> => {
+  if (taskIds.length === 0) return new Set();
+  const rows = await sql.rows<{ task_id: string }>(selectPendingOfTasks, [idList(taskIds), operationId]);
+  return new Set(rows.map((row) => row.task_id));
+};
+
+/** Removes the threads of erased tasks from all operations, with the values that an undo would bring back (R32). */
+export const clearTextsOfTasks = async (sql: Sql, taskIds: readonly string[]): Promise<void> => {
+  const rows = await sql.rows<{ operation: string; place: number }>(selectOfTasks, [idList(taskIds)]);
+  rows.sort((left, right) => compareTaskIds(left.operation, right.operation) || left.place - right.place);
+  await deferRows(sql, clearTexts, rows);
 };
 
 /** Which of an operation's tasks to list. */

@@ -20,6 +20,11 @@ import {
 } from './columns.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
 
+export interface StoredParameters extends OperationParameters {
+  /** The queues of the caller who created an erasure. It follows tasks into no others. */
+  readonly queuePatterns?: readonly string[];
+}
+
 /** A durable operation, as stored. */
 @Entity('operations')
 export class OperationRecord {
@@ -29,7 +34,7 @@ export class OperationRecord {
   /** The contract checked it when it was stored. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
   /** Null in an operation of an earlier version. */
-  @JsonColumn('parameters') declare readonly parameters: OperationParameters | null;
+  @JsonColumn('parameters') declare readonly parameters: StoredParameters | null;
   @Column('varchar') declare readonly reason: string | null;
   @BytesTextColumn('created_by') declare readonly createdBy: string;
   @Column('int', { name: 'rate_per_second' }) declare readonly ratePerSecond: number | null;

@@ -549,6 +549,10 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         (await service.operations.create(operationRequest.parse({ action: 'drop', filter: {} }), audit, null))
           .id,
       );
+      await enqueue([{ threadId: 'stopped' }], 'stopping');
+      await failForGood(1, 'stopping');
+      const erasure = operationRequest.parse({ action: 'erase', filter: {} });
+      await step((await service.operations.create(erasure, audit, null)).id);
     },
     'operations',
     'queues',

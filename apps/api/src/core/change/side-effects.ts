@@ -1,14 +1,10 @@
-/** Predicts what a change does to expiries (E5) and joins (J3). It locks and writes nothing. */
+/** Predicts what a change does to expiries (E5), joins (J3) and holds (R32). It locks and writes nothing. */
 import type { OperationAction, SideEffects } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
-import {
-  type ChangedOfJoin,
-  type ChangedTasks,
-  countByJoin,
-  findExpiringBy,
-} from '../../store/changed-tasks.js';
+import { type ChangedTasks, countByJoin, findExpiringBy } from '../../store/changed-tasks.js';
+import { countErasedByJoin } from '../../store/erased-tasks.js';
 import { noJoinTotals, readJoinTotals } from '../../store/join-counts.js';
 import { readJoins } from '../../store/joins.js';
 
@@ -36,32 +32,35 @@ interface TouchedJoin {
   readonly id: string;
   readonly count: number;
   readonly isOpen: boolean;
-  /** Whether it waits for the tasks, and they leave. */
-  readonly losesTasks: boolean;
+  /** How many of the tasks that it waits for leave. */
+  readonly lost: number;
   readonly closes: boolean;
 }
 
-const readTouchedJoins = async (
-  sql: Sql,
-  groups: readonly ChangedOfJoin[],
-  { state, leaves }: Movement,
-): Promise<TouchedJoin[]> => {
+/** The selected tasks of a join, and how many of them leave its live tasks and the DLQ. */
+interface SelectedOfJoin {
+  readonly joinId: string | null;
+  readonly count: number;
+  readonly live?: number;
+  readonly inDlq?: number;
+}
+
+const readTouchedJoins = async (sql: Sql, groups: readonly SelectedOfJoin[]): Promise<TouchedJoin[]> => {
   const touched: TouchedJoin[] = [];
-  const counted = groups.flatMap(({ joinId: id, count }) => (id === null ? [] : { id, count }));
-  const lowered = state === 'dead' ? 'inDlq' : 'live';
+  const counted = groups.flatMap(({ joinId: id, ...counts }) => (id === null ? [] : { id, ...counts }));
   for (const batch of batchesWithin(counted, joinsAtOnce, () => 1)) {
     const [joins, totals] = await Promise.all([
       readJoins(sql, idsOf(batch)),
       readJoinTotals(sql, idsOf(batch)),
     ]);
-    for (const { id, count } of batch) {
+    for (const { id, count, live = 0, inDlq = 0 } of batch) {
       const { state: joinState, waitsForDead = false } = joins.get(id) ?? {};
       const before = totals.get(id) ?? noJoinTotals;
       const isOpen = joinState === 'open';
-      const losesTasks = isOpen && leaves === true && (state === 'live' || waitsForDead);
+      const lost = isOpen ? live + (waitsForDead ? inDlq : 0) : 0;
       const closes =
-        losesTasks && isJoinOver({ ...before, [lowered]: before[lowered] - count, waitsForDead });
-      touched.push({ id, count, isOpen, losesTasks, closes });
+        lost > 0 && isJoinOver({ live: before.live - live, inDlq: before.inDlq - inDlq, waitsForDead });
+      touched.push({ id, count, isOpen, lost, closes });
     }
   }
   return touched;
@@ -73,6 +72,20 @@ const sumOf = <Name extends string>(
   name: Name,
 ): number | undefined => items.reduce((sum, item) => sum + item[name], 0) || undefined;
 
+const effectsOfLeaving = (joins: readonly TouchedJoin[]): SideEffects => {
+  const closedIds = idsOf(joins.filter(({ closes }) => closes));
+  return {
+    leaveJoin: sumOf(joins, 'lost'),
+    closedJoins:
+      closedIds.length === 0
+        ? undefined
+        : { count: closedIds.length, sample: closedIds.slice(0, sampleSize) },
+  };
+};
+
+const unlessEmpty = (effects: SideEffects): SideEffects | undefined =>
+  Object.values(effects).some((effect) => effect !== undefined) ? effects : undefined;
+
 /** The side effects of an action on some tasks; undefined for none. */
 export const predictSideEffects = async (
   sql: Sql,
@@ -83,20 +96,24 @@ export const predictSideEffects = async (
     const expireBeforeDue = await findExpiringBy(sql, { state: 'live', selection }, scheduledAt, sampleSize);
     return expireBeforeDue === null ? undefined : { expireBeforeDue };
   }
+  if (action === 'erase' && 'action' in selection) {
+    const erased = await countErasedByJoin(sql, selection);
+    const leaving = erased.map((group) => ({ ...group, count: group.live + group.inDlq }));
+    return unlessEmpty({
+      ...effectsOfLeaving(await readTouchedJoins(sql, leaving)),
+      endedHolds: sumOf(erased, 'holds'),
+    });
+  }
   const movement = movements[action];
   if (movement === undefined) return undefined;
   const groups = await countByJoin(sql, { state: movement.state, selection });
-  const joins = await readTouchedJoins(sql, groups, movement);
-  const closedIds = idsOf(joins.filter(({ closes }) => closes));
-  const effects: SideEffects = {
-    leaveJoin: sumOf(
-      joins.filter(({ losesTasks }) => losesTasks),
-      'count',
-    ),
-    closedJoins:
-      closedIds.length === 0
-        ? undefined
-        : { count: closedIds.length, sample: closedIds.slice(0, sampleSize) },
+  const lowered = movement.state === 'dead' ? 'inDlq' : 'live';
+  const joins = await readTouchedJoins(
+    sql,
+    movement.leaves ? groups.map((group) => ({ ...group, [lowered]: group.count })) : groups,
+  );
+  return unlessEmpty({
+    ...effectsOfLeaving(joins),
     ...(movement.returns && {
       returnWithoutJoin: sumOf(
         joins.filter(({ isOpen, closes }) => !isOpen || closes),
@@ -105,6 +122,5 @@ export const predictSideEffects = async (
       returnWithoutExpiry: sumOf(groups, 'withExpiry'),
       returnExpired: sumOf(groups, 'expired'),
     }),
-  };
-  return Object.values(effects).some((effect) => effect !== undefined) ? effects : undefined;
+  });
 };

@@ -13,7 +13,13 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { countWithin } from '../../shared/collections.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks.js';
 import { readFinished } from '../../store/finished-tasks.js';
-import { type CoveredTask, noTaskId, storeUndone, type SubjectOutcome } from '../../store/operation-tasks.js';
+import {
+  type CoveredTask,
+  noTaskId,
+  readProcessedBelow,
+  storeUndone,
+  type SubjectOutcome,
+} from '../../store/operation-tasks.js';
 import type { OperationRecord } from '../../store/operations.js';
 import {
   findQueue,
@@ -48,7 +54,10 @@ export interface Action {
 }
 
 /** The outcome of a subject. */
-const outcomeOf = ({ operationId, place }: CoveredTask, outcome: OperationOutcome): SubjectOutcome => ({
+export const outcomeOf = (
+  { operationId, place }: CoveredTask,
+  outcome: OperationOutcome,
+): SubjectOutcome => ({
   operationId,
   place,
   outcome,
@@ -369,11 +378,14 @@ const decideHolds = async (
   all: readonly CoveredTask[],
   decide: HoldDecision<CoveredTask>,
 ): Promise<Decided[]> => {
-  const threads = all.map((covered) => ({ ...threadOf(covered), covered }));
+  // An erasure of the dead task has ended the hold, and has removed the thread from the operation (R32).
+  const remaining = all.filter(({ threadId }) => threadId !== null);
+  const threads = remaining.map((covered) => ({ ...threadOf(covered), covered }));
   const changes = await changeHolds(transaction, threads, (present, { covered }, nowMs) =>
     decide(present, covered, nowMs),
   );
-  return all.map((covered, index) => ({ covered, before: null, after: null, ...changes[index] }));
+  const changeOf = new Map(remaining.map((covered, index) => [covered, changes[index]]));
+  return all.map((covered) => ({ covered, before: null, after: null, ...changeOf.get(covered) }));
 };
 
 const changedOf = (decided: readonly Decided[]): CoveredTask[] =>
@@ -423,8 +435,19 @@ const release: Action = {
   apply: async (step, pending) => ({
     outcomes: outcomesOf(await decideHolds(step, pending, endSelected), 'done'),
   }),
-  async undo(step, done) {
+  async undo(step, seen) {
     const { sql } = step.transaction;
+    // An erasure clears the hold that would come back, so the rows are read again under the locks of their dead tasks.
+    await lockDead(
+      sql,
+      taskIdsOf(seen).filter((id) => id !== noTaskId),
+    );
+    const below = Math.max(...seen.map(({ place }) => place)) + 1;
+    const done = await readProcessedBelow(sql, step.operation.id, {
+      outcome: 'done',
+      below,
+      limit: seen.length,
+    });
     const finished = await readFinished(sql, taskIdsOf(done));
     const decided = await decideHolds(step, done, (present, { previous, taskId }, nowMs) =>
       undoRelease(present, previous?.hold, {

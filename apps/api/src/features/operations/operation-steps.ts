@@ -26,6 +26,7 @@ import {
   storeOperation,
 } from '../../store/operations.js';
 import { readClock } from '../../store/sql.js';
+import { erase } from './erasure.js';
 import {
   type Action,
   deadTaskActions,
@@ -39,6 +40,7 @@ const actions: Readonly<Record<OperationAction, Action>> = {
   ...deadTaskActions,
   ...liveTaskActions,
   ...threadActions,
+  erase,
 };
 
 /** Whether an operation is verified only once the tasks that it ran again have ended. */

@@ -6,7 +6,6 @@ import {
   type OperationDetail,
   type OperationFilter,
   type OperationFilterOut,
-  type OperationParameters,
   type OperationQuery,
   type OperationRequest,
   type OperationTask,
@@ -50,6 +49,7 @@ import {
   readCoveredQueues,
   readOperation,
   selectOperations,
+  type StoredParameters,
   storeOperation,
 } from '../../store/operations.js';
 import {
@@ -60,7 +60,10 @@ import {
   threadScopeOf,
   visibleQueueIds,
 } from '../../store/queues.js';
+import { noteErasure } from '../../store/recent-attempts.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql.js';
+import { findLinkedIds } from './erasure.js';
 import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
 
 const maxRepeatedFailures = 50;
@@ -216,8 +219,9 @@ const toFilterResponse = ({ from, to, ...filters }: OperationFilter): OperationF
 const toParametersResponse = ({
   scheduledAt,
   until,
+  queuePatterns: _queuePatterns,
   ...others
-}: OperationParameters & Pick<Operation, 'sideEffects'>) => ({
+}: StoredParameters & Pick<Operation, 'sideEffects'>) => ({
   ...others,
   ...(scheduledAt === undefined ? {} : { scheduledAt: isoTime(scheduledAt) }),
   ...(until === undefined ? {} : { until: isoTime(until) }),
@@ -238,13 +242,17 @@ export const selectionOf = async (
       { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
     ]);
   const { queue, threadId, ...filters } = request.filter;
-  const selection = await narrowByTag(sql, {
+  const matching = await narrowByTag(sql, {
     ...filters,
     action,
     queueIds: await visibleQueueIds(sql, caller, queue),
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
   });
+  const selection =
+    action === 'erase'
+      ? { ...matching, linkedIds: await findLinkedIds(sql, matching, caller.queuePatterns) }
+      : matching;
   const max = limits.operationTasks;
   if ((await countSelected(sql, selection, max + 1)) > max) {
     const message = `The filter matches more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow it by queue, type or time.`;
@@ -261,7 +269,7 @@ export const selectionOf = async (
 
 /** Whether an action decides about the tasks of other queues, in threads that span queues. */
 const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
-  unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move'].includes(action);
+  unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move', 'erase'].includes(action);
 
 /** The queues in which a selection has members of threads. */
 const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
@@ -300,7 +308,7 @@ const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext
   const id = await insertOperation(sql, {
     action,
     filter,
-    parameters,
+    parameters: action === 'erase' ? { ...parameters, queuePatterns: caller.queuePatterns } : parameters,
     reason,
     ratePerSecond,
     canary,
@@ -316,7 +324,9 @@ const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext
   if (created === null) throw operationNotFound(id);
   const record = { ...created, total };
   storeOperation(sql, record);
+  if (action === 'erase') requireReplicasWith(sql, 'erasure');
   await markOperationChanged(sql, id);
+  if (action === 'erase') await noteErasure(sql, selection.queueIds);
   recordCreation(sql, audit, record);
   return await toVisibleResponse(sql, record, caller);
 };

@@ -3,6 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { operationAction, type OperationAction } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { Job } from '../../scheduler/job-scheduler.js';
+import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
@@ -40,6 +41,7 @@ export class OperationStepper {
 
   constructor(
     private readonly transactions: TaskTransactions,
+    private readonly errorGroups: ErrorGroupFolding,
     @Inject(LOGGER) private readonly logger: Logger,
     metrics: Metrics,
   ) {
@@ -59,6 +61,8 @@ export class OperationStepper {
   /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
   async stepGently(id: string, action: OperationAction): Promise<StepResult> {
     const startedAt = performance.now();
+    // This step may complete the erasure, and then no error group should still quote its tasks.
+    if (action === 'erase') await this.errorGroups.catchUp();
     const progress = await this.step(id, tasksPerStep);
     if (progress !== 'idle') this.count(action, progress);
     await pause(Math.min(performance.now() - startedAt, longestPauseMs));

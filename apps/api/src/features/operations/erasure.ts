@@ -1,0 +1,133 @@
+/** The action `erase` (R32). */
+import { limits } from '@spool/contracts';
+import { deleteLocked, lockDeletable } from '../../core/change/delete.js';
+import { changeHolds } from '../../core/change/thread-holds.js';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import { TransactionConflict } from '../../database/database-error.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { patternMatches } from '../../shared/caller.js';
+import { idsOf } from '../../shared/collections.js';
+import { deleteAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { lockDead } from '../../store/dead-tasks.js';
+import {
+  type ErasureSelection,
+  findTasksWithLinks,
+  type LinkedTask,
+  readLinkedTasks,
+} from '../../store/erased-tasks.js';
+import { leaseKeyOf, lockLeases } from '../../store/leases.js';
+import { clearTextsOfTasks, findPendingTasks } from '../../store/operation-tasks.js';
+import { lockTasks } from '../../store/tasks.js';
+import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
+import { lockOrCreateThreads, lockThreads, readThreads, type ThreadIdentity } from '../../store/threads.js';
+import { type Action, failureOf, outcomeOf } from './operation-actions.js';
+
+/** Some tasks with their restarts, forwarded copies and originals. */
+interface Chains {
+  readonly tasks: readonly LinkedTask[];
+  /** The ids of these tasks, and of those that are gone already. */
+  readonly ids: ReadonlySet<string>;
+}
+
+/** A chain ends at a queue that no pattern matches, and at a task that still has its own turn in the operation. */
+const readChains = async (
+  sql: Sql,
+  firstIds: readonly string[],
+  queuePatterns: readonly string[],
+  operationId?: string,
+): Promise<Chains> => {
+  const tasks: LinkedTask[] = [];
+  const ids = new Set<string>();
+  const seen = new Set(firstIds);
+  for (let next = firstIds; next.length > 0;) {
+    for (const id of next) ids.add(id);
+    const linkedIds: string[] = [];
+    for (const task of await readLinkedTasks(sql, next)) {
+      if (queuePatterns.some((pattern) => patternMatches(pattern, task.queue))) {
+        tasks.push(task);
+        linkedIds.push(...task.linkedIds.filter((id) => !seen.has(id)));
+      } else ids.delete(task.id);
+    }
+    for (const id of linkedIds) seen.add(id);
+    const waiting = operationId === undefined ? null : await findPendingTasks(sql, operationId, linkedIds);
+    next = linkedIds.filter((id) => waiting?.has(id) !== true);
+  }
+  return { tasks, ids };
+};
+
+/**
+ * The chains that a preview counts and an operation lists. They are held in memory, so only those of as many tasks as a
+ * filter can name by id. The steps follow all chains.
+ */
+export const findLinkedIds = async (
+  sql: Sql,
+  selection: ErasureSelection,
+  queuePatterns: readonly string[],
+): Promise<string[]> => {
+  const firstIds = await findTasksWithLinks(sql, selection, limits.batchItems);
+  return idsOf((await readChains(sql, firstIds, queuePatterns)).tasks);
+};
+
+const threadKeysOf = (tasks: readonly Pick<LinkedTask, 'threadKey'>[]): string[] =>
+  tasks.flatMap(({ threadKey }) => threadKey ?? []);
+
+/** Ends holds, after locking their threads together with the rows that the deletion needs, in the lock order. */
+const endHolds = async (
+  transaction: TaskTransaction,
+  { tasks, ids }: Chains,
+  holds: readonly HoldRecord[],
+): Promise<void> => {
+  if (holds.length === 0) return;
+  const { sql } = transaction;
+  const live = tasks.filter(({ table }) => table === 'tasks');
+  const identities = new Map<string, ThreadIdentity>(await readThreads(sql, threadKeysOf(live)));
+  for (const hold of holds) identities.set(hold.key, hold);
+  await lockDead(sql, idsOf(tasks.filter(({ table }) => table === 'dead_tasks')));
+  lockOrCreateThreads(sql, [...identities.values()]);
+  const threads = await lockThreads(sql, [...identities.keys()]);
+  await lockTasks(sql, [
+    ...idsOf(live),
+    ...[...threads.values()].flatMap(({ currentId }) => currentId ?? []),
+  ]);
+  await lockLeases(sql, [
+    ...identities.keys(),
+    ...live.map(({ id, threadKey }) => leaseKeyOf(id, threadKey)),
+  ]);
+  await changeHolds(transaction, [...identities.values()], (present) =>
+    ids.has(present?.deadTaskId ?? '') ? null : present,
+  );
+};
+
+const queueAndLinksOf = ({ id, queue, linkedIds }: LinkedTask): string => [id, queue, ...linkedIds].join(' ');
+
+/** Whether a task was restarted, forwarded or moved between its read and its lock. */
+const hasChanged = async (sql: Sql, { tasks }: Chains): Promise<boolean> => {
+  const before = new Set(tasks.map(queueAndLinksOf));
+  return (await readLinkedTasks(sql, idsOf(tasks))).some((task) => !before.has(queueAndLinksOf(task)));
+};
+
+/** Deletes tasks in whatever state they have reached. One that is gone already counts as erased. */
+export const erase: Action = {
+  async apply({ transaction, operation }, pending) {
+    const { sql } = transaction;
+    const firstIds = pending.map(({ taskId }) => taskId);
+    const chains = await readChains(sql, firstIds, operation.parameters?.queuePatterns ?? [], operation.id);
+    const { tasks, ids } = chains;
+    // A task that died and was discarded holds its thread too, which only the operation still knows.
+    const threadKeys = threadKeysOf([...tasks, ...pending]);
+    const readCausedHolds = async () =>
+      [...(await readHolds(sql, threadKeys)).values()].filter(({ deadTaskId }) => ids.has(deadTaskId ?? ''));
+    await endHolds(transaction, chains, await readCausedHolds());
+    const deletable = await lockDeletable(transaction, idsOf(tasks));
+    if ((await hasChanged(sql, chains)) || (await readCausedHolds()).length > 0)
+      throw new TransactionConflict('A task to be erased changed meanwhile.');
+    await deleteLocked(transaction, deletable, [...ids]);
+    deleteAwaitedOutcomes(sql, [...ids]);
+    await clearTextsOfTasks(sql, [...ids]);
+    return {
+      outcomes: pending.map((covered) =>
+        ids.has(covered.taskId) ? outcomeOf(covered, 'deleted') : failureOf(covered, 'task_not_found'),
+      ),
+    };
+  },
+};

@@ -1,0 +1,185 @@
+/** Finds the tasks of an erasure in all three tables of tasks (R32). */
+import type { DeadLetterRecord } from '@spool/contracts';
+import type { Sql } from '../database/pipelined-session.js';
+import { idsOf } from '../shared/collections.js';
+import { isPinnedTask } from './finished-tasks.js';
+import { type Condition, hexOrNull, idValues, type Prepared, valuesOf, whereOf } from './sql.js';
+import { sharedConditions, type TaskSelection } from './task-search.js';
+import { leaseKeyOfTask } from './leases.js';
+import type { TaskTable } from './task-views.js';
+
+/** The tasks that match the filters of a list, in any state. */
+export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
+  readonly ids?: readonly string[] | undefined;
+  /** Restarts, forwarded copies and their originals. They are selected whether they match or not. */
+  readonly linkedIds?: readonly string[] | undefined;
+}
+
+/** An erasure goes stage by stage, so whatever keeps a selected task from starting goes after that task. */
+const stage = { enqueued: 0, pinned: 1, running: 2, dead: 3, finished: 4 } as const;
+
+const isRunning = `(SELECT l.task_id FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot = ${leaseKeyOfTask('t')}) = t.id`;
+
+const sources = [
+  {
+    table: 'tasks',
+    stageOfTask: `IF(${isRunning}, ${stage.running}, IF(${isPinnedTask}, ${stage.pinned}, ${stage.enqueued}))`,
+    successor: 'NULL',
+    byQueue: 'tasks_ready',
+    byThread: 'tasks_line',
+  },
+  {
+    table: 'dead_tasks',
+    stageOfTask: stage.dead,
+    successor: 'NULL',
+    byQueue: 'dead_tasks_by_queue',
+    byThread: 'dead_tasks_by_thread',
+  },
+  {
+    table: 'finished_tasks',
+    stageOfTask: stage.finished,
+    successor: 't.successor_id',
+    byQueue: 'finished_tasks_by_end',
+    byThread: null,
+  },
+] as const;
+type Source = (typeof sources)[number];
+
+const joinQueue = 'STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id';
+const fromIndex = ({ table }: Source, index = 'PRIMARY'): string =>
+  `${table} t FORCE INDEX (${index}) ${joinQueue}`;
+
+const hasId = (ids: readonly string[]): Condition =>
+  ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
+
+/** The narrowest way to the matching tasks `t` of a table, with the conditions on them. */
+const searchOf = (source: Source, selection: ErasureSelection): readonly [from: string, ...Condition[]] => {
+  const { table, byQueue, byThread } = source;
+  const { ids, tag, threadKeys, queueIds } = selection;
+  const conditions = sharedConditions(selection);
+  if (ids !== undefined) return [fromIndex(source), hasId(ids), ...conditions];
+  if (tag !== undefined)
+    return [
+      `task_tags g FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = g.task_id ${joinQueue}`,
+      ['g.tag = ?', Buffer.from(tag, 'utf8')],
+      ...sharedConditions({ ...selection, tag: undefined }),
+    ];
+  if (threadKeys !== null && byThread !== null) return [fromIndex(source, byThread), ...conditions];
+  if (threadKeys === null && queueIds === null) return [fromIndex(source), ...conditions];
+  // Finished tasks have no index by thread, but their index by queue has the key of the thread.
+  return [`queues q STRAIGHT_JOIN ${table} t FORCE INDEX (${byQueue}) ON t.queue_id = q.id`, ...conditions];
+};
+
+/** One statement reads all tables as of one instant, so it finds a task that moves between them exactly once. */
+const unionOf = (selects: readonly Prepared[]): Prepared => [
+  selects.map(([select]) => select).join(' UNION ALL '),
+  selects.flatMap(([, parameters]) => parameters),
+];
+
+const selectFrom = (columns: string, from: string, ...conditions: readonly Condition[]): Prepared => [
+  `SELECT ${columns} FROM ${from} WHERE ${whereOf(conditions)}`,
+  valuesOf(conditions),
+];
+
+/** Selects the subjects of an erasure, each with its `stage` and `join_id`. */
+export const selectErased = ({ linkedIds = [], ...selection }: ErasureSelection): Prepared =>
+  unionOf(
+    sources.flatMap((source) => {
+      const columns = `t.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at, t.enqueued_at AS since,
+        NULL AS error_group, t.join_id, ${source.stageOfTask} AS stage`;
+      const search = searchOf(source, selection);
+      if (linkedIds.length === 0) return [selectFrom(columns, ...search)];
+      // The `+ 0` keeps the planner from reading the whole table as the ranges between the linked ids.
+      return [
+        selectFrom(columns, ...search, ['t.id + 0 NOT IN (?)', idValues(linkedIds)]),
+        selectFrom(columns, fromIndex(source), hasId(linkedIds)),
+      ];
+    }),
+  );
+
+/** Up to `limit` matching tasks that continue another task, or that another task continues. */
+export const findTasksWithLinks = async (
+  sql: Sql,
+  selection: ErasureSelection,
+  limit: number,
+): Promise<string[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const [select, parameters] = unionOf(
+    sources.map((source) =>
+      selectFrom('/* scan: everything that the filter selects */ t.id', ...searchOf(source, selection), [
+        `(t.restarted_from IS NOT NULL OR t.dead_letter IS NOT NULL OR ${source.successor} IS NOT NULL)`,
+      ]),
+    ),
+  );
+  return idsOf(await sql.rows<{ id: string }>(`${select} LIMIT ?`, [...parameters, limit]));
+};
+
+/** A task in any state. */
+export interface LinkedTask {
+  readonly id: string;
+  readonly table: TaskTable;
+  readonly queue: string;
+  readonly threadKey: string | null;
+  /** The tasks that it restarts or copies, and the one that restarts or copies it. They may be gone. */
+  readonly linkedIds: readonly string[];
+}
+
+interface LinkedRow {
+  id: string;
+  source: TaskTable;
+  name: string;
+  thread_key: Buffer | null;
+  restarted_from: string | null;
+  dead_letter: string | null;
+  successor_id: string | null;
+}
+
+/** Reads the tasks of these ids that exist, without a lock. */
+export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise<LinkedTask[]> => {
+  if (ids.length === 0) return [];
+  const selects = sources.map((source) =>
+    selectFrom(
+      `t.id, '${source.table}' AS source, q.name, t.thread_key, t.restarted_from, t.dead_letter, ${source.successor} AS successor_id`,
+      fromIndex(source),
+      hasId(ids),
+    ),
+  );
+  return (await sql.rows<LinkedRow>(...unionOf(selects))).map((row) => {
+    const originId =
+      row.dead_letter === null ? null : (JSON.parse(row.dead_letter) as DeadLetterRecord).taskId;
+    return {
+      id: row.id,
+      table: row.source,
+      queue: row.name,
+      threadKey: hexOrNull(row.thread_key),
+      linkedIds: [row.restarted_from, originId, row.successor_id].filter((id) => id !== null),
+    };
+  });
+};
+
+/** The selected tasks of one join, or of none. */
+export interface ErasedOfJoin {
+  readonly joinId: string | null;
+  readonly live: number;
+  readonly inDlq: number;
+  /** The threads that the deaths of these tasks hold. */
+  readonly holds: number;
+}
+
+export const countErasedByJoin = async (sql: Sql, selection: ErasureSelection): Promise<ErasedOfJoin[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const [select, parameters] = selectErased(selection);
+  const rows = await sql.rows<{ join_id: string | null } & Record<'live' | 'in_dlq' | 'holds', string>>(
+    `SELECT /* scan: everything that the filter selects */ e.join_id, SUM(e.stage < ${stage.dead}) AS live,
+       SUM(e.stage = ${stage.dead}) AS in_dlq, COUNT(o.dead_task_id) AS holds
+     FROM (${select}) e LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = e.thread_key AND o.dead_task_id = e.id
+     GROUP BY e.join_id ORDER BY e.join_id`,
+    parameters,
+  );
+  return rows.map((row) => ({
+    joinId: row.join_id,
+    live: Number(row.live),
+    inDlq: Number(row.in_dlq),
+    holds: Number(row.holds),
+  }));
+};
