@@ -108,6 +108,22 @@ describe('The command line: the DLQ and operations', () => {
     expect(await tasks.takeOne(queue)).toMatchObject({ id: first, attempt: 2 });
   });
 
+  it('R32: erases the tasks of a queue, after a warning of the hold that ends', async () => {
+    const { queue } = await tasks.makePair({ onDeath: 'hold' });
+    await tasks.fail([await tasks.takeOne(queue)], { retryable: false });
+    const erase = ['bulk', 'erase', '--queue', queue, '--yes'];
+    for (const line of [
+      [...erase, '--join', '999999'],
+      [...erase, '--to', '-1h'],
+      ['dead', 'restart', '--join', '999999'],
+    ])
+      expect((await cli.run(line)).stdout).toBe('There are none.\n');
+    expect(await cli.run(erase)).toMatchObject({
+      stdout: expect.stringContaining('2 tasks erased.'),
+      stderr: expect.stringContaining('1 held thread will go on'),
+    });
+  });
+
   it('restarts the tasks of a filter by an operation, follows, verifies and undoes it', async () => {
     await makeDead('by-filter', 30);
     const filter = ['--queue', 'by-filter', '--error-type', 'HTTP_503'];

@@ -114,6 +114,7 @@ export const bulkActionSearch = deadTaskSearch.extend({
   phase: taskPhase.optional(),
   priority: text,
   limitKey: text,
+  joinId: text,
   /** Ids of selected tasks, separated by commas. */
   ids: text,
   asOf: text,

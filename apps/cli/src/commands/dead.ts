@@ -38,6 +38,8 @@ interface DeadFilterOptions {
   readonly thread?: string;
   readonly type?: string;
   readonly tag?: string;
+  /** Only operations have this filter. */
+  readonly join?: string;
   readonly errorType?: string;
   readonly group?: string;
   readonly from?: string;
@@ -58,11 +60,15 @@ const withDeadFilter = (command: Command): Command =>
     .option('--to <time>', 'only tasks that died before this time', timeArgument);
 
 const withOperationOptions = (command: Command): Command =>
-  withRunOptions(withDeadFilter(command).option('--all', 'all dead tasks, without a filter'));
+  withRunOptions(
+    withDeadFilter(command)
+      .option('--join <id>', 'only tasks of this join')
+      .option('--all', 'all dead tasks, without a filter'),
+  );
 
 /** The filter as in the REST API. */
-const filterOf = ({ queue, thread, type, tag, errorType, group, from, to }: DeadFilterOptions) => {
-  const filter = { queue, threadId: thread, type, tag, errorType, group, from, to };
+const filterOf = ({ queue, thread, type, tag, join, errorType, group, from, to }: DeadFilterOptions) => {
+  const filter = { queue, threadId: thread, type, tag, joinId: join, errorType, group, from, to };
   return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
 };
 

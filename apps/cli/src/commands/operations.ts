@@ -360,6 +360,7 @@ const filterOptions = {
   threadId: new Option('--thread <id>', 'only in this thread'),
   type: new Option('--type <type>', 'only tasks of this type'),
   tag: new Option('--tag <tag>', 'only tasks with this tag'),
+  joinId: new Option('--join <id>', 'only tasks of this join'),
   phase: new Option('--phase <phase>', 'in this phase').choices(taskPhase.options),
   priority: new Option('--priority <number>', 'only tasks with this priority').argParser(wholeNumberArgument),
   limitKey: new Option('--limit-key <key>', 'only tasks with this limit key'),
@@ -370,6 +371,14 @@ const filterOptions = {
   to: new Option('--to <time>', 'only those that entered their state before this time').argParser(
     timeArgument,
   ),
+};
+
+/** Tasks in every state have only the time of their enqueue in common. */
+const enqueueTimeOptions = {
+  from: new Option('--from <time>', 'only tasks that were enqueued at this time or later').argParser(
+    timeArgument,
+  ),
+  to: new Option('--to <time>', 'only tasks that were enqueued before this time').argParser(timeArgument),
 };
 
 /** The options of the values that actions set, by their names in the REST API. */
@@ -396,7 +405,10 @@ const addAction = (bulk: Command, action: OperationAction, description: string):
   const { subject, parameter, awaitsEnds } = actionTraits[action];
   const command = subcommand(bulk, action, description);
   if (parameter !== undefined) command.addOption(parameterOptions[parameter]);
-  for (const [name, option] of Object.entries(filterOptions))
+  for (const [name, option] of Object.entries({
+    ...filterOptions,
+    ...(subject === 'task' && enqueueTimeOptions),
+  }))
     if (filterNames[subject].includes(name)) command.addOption(option);
   if (awaitsEnds === true) withVerifyOptions(command);
   withRunOptions(command.option('--all', `all ${subject}s, without a filter`)).action(
@@ -416,6 +428,11 @@ export const addBulk = (program: Command): void => {
   addAction(bulk, 'cancel', 'Cancel ENQUEUED tasks; they can be restored');
   addAction(bulk, 'restore', 'Put cancelled tasks back in their queues, in their old positions');
   addAction(bulk, 'purge', 'Delete ENQUEUED tasks permanently');
+  addAction(
+    bulk,
+    'erase',
+    'Delete tasks in every state permanently, with their restarts and forwarded copies',
+  );
   addAction(bulk, 'reschedule', 'Change the scheduled time of ENQUEUED tasks');
   addAction(
     bulk,

@@ -269,7 +269,7 @@ const Subjects = ({
     title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}
     aside={
       isOnDeadTasks(action) &&
-      search.ids === undefined && (
+      (search.ids ?? search.joinId) === undefined && (
         <Link to="/dlq" search={{ ...deadTaskFilterOf(search), view: 'tasks' }}>
           Change the times or the filter
         </Link>

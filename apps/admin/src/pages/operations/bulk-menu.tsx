@@ -1,5 +1,11 @@
 import { Button, Menu } from '@mantine/core';
-import { compileFilter, type OperationAction } from '@spool/contracts';
+import {
+  actionTraits,
+  compileFilter,
+  filterNames,
+  type OperationAction,
+  type TaskFilter,
+} from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
@@ -47,16 +53,29 @@ export const BulkMenu = ({ actions, filter, disabledReason = null }: BulkMenuPro
 const agoOf = (ageMs: number | undefined): string | undefined =>
   ageMs === undefined ? undefined : isoTime(Date.now() - ageMs);
 
+const onEnqueued = ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge'] as const;
+
+/** An erasure takes every state, so only a list of every state offers it. */
+const actionsOn = (state: TaskFilter['values']['state']): readonly OperationAction[] => {
+  if (state === undefined) return [...onEnqueued, 'erase'];
+  if (state === 'ENQUEUED') return onEnqueued;
+  if (state === 'DEAD') return ['restart', 'delete'];
+  return state === 'CANCELLED' ? ['restore'] : [];
+};
+
 /** An operation must not select more than the list shows, so a filter that it does not have disables the menu. */
-const bulkDisabledReason = ({ values, texts, issues }: ReturnType<typeof compileFilter>): string | null => {
-  const { state = 'ENQUEUED', minAgeMs, maxAgeMs } = values;
+const bulkDisabledReason = ({ values, texts, issues }: TaskFilter): string | null => {
+  const { state = 'ENQUEUED', minAgeMs, maxAgeMs, ...others } = values;
   if (issues.length > 0) return 'Correct the filter first.';
   if (texts.length > 0)
     return 'A bulk change needs exact filters: no words, wildcards, workers, errors or payloads.';
-  if (values.joinId !== undefined) return 'A bulk change cannot select the tasks of a join.';
-  if (state === 'ENQUEUED') return null;
-  if (state !== 'CANCELLED') return 'Only enqueued and cancelled tasks can be changed here.';
-  return (minAgeMs ?? maxAgeMs) === undefined ? null : 'Cancelled tasks cannot be selected by age.';
+  const [action] = actionsOn(state);
+  if (action === undefined) return 'Only enqueued, dead and cancelled tasks can be changed by their state.';
+  const { subject } = actionTraits[action];
+  const unknown = Object.keys(others).find((name) => !filterNames[subject].includes(name));
+  if (unknown !== undefined) return `A bulk change cannot select these tasks by “${unknown}”.`;
+  if (state === 'ENQUEUED' || (minAgeMs ?? maxAgeMs) === undefined) return null;
+  return `A bulk change cannot select ${subject}s by age.`;
 };
 
 interface TaskBulkActionsProps {
@@ -84,14 +103,7 @@ export const TaskBulkActions = ({ text, hasBackoff }: TaskBulkActionsProps) => {
       {((hasBackoff && selection.disabledReason === null) || others.phase === 'backoff') && (
         <PlanRetryAction {...selection} variant="filled" />
       )}
-      <BulkMenu
-        {...selection}
-        actions={
-          state === 'CANCELLED'
-            ? ['restore']
-            : ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge']
-        }
-      />
+      <BulkMenu {...selection} actions={actionsOn(state)} />
     </>
   );
 };

@@ -7,7 +7,7 @@ import {
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useErrorGroup } from '../../api/dead-tasks.js';
-import { QueueLink, ThreadLink } from '../../components/links.js';
+import { JoinLink, QueueLink, ThreadLink } from '../../components/links.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
 import './operations.css';
@@ -38,6 +38,7 @@ const GroupLink = ({ group, queue }: GroupLinkProps) => {
 
 /** The event whose time the filter bounds. */
 const events: Readonly<Record<OperationSubject, string>> = {
+  task: 'enqueued',
   'dead task': 'died',
   'enqueued task': 'enqueued',
   'cancelled task': 'cancelled',
@@ -54,6 +55,7 @@ const partsOf = (filter: OperationFilterOut, event: string): Readonly<Record<str
     thread: threadId !== undefined && <ThreadLink threadId={threadId} queue={queue ?? null} />,
     type: type !== undefined && <UntrustedText text={type} />,
     tag: tag !== undefined && <UntrustedText text={tag} />,
+    join: filter.joinId !== undefined && <JoinLink id={filter.joinId} />,
     phase: filter.phase ?? false,
     priority: filter.priority ?? false,
     'limit key': filter.limitKey !== undefined && <UntrustedText text={filter.limitKey} />,

@@ -18,6 +18,12 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
     effect: 'You can still read cancelled tasks, and restore them.',
   },
   purge: { verb: 'Delete', noun: 'Purge', effect: 'Running tasks and dead tasks are not deleted.' },
+  erase: {
+    verb: 'Erase',
+    noun: 'Erasure',
+    effect:
+      'Tasks in every state are deleted, also running ones, together with their restarts and forwarded copies.',
+  },
   reschedule: {
     verb: 'Reschedule',
     noun: 'Reschedule',
