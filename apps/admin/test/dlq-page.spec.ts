@@ -294,6 +294,17 @@ describe('the page of dead tasks while other operators act', () => {
 });
 
 describe('the page of dead tasks in both schemes, on a desk and on a phone', () => {
+  it.each([
+    ['Errors', '/dlq'],
+    ['Dead tasks', '/dlq?view=tasks'],
+  ])('names the queue of each row of "%s" on a phone', async (table, address) => {
+    const queue = await calls.makeQueue();
+    await makeDead(calls, queue, [{}]);
+    const page = await stage.open(address);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expectShown(rowsOf(page, table).getByText(`in ${queue}`, { exact: true }));
+  });
+
   it('has no barrier and nothing cut off in an error and in the plan of its restart', async () => {
     const { items } = await stage.client.deadTasks.groups({ queue: 'webhooks' });
     const search = `queue=webhooks&group=${items[0]?.group ?? ''}`;

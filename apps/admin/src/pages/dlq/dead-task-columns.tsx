@@ -6,6 +6,7 @@ import { RestartRowButton } from '../../components/task-restart.js';
 import { Dash, ErrorSummary, UntrustedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
+import { WithQueue } from './with-queue.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (
   <Link to="/dlq" search={(before) => ({ ...before, open: id })} className="untrusted">
@@ -13,8 +14,8 @@ const OpenLink = ({ id }: { readonly id: string }) => (
   </Link>
 );
 
-const ErrorCell = ({ task: { error, holds } }: { readonly task: DeadTask }) => (
-  <>
+const ErrorCell = ({ task: { error, holds, queue } }: { readonly task: DeadTask }) => (
+  <WithQueue queue={queue}>
     {holds !== undefined && (
       <span
         className="holds-mark"
@@ -24,7 +25,7 @@ const ErrorCell = ({ task: { error, holds } }: { readonly task: DeadTask }) => (
       </span>
     )}
     <ErrorSummary {...error} />
-  </>
+  </WithQueue>
 );
 
 const facts: readonly Column<DeadTask>[] = [

@@ -20,15 +20,18 @@ import { DeadTaskFilters, useTimeFields } from './dead-task-filters.js';
 import { ErrorGroupHeader } from './error-group-header.js';
 import { ExportMenu } from './export-menu.js';
 import { SelectionBar } from './selection-bar.js';
+import { WithQueue } from './with-queue.js';
 import './dlq.css';
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
   {
     name: 'Error',
     cell: ({ group, queue, errorType, message }) => (
-      <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>
-        <ErrorSummary type={errorType} message={message} />
-      </Link>
+      <WithQueue queue={queue}>
+        <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>
+          <ErrorSummary type={errorType} message={message} />
+        </Link>
+      </WithQueue>
     ),
   },
   {
