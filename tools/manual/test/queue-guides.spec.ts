@@ -58,6 +58,7 @@ describe('The guides on queues', () => {
           [7, { total: 7, canary: 5, ratePerSecond: 50 }, { total: 1, undo: expect.any(String) }],
         ],
       },
+      'erasing.md': { check: ['[total, erasure]', [1, { action: 'erase', total: 1, queues: ['parcels'] }]] },
       'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
       'priorities-and-limits.md': {
         check: [
