@@ -78,6 +78,12 @@ describe('the problems on the page of alerts', () => {
     await page.getByRole('link', { name: 'Alerts' }).click();
 
     await expectShown(page.getByRole('region', { name: 'Problems' }).getByText(heading.replace('\n', ' ')));
-    expect(await rowsOf(page, 'Problems').filter({ hasText: 'counted' }).count()).toBe(1);
+    expect(
+      await page
+        .getByRole('region', { name: 'Problems' })
+        .getByRole('listitem')
+        .filter({ hasText: 'counted' })
+        .count(),
+    ).toBe(1);
   });
 });

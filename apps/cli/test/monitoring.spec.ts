@@ -2,10 +2,23 @@ import { expect, it } from '@jest/globals';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { makeTroubles } from '@spool/test-bed/support/troubles.js';
 import { commandLineOf } from './support/command-line.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const cli = commandLineOf(spool);
+
+it('The command line folds an outage, and counts attempts by worker and expired tasks', async () => {
+  await makeTroubles(spool);
+  const print = async (...words: string[]) => (await cli.run(words)).stdout;
+  const folded = await print('problems');
+  expect(folded).toMatch(/critical +failing-attempts .*\(\+21 related\)/);
+  expect(folded).not.toContain('blocked-thread');
+  expect((await print('problems', '--all')).match(/blocked-thread/g)).toHaveLength(20);
+  expect((await cli.json('problems', '--queue', 'orders')).items).toHaveLength(22);
+  expect(await print('workers')).toMatch(/pod-2 +0 +0 +12 /);
+  expect(await print('queues', 'show', 'codes')).toMatch(/expired in 24 h:? +60/);
+});
 
 it('The command line manages channels and silences', async () => {
   const { url, close } = await startReceiver();

@@ -10,6 +10,8 @@ export const healthProblemKind = z.enum([
   'no-workers',
   'refused-push',
   'open-breaker',
+  'full-queue',
+  'failing-worker',
   'failing-attempts',
   'silent-worker',
   'blocked-thread',
@@ -21,6 +23,7 @@ export const healthProblemKind = z.enum([
   'invalid-schedule',
   'falling-behind',
   'long-wait',
+  'expired-tasks',
   'long-lease',
   'old-snapshot',
   'regressed-error',
@@ -56,8 +59,43 @@ export const healthProblem = z.object({
       'The problem in one sentence. It can contain text from producers and workers, such as thread ids.',
     ),
   numbers: z.record(z.string(), z.number()).describe('The numbers that `message` mentions, by name.'),
+  group: z
+    .string()
+    .optional()
+    .describe('Problems with one cause have the same value. Absent if the problem stands alone.'),
+  folded: z
+    .int()
+    .optional()
+    .describe(
+      'Present on the problem that stands for its `group`: the number of other problems in the group, listed or not.',
+    ),
 });
 export type HealthProblem = z.infer<typeof healthProblem>;
+
+/** A problem with the others that have the same cause. */
+export interface ProblemFold {
+  readonly problem: HealthProblem;
+  readonly related: readonly HealthProblem[];
+  /** The worst of them all, so that folding hides no urgency. */
+  readonly severity: HealthProblemSeverity;
+}
+
+/** Folds problems under their causes. Where a cause is not among them, the first problem of its group stands for it. */
+export const foldProblems = (problems: readonly HealthProblem[]): ProblemFold[] =>
+  problems.flatMap((first) => {
+    const members =
+      first.group === undefined ? [first] : problems.filter(({ group }) => group === first.group);
+    if (members[0] !== first) return [];
+    const problem = members.find(({ folded }) => folded !== undefined) ?? first;
+    const worst = healthProblemSeverity.options.find((one) =>
+      members.some(({ severity }) => severity === one),
+    );
+    return {
+      problem,
+      related: members.filter((one) => one !== problem),
+      severity: worst ?? problem.severity,
+    };
+  });
 
 /** A channel of alerts that fails. It is no `HealthProblem`, because each of those has a queue. */
 export const failingChannel = z.object({ channel: z.string(), since: timestampOut, message: z.string() });

@@ -1,13 +1,17 @@
-import type { HealthProblems } from '@spool/contracts';
+import { foldProblems, type HealthProblems } from '@spool/contracts';
 import { formatCounted } from '../format.js';
-import { groupByQueue } from './problem-groups.js';
+import { linesOf } from './problem-groups.js';
 
 /** Counts the lines of a list of problems, so that every page names the same number. A note is no problem. */
 export const countProblems = ({ items, more, complete, failingChannels = [] }: HealthProblems) => {
-  const lines = groupByQueue(items).flatMap((group) => group.lines);
-  const noteCount = lines.filter(({ problem }) => problem.severity === 'info').length;
+  const lines = linesOf(items);
+  const unlistedFolded = foldProblems(items).reduce(
+    (sum, { problem: { folded }, related }) => sum + (folded === undefined ? 0 : folded - related.length),
+    0,
+  );
+  const noteCount = lines.filter(({ severity }) => severity === 'info').length;
   const count = lines.length - noteCount + failingChannels.length;
-  const counted = count === 0 ? 'No problems' : formatCounted(count + more, 'problem');
+  const counted = count === 0 ? 'No problems' : formatCounted(count + more - unlistedFolded, 'problem');
   return {
     isHealthy: count === 0 && complete,
     problemsText: complete

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { countProblems } from './problem-count.js';
 import { groupByQueue, linesOf } from './problem-groups.js';
 
 const problem = (kind: string, severity: string, numbers: object, queue = 'orders') => ({
@@ -41,4 +42,13 @@ it('Queues are ordered by severity, then by size', () => {
     problem('no-workers', 'critical', { ready: 300, oldestReadyAgeMs: 40_000 }, 'large'),
   ]);
   expect(groups.map(({ queue }) => queue)).toEqual(['large', 'small', 'dead']);
+});
+
+it('An outage counts once, also with more problems than the list holds', () => {
+  const items = [
+    { ...problem('blocked-thread', 'critical', {}, 'mail'), group: 'outage' },
+    { ...problem('failing-attempts', 'warning', {}), group: 'outage', folded: 301 },
+  ];
+  expect(countProblems({ items, more: 300, complete: true }).problemsText).toBe('1 problem');
+  expect(groupByQueue(items)).toMatchObject([{ queue: 'orders', lines: [{ severity: 'critical' }] }]);
 });

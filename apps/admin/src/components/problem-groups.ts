@@ -1,8 +1,7 @@
-import { healthProblemSeverity, type HealthProblem } from '@spool/contracts';
+import { foldProblems, healthProblemSeverity, type HealthProblem, type ProblemFold } from '@spool/contracts';
 
 /** A line of a list of problems. */
-export interface ProblemLine {
-  readonly problem: HealthProblem;
+export interface ProblemLine extends ProblemFold {
   /** That the error of the same deaths had been resolved. */
   readonly recurrences: readonly HealthProblem[];
 }
@@ -22,6 +21,8 @@ const sizeNames = [
   'pending',
   'threads',
   'leases',
+  'live',
+  'expired',
 ];
 
 /** How many tasks or threads a problem concerns. */
@@ -32,16 +33,16 @@ const sizeOf = ({ numbers }: HealthProblem): number =>
 export const hasDeadTasks = ({ kind, numbers }: HealthProblem): boolean =>
   kind === 'dead-tasks' && numbers['deadTasks'] !== 0;
 
-const rankOf = ({ severity }: HealthProblem): number => healthProblemSeverity.options.indexOf(severity);
+const rankOf = ({ severity }: ProblemFold): number => healthProblemSeverity.options.indexOf(severity);
 
-const worstFirst = (left: HealthProblem, right: HealthProblem): number =>
-  rankOf(left) - rankOf(right) || sizeOf(right) - sizeOf(left);
+const worstFirst = (left: ProblemFold, right: ProblemFold): number =>
+  rankOf(left) - rankOf(right) || sizeOf(right.problem) - sizeOf(left.problem);
 
 /**
- * The lines of one queue's problems, by severity and then by size. A death can hold a thread, belong to a rising or a
+ * The problems of one queue, each with its recurrences. A death can hold a thread, belong to a rising or a
  * recurring error, and count as a dead task. It gets one line, that of its most urgent problem.
  */
-export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
+const withDeathsOnce = (problems: readonly HealthProblem[]): [HealthProblem, HealthProblem[]][] => {
   const ofKind = (wanted: HealthProblem['kind']) => problems.filter(({ kind }) => kind === wanted);
   const dead = problems.find(hasDeadTasks);
   const deadCount = dead?.numbers['deadTasks'] ?? Infinity;
@@ -55,13 +56,34 @@ export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
     holding !== undefined || [...errorSizes.values()].reduce((sum, size) => sum + size, 0) >= deadCount;
   return problems
     .filter((problem) => hosts.get(problem) === undefined && !(problem === dead && isDeadTold))
-    .toSorted(worstFirst)
-    .map((problem) => ({ problem, recurrences: recurring.filter((one) => hosts.get(one) === problem) }));
+    .map((problem) => [problem, recurring.filter((one) => hosts.get(one) === problem)]);
 };
 
-/** Problems by queue. The queue with the worst problem comes first. */
-export const groupByQueue = (problems: readonly HealthProblem[]): ProblemGroup[] =>
-  [...new Set(problems.toSorted(worstFirst).map(({ queue }) => queue))].map((queue) => ({
+const queuesOf = (problems: readonly HealthProblem[]): string[] => [
+  ...new Set(problems.map(({ queue }) => queue)),
+];
+
+/** One line for each cause, by severity and then by size. */
+export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
+  const told = new Map(
+    queuesOf(problems).flatMap((queue) =>
+      withDeathsOnce(problems.filter((problem) => problem.queue === queue)),
+    ),
+  );
+  return foldProblems([...told.keys()])
+    .toSorted(worstFirst)
+    .map((fold) => ({
+      ...fold,
+      related: fold.related.flatMap((one) => [one, ...(told.get(one) ?? [])]),
+      recurrences: told.get(fold.problem) ?? [],
+    }));
+};
+
+/** Problems by the queue of their cause. The queue with the worst problem comes first. */
+export const groupByQueue = (problems: readonly HealthProblem[]): ProblemGroup[] => {
+  const lines = linesOf(problems);
+  return queuesOf(lines.map(({ problem }) => problem)).map((queue) => ({
     queue,
-    lines: linesOf(problems.filter((problem) => problem.queue === queue)),
+    lines: lines.filter(({ problem }) => problem.queue === queue),
   }));
+};

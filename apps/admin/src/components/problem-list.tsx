@@ -1,6 +1,12 @@
-import { formatFilterPart, type HealthProblem, type HealthProblemSeverity } from '@spool/contracts';
+import {
+  type FailingChannel,
+  formatFilterPart,
+  type HealthProblem,
+  type HealthProblemSeverity,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
+import { formatCounted } from '../format.js';
 import { TaskLink } from './links.js';
 import { hasDeadTasks, type ProblemLine } from './problem-groups.js';
 import { IsolatedText } from './text.js';
@@ -13,6 +19,12 @@ const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => {
   if (kind === 'held-threads')
     return (
       <Link to="/threads" search={{ queue, show: 'held' }}>
+        {sentence}
+      </Link>
+    );
+  if (kind === 'expired-tasks')
+    return (
+      <Link to="/tasks" search={{ q: `queue:${queue} state:expired` }}>
         {sentence}
       </Link>
     );
@@ -44,7 +56,10 @@ const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => {
     case 'worker': {
       const worker = formatFilterPart({ key: 'worker', value: subject.id });
       return (
-        <Link to="/tasks" search={{ q: `state:running ${worker}` }}>
+        <Link
+          to="/tasks"
+          search={{ q: `${kind === 'failing-worker' ? `queue:${queue}` : 'state:running'} ${worker}` }}
+        >
           {sentence}
         </Link>
       );
@@ -78,7 +93,7 @@ interface ProblemItemProps {
 }
 
 /** An item of a list of problems, behind its severity. */
-export const ProblemItem = ({ severity, children }: ProblemItemProps) => (
+const ProblemItem = ({ severity, children }: ProblemItemProps) => (
   <li className="problem" data-severity={severity}>
     <span className="problem-severity">{severityWords[severity]}</span>
     <div className="problem-text">{children}</div>
@@ -89,17 +104,31 @@ interface ProblemListProps {
   readonly lines: readonly ProblemLine[];
   /** Whether the link of a problem would lead to the page that shows it. */
   readonly isHere?: (problem: HealthProblem) => boolean;
+  readonly actionOf?: (problem: HealthProblem) => ReactNode;
 }
 
 const keyOf = ({ kind, queue, subject, taskId, severity }: HealthProblem): string =>
   `${kind} ${queue} ${subject.id} ${taskId ?? ''} ${severity}`;
 
-/** Problems as sentences that lead to their subjects. */
-export const ProblemList = ({ lines, isHere }: ProblemListProps) => (
+const lineOf = (problem: HealthProblem): ProblemLine => ({
+  problem,
+  severity: problem.severity,
+  related: [],
+  recurrences: [],
+});
+
+const relatedText = (related: readonly HealthProblem[]): string => {
+  const kinds = new Set(related.map(({ kind }) => kind.replaceAll('-', ' ')));
+  return `${formatCounted(related.length, 'related problem')}: ${[...kinds].join(', ')}`;
+};
+
+/** Problems as sentences that lead to their subjects. Those with one cause are folded under it. */
+export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
   <ul className="problem-list">
-    {lines.map(({ problem, recurrences }) => (
-      <ProblemItem key={keyOf(problem)} severity={problem.severity}>
-        {isHere?.(problem) === true ? (
+    {lines.map(({ problem, severity, related, recurrences }) => (
+      // The task of an outage changes with every failure, which must not close its fold.
+      <ProblemItem key={related.length > 0 ? problem.group : keyOf(problem)} severity={severity}>
+        {options.isHere?.(problem) === true ? (
           <IsolatedText text={problem.message} />
         ) : (
           <ProblemLink problem={problem} />
@@ -112,6 +141,26 @@ export const ProblemList = ({ lines, isHere }: ProblemListProps) => (
             Task <TaskLink id={problem.taskId} />
           </span>
         )}
+        {options.actionOf?.(problem)}
+        {related.length > 0 && (
+          <details className="problem-fold">
+            <summary>{relatedText(related)}</summary>
+            <ProblemList lines={related.map(lineOf)} {...options} />
+          </details>
+        )}
+      </ProblemItem>
+    ))}
+  </ul>
+);
+
+/** The alert channels that fail, as problems. */
+export const FailingChannelList = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (
+  <ul className="problem-list">
+    {channels.map(({ channel, message }) => (
+      <ProblemItem key={channel} severity="warning">
+        <Link to="/alerts" search={{ open: channel }}>
+          <IsolatedText text={message} />
+        </Link>
       </ProblemItem>
     ))}
   </ul>

@@ -31,7 +31,7 @@ const columnsOf = (retryable: ReadonlySet<string>): readonly Column<RecentError>
   ...details,
   { ...last, showsOnPhone: false },
   actionsColumn(
-    96,
+    112,
     ({ queue }) =>
       retryable.has(queue) && (
         <PlanRetryAction
@@ -45,8 +45,9 @@ const columnsOf = (retryable: ReadonlySet<string>): readonly Column<RecentError>
   ),
 ];
 
-/** A failed task counts as waiting behind the head of its thread, and not as in backoff while its queue is paused. */
-const mayAwaitRetry = ({ counts, paused }: Queue): boolean => paused || counts.backoff + counts.waiting > 0;
+/** Backoffs run out during a pause, and a retry then still puts the failed tasks of a thread back in order. */
+const mayAwaitRetry = ({ counts, paused }: Queue): boolean =>
+  counts.backoff > 0 || (paused && counts.waiting > 0);
 
 const shownErrors = 6;
 

@@ -69,6 +69,20 @@ const countTiles: Readonly<
   completed: { label: 'Completed', status: 'done' },
 };
 
+const lastDay = { kind: 'latest', spanMs: 24 * hourMs, stepMs: 5 * minuteMs } as const;
+
+const totalOf = (
+  points: readonly StatisticsPoint[],
+  count: (typeof throughputLines)[number]['count'],
+): number => points.reduce((sum, point) => sum + (point[count] ?? 0), 0);
+
+/** Nothing in a queue where no task has expired. */
+const ExpiredTile = ({ queue }: { readonly queue: string }) => {
+  const expired = totalOf(useStatistics(lastDay, queue).data?.points ?? [], 'expired');
+  const link = { to: '/tasks', search: { q: `queue:${queue} state:expired` } } as const;
+  return expired > 0 && <Tile label="Expired in 24 h" value={formatCount(expired)} link={link} />;
+};
+
 interface TaskCountTilesProps {
   readonly counts: QueueCounts;
   readonly shown: readonly (keyof QueueCounts)[];
@@ -106,6 +120,7 @@ export const TaskCountTiles = ({ counts, shown, oldestReadyMs, queue }: TaskCoun
         value={oldestReadyMs === null ? '–' : formatDuration(nowMs - oldestReadyMs)}
         isDimmed={oldestReadyMs === null}
       />
+      {queue !== undefined && <ExpiredTile queue={queue} />}
     </section>
   );
 };
@@ -188,6 +203,7 @@ const throughputLines = [
   { name: 'enqueued', count: 'enqueued', color: 'var(--state-scheduled)', isDashed: true },
   { name: 'completed', count: 'completed', color: 'var(--state-done)' },
   { name: 'failed attempts', count: 'failed', color: 'var(--state-dead)' },
+  { name: 'expired', count: 'expired', color: 'var(--state-backoff)', isDashed: true },
 ] as const;
 
 /** The part of a step that has passed. Less than a minute would turn a few tasks into a peak. */
@@ -195,11 +211,13 @@ const elapsedMs = ({ at }: StatisticsPoint, stepMs: number): number =>
   Math.min(stepMs, Math.max(minuteMs, Date.now() - Date.parse(at)));
 
 const throughputOf = (points: readonly StatisticsPoint[], stepMs: number): ChartSeries[] =>
-  throughputLines.map(({ count, ...line }) => ({
-    ...line,
-    total: points.length === 0 ? undefined : points.reduce((sum, point) => sum + point[count], 0),
-    values: points.map((point) => (point[count] * minuteMs) / elapsedMs(point, stepMs)),
-  }));
+  throughputLines
+    .filter(({ count }) => count !== 'expired' || totalOf(points, count) > 0)
+    .map(({ count, ...line }) => ({
+      ...line,
+      total: points.length === 0 ? undefined : totalOf(points, count),
+      values: points.map((point) => ((point[count] ?? 0) * minuteMs) / elapsedMs(point, stepMs)),
+    }));
 
 const quantileSeries = (
   points: readonly StatisticsPoint[],

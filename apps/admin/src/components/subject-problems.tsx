@@ -33,7 +33,9 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   const distinct = [...new Map(own.map((problem) => [problem.message, problem])).values()];
   if (distinct.length === 0) return null;
   const isHere = (problem: HealthProblem): boolean =>
-    isSame(problem, subject) && problem.kind !== 'held-threads' && !hasDeadTasks(problem);
+    isSame(problem, subject) &&
+    !['held-threads', 'expired-tasks'].includes(problem.kind) &&
+    !hasDeadTasks(problem);
   return (
     <section className="subject-problems" aria-label="Problems">
       <ProblemList lines={linesOf(distinct)} isHere={isHere} />

@@ -1,4 +1,5 @@
-import { formatFilterPart, type Worker } from '@spool/contracts';
+import { formatFilterPart, type Worker, workerAttemptMinutes } from '@spool/contracts';
+import { IconAlertTriangle } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useProblems, useWorkerList } from '../api/monitoring.js';
 import { QueueLink } from '../components/links.js';
@@ -6,7 +7,7 @@ import { Page } from '../components/page.js';
 import { UntrustedText } from '../components/text.js';
 import { RelativeTime, useNow } from '../components/time.js';
 import { formatCount } from '../format.js';
-import { DataTable, type Column } from '../table/data-table.js';
+import { countColumn, DataTable, type Column } from '../table/data-table.js';
 import { LiveTable } from '../table/live-table.js';
 
 /** The service reports no shorter silence, so the problems are not read for it. */
@@ -40,6 +41,24 @@ const LastHeard = ({ worker }: WorkerProps) => {
   );
 };
 
+/** Leads to the tasks that the worker has run, and is highlighted while the service reports the worker as failing. */
+const Failures = ({ worker: { workerId, queues, failed = 0 } }: WorkerProps) => {
+  const isFailing = (useProblems().data?.items ?? []).some(
+    ({ kind, queue, subject }) =>
+      kind === 'failing-worker' && subject.id === workerId && queues.includes(queue),
+  );
+  return (
+    <Link
+      to="/tasks"
+      search={{ q: formatFilterPart({ key: 'worker', value: workerId }) }}
+      title={isFailing ? 'This worker fails far more than the others of its queue' : undefined}
+    >
+      {isFailing && <IconAlertTriangle size={12} color="var(--state-dead)" role="img" aria-label="failing" />}
+      {formatCount(failed)}
+    </Link>
+  );
+};
+
 const workerColumns: readonly Column<Worker>[] = [
   { name: 'Worker', cell: ({ workerId }) => <UntrustedText text={workerId} /> },
   {
@@ -55,7 +74,7 @@ const workerColumns: readonly Column<Worker>[] = [
   },
   {
     name: 'Running',
-    width: 84,
+    width: 72,
     align: 'end',
     cell: ({ workerId, leases }) =>
       leases === 0 ? (
@@ -69,7 +88,25 @@ const workerColumns: readonly Column<Worker>[] = [
         </Link>
       ),
   },
-  { name: 'Last heard', width: 150, align: 'end', cell: (worker) => <LastHeard worker={worker} /> },
+  countColumn('Completed', ({ completed = 0 }) => completed, {
+    meaning: `Attempts that completed in the last ${workerAttemptMinutes} minutes.`,
+  }),
+  {
+    name: 'Failed',
+    meaning: `Attempts that failed in the last ${workerAttemptMinutes} minutes.`,
+    width: 72,
+    align: 'end',
+    cell: (worker) =>
+      (worker.failed ?? 0) === 0 ? <span className="faint">0</span> : <Failures worker={worker} />,
+  },
+  {
+    name: 'Last heard',
+    width: 114,
+    showsOnPhone: false,
+    showsWhenNarrow: true,
+    align: 'end',
+    cell: (worker) => <LastHeard worker={worker} />,
+  },
 ];
 
 /** A few workers. */

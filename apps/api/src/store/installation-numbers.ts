@@ -59,7 +59,9 @@ const maxLeases = 1_000;
 export const lateSeconds = 10;
 const mostLate = 1_000;
 
-const selectQueues = 'SELECT id, name, paused, had_limits FROM queues ORDER BY id';
+const selectQueues = `
+  SELECT id, name, paused, had_limits OR JSON_CONTAINS_PATH(configuration, 'one', '$.limits.maxLive') AS is_limited
+  FROM queues ORDER BY id`;
 const selectSchemaVersion = 'SELECT /* scan: every migration */ MAX(timestamp) AS version FROM migrations';
 /** Walks the main lane of a queue from now in both directions, and its workers. */
 const walkQueue = (inLanes: string): string => `
@@ -209,12 +211,12 @@ const countUnhandled = async (
 
 /** Reads the metrics of the installation. Each statement reads a bounded number of rows a queue. */
 export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNumbers> => {
-  const queues = await sql.rows<{ id: number; name: string; paused: number; had_limits: number }>(
+  const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
     selectQueues,
   );
   const limited = await readQueues(
     sql,
-    queues.filter((row) => row.had_limits === 1).map(({ id }) => id),
+    queues.filter((row) => Number(row.is_limited) === 1).map(({ id }) => id),
   );
   const breakers = await readBreakers(sql, [...limited.values()]);
   const ids = queues.map(({ id }) => id);

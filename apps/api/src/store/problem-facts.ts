@@ -15,6 +15,7 @@ import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from '.
 import type { WaitingWalk } from './overdue-members.js';
 import { type PausedOperation, readPausedOperations } from './paused-operations.js';
 import { type PushRefusal, readRefusals } from './push-targets.js';
+import { type Expiries, type Filling, readExpiries, readFillings } from './queue-losses.js';
 import {
   emptyHistogram,
   type Histogram,
@@ -28,6 +29,7 @@ import { type LateSchedule, readLateSchedules } from './schedules.js';
 import { readSlowQueues, type SlowQueue } from './slow-queues.js';
 import { readClock } from './sql.js';
 import { readStalledThreads, type StalledThread } from './stalled-threads.js';
+import { readWorkerFacts, type WorkerFacts } from './worker-attempts.js';
 
 /** A stored schedule whose specs a new schedule could not have. */
 export interface InvalidSchedule {
@@ -68,6 +70,10 @@ export interface QueueFacts extends Pick<
   readonly newestDeadAtMs: number | null;
   readonly newestDeadError: ListedError | null;
   readonly attempts: AttemptSummary;
+  /** Set while attempts of the queue fail. */
+  readonly workerAttempts?: readonly WorkerFacts[] | undefined;
+  readonly expiries?: Expiries | undefined;
+  readonly filling?: Filling | undefined;
 }
 
 /** An error group in which a task died lately, with its deaths by hour, oldest first. */
@@ -115,7 +121,7 @@ const ofQueues = `FROM statistics FORCE INDEX (PRIMARY)
   WHERE queue_id IN (?) AND width_s = ? AND bucket_at >= ? AND bucket_at < ? GROUP BY queue_id`;
 const selectFlow = `
   SELECT /* scan: every bucket of ten minutes */ queue_id, SUM(enqueued) AS enqueued, SUM(completed) + SUM(died) AS finished,
-    SUM(died) AS died, ${sums('wait')} ${ofQueues}`;
+    SUM(died) AS died, SUM(failed) AS failed, ${sums('wait')} ${ofQueues}`;
 const selectRuns = `SELECT /* scan: every bucket of a day */ queue_id, ${sums('run')} ${ofQueues}`;
 /** One SELECT a queue: the servers start at an end of an index only where the queue is a constant. */
 const selectDead = (queueCount: number): string =>
@@ -272,6 +278,10 @@ const readQueueFacts = async (
   );
   const attempts = await readRecentAttempts(sql, ids);
   const refusals = await readRefusals(sql, [...records.values()]);
+  const failingIds = ids.filter((id) => Number(flows.get(id)?.row['failed'] ?? 0) > 0);
+  const workerAttempts = await readWorkerFacts(sql, failingIds);
+  const expiries = await readExpiries(sql, ids, nowMs);
+  const fillings = await readFillings(sql, numbers, nowMs);
   return numbers.flatMap((queue): QueueFacts[] => {
     const { id, name, tasks, oldestReadyAgeMs, workers } = queue;
     const record = records.get(id);
@@ -303,6 +313,9 @@ const readQueueFacts = async (
         newestDeadAtMs: dead.get(id)?.newest_at?.getTime() ?? null,
         newestDeadError: deadErrors.get(String(dead.get(id)?.newest_id)) ?? null,
         attempts: attempts.get(id) ?? noAttempts,
+        workerAttempts: workerAttempts.get(id),
+        expiries: expiries.get(id),
+        filling: fillings.get(id),
       },
     ];
   });

@@ -99,6 +99,22 @@ describe('A webhook', () => {
     }
   });
 
+  it('hears of a full queue once, in an alert that a replica of 0.3.0 neither sees nor overwrites', async () => {
+    const { queue, summaries } = await watch();
+    await here.putQueue(queue, { limits: { maxLive: 1 } });
+    const { id } = await here.enqueue(queue);
+    await runOnThree();
+    const [{ told }] = await readRows(spool, 'SELECT told FROM alert_channels');
+    expect(JSON.parse(told).alerts).toEqual([]);
+    await byHand(spool, 'UPDATE alert_channels SET told = ?', ['{"lastMessageAtMs":1,"alerts":[]}']);
+    await runOnThree();
+    await here.delete([id]);
+    await runOnThree();
+    expect(summaries()).toEqual(
+      ['Critical', 'Over'].map((word) => `${word}: Room for tasks is running out in ${queue}`),
+    );
+  });
+
   it('is signed with both secrets for a day after a rotation', async () => {
     const { name, deliveries } = await watch();
     const { alerts } = client();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Cause, cause, type HealthProblemKind } from '@spool/contracts';
+import { type Cause, cause, foldProblems, type HealthProblemKind } from '@spool/contracts';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
@@ -126,10 +126,11 @@ describe.each(cause.shape.code.options)('A due task that waits with the cause %s
   });
 
   it('is an alert of its queue also where the cause is in another queue', async () => {
-    const { first, queue, threadId, id } = await makeStall(stall, await here.makeQueue());
+    const { first, queue, threadId, id, headId } = await makeStall(stall, await here.makeQueue());
+    const taskId = code === 'thread_held' ? id : headId;
     const alerts = await alertsOf(queue);
     expect(alerts).toMatchObject([
-      { kind: 'blocked-thread', severity: 'warning', problems: [{ subject: { id: threadId }, taskId: id }] },
+      { kind: 'blocked-thread', severity: 'warning', problems: [{ subject: { id: threadId }, taskId }] },
     ]);
     expect(alerts[0]?.problems[0]?.message).toContain(` in ${first}, `);
     expect(alerts[0]?.problems[0]?.message).toContain(stall.text);
@@ -151,12 +152,24 @@ describe('A task behind a task of another queue', () => {
     expect(await read(queue)).toEqual([`Thread ${threadId} is blocked by a task in another queue, ${end}`]);
   });
 
+  it('is folded under the problem of that queue only for those who cover it', async () => {
+    const { first, queue, id } = await makeStall(unworked, await here.makeQueue());
+    const problems = await service();
+    const read = async (...queuePatterns: string[]) =>
+      (await problems.list({}, { ...testCaller(['read']), queuePatterns })).items;
+    expect(foldProblems(await read(queue, first))).toMatchObject([
+      { problem: { kind: 'no-workers', queue: first }, related: [{ queue }] },
+    ]);
+    const [alone] = await read(queue);
+    expect([alone.taskId, alone.group]).toEqual([id, undefined]);
+  });
+
   it('is found behind more waiting tasks than are read', async () => {
     const queue = await here.makeQueue();
     const later = { threadId: freshName('later'), scheduledAt: ago(-60), priority: 0 };
     for (let batch = 0; batch < 3; batch += 1) await here.enqueueBatch(queue, repeat(400, later));
-    const { id } = await makeStall(unworked, queue);
-    expect(await problemsOf(queue)).toMatchObject([{ kind: 'blocked-thread', taskId: id }]);
+    const { headId } = await makeStall(unworked, queue);
+    expect(await problemsOf(queue)).toMatchObject([{ kind: 'blocked-thread', taskId: headId }]);
   });
 
   it.each([
@@ -173,7 +186,7 @@ describe('A task behind a task of another queue', () => {
     };
     const { id, headId } = await makeStall({ ...unworked, before }, queue);
     const blocked = (await problemsOf(queue)).filter(({ kind }) => kind === 'blocked-thread');
-    expect(blocked).toMatchObject([{ taskId: id }]);
+    expect(blocked).toMatchObject([{ taskId: headId }]);
 
     // A walk with shorter pages reaches the task at a later read, and keeps it until the stall ends.
     const walk = new WaitingWalk(1_000);

@@ -1,4 +1,4 @@
-import type { HealthProblem, Worker } from '@spool/contracts';
+import { foldProblems, type HealthProblem, type ProblemFold, type Worker } from '@spool/contracts';
 import type { Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext } from '../context.js';
@@ -7,6 +7,8 @@ import { escapeText, formatTime, type Column } from '../terminal.js';
 const workerColumns: readonly Column<Worker>[] = [
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'LEASES', value: ({ leases }) => leases, align: 'right' },
+  { title: 'COMPLETED', value: ({ completed }) => completed ?? null, align: 'right' },
+  { title: 'FAILED', value: ({ failed }) => failed ?? null, align: 'right' },
   { title: 'LAST CALL', value: ({ lastCallAt }) => formatTime(lastCallAt) },
   { title: 'QUEUES', value: ({ queues }) => queues.join(', ') },
 ];
@@ -32,18 +34,27 @@ const problemColumns: readonly Column<HealthProblem>[] = [
   { title: 'PROBLEM', value: ({ message }) => message },
 ];
 
+const rowOf = ({ problem, severity }: ProblemFold): HealthProblem => ({
+  ...problem,
+  severity,
+  message: problem.folded === undefined ? problem.message : `(+${problem.folded} related) ${problem.message}`,
+});
+
 /** `spool problems` */
 export const addProblems = (program: Command): void => {
   subcommand(program, 'problems', 'List the problems that need an operator, most urgent first')
     .option('--queue <queue>', 'only in this queue')
+    .option('--all', 'also list the problems that follow from another problem')
     .action(
-      withContext(async ({ client, output }, options: { readonly queue?: string }) => {
-        const problems = await client.problems.list(options);
+      withContext(async ({ client, output }, options: { readonly queue?: string; readonly all?: true }) => {
+        const problems = await client.problems.list({ queue: options.queue });
         if (output.isJson) return await output.document(problems);
         const { items, more, complete, failingChannels = [] } = problems;
-        if (items.length > 0) await output.table(problemColumns, items);
+        const rows = options.all ? items : foldProblems(items).map(rowOf);
+        if (rows.length > 0) await output.table(problemColumns, rows);
         else if (failingChannels.length === 0) output.note('There are none.');
         for (const { message } of failingChannels) await output.line(escapeText(message));
+        if (rows.length < items.length) output.note('Add --all to list the related problems.');
         if (more > 0) output.note(`${more} further problems are not listed.`);
         if (!complete)
           output.note(

@@ -73,6 +73,16 @@ export const readRecentErrors = async (
   }
 };
 
+const dayMs = 86_400_000;
+
+/** How many tasks expired in the last 24 hours. An older service counts none. */
+export const readExpired = async ({ client, output }: CommandContext, queue: string): Promise<number> => {
+  if (output.isJson) return 0;
+  const from = new Date(Date.now() - dayMs).toISOString();
+  const { points } = await client.statistics.get({ queue, from, step: '5m' });
+  return points.reduce((sum, { expired = 0 }) => sum + expired, 0);
+};
+
 /** The lines of `queues show` for every setting but the description. */
 export const settingDetails = (queue: Queue): Detail[] => {
   const { deadLetter } = queue;
@@ -109,6 +119,7 @@ export const showQueue = async (
   { output }: CommandContext,
   queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
   errors: readonly RecentError[] = [],
+  expired = 0,
 ): Promise<void> => {
   if (output.isJson) return await output.document(queue);
   const { counts, unhandledTypes = [] } = queue;
@@ -125,6 +136,7 @@ export const showQueue = async (
     ['in progress', counts.inProgress],
     ['dead', counts.dead],
     ['completed', counts.completed],
+    ...(expired === 0 ? [] : [['expired in 24 h', expired] as const]),
     ['oldest ready', formatTime(queue.oldestReadyAt)],
     ...(unhandledTypes.length === 0
       ? []

@@ -7,7 +7,7 @@ import { addPurge } from './operations.js';
 import { addPush } from './push.js';
 import { addBreaker } from './queues-breaker.js';
 import { type QueueOptions, withQueueOptions, configure } from './queues-options.js';
-import { queueColumns, readRecentErrors, showQueue } from './queues-show.js';
+import { queueColumns, readExpired, readRecentErrors, showQueue } from './queues-show.js';
 
 const addReadCommands = (queues: Command): void => {
   listCommand(queues, 'list', 'List the queues with their task counts').action(
@@ -19,7 +19,12 @@ const addReadCommands = (queues: Command): void => {
   );
   subcommand(queues, 'show <queue>', 'Show the task counts and the configuration of a queue').action(
     withContext(async (context, name: string) =>
-      showQueue(context, await context.client.queues.get(name), await readRecentErrors(context, name)),
+      showQueue(
+        context,
+        await context.client.queues.get(name),
+        await readRecentErrors(context, name),
+        await readExpired(context, name),
+      ),
     ),
   );
 };

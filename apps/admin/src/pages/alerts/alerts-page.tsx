@@ -14,8 +14,8 @@ import { PartResult, QueryResult } from '../../components/query-result.js';
 import { Dash, IsolatedText } from '../../components/text.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { actionsColumn, DataTable, timeColumn, type Column } from '../../table/data-table.js';
+import { AlertProblems } from './alert-problems.js';
 import { ChannelPanel, typeLabels } from './channel-panel.js';
-import { ProblemTable } from './problem-table.js';
 import { SilencePanel } from './silence-panel.js';
 
 const route = getRouteApi('/console/alerts');
@@ -70,7 +70,6 @@ const textOrDash = (text: string | null) =>
 const channelColumns: readonly Column<AlertChannel>[] = [
   {
     name: 'Channel',
-    width: 160,
     cell: ({ name }) => (
       <Link to="/alerts" search={{ open: name }}>
         {name}
@@ -80,7 +79,7 @@ const channelColumns: readonly Column<AlertChannel>[] = [
   { name: 'Type', width: 90, showsOnPhone: false, cell: ({ type }) => typeLabels[type] },
   { name: 'Min severity', width: 110, showsOnPhone: false, cell: ({ minSeverity }) => minSeverity },
   { name: 'Queues', width: 140, showsOnPhone: false, cell: ({ queues }) => textOrDash(queues.join(', ')) },
-  { name: 'Error', cell: ({ error }) => textOrDash(error) },
+  { name: 'Error', showsOnPhone: false, showsWhenNarrow: true, cell: ({ error }) => textOrDash(error) },
   timeColumn('Last sent', ({ lastSentAt }) => lastSentAt, { showsOnPhone: false }),
   actionsColumn(130, ({ name }) => <ChannelActions name={name} />),
 ];
@@ -104,7 +103,7 @@ const EndSilence = ({ silence: { id, queue } }: { readonly silence: AlertSilence
 };
 
 const silenceColumns: readonly Column<AlertSilence>[] = [
-  { name: 'Queues', width: 160, cell: ({ queue }) => textOrDash(queue) },
+  { name: 'Queues', cell: ({ queue }) => textOrDash(queue) },
   { name: 'Kind', width: 140, showsOnPhone: false, cell: ({ kind }) => kind ?? 'every kind' },
   { name: 'Reason', showsOnPhone: false, cell: ({ reason }) => textOrDash(reason) },
   { name: 'By', width: 160, showsOnPhone: false, cell: ({ createdBy }) => textOrDash(createdBy) },
@@ -153,7 +152,7 @@ const Sections = ({ channels }: { readonly channels: readonly AlertChannel[] }) 
     </Section>
     <Section title="Problems">
       <PartResult query={useProblems()} name="Problems">
-        {(problems) => <ProblemTable problems={problems} />}
+        {(problems) => <AlertProblems problems={problems} />}
       </PartResult>
     </Section>
   </>

@@ -1,28 +1,18 @@
 import { Button } from '@mantine/core';
 import type { FailingChannel, HealthProblems } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
-import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { QueueLink } from '../../components/links.js';
 import { countProblems } from '../../components/problem-count.js';
 import { groupByQueue, type ProblemGroup } from '../../components/problem-groups.js';
-import { ProblemItem, ProblemList } from '../../components/problem-list.js';
+import { FailingChannelList, ProblemList } from '../../components/problem-list.js';
 import { PartResult } from '../../components/query-result.js';
 import { StatusIcon } from '../../components/task-status.js';
-import { IsolatedText } from '../../components/text.js';
 
 const FailingChannels = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (
   <div className="health-group">
     <h3>Alert channels</h3>
-    <ul className="problem-list">
-      {channels.map(({ channel, message }) => (
-        <ProblemItem key={channel} severity="warning">
-          <Link to="/alerts" search={{ open: channel }}>
-            <IsolatedText text={message} />
-          </Link>
-        </ProblemItem>
-      ))}
-    </ul>
+    <FailingChannelList channels={channels} />
   </div>
 );
 

@@ -10,6 +10,9 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'refused-push': 'push refused',
   'open-breaker': null,
   'failing-attempts': 'attempts fail',
+  'failing-worker': 'worker fails',
+  'full-queue': 'nearly full',
+  'expired-tasks': 'tasks expire',
   'blocked-join': 'join waits',
   'old-snapshot': 'old snapshot',
   'silent-worker': 'silent worker',
@@ -30,7 +33,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
 /** The worst problem of a queue in a word or two, with the number of the others. */
 export const ProblemBadge = ({ problems }: { readonly problems: readonly HealthProblem[] }) => {
   const shown = linesOf(problems)
-    .map(({ problem }) => problem)
+    .map(({ problem, severity }) => ({ ...problem, severity }))
     .filter(
       (problem) => problem.severity !== 'info' && labels[problem.kind] !== null && !hasDeadTasks(problem),
     );
@@ -44,7 +47,7 @@ export const ProblemBadge = ({ problems }: { readonly problems: readonly HealthP
     >
       <IconAlertTriangle size={14} aria-hidden />
       <span>
-        {labels[worst.kind]}
+        {worst.kind === 'full-queue' && worst.severity === 'critical' ? 'full' : labels[worst.kind]}
         {shown.length > 1 && ` +${shown.length - 1}`}
       </span>
     </span>

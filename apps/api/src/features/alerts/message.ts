@@ -49,6 +49,9 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'refused-push': 'Pushes are refused',
   'open-breaker': 'The breaker is open',
   'failing-attempts': 'Attempts are failing',
+  'failing-worker': 'A worker is failing',
+  'full-queue': 'Room for tasks is running out',
+  'expired-tasks': 'Tasks are expiring',
   'blocked-join': 'A join waits for dead tasks',
   'old-snapshot': 'The database keeps an old snapshot',
   'silent-worker': 'A worker is silent',
@@ -90,7 +93,7 @@ const pathOf = ({ kind, queue, problems: [first] }: NewsItem): string => {
   if (type === 'operation') return `/operations/${id}`;
   if (type === 'thread')
     return withQuery('/threads/line', { threadId: id, ...(scope === null ? {} : { queue: scope }) });
-  if (type === 'worker')
+  if (kind === 'silent-worker')
     return withQuery('/tasks', { q: `state:running ${formatFilterPart({ key: 'worker', value: id })}` });
   return `/queues/${queue}`;
 };

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { limits } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { Job } from '../../scheduler/job-scheduler.js';
@@ -22,11 +23,12 @@ import { listSilences } from '../../store/alert-silences.js';
 import { alertsOf, type Findings } from './alerts.js';
 import { ifReadable, noteUnreadable, openChannel } from './channel-secrets.js';
 import type { AlertMessage } from './message.js';
-import { nothingTold, type Pace, type Situation, type Told } from './news.js';
+import type { Pace, Situation } from './news.js';
 import { nextMessage } from './next-message.js';
 import type { AlertSender } from './sender.js';
 import { sendOrShorten } from './shorter-forms.js';
 import { dropUnsentErrors } from './unsent-errors.js';
+import { formatTold, parseTold } from './stored-told.js';
 
 export interface AlertDependencies {
   readonly database: Database;
@@ -97,16 +99,16 @@ export class SendAlerts implements Job {
     const channel = await lockChannel(sql, name);
     // Older facts than another replica had would bring back a problem that is gone.
     if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
-    const stored = (await readTold(sql, name)) ?? JSON.stringify(nothingTold);
+    const stored = await readTold(sql, name);
     const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
-    const { told, message } = nextMessage(JSON.parse(stored) as Told, situation, {
+    const { told, message } = nextMessage(parseTold(stored), situation, {
       channel: name,
       origin,
       nowMs,
     });
-    const changed = JSON.stringify(told);
+    const changed = formatTold(told);
     storeCheck(sql, name, nowMs);
-    if (changed !== stored) storeTold(sql, name, changed);
+    if (!isDeepStrictEqual(changed, stored)) storeTold(sql, name, changed);
     if (message !== null) storeMessage(sql, name, `alert_${randomUUID()}`, message);
   }
 

@@ -3,7 +3,7 @@ import type { HealthProblem } from '@spool/contracts';
 import { type Streak, streakOf } from '../../shared/attempt-summary.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { FailingTask, FailingWork } from '../../store/failing-tasks.js';
-import type { QueueFacts } from '../../store/problem-facts.js';
+import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
@@ -87,6 +87,16 @@ const taskKeepsFailing: Rule = (queue, work, nowMs) => {
     `Task ${task.id} of ${queue.name} first failed ${inWords(nowMs - task.firstAtMs)} ago, and has not completed ` +
     `after ${counted(task.failures, 'attempt')}.${others.length > 0 ? ' Other tasks fail too.' : ''}`;
   return { severity: 'warning', count: task.failures, sinceMs: task.firstAtMs, text, task };
+};
+
+/** Whether all or most attempts of a queue fail, and not only those of one task. */
+export const hasOutage = (queue: QueueFacts, { failing, nowMs }: ProblemFacts): boolean => {
+  const work = failing.get(queue.id);
+  if (work === undefined) return false;
+  return (
+    everyAttemptFails(queue, work, nowMs)?.severity === 'critical' ||
+    mostAttemptsFail(queue, work, nowMs) !== null
+  );
 };
 
 /** It follows from tasks that are still in the queue, so it outlasts any backoff, and ends when they are gone. */

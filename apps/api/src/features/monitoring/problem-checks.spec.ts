@@ -277,3 +277,46 @@ describe('An old snapshot', () => {
     expect(slowFor(minuteMs, { oldestTransaction })[0]?.message).toMatch(/Connection 41 .* open for 20 min/);
   });
 });
+
+describe('A failing worker', () => {
+  const worker = (workerId: string, failed: number, completed: number, given = {}) => ({
+    workerId,
+    whole: { failed, completed },
+    recent: { failed, completed },
+    lastAtMs: nowMs,
+    firstFailureAtMs: failed === 0 ? null : nowMs - 8 * minuteMs,
+    ...given,
+  });
+  const lately = (failed: number, completed: number) => ({ recent: { failed, completed } });
+  const stopped = (minutes: number) => ({ ...lately(0, 0), lastAtMs: nowMs - minutes * minuteMs });
+  const oneShots = (failing: number) =>
+    Array.from({ length: 100 }, (_, at) => worker(`pod-${at}`, Number(at < failing), Number(at >= failing)));
+  const good = worker('good', 5, 500);
+
+  it.each([
+    ['fails every attempt', [worker('a', 907, 0), good], ['a']],
+    ['fails a third of its attempts', [worker('a', 100, 200), good], ['a']],
+    ['is not the only one', [worker('a', 900, 0), worker('b', 900, 0), good], ['a', 'b']],
+    ['has just broken', [worker('a', 50, 5_000, lately(50, 0)), good], ['a']],
+    ['works beside ever new ones', [worker('a', 50, 0), ...oneShots(2)], ['a']],
+  ])('is named when it %s', (_, workerAttempts, named) => {
+    expect(problemsOf({ queues: [queueWith({ workerAttempts })] }).map(({ subject }) => subject.id)).toEqual(
+      named,
+    );
+  });
+
+  it.each([
+    ['is alone', [worker('a', 907, 0)]],
+    ['has failed nine times', [worker('a', 9, 0), good]],
+    ['may be unlucky', [worker('a', 10, 20), worker('b', 3, 27)]],
+    ['fails like most', [worker('a', 500, 500), worker('b', 450, 550), worker('c', 0, 50)]],
+    ['fails like ever new ones', [worker('a', 50, 50), ...oneShots(50)]],
+    ['has recovered', [worker('a', 907, 30, lately(0, 30)), good]],
+    ['was stopped', [worker('a', 907, 0, stopped(5)), good]],
+    ['has replaced the others', [worker('a', 907, 0), { ...good, ...stopped(9) }]],
+    ['started during an outage', [worker('a', 20, 0), { ...good, ...lately(5, 0) }]],
+    ['stands for the uncounted ones', [worker('', 907, 0), good]],
+  ])('is not named when it %s', (_, workerAttempts) => {
+    expect(kindsOf({ queues: [queueWith({ workerAttempts })] })).toEqual([]);
+  });
+});

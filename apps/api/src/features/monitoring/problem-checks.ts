@@ -10,8 +10,10 @@ import type { ProblemFacts } from '../../store/problem-facts.js';
 import type { Check } from './check-parts.js';
 import { findDeadTasks, findRegressedErrors, findRisingErrors, findUnkeptDeaths } from './death-problems.js';
 import { findFailingAttempts } from './failing-attempts.js';
+import { findFailingWorkers } from './failing-workers.js';
 import { findBlockedJoins } from './join-problems.js';
 import { findBlockedThreads, findLongLeases, findSilentWorkers } from './lease-problems.js';
+import { findExpiredTasks, findFullQueues } from './loss-problems.js';
 import { findStoppedOperations } from './operation-problems.js';
 import {
   findFallingBehind,
@@ -38,6 +40,8 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': (facts) => [...findNoWorkers(facts), ...findUnhandledTypes(facts)],
   'refused-push': findRefusedPushes,
   'open-breaker': findOpenBreakers,
+  'full-queue': findFullQueues,
+  'failing-worker': findFailingWorkers,
   'failing-attempts': findFailingAttempts,
   'silent-worker': findSilentWorkers,
   'blocked-thread': (facts) => [
@@ -53,6 +57,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'invalid-schedule': findInvalidSchedules,
   'falling-behind': findFallingBehind,
   'long-wait': findLongWaits,
+  'expired-tasks': findExpiredTasks,
   'long-lease': findLongLeases,
   'old-snapshot': findOldSnapshots,
   'regressed-error': findRegressedErrors,

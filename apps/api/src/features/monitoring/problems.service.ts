@@ -16,6 +16,7 @@ import {
 import { findQueue, listQueues } from '../../store/queues.js';
 import { InvalidSchedules } from './invalid-schedules.js';
 import { leaseBoundsOf } from './lease-problems.js';
+import { mostTelling, withCauses } from './problem-causes.js';
 import { findFailingChannels, findProblems } from './problem-checks.js';
 
 /** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
@@ -133,10 +134,11 @@ export class ProblemsService {
       if (!isKnown) throw queueNotFound(queue);
     }
     const facts = await this.cache.read();
-    const found = findProblems(visibleFacts(facts, caller, queue));
+    const visible = visibleFacts(facts, caller, queue);
+    const found = withCauses(findProblems(visible), visible);
     const failingChannels = queue === undefined && coversEveryQueue(caller) ? findFailingChannels(facts) : [];
     return {
-      items: found.slice(0, limits.problems),
+      items: mostTelling(found, limits.problems),
       more: Math.max(0, found.length - limits.problems),
       complete: facts.isComplete,
       checkedAt: isoTime(facts.nowMs),

@@ -26,7 +26,10 @@ const phases = ['ready', 'scheduled', 'backoff', 'waiting', 'in_progress', 'dead
 /** The limits of a queue with a series of its own; rates are tasks a second. */
 const limitSamples = ({ queue, queues: [first] }: QueueGroup): Sample[] => {
   if (first?.name !== queue) return [];
-  return Object.entries({ queue: first.limits, key: first.limits.perKey ?? {} }).flatMap(
+  const { maxLive } = first.limits;
+  const size: Sample[] =
+    maxLive === undefined ? [] : [{ labels: { queue, scope: 'queue', limit: 'live' }, value: maxLive }];
+  const paces = Object.entries({ queue: first.limits, key: first.limits.perKey ?? {} }).flatMap(
     ([scope, { maxInProgress, rate }]) => [
       ...(maxInProgress === undefined
         ? []
@@ -36,6 +39,7 @@ const limitSamples = ({ queue, queues: [first] }: QueueGroup): Sample[] => {
         : [{ labels: { queue, scope, limit: 'rate' }, value: (rate.tasks * 1_000) / rate.perMs }]),
     ],
   );
+  return [...paces, ...size];
 };
 
 /** Metrics of queues from the database, the same on every replica. */
@@ -66,7 +70,7 @@ export const installationMetrics = (
     metricText(
       'gauge',
       'spool_queue_limit',
-      'The limits of a queue and of each of its keys: tasks in progress, and tasks a second.',
+      'The limits of a queue and of each of its keys: tasks in progress, tasks a second, and live tasks.',
       groups.flatMap(limitSamples),
     ),
     gauge(

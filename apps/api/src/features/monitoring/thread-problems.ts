@@ -102,6 +102,10 @@ const blockerText = ({ blocker }: StalledThread, nowMs: number): string => {
   return `${state === 'held' ? 'a hold' : task} in ${named?.queue ?? 'another queue'}, ${stateText(blocker, nowMs)}`;
 };
 
+/** The task that the message names. Where it names none, the task that waits. */
+const namedTaskIdOf = ({ blocker: { state, named }, taskId }: StalledThread): string =>
+  state === 'held' || named === null ? taskId : named.taskId;
+
 /** One problem for all threads of a queue that another queue blocks. The one that has waited longest stands for them. */
 export const findStalledThreads: Check = (facts) => {
   const { nowMs } = facts;
@@ -133,7 +137,7 @@ export const findStalledThreads: Check = (facts) => {
           id: stall.thread.id,
           scope: stall.thread.scopeQueueId === 0 ? null : queue.name,
         },
-        taskId: stall.taskId,
+        taskId: namedTaskIdOf(stall),
         message:
           `Thread ${stall.thread.id} is blocked by ${blockerText(stall, nowMs)}.${more} ` +
           `${counted(waiting, 'task')} of ${queue.name} ${waiting === 1 ? 'has' : 'have'} waited for up to ${inWords(waitMs)}.`,

@@ -1,0 +1,30 @@
+import type { HealthProblem, HealthProblems } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { countProblems } from '../../components/problem-count.js';
+import { groupByQueue } from '../../components/problem-groups.js';
+import { FailingChannelList, ProblemList } from '../../components/problem-list.js';
+
+const silenceOf = ({ kind, queue }: HealthProblem) => (
+  <span>
+    <Link to="/alerts" search={{ silence: queue, kind }} aria-label={`Silence ${kind} in ${queue}`}>
+      Silence
+    </Link>
+  </span>
+);
+
+/** The problems that the Overview lists, each with a link to its silence. */
+export const AlertProblems = ({ problems }: { readonly problems: HealthProblems }) => {
+  const { items, failingChannels = [] } = problems;
+  const { problemsText, notesText } = countProblems(problems);
+  return (
+    <>
+      <p className="faint section-text">{`${problemsText} ${notesText}`.trim()}.</p>
+      {items.length + failingChannels.length > 0 && (
+        <div className="subject-problems">
+          <FailingChannelList channels={failingChannels} />
+          <ProblemList lines={groupByQueue(items).flatMap(({ lines }) => lines)} actionOf={silenceOf} />
+        </div>
+      )}
+    </>
+  );
+};

@@ -1,0 +1,48 @@
+// @slow It follows long paths in a browser.
+import { expect, it } from '@jest/globals';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { makeTroubles } from '@spool/test-bed/support/troubles.js';
+import { rowsOf, rowWith, setUpConsole } from './support/console.js';
+import { expectCount, expectShown, expectSoundPage } from './support/page-checks.js';
+
+const stage = setUpConsole(({ spool }) => makeTroubles(spool));
+
+it.each([
+  ['/', '3 problems'],
+  ['/alerts', '3 problems'],
+  ['/queues/orders', 'Retry now…'],
+])('%s folds the problems of an outage under it', async (path, text) => {
+  const page = await stage.open(path);
+  const threads = page.getByRole('link', { name: 'is blocked by task' });
+  await expectSoundPage(page, text);
+  expect(await threads.count()).toBe(0);
+  await page.getByText('21 related problems: blocked thread').click();
+  await expectCount(threads, 20);
+});
+
+it('A failing worker leads to its tasks, and is marked among the workers', async () => {
+  const page = await stage.open('/');
+  await page.getByRole('link', { name: 'Worker pod-2 failed 12 of its last 12 attempts in mail' }).click();
+  await expectCount(rowsOf(page, 'Tasks'), 12);
+  await stage.open('/workers');
+  await expectShown(rowWith(page, 'Workers', 'pod-2').getByRole('link', { name: /failing ?12/ }));
+  await expectShown(rowWith(page, 'Workers', 'pod-1').getByRole('cell', { name: '30', exact: true }));
+  await expectSoundPage(page, 'Completed');
+});
+
+it('The count of expired tasks leads to them', async () => {
+  const page = await stage.open('/queues/codes');
+  await page.getByRole('link', { name: 'Expired in 24 h 60' }).click();
+  await expectShown(rowsOf(page, 'Tasks').first().getByText('codes'));
+});
+
+it('“Retry now…” fits its cell, and is not offered for tasks that only wait in threads', async () => {
+  const calls = new TaskCalls(stage.spool.call);
+  const { queue } = await calls.makePair();
+  await calls.fail([await calls.takeOne(queue)], { retryAfterMs: 0 });
+  const page = await stage.open('/');
+  const cell = page.getByRole('cell', { name: 'Retry now in orders' });
+  expect(await cell.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  await expectShown(rowWith(page, 'Failed attempts', queue));
+  expect(await page.getByRole('button', { name: `Retry now in ${queue}` }).count()).toBe(0);
+});

@@ -1,0 +1,93 @@
+/** The problem of a worker that fails far more than the others of its queue. */
+import type { HealthProblem } from '@spool/contracts';
+import { minuteMs } from '../../shared/time.js';
+import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/worker-attempts.js';
+import { type Check, sinceOf, sumOf } from './check-parts.js';
+import { formatCount } from './problem-words.js';
+
+const leastAttempts = 10;
+const leastShare = 0.2;
+const factor = 3;
+/** Every worker is judged every few seconds, so the usual two standard errors would often accuse an unlucky one. */
+const leastStandardErrors = 4;
+const stoppedMs = 5 * minuteMs;
+/** Of each queue. Each is compared with all other workers. */
+const mostSuspects = 20;
+
+type Period = 'whole' | 'recent';
+
+const attemptsOf = ({ completed, failed }: AttemptCounts): number => completed + failed;
+const shareOf = (counts: AttemptCounts): number => counts.failed / Math.max(1, attemptsOf(counts));
+const totalOf = (all: readonly AttemptCounts[]): AttemptCounts => ({
+  completed: sumOf(all, ({ completed }) => completed),
+  failed: sumOf(all, ({ failed }) => failed),
+});
+
+const failsOften = (counts: AttemptCounts): boolean =>
+  counts.failed >= leastAttempts && shareOf(counts) >= leastShare;
+
+const isBeyondChance = (own: AttemptCounts, others: AttemptCounts): boolean => {
+  const share = shareOf(totalOf([own, others]));
+  const error = Math.sqrt(share * (1 - share) * (1 / attemptsOf(own) + 1 / attemptsOf(others)));
+  return shareOf(own) - shareOf(others) >= leastStandardErrors * error;
+};
+
+/**
+ * The attempts of the workers that fail far less, if those do most of the others' work. A plain sum would let two broken
+ * workers hide each other. Workers with too few attempts for a share of their own count as one.
+ */
+const betterThan = (own: AttemptCounts, others: readonly AttemptCounts[]): AttemptCounts | null => {
+  const peers = [
+    ...others.filter((one) => attemptsOf(one) >= leastAttempts),
+    totalOf(others.filter((one) => attemptsOf(one) < leastAttempts)),
+  ];
+  const better = totalOf(peers.filter((one) => shareOf(one) * factor <= shareOf(own)));
+  const isMost = better.completed >= Math.max(leastAttempts, totalOf(others).completed / 2);
+  return isMost && isBeyondChance(own, better) ? better : null;
+};
+
+const compare = (worker: WorkerFacts, all: readonly WorkerFacts[], period: Period) => {
+  const own = worker[period];
+  if (!failsOften(own)) return null;
+  // A worker that stopped before the failures began might have failed too.
+  const others = all.filter((one) => one !== worker && one.lastAtMs >= (worker.firstFailureAtMs ?? 0));
+  const lately = totalOf(others.map(({ recent }) => recent));
+  if (lately.failed > 0 && lately.completed === 0) return null;
+  const better = betterThan(
+    own,
+    others.map((one) => one[period]),
+  );
+  return better && { own, better };
+};
+
+const isSuspect = ({ workerId, whole, recent, lastAtMs }: WorkerFacts, nowMs: number): boolean =>
+  workerId !== otherWorkers &&
+  nowMs - lastAtMs < stoppedMs &&
+  (attemptsOf(recent) === 0 || shareOf(recent) >= leastShare) &&
+  [whole, recent].some(failsOften);
+
+export const findFailingWorkers: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    const { workerAttempts: workers = [] } = queue;
+    const suspects = workers
+      .filter((worker) => isSuspect(worker, nowMs))
+      .sort((left, right) => shareOf(right.whole) - shareOf(left.whole));
+    return suspects.slice(0, mostSuspects).flatMap((worker): HealthProblem | [] => {
+      const found = compare(worker, workers, 'whole') ?? compare(worker, workers, 'recent');
+      if (found === null) return [];
+      const { own, better } = found;
+      const [attempts, otherAttempts] = [attemptsOf(own), attemptsOf(better)];
+      return {
+        kind: 'failing-worker',
+        severity: 'warning',
+        since: sinceOf(queue, nowMs, nowMs - (worker.firstFailureAtMs ?? nowMs)),
+        queue: queue.name,
+        subject: { type: 'worker', id: worker.workerId, scope: null },
+        taskId: null,
+        message:
+          `Worker ${worker.workerId} failed ${formatCount(own.failed)} of its last ${formatCount(attempts)} attempts in ` +
+          `${queue.name}, while the healthy workers failed ${formatCount(better.failed)} of ${formatCount(otherAttempts)}.`,
+        numbers: { failedAttempts: own.failed, attempts, otherFailedAttempts: better.failed, otherAttempts },
+      };
+    });
+  });

@@ -1,0 +1,38 @@
+/** The problems of work that is not done: tasks that expire, and enqueues that a full queue refuses. */
+import { secondMs } from '../../shared/time.js';
+import { type Check, ofQueue, sinceOf } from './check-parts.js';
+import { counted, formatCount } from './problem-words.js';
+
+const leastExpiries = 10;
+/** While workers take tasks out, a queue that refuses most enqueues is often just below its limit. */
+const refusingMs = 30 * secondMs;
+
+export const findExpiredTasks: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    if (queue.expiries === undefined || queue.expiries.count < leastExpiries) return [];
+    const { count, sinceMs } = queue.expiries;
+    return ofQueue(queue, {
+      kind: 'expired-tasks',
+      severity: 'warning',
+      since: sinceOf(queue, nowMs, nowMs - sinceMs),
+      message: `${counted(count, 'task')} of ${queue.name} expired in the last hour.`,
+      numbers: { expired: count },
+    });
+  });
+
+export const findFullQueues: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => {
+    if (queue.filling === undefined) return [];
+    const { live, maxLive, sinceMs, lastRefusalAtMs } = queue.filling;
+    const hasRefused = nowMs - (lastRefusalAtMs ?? -Infinity) < refusingMs;
+    const nearly = `is nearly full${hasRefused ? ' and has just refused new tasks' : ''}`;
+    return ofQueue(queue, {
+      kind: 'full-queue',
+      severity: live >= maxLive || hasRefused ? 'critical' : 'warning',
+      since: sinceOf(queue, nowMs, nowMs - sinceMs),
+      message:
+        `${queue.name} ${live >= maxLive ? 'is full and refuses new tasks' : nearly}: ` +
+        `it has ${counted(live, 'task')}, and its limit is ${formatCount(maxLive)}.`,
+      numbers: { live, maxLive },
+    });
+  });

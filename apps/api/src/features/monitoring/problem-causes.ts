@@ -1,0 +1,111 @@
+/** Finds the problems that follow from another one, so that a list can show one outage as one problem. */
+import type { HealthProblem, HealthProblemKind } from '@spool/contracts';
+import { groupBy, indexBy } from '../../shared/collections.js';
+import type { ProblemFacts } from '../../store/problem-facts.js';
+import { hasOutage } from './failing-attempts.js';
+
+type Cause = HealthProblem | undefined;
+
+/** The problems of one queue that can explain others. A note explains nothing, because it is not counted as a problem. */
+const suspectsOf = (problems: readonly HealthProblem[], isOutage: boolean) => {
+  const first = (kind: HealthProblemKind, number?: string): Cause =>
+    problems.find(
+      (one) =>
+        one.kind === kind && one.severity !== 'info' && (number === undefined || number in one.numbers),
+    );
+  const [breaker, failing] = [first('open-breaker'), first('failing-attempts')];
+  const outage = breaker ?? (isOutage ? failing : undefined);
+  return {
+    outage,
+    failures: breaker ?? (isOutage ? first('failing-worker') : undefined),
+    standstill: first('refused-push') ?? first('no-workers', 'ready') ?? outage,
+    retries: breaker ?? failing ?? first('blocked-thread', 'dueInMs'),
+    longRuns: first('blocked-thread', 'heldMs'),
+    backlog: first('falling-behind') ?? first('long-wait'),
+    holds: first('held-threads'),
+    expiries: first('expired-tasks'),
+  };
+};
+
+type Suspects = ReturnType<typeof suspectsOf>;
+
+interface Scene {
+  readonly facts: ProblemFacts;
+  readonly byQueue: ReadonlyMap<string, Suspects>;
+}
+
+type Rule = (problem: HealthProblem, own: Suspects, scene: Scene) => Cause;
+
+const ofBlockedThread: Rule = ({ numbers, subject, queue }, own, { facts, byQueue }) => {
+  if ('dueInMs' in numbers) return own.retries;
+  if ('heldMs' in numbers) return own.longRuns;
+  const id = facts.queues.find(({ name }) => name === queue)?.id;
+  const blocker = facts.stalls.find(
+    ({ queueId, thread }) => queueId === id && thread.id === subject.id,
+  )?.blocker;
+  const there = byQueue.get(blocker?.named?.queue ?? '');
+  if (blocker === undefined || there === undefined) return undefined;
+  if (blocker.state === 'held') return there.holds;
+  if (blocker.state === 'not-due') return there.retries;
+  return blocker.state === 'running-long' ? there.longRuns : there.standstill;
+};
+
+/** Deaths from before an outage have another cause. */
+const ofDeaths: Rule = ({ since }, { outage }) =>
+  outage !== undefined && since >= outage.since ? outage : undefined;
+
+const ofError: Rule = (problem, own, scene) =>
+  scene.facts.errors.some(({ group }) => group.group === problem.subject.id && group.errorType === 'EXPIRED')
+    ? own.expiries
+    : ofDeaths(problem, own, scene);
+
+/** No chain of these rules may lead back to an earlier problem. A problem that is its own cause ends the chain. */
+const rules: Partial<Record<HealthProblemKind, Rule>> = {
+  'failing-attempts': (_, own) => own.failures,
+  'blocked-thread': ofBlockedThread,
+  'long-lease': (_, own) => own.longRuns,
+  'falling-behind': (_, own) => own.standstill,
+  'long-wait': (_, own) => own.standstill,
+  'expired-tasks': (_, own) => own.standstill ?? own.backlog,
+  'held-threads': (problem, ...rest) =>
+    problem.numbers['deaths'] === 0 ? undefined : ofDeaths(problem, ...rest),
+  'dead-tasks': ofDeaths,
+  'rising-error': ofError,
+  'regressed-error': ofError,
+};
+
+/** The same problems in the same order, with `group` and `folded` where several have one cause. */
+export const withCauses = (problems: readonly HealthProblem[], facts: ProblemFacts): HealthProblem[] => {
+  const outages = indexBy(
+    facts.queues.filter((queue) => hasOutage(queue, facts)),
+    ({ name }) => name,
+  );
+  const byQueue = new Map(
+    [...groupBy(problems, ({ queue }) => queue)].map(([name, own]) => [
+      name,
+      suspectsOf(own, outages.has(name)),
+    ]),
+  );
+  const rootOf = (problem: HealthProblem): HealthProblem => {
+    const own = byQueue.get(problem.queue);
+    const cause = own && rules[problem.kind]?.(problem, own, { facts, byQueue });
+    return cause === undefined || cause === problem ? problem : rootOf(cause);
+  };
+  const rooted = problems.map((problem) => ({ problem, root: rootOf(problem) }));
+  const groups = groupBy(rooted, ({ root }) => root);
+  return rooted.map(({ problem, root }) => {
+    const folded = (groups.get(root)?.length ?? 1) - 1;
+    if (folded === 0) return problem;
+    const group = `${root.kind} ${root.queue} ${root.subject.id}`;
+    return problem === root ? { ...problem, group, folded } : { ...problem, group };
+  });
+};
+
+const isFolded = ({ group, folded }: HealthProblem): boolean => group !== undefined && folded === undefined;
+
+/** At most so many problems, in their order. Folded ones are left out first, so that one outage hides no other. */
+export const mostTelling = (problems: readonly HealthProblem[], limit: number): HealthProblem[] => {
+  const causesFirst = [...problems.filter((one) => !isFolded(one)), ...problems.filter(isFolded)];
+  const kept = new Set(causesFirst.slice(0, limit));
+  return problems.filter((problem) => kept.has(problem));
+};
