@@ -237,7 +237,7 @@ describe('The audit log', () => {
     expect(paged).toEqual(all.map(({ id }) => id));
   });
 
-  it.each(['actor=', 'action=unknown', 'target=orders', 'from=yesterday', 'cursor=foreign', 'queue=orders'])(
+  it.each(['actor=', 'action=unknown', 'target=', 'from=yesterday', 'cursor=foreign', 'queue=orders'])(
     'answers 400 to ?%s',
     async (query) => {
       expect((await spool.call<Problem>('GET', `/v1/audit?${query}`)).body.code).toBe('validation_failed');
