@@ -30,6 +30,14 @@ describe('The command line: expiry', () => {
     expect((await cli.run([...given, '--expires-at', '+2h'])).stderr).toBe('');
   });
 
+  it('lists the tasks that have expired', async () => {
+    const queue = await tasks.makeQueue({ onExpiry: 'cancel' });
+    await tasks.enqueue(queue);
+    const { id } = await tasks.enqueue(queue, { ttlMs: 1 });
+    expect(await printed('tasks', 'wait', id)).toMatch(/\nexpired +yes\n/);
+    expect(await printed('tasks', '-q', queue, '--expired')).toMatch(/^.*\n.*CANCELLED expired.*\n$/);
+  });
+
   it('sets, keeps and removes the time to live of a queue', async () => {
     const queue = await tasks.makeQueue();
     const set = (...given: string[]) => printed('queues', 'set', queue, ...given);

@@ -30,7 +30,14 @@ describe('The command line: joins', () => {
     expect(idsOf(dead.items)).toEqual(ids.slice(1));
     expect(await printed('tasks', 'show', ids[1] ?? '')).toMatch(new RegExp(`\njoin +${join.id}\n`));
 
+    expect(await printed('joins', 'explain', join.id)).toMatch(
+      new RegExp(`\ndead +${queue} +1 +${ids[1]}\n`),
+    );
+
     await cli.json('dead', 'restart', ...ids.slice(1));
+    expect(await printed('tasks', 'chain', ids[1] ?? '')).toMatch(
+      new RegExp(`RESTARTED.*\n.*ENQUEUED ready +restart of ${ids[1]}\n`),
+    );
     await tasks.complete([await tasks.takeOne(queue)]);
     const final = await tasks.takeOne(queue, { waitMs: 20_000 });
     expect(final).toMatchObject({ type: 'summary', payload: 3 });

@@ -10,6 +10,11 @@ export class Joins {
     return this.transport.call(routes.getJoin, { params: { id } }, options);
   }
 
+  /** Counts the tasks that an open join waits for, by cause and queue. */
+  explain(id: string, options?: CallOptions) {
+    return this.transport.call(routes.explainJoin, { params: { id } }, options);
+  }
+
   /** Lists joins, newest first. */
   list(query: QueryOf<typeof routes.listJoins> = {}, options?: CallOptions) {
     return this.transport.call(routes.listJoins, { query }, options);

@@ -142,6 +142,11 @@ export class Tasks {
     return this.transport.call(routes.explainTask, { params: { id } }, options);
   }
 
+  /** The tasks before and after a task, across follow-ups, restarts and forwards. */
+  chain(id: string, options?: CallOptions) {
+    return this.transport.call(routes.getTaskChain, { params: { id } }, options);
+  }
+
   /** Reschedules an ENQUEUED task (R3); `task_not_enqueued` in any other state. */
   reschedule(id: string, scheduledAt: string | Date, options?: CallOptions) {
     return this.transport.call(routes.rescheduleTask, { params: { id }, body: { scheduledAt } }, options);

@@ -38,6 +38,16 @@ const expiries = (queue = 'codes') =>
   memory.tasks(queue).map(({ expiresAt }) => (expiresAt === undefined ? null : Date.parse(expiresAt)));
 
 describe('Expiry in memory', () => {
+  it.each(['die', 'cancel'] as const)('marks and lists the tasks that expired with %s', async (onExpiry) => {
+    await configure({ onExpiry });
+    const [late, other] = await enqueue({ ttlMs: 1 }, {});
+    memory.advance(1);
+    expect((await memory.client.tasks.list({ expired: true })).items).toMatchObject([
+      { id: late, expired: true },
+    ]);
+    expect((await memory.client.tasks.list({ expired: false })).items).toMatchObject([{ id: other }]);
+  });
+
   it('counts from the time at which a task is first due, with the default of its queue', async () => {
     await enqueue({});
     await configure({ ttlMs: 500 });

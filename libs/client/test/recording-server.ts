@@ -87,9 +87,18 @@ export const accept =
       fail: resultsOf(body['fail']),
       results: resultsOf(body['items'] ?? body['ids']),
       ...Object.fromEntries(
-        ['items', 'issues', 'causes', 'lost', 'lines', 'runs', 'points', 'buckets', 'releasedIds'].map(
-          (name) => [name, []],
-        ),
+        [
+          'items',
+          'issues',
+          'causes',
+          'steps',
+          'lost',
+          'lines',
+          'runs',
+          'points',
+          'buckets',
+          'releasedIds',
+        ].map((name) => [name, []]),
       ),
       nextCursor: null,
       local: true,

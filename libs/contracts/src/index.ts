@@ -32,6 +32,7 @@ export * from './session.js';
 export * from './side-effects.js';
 export * from './spreadsheet.js';
 export * from './stack-trace.js';
+export * from './task-chain.js';
 export * from './task-log.js';
 export * from './task-query.js';
 export * from './task-routes.js';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { pageOf, paging } from './paging.js';
 import { noMembers, route } from './route.js';
 import { joinId, queueName, taskId } from './scalars.js';
-import { joinCounts } from './task.js';
+import { joinCounts, taskPhase } from './task.js';
 import { timestampOut } from './time.js';
 
 /** A join is open until its final task has been enqueued (J2). */
@@ -28,6 +28,28 @@ export const join = z.object({
 });
 export type Join = z.infer<typeof join>;
 
+/** The tasks of one queue that keep a join open for the same reason. */
+export const joinCause = z.object({
+  code: z
+    .enum(['dead', ...taskPhase.options, 'running'])
+    .describe('What the tasks are doing, as a value of `state:` in a search.'),
+  queue: queueName,
+  count: z.int(),
+  oldestTaskId: taskId,
+});
+export type JoinCause = z.infer<typeof joinCause>;
+
+/** What an open join waits for. A closed join has no causes. */
+export const joinExplanation = z.object({
+  causes: z.array(joinCause),
+  others: z
+    .int()
+    .describe(
+      'How many more tasks the join waits for. They are in queues that you cannot access, or beyond the number of tasks that one call reads.',
+    ),
+});
+export type JoinExplanation = z.infer<typeof joinExplanation>;
+
 /** The filter of a list of joins. */
 export const joinQuery = z.strictObject({
   queue: queueName.optional(),
@@ -52,6 +74,13 @@ export const joinRoutes = {
     params: joinParams,
     query: noMembers,
     responses: { 200: join },
+  }),
+  explainJoin: route('GET', '/v1/joins/:id/explain', {
+    permission: ['read'],
+    summary: 'Count the tasks that a join waits for, by cause and queue',
+    params: joinParams,
+    query: noMembers,
+    responses: { 200: joinExplanation },
   }),
   deleteJoin: route('DELETE', '/v1/joins/:id', {
     permission: ['operate', 'enqueue'],

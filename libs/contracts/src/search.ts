@@ -46,7 +46,7 @@ export const formatFilterPart = ({ key, value }: FilterPart): string => {
 export const formatFilter = (parts: readonly FilterPart[]): string | undefined =>
   parts.length === 0 ? undefined : parts.map(formatFilterPart).join(' ');
 
-type StateQuery = Pick<TaskQuery, 'phase'> & { state?: TaskState | undefined };
+type StateQuery = Pick<TaskQuery, 'phase' | 'expired'> & { state?: TaskState | undefined };
 
 /** The values of `state:`, with the tasks that each selects. */
 export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, StateQuery>([
@@ -61,6 +61,7 @@ export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, Sta
   ['restarted', { state: 'RESTARTED' }],
   ['forwarded', { state: 'FORWARDED' }],
   ['cancelled', { state: 'CANCELLED' }],
+  ['expired', { expired: true }],
 ]);
 
 /** A text that is compared with each task, because no index finds it. */

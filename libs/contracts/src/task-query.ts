@@ -33,6 +33,12 @@ const taskStates = z
     uniqueItems: true,
   });
 
+/** A boolean in a query, where it arrives as text. */
+const booleanText = z
+  .custom<boolean>((given) => ['true', 'false'].includes(String(given)), 'This must be true or false.')
+  .transform((given) => String(given) === 'true')
+  .meta({ type: 'boolean' });
+
 /** The filter of a list of tasks; `from` and `to` bound `enqueuedAt`. */
 export const taskQuery = z.strictObject({
   queue: queueName.optional(),
@@ -47,10 +53,11 @@ export const taskQuery = z.strictObject({
   joinId: joinId.optional(),
   ...timeRange,
   ...paging,
+  expired: booleanText.optional().describe('Only the tasks that have `expired: true`, or only the others.'),
 });
 export type TaskQuery = z.output<typeof taskQuery>;
 
 /** The ENQUEUED tasks that a bulk change is about: the filters of their list, or ids. */
 export const liveTaskFilter = taskQuery
-  .omit({ state: true, workerId: true, joinId: true, limit: true, cursor: true })
+  .omit({ state: true, workerId: true, joinId: true, expired: true, limit: true, cursor: true })
   .extend({ priority: priority.optional(), ids: z.array(taskId).min(1).max(limits.batchItems).optional() });

@@ -7,6 +7,7 @@ import { pageOf } from './paging.js';
 import { queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import { joinId, priority, taskId, wholeNumberText } from './scalars.js';
+import { taskChain } from './task-chain.js';
 import { taskQuery } from './task-query.js';
 import { taskSummary, task, taskDetail } from './task.js';
 import { timestampIn } from './time.js';
@@ -73,6 +74,13 @@ export const taskRoutes = {
     params: taskParams,
     query: noMembers,
     responses: { 200: explanation },
+  }),
+  getTaskChain: route('GET', '/v1/tasks/:id/chain', {
+    permission: ['read'],
+    summary: 'Get the tasks before and after a task, across follow-ups, restarts and forwards',
+    params: taskParams,
+    query: noMembers,
+    responses: { 200: taskChain },
   }),
   rescheduleTask: route('PATCH', '/v1/tasks/:id', {
     permission: ['operate', 'enqueue'],

@@ -136,6 +136,10 @@ export const taskSummary = z.object({
     .describe(
       'True if the task is ENQUEUED and its `expiresAt` is not after its `scheduledAt`. The task will expire instead of running.',
     ),
+  expired: z
+    .boolean()
+    .optional()
+    .describe('True if the task died of its expiry, or was cancelled at or after its `expiresAt`.'),
   finishedAt: timestampOut
     .optional()
     .describe(

@@ -87,6 +87,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   enqueuedAt: isoTime(task.enqueuedAtMs),
   ...toAttributesResponse(task),
   expiresBeforeDue: (task.state === 'ENQUEUED' && isExpiredAt(task, task.scheduledAtMs)) || undefined,
+  expired: task.hasExpired || undefined,
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
   ...optional('error', task.error),
   ...optional('refundedAttempts', task.refundedAttempts || null),

@@ -27,6 +27,15 @@ export const findTasksOfSmallJoin = async (
   return rows.length === 0 || rows.length > maxTasksOfSmallJoin ? null : idsOf(rows);
 };
 
+const selectLast =
+  'SELECT task_id FROM join_tasks FORCE INDEX (PRIMARY) WHERE join_id = ? ORDER BY task_id DESC LIMIT 1';
+
+/** The highest id among the tasks of a join; null after its retention. */
+export const readLastTaskOfJoin = async (sql: Sql, joinId: string): Promise<bigint | null> => {
+  const [row] = await sql.rows<{ task_id: string }>(selectLast, [BigInt(joinId)]);
+  return row === undefined ? null : BigInt(row.task_id);
+};
+
 const countIn = (table: string): string => `(
   SELECT COUNT(*) FROM join_tasks m FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = m.task_id
   WHERE m.join_id = ? AND t.join_id = m.join_id)`;

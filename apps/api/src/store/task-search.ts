@@ -3,6 +3,7 @@ import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import { searchBudgetMs } from './dead-task-search.js';
+import { findFinishedByExpiry, hasExpired } from './expired-tasks.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
 import { readLanesWithFuture } from './lanes.js';
 import { listQueues } from './queues.js';
@@ -10,7 +11,7 @@ import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, sortedIds, valuesOf, whereOf } from './sql.js';
 import { findRarelyTagged, findTagged, hasTag } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskTable, type TaskViewRow, toRecords } from './task-views.js';
-import { findTasksOfSmallJoin } from './join-tasks.js';
+import { findTasksOfSmallJoin, readLastTaskOfJoin } from './join-tasks.js';
 
 /** A page of tasks: the filters, the id that the page ends below, the number of rows. */
 export interface TaskSelection extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'> {
@@ -68,7 +69,7 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
   const unindexed: TaskSource[] = [];
   const tagged =
     (await findRarelyTagged(sql, selection.tag)) ?? (await findTasksOfSmallJoin(sql, selection.joinId));
-  for (const source of sourcesOf(selection).map((one) => withTexts(one, selection))) {
+  for (const source of withExpiry(sourcesOf(selection), selection).map((one) => withTexts(one, selection))) {
     if (isDense(selection) && !hasTexts(selection)) {
       const below: Condition[] = belowId === null ? [] : [['t.id < ?', belowId]];
       parts.push({ found: await read(sql, source, below, rows), searchedDownTo: null });
@@ -76,6 +77,11 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
     }
     if (tagged === null && selectsLeased(selection)) {
       parts.push(await readLeased(sql, source, selection));
+      continue;
+    }
+    const expired = tagged === null ? await readExpired(sql, source, selection) : null;
+    if (expired !== null) {
+      parts.push(expired);
       continue;
     }
     const candidates = tagged ?? (await findCandidates(sql, source.table, selection));
@@ -89,9 +95,9 @@ const searchParts = async (sql: Sql, selection: TaskSelection): Promise<Searched
 /** The queues to search. The indexes of phases and of rare states begin with the queue, so a search for one names them. */
 const queuesOf = async (
   sql: Sql,
-  { queueIds, phase, state }: TaskSelection,
+  { queueIds, phase, state, expired }: TaskSelection,
 ): Promise<TaskSelection['queueIds']> => {
-  const isRareState = isFinishedState(state) && !denseStates.has(state);
+  const isRareState = expired === true || (isFinishedState(state) && !denseStates.has(state));
   if (queueIds !== null || (phase === undefined && !isRareState)) return queueIds;
   return (await listQueues(sql))
     .filter(({ isPaused }) => phase === undefined || isPaused === (phase === 'paused'))
@@ -125,7 +131,7 @@ export const searchTasks = async (
 const isFinishedState = (state: TaskState | undefined): state is FinishedState =>
   state !== undefined && state in finishedState;
 
-const phaseConditions: Readonly<Record<NonNullable<TaskQuery['phase']>, string>> = {
+export const phaseConditions: Readonly<Record<NonNullable<TaskQuery['phase']>, string>> = {
   paused: 'l.slot IS NULL AND q.paused = 1',
   waiting: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at IS NULL',
   backoff: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at > NOW(3) AND t.attempt > 0',
@@ -193,6 +199,14 @@ const sourcesOf = (selection: TaskSelection): TaskSource[] => {
   return sources;
 };
 
+const withExpiry = (sources: TaskSource[], { expired }: TaskSelection): TaskSource[] =>
+  expired === undefined
+    ? sources
+    : sources.flatMap(({ table, conditions }): TaskSource | [] => {
+        if (table === 'tasks') return expired ? [] : { table, conditions };
+        return { table, conditions: [...conditions, [`${expired ? '' : 'NOT '}${hasExpired[table]}`]] };
+      });
+
 const hasTexts = ({ texts = [] }: TaskSelection): boolean => texts.length > 0;
 
 const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: TaskSelection): TaskSource => ({
@@ -216,11 +230,14 @@ const isDense = ({
   workerId,
   from,
   to,
+  expired,
 }: TaskSelection): boolean =>
   denseStates.has(state) &&
   queueIds === null &&
   threadKeys === null &&
-  [phase, type, priority, limitKey, tag, joinId, workerId, from, to].every((filter) => filter === undefined);
+  [phase, type, priority, limitKey, tag, joinId, workerId, from, to, expired].every(
+    (filter) => filter === undefined,
+  );
 
 const read = (
   sql: Sql,
@@ -338,6 +355,20 @@ const readLeased = async (sql: Sql, source: TaskSource, selection: TaskSelection
   return { found, searchedDownTo: searchedDownTo ?? leases[maxCandidates - 1]?.id ?? null };
 };
 
+/** Reads finished tasks that expired, which are few among the completed ones. Null where that does not apply. */
+const readExpired = async (
+  sql: Sql,
+  source: TaskSource,
+  selection: TaskSelection,
+): Promise<SearchedRows | null> => {
+  const { expired, queueIds, belowId } = selection;
+  if (expired !== true || source.table !== 'finished_tasks' || queueIds === null) return null;
+  const ids = await findFinishedByExpiry(sql, queueIds, { belowId, limit: maxCandidates });
+  if (ids === null) return null;
+  const { found, searchedDownTo } = await readCandidates(sql, source, ids, selection);
+  return { found, searchedDownTo: searchedDownTo ?? ids[maxCandidates - 1] ?? null };
+};
+
 const highestId = async (
   sql: Sql,
   sources: readonly TaskSource[],
@@ -382,6 +413,13 @@ const nextWindow = async (
   };
 };
 
+/** A walk for a large join begins at its last task, however many tasks have arrived since. */
+const startOfWalk = async (sql: Sql, { belowId, joinId }: TaskSelection): Promise<string | null> => {
+  if (belowId !== null || joinId === undefined) return belowId;
+  const lastId = await readLastTaskOfJoin(sql, joinId);
+  return lastId === null ? null : String(lastId + 1n);
+};
+
 /** Walks tables down their ids, a window at a time, until enough rows are found or the time budget ends. */
 const walk = async (
   sql: Sql,
@@ -391,7 +429,7 @@ const walk = async (
   const { rows, budgetMs = searchBudgetMs } = selection;
   const found: TaskViewRow[] = [];
   const deadlineMs = performance.now() + budgetMs;
-  let { belowId } = selection;
+  let belowId = await startOfWalk(sql, selection);
   for (;;) {
     const window = await nextWindow(sql, sources, { ...selection, belowId });
     if (window === null) return { found, searchedDownTo: null };

@@ -1,6 +1,7 @@
 import type { TaskState } from '@spool/contracts';
 import { type Phase, phaseOf } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { hasExpired } from './expired-tasks.js';
 import { readLatestErrors } from './failed-attempts.js';
 import { finishedStateOf } from './finished-tasks.js';
 import { leaseKeyOfTask, readLeases } from './leases.js';
@@ -20,6 +21,7 @@ export interface TaskRecord extends TaskAttributes {
   readonly phase: Phase | null;
   readonly isReserved: boolean;
   readonly isPossiblyRun: boolean;
+  readonly hasExpired: boolean;
   readonly attempt: number;
   readonly maxAttempts: number;
   readonly refundedAttempts: number;
@@ -80,6 +82,7 @@ export interface TaskViewRow {
   lease_expires_at?: Date | null;
   lease_progress?: string | null;
   ended_at?: Date;
+  has_expired?: number | string;
   error_type?: string | null;
   error_message?: string | null;
   error_group?: Buffer | null;
@@ -93,9 +96,10 @@ const ownColumns: Readonly<Record<TaskTable, string>> = {
   tasks: `t.ready_at, l.worker_id AS lease_worker, l.started_at AS lease_started_at, l.expires_at AS lease_expires_at,
     COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority,
     t.possibly_run, EXISTS (SELECT 1 FROM leases r WHERE r.slot = t.thread_key AND r.reserved_ids IS NOT NULL) AS may_be_reserved`,
-  dead_tasks: 't.died_at AS ended_at, t.error_type, t.error_message, t.error_group',
+  dead_tasks: `t.died_at AS ended_at, t.error_type, t.error_message, t.error_group,
+    ${hasExpired.dead_tasks} AS has_expired`,
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
-    t.started_at, t.successor_id`,
+    t.started_at, t.successor_id, ${hasExpired.finished_tasks} AS has_expired`,
 };
 export const joinLease = `LEFT JOIN leases l
   ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id`;
@@ -165,6 +169,7 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error'], isReserved
     phase: state === 'ENQUEUED' ? phaseOfRow(row) : null,
     isReserved,
     isPossiblyRun: row.possibly_run === 1,
+    hasExpired: Number(row.has_expired) === 1,
     attempt: row.attempt,
     maxAttempts: row.max_attempts,
     refundedAttempts: row.refunded_attempts,
@@ -207,6 +212,16 @@ export const readTask = async (sql: Sql, id: string): Promise<TaskRecord | null>
   (await readFrom(sql, 'tasks', id)) ??
   (await readFrom(sql, 'dead_tasks', id)) ??
   (await readFrom(sql, 'finished_tasks', id));
+
+/** Tasks of every table by id, in no order. It needs a snapshot, because tasks move between the tables. */
+export const readTasksInAnyState = async (sql: Sql, ids: readonly string[]): Promise<TaskRecord[]> => {
+  const rows = await Promise.all(
+    (['tasks', 'dead_tasks', 'finished_tasks'] as const).map((table) =>
+      sql.rows<TaskViewRow>(`${selectView(table)} WHERE t.id IN (?)`, [idValues(ids)]),
+    ),
+  );
+  return await toRecords(sql, rows.flat());
+};
 
 interface StoredTexts extends TaskTexts {
   readonly traceparent: string | null;

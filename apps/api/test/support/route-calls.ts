@@ -120,6 +120,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   enqueueTask: { params: byQueue, body: newTask },
   enqueueBatch: { params: byQueue, body: { tasks: [newTask, { payload: null, delayMs: 5, ttlMs: 60_000 }] } },
   listJoins: { query: { queue: 'orders', state: 'open', ...paged } },
+  explainJoin: { params: { id: '1' } },
   getJoin: { params: { id: '1' } },
   deleteJoin: { params: { id: '1' } },
   listTasks: {
@@ -139,6 +140,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
     },
   },
   getTask: { params: byTask, query: { waitMs: '1' } },
+  getTaskChain: { params: byTask },
   explainTask: { params: byTask },
   rescheduleTask: { params: byTask, body: { scheduledAt: '2026-11-30T00:00:00Z', priority: 1 } },
   deleteTask: { params: { id: '999999' } },

@@ -1,8 +1,8 @@
-import type { Join } from '@spool/contracts';
+import type { Join, JoinCause } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
-import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { formatCounted, formatTime, type Column, type ConfirmOptions } from '../terminal.js';
 
 const countNames = ['live', 'completed', 'dead', 'removed'] as const;
 
@@ -39,6 +39,25 @@ const showJoin = async ({ client, output }: CommandContext, id: string): Promise
   if (join.state === 'open') output.note(`List its tasks: spool tasks --join ${join.id}`);
 };
 
+const causeColumns: readonly Column<JoinCause>[] = [
+  { title: 'CAUSE', value: ({ code }) => code },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'TASKS', value: ({ count }) => count, align: 'right' },
+  { title: 'OLDEST', value: ({ oldestTaskId }) => oldestTaskId, align: 'right' },
+];
+
+const explainJoin = async ({ client, output }: CommandContext, id: string): Promise<void> => {
+  const explanation = await client.joins.explain(id);
+  if (output.isJson) return await output.document(explanation);
+  const { causes, others } = explanation;
+  if (causes.length > 0) await output.table(causeColumns, causes);
+  else if (others === 0) await output.line(`Join ${id} waits for no task.`);
+  if (others > 0)
+    output.note(
+      `Not listed: ${formatCounted(others, 'task')}, in queues that you may not read or beyond what one call counts.`,
+    );
+};
+
 interface JoinListOptions extends PagingOptions {
   readonly queue?: string;
   readonly state?: Join['state'];
@@ -60,6 +79,9 @@ export const addJoins = (program: Command): void => {
     );
   subcommand(joins, 'show <id>', 'Show a join with its counts and its final task').action(
     withContext(showJoin),
+  );
+  subcommand(joins, 'explain <id>', 'Count the tasks that a join waits for, by cause and queue').action(
+    withContext(explainJoin),
   );
   subcommand(
     joins,

@@ -4,6 +4,7 @@ import {
   taskPhase,
   taskState,
   type Cause,
+  type ChainStep,
   type NextStep,
   type TaskAttempt,
   type TaskDetail,
@@ -34,17 +35,19 @@ import {
 } from '../terminal.js';
 import { warnOfSideEffects } from './side-effects.js';
 
+const describeState = (task: Pick<TaskSummary, 'state' | 'phase' | 'reserved' | 'expired'>): string => {
+  const { state, phase, reserved, expired } = task;
+  if (expired === true) return `${state} expired`;
+  return phase === null ? state : `${state} ${reserved === true ? 'reserved' : phase}`;
+};
+
 /** The columns of a list of tasks. */
 export const taskColumns: readonly Column<TaskSummary>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'QUEUE', value: ({ queue }) => queue },
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
-  {
-    title: 'STATE',
-    value: ({ state, phase, reserved }) =>
-      phase === null ? state : `${state} ${reserved === true ? 'reserved' : phase}`,
-  },
+  { title: 'STATE', value: describeState },
   { title: 'TRIES', value: ({ attempt, maxAttempts }) => `${attempt}/${maxAttempts}` },
   { title: 'SCHEDULED', value: ({ scheduledAt }) => formatTime(scheduledAt) },
   { title: 'ERROR', value: ({ error }) => error && (error.type ?? errorSummary(error.message)) },
@@ -69,6 +72,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['thread', task.threadId],
     ['type', task.type],
     ['state', task.phase === null ? task.state : `${task.state}, ${task.phase}`],
+    ['expired', task.expired === true ? 'yes' : undefined],
     ['reserved', task.reserved === true ? 'yes' : undefined],
     ['possibly run', task.possiblyRun === true ? 'yes' : undefined],
     ['attempts', `${task.attempt} of ${task.maxAttempts}`],
@@ -195,6 +199,7 @@ interface TaskListOptions extends PagingOptions {
   readonly type?: string;
   readonly tag?: string;
   readonly join?: string;
+  readonly expired?: true;
   readonly worker?: string;
   readonly priority?: string;
   readonly limitKey?: string;
@@ -211,6 +216,7 @@ const addListCommand = (tasks: Command): void => {
     .option('--type <type>', 'only tasks of this type')
     .option('--tag <tag>', 'only tasks with this tag')
     .option('--join <id>', 'only tasks of this join')
+    .option('--expired', 'only tasks that have expired')
     .option('--worker <id>', 'only tasks that this worker is running')
     .option('--priority <number>', 'only tasks with this priority')
     .option('--limit-key <key>', 'only tasks with this limit key')
@@ -228,6 +234,7 @@ const addListCommand = (tasks: Command): void => {
           type,
           tag,
           joinId: options.join,
+          expired: options.expired,
           workerId: worker,
           priority,
           limitKey,
@@ -248,6 +255,25 @@ const printLog = async ({ client, output }: CommandContext, id: string): Promise
   if (log.dropped > 0) output.note(`No longer kept: ${formatCounted(log.dropped, 'earlier line')}.`);
   for (const { at, attempt, level, message } of log.lines)
     await output.line(`${formatTime(at)}  attempt ${attempt}  ${level.padEnd(5)}  ${escapeText(message)}`);
+};
+
+const chainColumns: readonly Column<ChainStep>[] = [
+  { title: 'ID', value: ({ id }) => id, align: 'right' },
+  { title: 'TYPE', value: ({ task }) => task?.type },
+  { title: 'QUEUE', value: ({ task }) => task?.queue },
+  { title: 'STATE', value: ({ task }) => (task === undefined ? 'unknown' : describeState(task)) },
+  { title: 'ORIGIN', value: ({ origin }) => origin && `${origin.kind} of ${origin.id}` },
+];
+
+const printChain = async ({ client, output }: CommandContext, id: string): Promise<void> => {
+  const chain = await client.tasks.chain(id);
+  if (output.isJson) return await output.document(chain);
+  await output.table(chainColumns, chain.steps);
+  if (chain.steps.some(({ task }) => task === undefined))
+    output.note('An unknown task is no longer stored, or is in a queue that you may not read.');
+  const cut = chain.steps.findLast(({ continues }) => continues === true);
+  if (cut !== undefined)
+    output.note(`The chain is too large to show at once. For more: spool tasks chain ${cut.id}`);
 };
 
 const waitForTask = async (
@@ -272,6 +298,11 @@ const addReadCommands = (tasks: Command): void => {
   subcommand(tasks, 'show <id>', 'Show a task in any state, with its payload and its attempts').action(
     withContext(async (context, id: string) => showTask(context, await context.client.tasks.get(id))),
   );
+  subcommand(
+    tasks,
+    'chain <id>',
+    'List the tasks before and after a task, across follow-ups, restarts and forwards',
+  ).action(withContext(printChain));
   subcommand(tasks, 'logs <id>', 'Print the lines that workers logged for a task').action(
     withContext(printLog),
   );

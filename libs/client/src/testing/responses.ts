@@ -39,6 +39,11 @@ export const lastErrorOf = ({ history, expiryError }: TaskRecord) => {
   return { type, message };
 };
 
+const hasExpired = (task: TaskRecord): boolean =>
+  task.state === 'CANCELLED'
+    ? task.end !== null && isExpiredAt(task, task.end.atMs)
+    : Boolean(task.expiryError);
+
 /** A task in a list. */
 export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
   const { nowMs } = store;
@@ -53,6 +58,7 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
     reserved: reserver !== null && store.reservedIds(reserver.task).includes(task.id) ? true : undefined,
     possiblyRun: task.isPossiblyRun ? true : undefined,
     expiresBeforeDue: (state === 'ENQUEUED' && isExpiredAt(task, task.scheduledAtMs)) || undefined,
+    expired: hasExpired(task) || undefined,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
     error: (task.expiryError ?? task.history.at(-1)?.error) && lastErrorOf(task),
     lease:

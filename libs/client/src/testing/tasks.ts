@@ -298,10 +298,10 @@ export const taskHandlers = (store: Store): RouteHandlers => ({
   getTask: async ({ params: { id }, query: { waitMs = 0 }, signal }) =>
     toDetail(store, waitMs === 0 ? store.task(id) : await awaitEnd(store, id, waitMs, signal)),
   getTaskLog: ({ params }) => store.task(params.id).log,
-  listTasks: ({ query }) => {
+  listTasks: ({ query: { expired, ...query } }) => {
     const tasks = listed(store, query.queue).map((task) => toSummary(store, task));
     return pageOf(
-      tasks,
+      tasks.filter((task) => expired === undefined || expired === (task.expired ?? false)),
       query,
       ['queue', 'state', 'phase', 'threadId', 'type', 'priority', 'limitKey', 'joinId'],
       newestFirst,

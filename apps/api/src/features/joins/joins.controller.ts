@@ -17,6 +17,11 @@ export class JoinsController {
     return this.joins.get(params.id, caller);
   }
 
+  @Serves(routes.explainJoin)
+  explain({ params, caller }: Call<typeof routes.explainJoin>) {
+    return this.joins.explain(params.id, caller);
+  }
+
   @Serves(routes.deleteJoin)
   delete({ params, audit }: Call<typeof routes.deleteJoin>) {
     return this.joins.delete(params.id, audit);

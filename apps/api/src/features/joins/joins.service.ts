@@ -1,13 +1,21 @@
 import { Injectable } from '@nestjs/common';
-import type { Join, JoinQuery, Page } from '@spool/contracts';
+import {
+  type Join,
+  joinCause,
+  type JoinExplanation,
+  type JoinQuery,
+  limits,
+  type Page,
+} from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { AuditContext, Caller } from '../../shared/caller.js';
+import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
+import { countJoinCauses } from '../../store/join-causes.js';
 import { noJoinTotals, readJoinTotals } from '../../store/join-counts.js';
 import { type JoinRecord, listJoins, lockJoin, readJoins, storeDeleted } from '../../store/joins.js';
 import { readVisibleQueues, visibleQueueIds } from '../../store/queues.js';
@@ -52,6 +60,25 @@ export class JoinsService {
     return this.database.readSnapshot(
       async (sql) => await findVisible(sql, id, (await readJoins(sql, [id])).get(id), caller),
     );
+  }
+
+  /** What a join waits for, beginning with what needs an operator. Throws `join_not_found`. */
+  explain(id: string, caller: Caller): Promise<JoinExplanation> {
+    return this.database.readSnapshot(async (sql) => {
+      const { state, waitForDead } = await findVisible(sql, id, (await readJoins(sql, [id])).get(id), caller);
+      if (state === 'closed') return { causes: [], others: 0 };
+      const { live, inDlq } = (await readJoinTotals(sql, [id])).get(id) ?? noJoinTotals;
+      const dead = waitForDead ? inDlq : 0;
+      const order = joinCause.shape.code.options;
+      const causes = [
+        ...(dead > 0 ? await countJoinCauses(sql, 'dead_tasks', id, limits.explainedJoinTasks) : []),
+        ...(live > 0 ? await countJoinCauses(sql, 'tasks', id, limits.explainedJoinTasks) : []),
+      ]
+        .filter(({ queue }) => coversQueue(caller, queue))
+        .sort((left, right) => order.indexOf(left.code) - order.indexOf(right.code));
+      const counted = causes.reduce((sum, { count }) => sum + count, 0);
+      return { causes, others: Math.max(0, live + dead - counted) };
+    });
   }
 
   /** Throws `join_not_found`, and `conflict` for a closed join. */

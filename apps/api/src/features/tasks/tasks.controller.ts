@@ -58,6 +58,11 @@ export class TasksController {
     return this.tasks.explain(params.id, caller);
   }
 
+  @Serves(routes.getTaskChain)
+  chain({ params, caller }: Call<typeof routes.getTaskChain>) {
+    return this.tasks.chain(params.id, caller);
+  }
+
   @Serves(routes.rescheduleTask)
   reschedule({ params, body, audit }: Call<typeof routes.rescheduleTask>) {
     return this.tasks.reschedule(params.id, body, audit);

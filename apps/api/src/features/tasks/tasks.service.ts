@@ -8,6 +8,7 @@ import type {
   Page,
   RescheduleRequest,
   Task,
+  TaskChain,
   TaskDetail,
   TaskQuery,
   TaskState,
@@ -52,6 +53,7 @@ import { threadKeyOf } from '../../store/threads.js';
 import { readRequestedTypes, WorkersSeen } from '../../store/workers.js';
 import { readTraceparent } from '../../telemetry/tracing.js';
 import { readFollowUpIds } from '../../store/follow-up-ids.js';
+import { ChainReader } from './chain-reader.js';
 
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()
@@ -117,6 +119,11 @@ export class TasksService {
         toNextStepResponse(thread ?? { head: task, inProgress: null, hold: null }, caller);
       return { state, phase, causes: [...(await causesOfHold(sql, thread, caller)), ...shown], next };
     });
+  }
+
+  /** The tasks before and after a task. Throws `task_not_found`. */
+  chain(id: string, caller: Caller): Promise<TaskChain> {
+    return this.database.readSnapshot((sql) => new ChainReader(sql, caller).read(id));
   }
 
   /** Gives an ENQUEUED task another time (R3) or priority (R20). Throws `task_not_found`, `task_not_enqueued`. */

@@ -1,0 +1,147 @@
+import { type ChainStep, limits, type TaskChain, type TaskSummary } from '@spool/contracts';
+import { compareTaskIds } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { toTaskSummaryResponse } from '../../http/task-presenter.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { taskNotFound } from '../../shared/spool-error.js';
+import { findWithFollowUps, readFollowUpIdsOfAll } from '../../store/follow-up-ids.js';
+import { readTasksInAnyState } from '../../store/task-views.js';
+
+type Link = NonNullable<ChainStep['origin']>;
+
+const linkTo = (kind: Link['kind'], id: string | undefined): Link[] =>
+  id === undefined ? [] : [{ id, kind }];
+
+/** The nearest first. A restart keeps the links of its dead task, so they bridge that task when it is gone. */
+const originsOf = ({ restartedFrom, deadLetter, followsFrom }: TaskSummary): Link[] => [
+  ...linkTo('restart', restartedFrom),
+  ...linkTo('forward', deadLetter?.taskId),
+  ...linkTo('follow-up', followsFrom),
+];
+
+const shownOf = ({
+  queue,
+  type,
+  state,
+  phase,
+  attempt,
+  scheduledAt,
+  expired,
+}: TaskSummary): ChainStep['task'] => ({
+  queue,
+  type,
+  state,
+  phase,
+  attempt,
+  scheduledAt,
+  expired,
+});
+
+/** Each of them can list 1,000 follow-ups. */
+const originsPerRead = 100;
+
+/** Reads one chain from a snapshot. A task of a queue that the caller may not read is treated as one that is gone. */
+export class ChainReader {
+  private readonly steps = new Map<string, ChainStep>();
+  private readonly tasks = new Map<string, TaskSummary>();
+  /** The tasks that have a follow-up, a restart or a forward. */
+  private readonly leadingOn = new Set<string>();
+
+  constructor(
+    private readonly sql: Sql,
+    private readonly caller: Caller,
+  ) {}
+
+  /** Throws `task_not_found`. */
+  async read(id: string): Promise<TaskChain> {
+    const own: ChainStep = { id };
+    await this.add([own]);
+    if (own.task === undefined) throw taskNotFound(id);
+    const earlier = await this.addEarlier(own);
+    // What came from the task itself gets the room before the side branches do.
+    await this.addLater([own]);
+    await this.addLater(earlier);
+    const byId = [...this.steps.values()].sort((left, right) => compareTaskIds(left.id, right.id));
+    const byOrigin = groupBy(byId, ({ origin }) => origin?.id);
+    const after = (originId?: string): ChainStep[] =>
+      (byOrigin.get(originId) ?? []).flatMap((step) => [step, ...after(step.id)]);
+    return { steps: after() };
+  }
+
+  private async add(steps: readonly ChainStep[]): Promise<void> {
+    if (steps.length === 0) return;
+    for (const step of steps) this.steps.set(step.id, step);
+    const [records, withFollowUps] = await Promise.all([
+      readTasksInAnyState(this.sql, idsOf(steps)),
+      findWithFollowUps(this.sql, idsOf(steps)),
+    ]);
+    for (const record of records) {
+      const step = this.steps.get(record.id);
+      if (step === undefined || !coversQueue(this.caller, record.queue)) continue;
+      const task = toTaskSummaryResponse(record);
+      step.task = shownOf(task);
+      this.tasks.set(task.id, task);
+      if (record.successorId !== null || withFollowUps.has(task.id)) this.leadingOn.add(task.id);
+    }
+  }
+
+  /** Returns the steps that led to a step, the nearest first. */
+  private async addEarlier(own: ChainStep): Promise<ChainStep[]> {
+    const earlier: ChainStep[] = [];
+    let origins: Link[] = [];
+    for (let step = own; ;) {
+      const task = this.tasks.get(step.id);
+      origins = task === undefined ? origins.slice(1) : originsOf(task);
+      const [origin] = origins;
+      if (origin === undefined) return earlier;
+      if (task !== undefined && earlier.length >= limits.chainDepth) {
+        step.continues = true;
+        return earlier;
+      }
+      step.origin = origin;
+      step = { id: origin.id };
+      earlier.push(step);
+      await this.add([step]);
+    }
+  }
+
+  private async addLater(start: readonly ChainStep[]): Promise<void> {
+    let level = start;
+    for (let depth = 0; level.length > 0; depth += 1) {
+      const origins = level.filter(({ id }) => this.leadingOn.has(id));
+      const next: ChainStep[] = [];
+      // The steps at the start are read even without room: all that came from them may be listed already.
+      while (origins.length > 0 && depth < limits.chainDepth && (depth === 0 || this.room() > 0))
+        next.push(...(await this.addNext(origins.splice(0, originsPerRead))));
+      for (const step of origins) step.continues = true;
+      level = next;
+    }
+  }
+
+  /** A duplicate follow-up names an existing task, which may be an earlier step. So each task is added only once. */
+  private async addNext(origins: readonly ChainStep[]): Promise<ChainStep[]> {
+    const followUpIds = await readFollowUpIdsOfAll(this.sql, idsOf(origins));
+    const added = new Map<string, ChainStep>();
+    for (const origin of origins) {
+      const task = this.tasks.get(origin.id);
+      const links = [
+        ...linkTo('restart', task?.restartedAs),
+        ...linkTo('forward', task?.forwardedAs),
+        ...(followUpIds.get(origin.id) ?? []).flatMap((id) => linkTo('follow-up', id)),
+      ];
+      for (const { id, kind } of links) {
+        if (this.steps.has(id) || added.has(id)) continue;
+        if (added.size < this.room()) added.set(id, { id, origin: { id: origin.id, kind } });
+        else origin.continues = true;
+      }
+    }
+    const steps = [...added.values()];
+    await this.add(steps);
+    return steps;
+  }
+
+  private room(): number {
+    return limits.chainSteps - this.steps.size;
+  }
+}
