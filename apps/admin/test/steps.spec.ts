@@ -13,18 +13,22 @@ const fact = (page: Page, name: string) =>
   page.locator('.facts > div', { has: page.locator('dt').getByText(name, { exact: true }) }).locator('dd');
 
 describe('follow-ups', () => {
-  it('are linked from their origin, folded when they are many, and link back', async () => {
+  it('show the dead step on their origin, also when the chain is folded, and link back', async () => {
     const queue = await tasks.makeQueue();
     await tasks.enqueue(queue);
     const { id, leaseToken } = await tasks.takeOne(queue);
-    const followUps = repeat(12, { payload: null });
+    const followUps = repeat(12, { type: '<b>ship</b>', payload: null, maxAttempts: 1 });
     const { followUpIds = [] } = await stage.client.tasks.complete(id, { leaseToken, followUps });
 
-    const page = await stage.open(`/tasks/${id}`);
-    const links = fact(page, 'Follow-ups').getByRole('link');
-    await expectCount(links, 10);
-    await page.getByRole('button', { name: 'Show all 12' }).click();
-    await links.nth(11).click();
+    await tasks.fail((await tasks.dequeue(queue, { max: 12, keepaliveTimeoutMs: 600_000 })).slice(-1));
+
+    const page = await stage.load(`/tasks/${id}`);
+    await expectSoundPage(page, 'is dead, and 11 other tasks have not completed.');
+    await expectCount(rowsOf(page, 'Steps'), 10);
+    await expectShown(rowsOf(page, 'Steps').last().getByText('dead'));
+    await page.getByRole('button', { name: 'Show all 13' }).click();
+    await expectCount(rowsOf(page, 'Steps'), 13);
+    await page.getByRole('region', { name: 'Explanation' }).getByRole('link').click();
     await expectShown(page.getByRole('heading', { name: `Task ${followUpIds[11]}`, exact: true }));
     await fact(page, 'Follows from').getByRole('link').click();
     await expectShown(page.getByRole('heading', { name: `Task ${id}`, exact: true }));
@@ -56,22 +60,25 @@ describe('joins', () => {
     await expectSoundPage(page, 'onerror=');
     await expectShown(rowsOf(page, 'Joins').getByText('Progress: 1 completed, 1 dead, 1 live'));
     await rowsOf(page, 'Joins').getByRole('link', { name: id, exact: true }).click();
-    await expectShown(fact(page, 'Name').getByText(markup));
+    await expectShown(page.getByRole('heading', { name: markup }));
     expect(await page.locator('img[src="/x"]').count()).toBe(0);
 
-    await fact(page, 'Find live tasks').getByRole('link', { name: 'running' }).click();
+    await page
+      .getByRole('region', { name: 'Waits for' })
+      .getByRole('listitem')
+      .filter({ hasText: 'running' })
+      .getByRole('link', { name: '1 task' })
+      .click();
     await expectRowCount(page, 'Tasks', 1);
     await page.goBack();
     await page.getByRole('link', { name: 'All tasks of this join' }).click();
     await expectRowCount(page, 'Tasks', 3);
-    // A bulk change has no filter by join, and would take the tasks of others.
-    await expectShown(page.getByRole('button', { name: 'Change all', disabled: true }));
     await page.goBack();
     await page.getByRole('link', { name: '1 dead task' }).click();
     await expectRowCount(page, 'Tasks', 1);
     await rowsOf(page, 'Tasks').getByRole('link', { name: dead.id, exact: true }).click();
     await fact(page, 'Join').getByRole('link').click();
-    await expectShown(page.getByRole('heading', { name: `Join ${id}` }));
+    await expectShown(page.getByRole('heading', { name: markup }));
   });
 
   it('are reached from their problem, and show the final task when they close', async () => {
@@ -84,6 +91,16 @@ describe('joins', () => {
     await stage.client.tasks.delete(dead.id);
     await fact(page, 'Task').getByRole('link').click();
     await expectShown(fact(page, 'Final task of join').getByRole('link', { name: id }));
+  });
+
+  it('say why their tasks wait, and restart only their own dead tasks', async () => {
+    const [{ id, queue, running }] = [await makeJoin(), await makeJoin()];
+    await tasks.release([running]);
+    await tasks.pause(queue);
+    const page = await stage.open(`/joins/${id}`);
+    await expectShown(page.getByText(`It is not running because queue ${queue} is paused`));
+    await page.getByRole('button', { name: 'Restart dead tasks' }).click();
+    await expectShown(page.getByRole('button', { name: /^Restart 1 / }));
   });
 
   it('are deleted while they are open', async () => {
@@ -148,6 +165,19 @@ describe('expiry', () => {
     expect((await stage.client.schedules.get('prices')).task).toMatchObject({ ...task, type: 'update' });
   });
 
+  it('is named by a task that it cancelled, which a built-in view finds', async () => {
+    const { id } = await tasks.enqueue(await tasks.makeQueue({ onExpiry: 'cancel' }), { ttlMs: 1 });
+    await stage.client.tasks.waitFor(id);
+    const page = await stage.open('/tasks');
+    await page.getByRole('button', { name: 'Views' }).click();
+    await page.getByRole('button', { name: 'Expired' }).click();
+    await expectRowCount(page, 'Tasks', 1);
+    // A bulk change has no such filter, and would take other tasks.
+    await expectShown(page.getByRole('button', { name: 'Change all', disabled: true }));
+    await rowsOf(page, 'Tasks').getByText('expired').click();
+    await expectShown(page.getByText(/It expired .*, before attempt 1 could start/));
+  });
+
   it('is the error of a task that expired after a failed attempt', async () => {
     const queue = await tasks.makeQueue();
     const { id } = await tasks.enqueue(queue, { ttlMs: 600_000 });
@@ -156,4 +186,14 @@ describe('expiry', () => {
     const page = await stage.open(`/tasks/${id}`);
     await expectShown(page.getByRole('tabpanel').getByText('EXPIRED').first());
   });
+});
+
+it('A retry that another task of its thread has overtaken is shown in backoff', async () => {
+  const queue = await tasks.makeQueue();
+  await tasks.enqueueBatch(queue, repeat(2, { threadId: queue }));
+  const failed = await tasks.takeOne(queue);
+  await tasks.fail([failed], { retryAfterMs: 3_600_000 });
+  const page = await stage.open(`/tasks/${failed.id}`);
+  await expectShown(page.locator('.page-heading').getByText('backoff'));
+  await expectShown(page.getByText(/its retry is due in .* it is behind task/));
 });

@@ -219,6 +219,7 @@ describe('a task that is held', () => {
     const dialog = page.getByRole('dialog', { name: `Take task ${first} back?` });
     await expectShown(dialog.getByText(`${second} runs next in the thread.`));
     await expectShown(dialog.getByText('overtakes this task'));
+    expect(await dialog.innerText()).toMatch(/as a failed attempt[^]*overtakes this task[^]*does not count/);
     await dialog.getByText('does not count').click();
     await expectShown(dialog.getByText('The task may be dequeued again at once, as attempt 1.'));
     await dialog.getByText('counts as a failed attempt').click();

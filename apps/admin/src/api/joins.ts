@@ -23,5 +23,12 @@ export const useJoinList = (filter: JoinFilter) =>
 export const useJoin = (id: string) =>
   useRead(['joins', 'detail', id], (options) => client.joins.get(id, options), members);
 
+/** What a join waits for. The service counts its tasks, so changes are collected. */
+export const useJoinExplanation = (id: string) =>
+  useRead(['joins', 'explanation', id], (options) => client.joins.explain(id, options), {
+    changes: ['tasks', 'dead-tasks', 'queues'],
+    minIntervalMs: 3_000,
+  });
+
 /** Deletes an open join. Its tasks stay. */
 export const useDeleteJoin = (id: string) => useChange(() => client.joins.delete(id));

@@ -7,8 +7,9 @@ import {
   type FoundTask,
   type NewView,
   type Page,
+  type TaskDetail,
 } from '@spool/contracts';
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange, useRead } from './client.js';
 import { payloadClient } from './payload-client.js';
@@ -42,6 +43,47 @@ export const useExplanation = (id: string) =>
   useRead(['tasks', 'explanation', id], (options) => client.tasks.explain(id, options), {
     changes: ['tasks', 'queues'],
   });
+
+/** Most tasks stand alone, and need no call. */
+export const hasChain = (task: TaskDetail): boolean =>
+  (task.followsFrom ??
+    task.followUpIds ??
+    task.restartedFrom ??
+    task.restartedAs ??
+    task.forwardedAs ??
+    task.deadLetter) !== undefined;
+
+/** A chain can have thousands of tasks, so changes are collected. */
+const chainQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['tasks', 'chain', id],
+    queryFn: ({ signal }) => client.tasks.chain(id, { signal }),
+    meta: { changes: ['tasks', 'dead-tasks', 'queues'], minIntervalMs: 3_000 },
+  });
+
+/** The tasks before and after a task. */
+export const useChain = (id: string) => useQuery(chainQuery(id));
+
+const chainPatienceMs = 1_000;
+
+/** A task that briefly waits for the first read of its chain, which would otherwise push the page down. */
+export const useTaskWithChain = (id: string) => {
+  const queryClient = useQueryClient();
+  return useRead(
+    ['tasks', 'detail', id],
+    async (options) => {
+      const task = await client.tasks.get(id, options);
+      const chain = chainQuery(id);
+      if (hasChain(task) && queryClient.getQueryState(chain.queryKey) === undefined)
+        await Promise.race([
+          queryClient.prefetchQuery(chain),
+          new Promise((resolve) => void window.setTimeout(resolve, chainPatienceMs)),
+        ]);
+      return task;
+    },
+    { changes: ['tasks', 'dead-tasks'] },
+  );
+};
 
 /** Changes the scheduled time of an ENQUEUED task. */
 export const useReschedule = (id: string) =>

@@ -68,6 +68,11 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
         notifyFailure: (error) => showFailure(`Task ${id} was not taken back`, error),
       },
     );
+  const effect = (
+    <PartResult query={preview} name="Effect">
+      {(result) => <Effect task={task} result={result} />}
+    </PartResult>
+  );
   return (
     <DialogForm
       submitLabel="Take back"
@@ -85,11 +90,10 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
         onChange={(value) => setCountsAttempt(value === 'counts')}
       >
         <Radio value="counts" label="counts as a failed attempt" my={6} />
+        {countsAttempt && effect}
         <Radio value="not" label="does not count, and the task keeps its place" my={6} />
+        {!countsAttempt && effect}
       </Radio.Group>
-      <PartResult query={preview} name="Effect">
-        {(result) => <Effect task={task} result={result} />}
-      </PartResult>
       <TextInput
         label="Reason"
         description="For the audit log; optional"

@@ -1,5 +1,6 @@
 import type { TaskPhase, TaskState, TaskSummary } from '@spool/contracts';
 import type { ReactNode } from 'react';
+import { useNow } from './time.js';
 import './task-status.css';
 
 /** The status of a task as the console shows it: the phase of an ENQUEUED task, otherwise its state. */
@@ -14,19 +15,26 @@ const statusOfState: Record<Exclude<TaskState, 'ENQUEUED'>, TaskStatus> = {
   CANCELLED: 'cancelled',
 };
 
-interface StatefulTask {
-  readonly state: TaskState;
-  readonly phase: TaskPhase | null;
-}
+type StatefulTask = Pick<TaskSummary, 'state' | 'phase' | 'attempt' | 'scheduledAt' | 'expired'>;
 
 type MarkedTask = StatefulTask & Pick<TaskSummary, 'reserved' | 'possiblyRun'>;
 
+/** A retry that is not first in its thread has the phase `waiting`, though it could not run yet in any case. */
+export const isWaitingInBackoff = ({ phase, attempt, scheduledAt }: StatefulTask, nowMs: number): boolean =>
+  phase === 'waiting' && attempt > 0 && Date.parse(scheduledAt) > nowMs;
+
 /** Returns the status of a task. */
-export const statusOf = ({ state, phase }: StatefulTask): TaskStatus =>
-  state === 'ENQUEUED' ? (phase ?? 'ready') : statusOfState[state];
+export const statusOf = (task: StatefulTask, nowMs = Date.now()): TaskStatus => {
+  if (task.state !== 'ENQUEUED') return statusOfState[task.state];
+  return isWaitingInBackoff(task, nowMs) ? 'backoff' : (task.phase ?? 'ready');
+};
 
 /** The word for a status. */
 export const statusLabel = (status: TaskStatus): string => (status === 'done' ? 'completed' : status);
+
+/** The word for the status of a task. A task that died of its expiry stays `dead`, because it needs an operator. */
+export const taskStatusLabel = (task: StatefulTask, nowMs = Date.now()): string =>
+  task.state === 'CANCELLED' && task.expired === true ? 'expired' : statusLabel(statusOf(task, nowMs));
 
 /** What the phases of an enqueued task mean. */
 export const phaseMeanings: Readonly<Record<TaskPhase, string>> = {
@@ -88,10 +96,17 @@ export const StatusBadge = ({ status, label = statusLabel(status) }: StatusBadge
   </span>
 );
 
+/** The status of a task in one word. */
+export const BriefTaskBadge = ({ task }: { readonly task: StatefulTask }) => {
+  const nowMs = useNow();
+  return <StatusBadge status={statusOf(task, nowMs)} label={taskStatusLabel(task, nowMs)} />;
+};
+
 /** The status of a task, with the marks of lookahead (A1, A6). */
 export const TaskBadge = ({ task }: { readonly task: MarkedTask }) => {
-  const status = statusOf(task);
+  const nowMs = useNow();
+  const status = statusOf(task, nowMs);
   if (task.reserved === true) return <StatusBadge status={status} label="reserved" />;
-  const label = statusLabel(status);
+  const label = taskStatusLabel(task, nowMs);
   return <StatusBadge status={status} label={task.possiblyRun === true ? `${label}, possibly run` : label} />;
 };

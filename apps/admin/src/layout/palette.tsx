@@ -19,7 +19,7 @@ import { useEffect, useState } from 'react';
 import { filterOf, useFirstMatches, useSuggestions } from '../api/tasks.js';
 import { restoreFocus, usePageCommands } from '../components/page.js';
 import { describeError } from '../components/query-result.js';
-import { statusLabel, statusOf } from '../components/task-status.js';
+import { taskStatusLabel } from '../components/task-status.js';
 import { IsolatedText, showMarks } from '../components/text.js';
 import { setZone, useZone, zoneName } from '../components/time.js';
 import { formatCounted } from '../format.js';
@@ -69,7 +69,7 @@ const useOpenActions = () => {
 
 const describeTask = (task: TaskSummary): string =>
   [
-    `${statusLabel(statusOf(task))} in ${task.queue}`,
+    `${taskStatusLabel(task)} in ${task.queue}`,
     task.type,
     task.threadId,
     task.error?.type,
@@ -143,7 +143,7 @@ const usePayloadActions = (text: string): Record<'tasks' | 'offer', Action[]> =>
   const { data, error } = useFirstMatches(isSearched ? q : null);
   const ofTask = (task: FoundTask) =>
     action(
-      `Task ${task.id}, ${statusLabel(statusOf(task))} in ${task.queue}`,
+      `Task ${task.id}, ${taskStatusLabel(task)} in ${task.queue}`,
       opening.task(task.id),
       describeMatch(task),
     );

@@ -1,9 +1,9 @@
-import { Box, Group } from '@mantine/core';
+import { Box } from '@mantine/core';
 import type { Join } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useDeleteJoin, useJoin } from '../../api/joins.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ConfirmedAction } from '../../components/buttons.js';
+import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
 import { QueryResult } from '../../components/query-result.js';
@@ -11,6 +11,8 @@ import { UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
+import { BulkMenu } from '../operations/bulk-menu.js';
+import { JoinCauses } from './join-causes.js';
 import { isBlocked, JoinBadge, JoinBar, type JoinProps } from './join-progress.js';
 
 const describeWait = (join: Join): string => {
@@ -34,9 +36,6 @@ const MembersLink = ({ join: { id }, state, children }: MembersLinkProps) => (
   </Link>
 );
 
-/** The search has no one state for live tasks. */
-const liveStates = ['running', 'ready', 'waiting', 'backoff', 'scheduled', 'paused'];
-
 const Members = ({ join }: JoinProps) => {
   const { live, completed, dead, removed } = join.counts;
   const linked = (count: number, state: string) =>
@@ -58,15 +57,6 @@ const Members = ({ join }: JoinProps) => {
           Completed: linked(completed, 'completed'),
           Dead: linked(dead, 'dead'),
           'Deleted or cancelled': formatCount(removed),
-          'Find live tasks': live > 0 && (
-            <Group gap="xs">
-              {liveStates.map((state) => (
-                <MembersLink key={state} join={join} state={state}>
-                  {state}
-                </MembersLink>
-              ))}
-            </Group>
-          ),
         }}
       />
     </Section>
@@ -93,17 +83,39 @@ const JoinView = ({ join }: JoinProps) => (
     <p className="page-text">{describeWait(join)}</p>
     <Facts
       facts={{
-        Name: join.name !== null && <UntrustedText text={join.name} />,
+        Id: join.id,
         Queue: <QueueLink queue={join.queue} />,
         'A dead task': join.waitForDead ? 'keeps the join open' : 'counts as ended',
         Created: <RelativeTime at={join.createdAt} />,
         Closed: join.closedAt !== undefined && <RelativeTime at={join.closedAt} />,
       }}
     />
+    {(join.counts.live > 0 || isBlocked(join)) && <JoinCauses join={join} />}
     <Members join={join} />
     <FinalTask join={join} />
   </>
 );
+
+const BulkActions = ({ join: { id: joinId, counts } }: JoinProps) => {
+  const navigate = useNavigate();
+  const missing = useMissingPermission('operate');
+  const actions = [
+    ...(counts.live > 0 ? (['retry-now', 'reschedule', 'prioritize', 'move', 'cancel'] as const) : []),
+    ...(counts.dead > 0 ? (['delete'] as const) : []),
+  ];
+  return (
+    <>
+      {counts.dead > 0 && (
+        <ActionButton
+          label="Restart dead tasks"
+          disabledReason={missing}
+          onClick={() => void navigate({ to: '/operations/plan', search: { action: 'restart', joinId } })}
+        />
+      )}
+      {actions.length > 0 && <BulkMenu actions={actions} filter={() => ({ joinId })} />}
+    </>
+  );
+};
 
 const DeleteJoinAction = ({ join: { id, state } }: JoinProps) => {
   const navigate = useNavigate();
@@ -140,13 +152,14 @@ export const JoinPage = () => {
   const query = useJoin(joinId);
   return (
     <Page
-      title={`Join ${joinId}`}
+      title={query.data?.name ?? `Join ${joinId}`}
       parent={<Link to="/joins">Joins</Link>}
       aside={
         query.data !== undefined && (
           <>
             <JoinBadge join={query.data} />
             <PageActions>
+              <BulkActions join={query.data} />
               <DeleteJoinAction join={query.data} />
             </PageActions>
           </>

@@ -1,4 +1,4 @@
-import type { Cause, Explanation, NextStep, TaskState } from '@spool/contracts';
+import type { Cause, Explanation, NextStep, TaskState, TaskSummary } from '@spool/contracts';
 import { formatRelativeTime } from '../../format.js';
 
 const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
@@ -110,3 +110,13 @@ export const describeExplanation = ({ state, causes }: Explanation, context: Exp
   if (nearest === undefined) return 'It is ready.';
   return `It is not running because ${[nearest, ...deeper].join('; ')}.`;
 };
+
+/** Describes the end of a task that has expired. */
+export const describeExpiry = ({ state, attempt, expiresAt }: TaskSummary, nowMs: number): string => {
+  const expired = `It expired${timeLabel(expiresAt, nowMs)}, before attempt ${attempt + 1} could start.`;
+  return state === 'ENQUEUED' ? expired : `${expired} ${stateSentences[state]}`;
+};
+
+/** Describes the backoff of a task whose explanation is about the tasks in front of it. */
+export const describeOwnBackoff = ({ attempt, scheduledAt }: TaskSummary, nowMs: number): string =>
+  `Attempt ${attempt} failed, and its retry is due${timeLabel(scheduledAt, nowMs)}.`;

@@ -1,7 +1,7 @@
 import type { FoundTask, TaskFilter, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { queueColumn, threadColumn } from '../../components/links.js';
-import { StatusBadge, statusOf } from '../../components/task-status.js';
+import { BriefTaskBadge } from '../../components/task-status.js';
 import { Dash, ErrorSummary, UntrustedText } from '../../components/text.js';
 import { timeColumn, type Column } from '../../table/data-table.js';
 import { PayloadExcerpt } from './payload-search.js';
@@ -16,7 +16,7 @@ const task: Column<TaskSummary> = { name: 'Task', width: 92, cell: ({ id }) => <
 const state: Column<TaskSummary> = {
   name: 'State',
   width: 108,
-  cell: (row) => <StatusBadge status={statusOf(row)} />,
+  cell: (row) => <BriefTaskBadge task={row} />,
 };
 
 /** The type of a task. */
@@ -70,6 +70,11 @@ const compact = [
   threadColumn<TaskSummary>({ width: 130, showsOnPhone: false }),
 ];
 const withError = [...compact, errorColumn, attemptColumn, scheduled];
+const withExpiry = [
+  ...usual.filter((column) => column !== scheduled && column !== enqueued),
+  { ...enqueued, showsOnPhone: false },
+  timeColumn<TaskSummary>('Expired', ({ expiresAt }) => expiresAt),
+];
 const withPayload = [...compact, payload, { ...enqueued, showsOnPhone: false }];
 
 /** Whether a task is in its queue again after a failed attempt. */
@@ -81,6 +86,7 @@ export const taskColumns = (
   rows: readonly TaskSummary[],
 ): readonly Column<FoundTask>[] => {
   if (texts.some(({ field }) => field === 'payload')) return withPayload;
+  if (values.expired === true) return withExpiry;
   const asksForErrors =
     values.phase === 'backoff' || values.state === 'DEAD' || texts.some(({ field }) => field === 'error');
   return asksForErrors || rows.some(hasFailed) ? withError : usual;

@@ -202,6 +202,7 @@ const builtInViews = [
   { name: 'Running, enqueued over an hour ago', filter: 'state:running age:>1h' },
   { name: 'Dead', filter: 'state:dead' },
   { name: 'Dead, enqueued in the last 24 hours', filter: 'state:dead age:<24h' },
+  { name: 'Expired', filter: 'state:expired' },
   { name: 'Waiting for another attempt', filter: 'state:backoff' },
   { name: 'Waiting in a thread', filter: 'state:waiting' },
   { name: 'Ready, enqueued over ten minutes ago', filter: 'state:ready age:>10m' },

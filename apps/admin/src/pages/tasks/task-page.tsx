@@ -7,14 +7,14 @@ import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useAudit } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
-import { useExplanation, useTask, useTaskLog } from '../../api/tasks.js';
+import { hasChain, useExplanation, useTaskLog, useTaskWithChain } from '../../api/tasks.js';
 import { CopyIcon, CopyText } from '../../components/buttons.js';
 import { EndHoldAction, HeldThreadText, HoldNotice, threadOf } from '../../components/death-hold.js';
 import { JoinLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, Section, SidePanel } from '../../components/page.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
-import { TaskBadge } from '../../components/task-status.js';
+import { isWaitingInBackoff, TaskBadge } from '../../components/task-status.js';
 import {
   ErrorSummary,
   ErrorText,
@@ -28,9 +28,9 @@ import type { TaskTab } from '../../routes/search.js';
 import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { auditColumns } from '../audit/audit-columns.js';
-import { describeExplanation, describeNextStep } from './explanation.js';
-import { FollowUpLinks } from './follow-up-links.js';
+import { describeExpiry, describeExplanation, describeNextStep, describeOwnBackoff } from './explanation.js';
 import { JsonView } from './json-view.js';
+import { ChainSection, ChainSummary } from './task-chain.js';
 import { buildWaterfall, type Segment } from './waterfall.js';
 import './tasks.css';
 
@@ -57,14 +57,11 @@ const CopiedId = ({ label, text, children }: CopiedIdProps) => (
   </span>
 );
 
-/** Expiry ends a task outside any attempt, so its history has neither that error nor that time. */
-const hasExpired = ({ error, history }: TaskDetail): boolean =>
-  error?.type === 'EXPIRED' && history.at(-1)?.error?.message !== error.message;
-
 /** The facts of a task. */
 export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
   const { lease, restartedFrom, restartedAs, forwardedAs, deadLetter, traceId, traceUrl } = task;
-  const diedAt = task.state === 'DEAD' && !hasExpired(task) ? (task.history.at(-1)?.endedAt ?? null) : null;
+  const diedAt =
+    task.state === 'DEAD' && task.expired !== true ? (task.history.at(-1)?.endedAt ?? null) : null;
   return (
     <Facts
       facts={{
@@ -97,9 +94,6 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Join: task.joinId !== undefined && <JoinLink id={task.joinId} />,
         'Final task of join': task.join !== undefined && <JoinLink id={task.join.id} />,
         'Follows from': task.followsFrom !== undefined && <TaskLink id={task.followsFrom} />,
-        'Follow-ups': task.followUpIds !== undefined && (
-          <FollowUpLinks key={task.id} ids={task.followUpIds} />
-        ),
         'Restarted from': restartedFrom !== undefined && <TaskLink id={restartedFrom} />,
         'Restarted as': restartedAs !== undefined && <TaskLink id={restartedAs} />,
         'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,
@@ -118,9 +112,9 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
   );
 };
 
-/** Returns the last error of a task. Only the history contains the stack. */
+/** Returns the last error of a task. Only the history contains the stack, but an expiry is no attempt. */
 export const lastErrorOf = (task: TaskDetail): TaskError | undefined =>
-  hasExpired(task)
+  task.expired === true && task.error !== undefined
     ? task.error
     : (task.history.findLast((attempt) => attempt.error !== undefined)?.error ?? task.error);
 
@@ -161,15 +155,23 @@ interface TaskProps {
   readonly task: TaskDetail;
 }
 
-const ExplanationText = ({ id }: { readonly id: string }) => {
+const ExplanationText = ({ task }: TaskProps) => {
+  const { id } = task;
   const { data, error } = useExplanation(id);
   const context = { taskId: id, nowMs: useNow() };
   const unknown = error === null ? '\u00A0' : `The reason is unknown: ${describeError(error)}`;
   const next = data?.state === 'ENQUEUED' ? ` ${describeNextStep(data.next, context)}` : '';
+  const backoff = isWaitingInBackoff(task, context.nowMs)
+    ? `${describeOwnBackoff(task, context.nowMs)} `
+    : '';
+  const explained = data === undefined ? unknown : backoff + describeExplanation(data, context) + next;
   return (
     <section className="explanation" aria-label="Explanation">
       <IconHelpCircle size={16} stroke={1.5} aria-hidden />
-      <IsolatedText text={data === undefined ? unknown : describeExplanation(data, context) + next} />
+      <span>
+        <IsolatedText text={task.expired === true ? describeExpiry(task, context.nowMs) : explained} />
+        {hasChain(task) && <ChainSummary id={id} />}
+      </span>
     </section>
   );
 };
@@ -339,10 +341,11 @@ const TaskView = ({ task, tab, onTab, onDeleted }: TaskViewProps) => {
   const open = tabs.find((candidate) => candidate.tab === tab) ?? tabs[0];
   return (
     <>
-      <ExplanationText id={task.id} />
+      <ExplanationText task={task} />
       <DeathCause task={task} />
       <TaskHold task={task} onDeleted={onDeleted} />
       <TaskFacts task={task} />
+      {hasChain(task) && <ChainSection key={task.id} id={task.id} />}
       <Section title="Time">
         <WaterfallChart task={task} />
       </Section>
@@ -380,7 +383,7 @@ interface TaskPanelProps extends Omit<TaskViewProps, 'task' | 'onDeleted'> {
 
 /** The panel of a task beside its list. */
 export const TaskPanel = ({ id, label, onClose, ...view }: TaskPanelProps) => {
-  const query = useTask(id);
+  const query = useTaskWithChain(id);
   return (
     <SidePanel
       label={label}
@@ -425,7 +428,7 @@ export const TaskPage = () => {
   const { tab } = route.useSearch();
   const navigate = useNavigate();
   const setSearch = route.useNavigate();
-  const query = useTask(taskId);
+  const query = useTaskWithChain(taskId);
   const leave = () => void navigate({ to: '/tasks' });
   return (
     <Page

@@ -30,6 +30,7 @@ import { FinishedTasks } from './finished-tasks.js';
 import { HistorySection } from './history-section.js';
 import { EmptyThreadHold, HoldAction, HoldBanner } from './thread-hold.js';
 import {
+  agedForecast,
   describeCompletion,
   describeFailure,
   describeHeadStep,
@@ -344,7 +345,7 @@ const HeadSection = ({ thread, members }: ThreadProps & Pick<HeadReasonProps, 'm
   );
 };
 
-const nextSentences = (thread: ThreadView, context: TimeContext): string[] => {
+const nextSentences = (thread: ThreadView, readAtMs: number, context: TimeContext): string[] => {
   const { inProgress, ifItFails, next } = thread;
   const head = thread.head && (visibleTask(thread.head) ?? 'hidden');
   if (thread.hold !== null) return ['No task starts until the hold ends.'];
@@ -356,12 +357,15 @@ const nextSentences = (thread: ThreadView, context: TimeContext): string[] => {
   const completion = describeCompletion(running?.id ?? null, head, context);
   return running === null || ifItFails === undefined
     ? [completion]
-    : [completion, describeFailure(ifItFails, running, head, context)];
+    : [
+        completion,
+        describeFailure(agedForecast(ifItFails, context.nowMs - readAtMs), running, head, context),
+      ];
 };
 
-const NextSection = ({ thread }: ThreadProps) => {
+const NextSection = ({ thread, readAtMs }: ThreadProps & { readonly readAtMs: number }) => {
   const context = { nowMs: useNow(), zone: zoneName(useZone()) };
-  const sentences = nextSentences(thread, context).filter((sentence) => sentence !== '');
+  const sentences = nextSentences(thread, readAtMs, context).filter((sentence) => sentence !== '');
   return (
     <Section title="Next">
       {sentences.length === 0 && <p className="state-line faint">The next step is not known.</p>}
@@ -375,11 +379,12 @@ const NextSection = ({ thread }: ThreadProps) => {
 };
 
 interface ThreadDetailsProps extends ThreadProps {
+  readonly readAtMs: number;
   readonly threadKey: ThreadKey;
   readonly children: ReactNode;
 }
 
-const ThreadDetails = ({ thread, threadKey, children }: ThreadDetailsProps) => {
+const ThreadDetails = ({ thread, readAtMs, threadKey, children }: ThreadDetailsProps) => {
   const members = useMembers(threadKey);
   return (
     <>
@@ -392,7 +397,7 @@ const ThreadDetails = ({ thread, threadKey, children }: ThreadDetailsProps) => {
             members.isLoading || members.loadError !== null ? null : members.rows.map(({ member }) => member)
           }
         />
-        <NextSection thread={thread} />
+        <NextSection thread={thread} readAtMs={readAtMs} />
       </div>
       {children}
       <ThreadTasks thread={threadKey} members={members} view={thread} />
@@ -464,7 +469,7 @@ export const ThreadPage = () => {
         <QueryResult query={query}>
           {(thread) => (
             <BelowProblems subject={{ type: 'thread', id: threadId, scope: thread.queue }}>
-              <ThreadDetails thread={thread} threadKey={threadKey}>
+              <ThreadDetails readAtMs={query.dataUpdatedAt} thread={thread} threadKey={threadKey}>
                 {history}
               </ThreadDetails>
             </BelowProblems>

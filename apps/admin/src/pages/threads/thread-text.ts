@@ -81,6 +81,12 @@ export const describeCompletion = (
   return `${when}task ${head.id} ${describeHeadNext(head, context)}`;
 };
 
+/** A forecast is about a failure at the time of its read. The task has not failed since, so its retry moves on too. */
+export const agedForecast = (forecast: FailureForecast, ageMs: number): FailureForecast =>
+  forecast.outcome === 'dead'
+    ? forecast
+    : { ...forecast, at: isoTime(Date.parse(forecast.at) + Math.max(0, ageMs)) };
+
 /** Describes what happens when the running member fails. */
 export const describeFailure = (
   forecast: FailureForecast,
@@ -93,7 +99,11 @@ export const describeFailure = (
     const headNext = next === null ? '' : ` Task ${next.id} ${describeHeadNext(next, context)}`;
     return `If it fails, it is dead: this is its last attempt of ${running.maxAttempts}.${forecast.holdsThread ? ' Spool then holds the thread.' : headNext}`;
   }
-  const due = `If it fails, its attempt ${forecast.attempt} of ${running.maxAttempts} is due at about ${formatBriefTime(forecast.at, context)}`;
+  const when =
+    Date.parse(forecast.at) <= context.nowMs
+      ? 'at once'
+      : `at about ${formatBriefTime(forecast.at, context)}`;
+  const due = `If it fails, its attempt ${forecast.attempt} of ${running.maxAttempts} is due ${when}`;
   if (forecast.blocksThread) return `${due}, and no task overtakes it.`;
   return next === null || next.scheduledAt <= forecast.at ? `${due}.` : `${due}, before task ${next.id}.`;
 };

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Cause, DeadTask, TaskSummary, ThreadRun } from '@spool/contracts';
 import { buildBars, moveSpan, positionOf, revealBar, ticksOf, wholeSpan, zoomSpan } from './run-bars.js';
 import {
+  agedForecast,
   describeCompletion,
   describeFailure,
   describeHeadStep,
@@ -78,6 +79,15 @@ describe('the next step of a thread', () => {
     expect(
       describeFailure(forecast, running, taskWith({ scheduledAt: '2026-11-30T11:00:00.000Z' }), context),
     ).toBe('If it fails, its attempt 3 of 5 is due at about 10:07, before task 4812.');
+  });
+
+  it('never names a time in the past for the next attempt', () => {
+    const forecast = { outcome: 'retrying', attempt: 3, at: '2026-11-30T10:00:00.000Z' } as const;
+    const after = (ageMs: number) =>
+      describeFailure(agedForecast(forecast, ageMs), taskWith({}), null, context);
+
+    expect(after(600_000)).toBe('If it fails, its attempt 3 of 5 is due at about 10:10.');
+    expect(after(0)).toBe('If it fails, its attempt 3 of 5 is due at once.');
   });
 
   it('R6: names the head when the last attempt fails', () => {

@@ -1,0 +1,73 @@
+import type { JoinCause } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { useJoinExplanation } from '../../api/joins.js';
+import { useExplanation } from '../../api/tasks.js';
+import { QueueLink, TaskLink } from '../../components/links.js';
+import { Section } from '../../components/page.js';
+import { PartResult } from '../../components/query-result.js';
+import { StatusBadge } from '../../components/task-status.js';
+import { IsolatedText } from '../../components/text.js';
+import { useNow } from '../../components/time.js';
+import { formatCounted } from '../../format.js';
+import { describeExplanation } from '../tasks/explanation.js';
+import type { JoinProps } from './join-progress.js';
+import './join-causes.css';
+
+/** Each explanation costs a call, and a join can span many queues. */
+const explainedCauses = 8;
+
+/** A phase does not tell of a hold, a limit or a missing worker. The explanation of one task does. */
+const Reason = ({ taskId }: { readonly taskId: string }) => {
+  const { data } = useExplanation(taskId);
+  const nowMs = useNow();
+  return data?.state === 'ENQUEUED' && <IsolatedText text={describeExplanation(data, { taskId, nowMs })} />;
+};
+
+interface CauseProps extends JoinProps {
+  readonly cause: JoinCause;
+  readonly isExplained: boolean;
+}
+
+const Cause = ({ join, cause: { code, queue, count, oldestTaskId }, isExplained }: CauseProps) => (
+  <li>
+    <StatusBadge status={code} />
+    <div>
+      <Link to="/tasks" search={{ q: `join:${join.id} state:${code} queue:${queue}` }}>
+        {formatCounted(count, 'task')}
+      </Link>{' '}
+      in <QueueLink queue={queue} />
+      <p className="faint section-text">
+        The oldest is task <TaskLink id={oldestTaskId} />.{' '}
+        {isExplained && code !== 'dead' && code !== 'running' && <Reason taskId={oldestTaskId} />}
+      </p>
+    </div>
+  </li>
+);
+
+/** The tasks that keep a join open, by cause and queue. */
+export const JoinCauses = ({ join }: JoinProps) => (
+  <Section title="Waits for">
+    <PartResult name="Causes" query={useJoinExplanation(join.id)}>
+      {({ causes, others }) => (
+        <>
+          <ul className="join-causes">
+            {causes.map((cause, place) => (
+              <Cause
+                key={`${cause.code} ${cause.queue}`}
+                join={join}
+                cause={cause}
+                isExplained={place < explainedCauses}
+              />
+            ))}
+          </ul>
+          {others > 0 && (
+            <p className="faint">
+              Not listed: {formatCounted(others, 'task')}, in queues that you may not read or beyond what this
+              page counts.
+            </p>
+          )}
+        </>
+      )}
+    </PartResult>
+  </Section>
+);
