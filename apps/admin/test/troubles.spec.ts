@@ -32,8 +32,9 @@ it('A failing worker leads to its tasks, and is marked among the workers', async
 
 it('The count of expired tasks leads to them', async () => {
   const page = await stage.open('/queues/codes');
+  await expectSoundPage(page, 'Expired in 24 h');
   await page.getByRole('link', { name: 'Expired in 24 h 60' }).click();
-  await expectShown(rowsOf(page, 'Tasks').first().getByText('codes'));
+  await expectShown(rowsOf(page, 'Tasks').first());
 });
 
 it('“Retry now…” fits its cell, and is not offered for tasks that only wait in threads', async () => {

@@ -4,7 +4,7 @@ import {
   type HealthProblem,
   type HealthProblemSeverity,
 } from '@spool/contracts';
-import { Link } from '@tanstack/react-router';
+import { Link, type LinkProps } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { formatCounted } from '../format.js';
 import { TaskLink } from './links.js';
@@ -12,78 +12,40 @@ import { hasDeadTasks, type ProblemLine } from './problem-groups.js';
 import { IsolatedText } from './text.js';
 import './problem-list.css';
 
-/** The sentence of a problem, as a link to what has it. */
-const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => {
-  const { kind, subject, queue, message } = problem;
-  const sentence = <IsolatedText text={message} />;
-  if (kind === 'held-threads')
-    return (
-      <Link to="/threads" search={{ queue, show: 'held' }}>
-        {sentence}
-      </Link>
-    );
-  if (kind === 'expired-tasks')
-    return (
-      <Link to="/tasks" search={{ q: `queue:${queue} state:expired` }}>
-        {sentence}
-      </Link>
-    );
-  if (hasDeadTasks(problem))
-    return (
-      <Link to="/dlq" search={{ queue }}>
-        {sentence}
-      </Link>
-    );
+/** The page that shows what has a problem. */
+const targetOf = (problem: HealthProblem): Pick<LinkProps, 'to' | 'params' | 'search'> => {
+  const { kind, subject, queue } = problem;
+  if (kind === 'held-threads') return { to: '/threads', search: { queue, show: 'held' } };
+  if (kind === 'expired-tasks') return { to: '/tasks', search: { q: `queue:${queue} state:expired` } };
+  if (hasDeadTasks(problem)) return { to: '/dlq', search: { queue } };
   switch (subject.type) {
     case 'operation':
-      return (
-        <Link to="/operations/$operationId" params={{ operationId: subject.id }}>
-          {sentence}
-        </Link>
-      );
+      return { to: '/operations/$operationId', params: { operationId: subject.id } };
     case 'queue':
-      return (
-        <Link to="/queues/$queue" params={{ queue }}>
-          {sentence}
-        </Link>
-      );
+      return { to: '/queues/$queue', params: { queue } };
     case 'thread':
-      return (
-        <Link to="/threads/line" search={{ threadId: subject.id, queue: subject.scope ?? undefined }}>
-          {sentence}
-        </Link>
-      );
+      return { to: '/threads/line', search: { threadId: subject.id, queue: subject.scope ?? undefined } };
     case 'worker': {
-      const worker = formatFilterPart({ key: 'worker', value: subject.id });
-      return (
-        <Link
-          to="/tasks"
-          search={{ q: `${kind === 'failing-worker' ? `queue:${queue}` : 'state:running'} ${worker}` }}
-        >
-          {sentence}
-        </Link>
-      );
+      const among = kind === 'failing-worker' ? `queue:${queue}` : 'state:running';
+      return {
+        to: '/tasks',
+        search: { q: `${among} ${formatFilterPart({ key: 'worker', value: subject.id })}` },
+      };
     }
     case 'schedule':
-      return (
-        <Link to="/schedules/$schedule" params={{ schedule: subject.id }}>
-          {sentence}
-        </Link>
-      );
+      return { to: '/schedules/$schedule', params: { schedule: subject.id } };
     case 'join':
-      return (
-        <Link to="/joins/$joinId" params={{ joinId: subject.id }}>
-          {sentence}
-        </Link>
-      );
+      return { to: '/joins/$joinId', params: { joinId: subject.id } };
     case 'dead-task-group':
-      return (
-        <Link to="/dlq" search={{ queue, group: subject.id }}>
-          {sentence}
-        </Link>
-      );
+      return { to: '/dlq', search: { queue, group: subject.id } };
   }
 };
+
+const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => (
+  <Link {...targetOf(problem)}>
+    <IsolatedText text={problem.message} />
+  </Link>
+);
 
 const severityWords = { critical: 'Critical', warning: 'Warning', info: 'Note' } as const;
 

@@ -53,8 +53,8 @@ const Failures = ({ worker: { workerId, queues, failed = 0 } }: WorkerProps) => 
       search={{ q: formatFilterPart({ key: 'worker', value: workerId }) }}
       title={isFailing ? 'This worker fails far more than the others of its queue' : undefined}
     >
-      {isFailing && <IconAlertTriangle size={12} color="var(--state-dead)" role="img" aria-label="failing" />}
-      {formatCount(failed)}
+      {isFailing && <IconAlertTriangle size={12} color="var(--state-dead)" aria-hidden />}
+      {isFailing && <span className="screen-reader-only">failing</span>} {formatCount(failed)}
     </Link>
   );
 };

@@ -19,12 +19,8 @@ export const AlertProblems = ({ problems }: { readonly problems: HealthProblems 
   return (
     <>
       <p className="faint section-text">{`${problemsText} ${notesText}`.trim()}.</p>
-      {items.length + failingChannels.length > 0 && (
-        <div className="subject-problems">
-          <FailingChannelList channels={failingChannels} />
-          <ProblemList lines={groupByQueue(items).flatMap(({ lines }) => lines)} actionOf={silenceOf} />
-        </div>
-      )}
+      {failingChannels.length > 0 && <FailingChannelList channels={failingChannels} />}
+      <ProblemList lines={groupByQueue(items).flatMap(({ lines }) => lines)} actionOf={silenceOf} />
     </>
   );
 };
