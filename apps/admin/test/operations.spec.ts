@@ -238,6 +238,33 @@ describe('an operation on threads', () => {
   });
 });
 
+describe('an erasure', () => {
+  it('is offered for a list of every state, warns, and takes only the tasks of its join', async () => {
+    const queue = await calls.makeQueue({ onDeath: 'hold' });
+    const member = { payload: 1, threadId: queue };
+    const { join } = await stage.client.tasks.enqueueJoin(queue, [member, member], { task: { payload: 2 } });
+    await calls.fail([await calls.takeOne(queue)], { retryable: false });
+    await makeDead(calls, queue, [{}]);
+    const page = await stage.open(`/tasks?q=join:${join.id}+state:dead`);
+    await action(page, 'Change all').click();
+    await expectShown(page.getByRole('menuitem', { name: 'Delete dead tasks' }));
+    await expectGone(page.getByRole('menuitem', { name: 'Erase' }));
+    await page.getByRole('menuitem', { name: 'Restart dead tasks' }).click();
+    await expectShown(action(page, 'Restart 1 task'));
+
+    await stage.open(`/tasks?q=join:${join.id}`);
+    await action(page, 'Change all').click();
+    await page.getByRole('menuitem', { name: 'Erase tasks' }).click();
+    await expectShown(page.getByText('1 held thread will go on'));
+    await expectShown(page.getByText('1 join will close'));
+    await page.setViewportSize({ width: 390, height: 1000 });
+    await page.screenshot({ path: '/tmp/erase1.png' });
+    await action(page, 'Erase 2 tasks').click();
+    await expectShown(status(page).getByText('2 tasks are erased.'));
+    await expectGone(action(page, 'Undo'));
+  });
+});
+
 describe('the side effects of a change', () => {
   const warning = (page: Page, text: string) =>
     page.getByRole('region', { name: 'Side effects' }).getByText(text);

@@ -115,9 +115,9 @@ describe('The command line: the DLQ and operations', () => {
     for (const line of [
       [...erase, '--join', '999999'],
       [...erase, '--to', '-1h'],
-      ['dead', 'restart', '--join', '999999'],
     ])
-      expect((await cli.run(line)).stdout).toBe('There are none.\n');
+      expect((await cli.run(line)).stdout).toContain(': 0 tasks erased.');
+    expect((await cli.run(['dead', 'restart', '--join', '999999'])).stdout).toBe('There are none.\n');
     expect(await cli.run(erase)).toMatchObject({
       stdout: expect.stringContaining('2 tasks erased.'),
       stderr: expect.stringContaining('1 held thread will go on'),

@@ -11,6 +11,7 @@ import {
   type OperationInput,
   workOff,
 } from '@spool/test-bed/support/operation-calls.js';
+import { loopbackAllowed } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import {
   hourMs,
@@ -21,10 +22,12 @@ import {
   repeat,
   TaskCalls,
 } from '@spool/test-bed/support/task-calls.js';
+import { setUpPushes } from '../support/push-calls.js';
 
-const spool = setUpSpool({ atEnd: expectConsistent });
+const spool = setUpSpool({ environment: loopbackAllowed, atEnd: expectConsistent });
 const here = new TaskCalls(spool.call);
 const operations = new OperationCalls(spool.call);
+const { makePush, untilState } = setUpPushes(spool);
 
 const erasureOf = (filter: OperationInput['filter']) => ({ action: 'erase', filter }) as const;
 const forwardingTo = (queue: string) => ({ deadLetter: { mode: 'forward', queue } }) as const;
@@ -237,6 +240,24 @@ describe('An erasure (R32)', () => {
     expect(await leftIn(queue)).toEqual([]);
     await here.enqueueBatch(queue, threads);
     expect(await workOff(here, queue)).toHaveLength(6);
+  });
+
+  it('takes a task during its push, which a late failure does not bring back', async () => {
+    const { queue, deliveries } = await makePush(
+      ({ task, response }) => task.type === 'kept' && response.end(),
+    );
+    const given = ['erased', 'erased', 'kept'].map((type) => ({ type, threadId: queue }));
+    const [first, , last] = await here.enqueueBatch(queue, given);
+    await until('the first delivery', () => deliveries.length === 1);
+
+    await operations.run(erasureOf({ queue, type: 'erased' }));
+    deliveries[0].response.writeHead(500).end();
+
+    await untilState(last.id, 'COMPLETED');
+    expect([deliveries.map(({ task }) => task.id), await leftIn(queue)]).toEqual([
+      [first.id, last.id],
+      [last.id],
+    ]);
   });
 
   it('leaves a manual hold, and the hold of another task', async () => {

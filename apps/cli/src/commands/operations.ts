@@ -336,7 +336,8 @@ export const runOperation = async (
   warnOfEarlierDead(context, preview);
   warnOfSideEffects(output, preview);
   if (options.dryRun === true) return await output.result(preview, `This would ${doing} ${subjects}.`);
-  if (eligible === 0) return await output.result(preview, 'There are none.');
+  // An erasure without tasks still removes the quoted errors of tasks that are no longer retained.
+  if (eligible === 0 && action !== 'erase') return await output.result(preview, 'There are none.');
   const verb = doing.charAt(0).toUpperCase() + doing.slice(1);
   await context.output.confirm(`${verb}${isFinal === true ? ' for good' : ''} ${subjects}?`, options);
   const operation = await client.operations.create({

@@ -139,8 +139,11 @@ const ExpiringTasks = ({
   );
 };
 
-const describeNoMatch = ({ action }: NewOperation): string =>
-  `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
+/** An erasure without tasks still removes the quoted errors of tasks that are no longer retained. */
+const describeNoMatch = ({ action }: NewOperation, { eligible }: OperationPreview): string | null =>
+  eligible > 0 || action === 'erase'
+    ? null
+    : `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
 
 const reversibleText = 'The operation continues if you close this tab. You can pause, cancel or undo it.';
 
@@ -162,7 +165,7 @@ export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
   });
   const { errors } = formState;
   const incomplete = useWatch({ control, name: 'value' }) === null ? incompleteTimeText : null;
-  const noMatch = preview.eligible === 0 ? describeNoMatch(operation) : null;
+  const noMatch = describeNoMatch(operation, preview);
   const submit = handleSubmit((values) =>
     create.run(withOptions(operation, values), {
       onSuccess: ({ id }) => void navigate({ to: '/operations/$operationId', params: { operationId: id } }),
