@@ -6,6 +6,7 @@ import type { Logger } from '../logger.js';
 import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
+import { FullQueues } from './full-queues.js';
 import { checkRow } from './rows.js';
 import { BatchSender } from './sending.js';
 import { pageRows, type OutboxRow, type OutboxTable, type StoredRow } from './table.js';
@@ -37,6 +38,13 @@ interface Batch {
   readonly rows: OutboxRow[];
 }
 
+/** What has gone wrong so far with the rows of one page. */
+interface Setbacks {
+  readonly heldThreads: Set<unknown>;
+  readonly fullQueues: Set<string>;
+  readonly blocked: unknown[];
+}
+
 /** Groups rows by queue. Batches that are sent in turn keep the order of each thread, also across queues. */
 const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
   const batches: Batch[] = [];
@@ -61,6 +69,7 @@ export class OutboxRelay {
   readonly #options: Required<RelayOptions>;
   readonly #stopping = new AbortController();
   readonly #sender: BatchSender;
+  readonly #fullQueues: FullQueues;
   readonly #activity = { isWorking: false, relayed: 0, failures: 0 };
   #running: Promise<void> | null = null;
 
@@ -71,6 +80,7 @@ export class OutboxRelay {
     private readonly dedupWindowMs: number = limits.dedupWindowMs,
   ) {
     this.#sender = new BatchSender(client, this.#stopping.signal);
+    this.#fullQueues = new FullQueues(refusedRetryMs);
     this.#options = {
       client,
       logger,
@@ -102,12 +112,10 @@ export class OutboxRelay {
     // One time for the whole flush: it tries each refused task once, so they cannot crowd out the others.
     const startedAtMs = Date.now();
     for (;;) {
-      const rows = await this.table.readDue(startedAtMs);
-      const heldThreads = new Set<unknown>();
-      const blocked: unknown[] = [];
-      for (const batch of batchesOf(await this.#withoutMalformed(rows)))
-        await this.#send(batch, heldThreads, blocked);
-      if (blocked.length > 0) throw blocked[0];
+      const rows = await this.table.readDue(startedAtMs, this.#fullQueues.at(startedAtMs));
+      const setbacks: Setbacks = { heldThreads: new Set(), fullQueues: new Set(), blocked: [] };
+      for (const batch of batchesOf(await this.#withoutMalformed(rows))) await this.#send(batch, setbacks);
+      if (setbacks.blocked.length > 0) throw setbacks.blocked[0];
       this.#activity.isWorking = true;
       if (rows.length < pageRows) return;
     }
@@ -159,8 +167,13 @@ export class OutboxRelay {
   }
 
   /** A batch is all or nothing, so the rows of a refused one are sent one by one. */
-  async #send({ queue, rows: all }: Batch, heldThreads: Set<unknown>, blocked: unknown[]): Promise<void> {
+  async #send({ queue, rows: all }: Batch, setbacks: Setbacks): Promise<void> {
     const { logger } = this.#options;
+    const { heldThreads, fullQueues, blocked } = setbacks;
+    if (fullQueues.has(queue)) {
+      for (const { task } of all) if (typeof task.threadId === 'string') heldThreads.add(task.threadId);
+      return;
+    }
     const rows = all.filter(({ task }) => !heldThreads.has(task.threadId));
     const [first] = rows;
     if (first === undefined) return;
@@ -175,13 +188,24 @@ export class OutboxRelay {
     }
     const { error, concernsTasks } = rejection;
     if (rows.length > 1) {
-      for (const row of rows) await this.#send({ queue, rows: [row] }, heldThreads, blocked);
+      for (const row of rows) await this.#send({ queue, rows: [row] }, setbacks);
       return;
     }
     if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
     // The row is not the cause, so it is not marked. The other threads go on before the flush fails.
     if (!concernsTasks) return void blocked.push(error);
     const reason = error instanceof SpoolProblem ? `${error.code}: ${error.detail}` : String(error);
+    if (error instanceof SpoolProblem && error.code === 'queue_full') {
+      fullQueues.add(queue);
+      const { retryAtMs, isLogged } = this.#fullQueues.add(queue, Date.now());
+      await this.table.markRefused(first.id, reason, retryAtMs);
+      if (isLogged)
+        logger.error(
+          { err: error, outboxId: first.id, queue },
+          'A queue is full, so its tasks wait in the outbox.',
+        );
+      return;
+    }
     await this.#markRefused(first.id, reason);
     const refuser = mayBeFromGateway(error) ? 'A gateway' : 'Spool';
     logger.error({ err: error, outboxId: first.id, queue }, `${refuser} refuses a task of the outbox.`);

@@ -66,6 +66,7 @@ const expressions = {
     columns: `CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread,
       CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN ${mysqlTask} END AS task`,
     thread: 'o.thread_id',
+    queue: 'CAST(queue AS BINARY)',
     otherThread: `LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), ${limits.threadIdBytes})`,
     literal: (text: string) => `X'${hexOf(text)}'`,
   },
@@ -74,6 +75,7 @@ const expressions = {
     columns: `o.id::text AS id, encode(${postgresBytes('o.queue')}, 'hex') AS queue, ${postgresThread} AS thread,
       CASE WHEN OCTET_LENGTH(o.task::text) <= ${limits.taskBodyBytes} THEN encode(${postgresBytes('o.task')}, 'base64') END AS task`,
     thread: postgresThread,
+    queue: 'queue',
     otherThread: `split_part(refusal, ': ', 2)`,
     literal: (text: string) => `convert_from(decode('${hexOf(text)}', 'hex'), 'UTF8')`,
   },
@@ -146,20 +148,23 @@ export class OutboxTable<Transaction> {
     );
   }
 
-  /** The oldest rows, except those that wait after a refusal and the later ones of their threads. */
-  async readDue(nowMs: number): Promise<StoredRow[]> {
-    const { hint, columns, thread, otherThread } = expressions[this.driver.dialect];
+  /** The oldest rows, except those that wait after a refusal or for a full queue, and the later ones of their threads. */
+  async readDue(nowMs: number, fullQueues: readonly string[] = []): Promise<StoredRow[]> {
+    const { hint, columns, thread, otherThread, queue, literal } = expressions[this.driver.dialect];
+    const isFull = `${queue} IN (${fullQueues.map(literal).join(', ')})`;
+    const [orFull, andNotFull] =
+      fullQueues.length === 0 ? ['', ''] : [` OR ${isFull}`, ` AND NOT (${isFull})`];
     // The second thread waits also when the row is due, because an earlier refusal can keep that row out of the page.
     const rows = await this.driver.read(`
       SELECT ${hint} ${columns} FROM ${this.name} o
       LEFT JOIN (
-        SELECT thread_id, MIN(id) AS id FROM ${this.name} WHERE retry_at_ms > ${nowMs} GROUP BY thread_id
+        SELECT thread_id, MIN(id) AS id FROM ${this.name} WHERE retry_at_ms > ${nowMs}${orFull} GROUP BY thread_id
       ) refused ON refused.thread_id = o.thread_id
       LEFT JOIN (
         SELECT ${otherThread} AS thread, MIN(id) AS id FROM ${this.name}
         WHERE retry_at_ms > 0 AND refusal LIKE '${mismatchCode}: %' GROUP BY 1
       ) named ON named.thread = ${thread}
-      WHERE o.retry_at_ms <= ${nowMs}
+      WHERE o.retry_at_ms <= ${nowMs}${andNotFull}
         AND (refused.id IS NULL OR o.id < refused.id) AND (named.id IS NULL OR o.id <= named.id)
       ORDER BY o.id LIMIT ${pageRows}`);
     return z.array(row).parse(rows).map(storedRowOf);

@@ -115,6 +115,37 @@ describe('An outbox', () => {
     expect([await typesIn('ann'), await typesIn('Ann')]).toEqual([['behind'], ['other', 'early']]);
   });
 
+  it('holds back only the rows of a full queue and their threads, and does not send each of them', async () => {
+    const { pool, outbox, client } = shop();
+    const [full, open] = [await makeQueue('mail'), await makeQueue('Mail')];
+    await client.queues.patch(full, { limits: { maxLive: 1 } });
+    const stored = { payload: 0, dedupKey: 'stored', dedupWindowMs: 3_600_000 };
+    await client.tasks.enqueue(full, stored);
+    await outbox.enqueue(pool, full, stored);
+    for (const [threadId, flood] of [
+      ['near', 1],
+      ['far', 210],
+    ] as const) {
+      for (let payload = 0; payload < flood; payload += 1) await outbox.enqueue(pool, full, { payload });
+      for (const type of 'abc')
+        await outbox.enqueue(pool, type === 'b' ? full : open, { type, threadId, payload: 1 });
+    }
+    const [logger, send] = [makeLogger(), jest.fn(fetch)];
+    const relay = outbox.relay({ client: client.child({ fetch: send }), logger });
+    await relay.flush();
+    expect([await typesIn('near'), await typesIn('far')]).toEqual([['a'], ['a']]);
+    expect(await outbox.status()).toMatchObject({ pending: 215, refused: 1 });
+    expect(send).toHaveBeenCalledTimes(5);
+    expect(logger.error).toHaveBeenCalledTimes(1);
+
+    await client.queues.patch(full, { limits: null });
+    relay.start();
+    await untilRelayed();
+    await relay.stop();
+    for (const thread of ['near', 'far']) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
+    expect((await client.queues.get(full)).counts).toMatchObject({ ready: 212, waiting: 2 });
+  });
+
   it.each([200, 401, 403, 404, 413])(
     'keeps its rows unmarked while a gateway responds with %p',
     async (status) => {
