@@ -101,6 +101,7 @@ export const plan: readonly PlannedWorkload[] = [
   },
   { workload: 'W9', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
   { workload: 'W10', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W28', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.5, full: 1 } },
   { workload: 'W12', sides: lookahead, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
   { workload: 'W13', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.4, full: 1 } },

@@ -8,6 +8,7 @@ import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
 import { libraries } from './libraries.js';
+import { maxLive } from './max-live.js';
 import { threadMemory } from './memory.js';
 import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
 import { plainRequests, postToHandler } from './plain-http.js';
@@ -78,6 +79,7 @@ export const workloads = {
   W24: onSpool(delayedQueues, 'At rest'),
   W25: onSpool(limitedQueues, 'At rest'),
   W26: onSpool(libraries, 'Node, Java and Python'),
+  W28: onSpool(maxLive),
 };
 
 /** The name of a workload. */
