@@ -199,6 +199,27 @@ describe('a queue', () => {
     await tasks.deleteBatch([first.id, second.id]);
   });
 
+  it('gets a maximum size by its form, and leads to the tasks of the key that fills it', async () => {
+    const { queues, tasks } = stage.client;
+    await queues.put('flooded');
+    const keys = ['small', '<b> & co', '<b> & co', '<b> & co'];
+    const batch = await tasks.enqueueBatch(
+      'flooded',
+      keys.map((limitKey) => ({ payload: 1, limitKey })),
+    );
+    const page = await stage.open('/queues/flooded?edit=yes');
+    await page.locator('summary', { hasText: 'Limits' }).click();
+    await page.getByLabel('Maximum size').fill('10');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(page.getByText('4 of 10 enqueued or running'));
+    expect((await queues.get('flooded')).limits).toEqual({ maxLive: 10 });
+    await page.getByRole('row', { name: '<b> & co 3 75%' }).getByRole('link').click();
+    const linkTo = (index: number) => page.getByRole('link', { name: batch.tasks[index].id, exact: true });
+    await expectShown(linkTo(3));
+    await expectGone(linkTo(0));
+    await tasks.deleteBatch(batch.tasks.map(({ id }) => id));
+  });
+
   it('gets a breaker by its form, shows it open, explains a task found by its tag, and closes it', async () => {
     const { queues, tasks } = stage.client;
     await queues.put('guarded');

@@ -85,6 +85,7 @@ import { OperationStepper, StepOperations } from './features/operations/step-ope
 import { PushController } from './features/push/push.controller.js';
 import { PushTasks } from './features/push/push.job.js';
 import { PushService } from './features/push/push.service.js';
+import { BacklogService } from './features/queues/backlog.service.js';
 import { QueueCheckService } from './features/queues/queue-check.service.js';
 import { QueueCountsService } from './features/queues/queue-counts.service.js';
 import { QueuesController } from './features/queues/queues.controller.js';
@@ -197,6 +198,7 @@ const services: Provider[] = [
   QueueCountsService,
   QueueStatsRecorder,
   QueueCheckService,
+  BacklogService,
   QueuesService,
   RateLimits,
   Readiness,

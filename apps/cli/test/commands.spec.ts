@@ -259,6 +259,13 @@ describe('The command line: queues, tasks and threads', () => {
       stderr: `spool: ${config}: line 3: /backoff/factor: This must be at most 10.\n`,
     });
     await cli.json('queues', 'set', 'made', '--max-in-progress', '10', '--key-rate', '100/1m+20');
+    expect((await cli.run(['queues', 'set', 'made', '--max-live', '1'])).stdout).toMatch(
+      /^max live tasks +1$/m,
+    );
+    const { id } = await tasks.enqueue('made', { limitKey: 'acme' });
+    expect((await cli.run(['queues', 'backlog', 'made'])).stdout).toMatch(/^limit key +acme \(1 task\)$/m);
+    await tasks.delete([id]);
+    await cli.json('queues', 'set', 'made', '--max-live', 'none');
     expect(await cli.json('queues', 'set', 'made', '--max-in-progress', 'none')).toHaveProperty('limits', {
       perKey: { rate: { tasks: 100, perMs: 60_000, burst: 20 } },
     });

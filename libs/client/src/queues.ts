@@ -49,6 +49,11 @@ export class Queues {
     return this.transport.call(routes.getQueue, { params: { queue } }, options);
   }
 
+  /** The limit keys with the most ENQUEUED tasks. The counts of a large queue are estimates. */
+  backlog(queue: string, options?: CallOptions) {
+    return this.transport.call(routes.getQueueBacklog, { params: { queue } }, options);
+  }
+
   /** The tasks that would be dequeued next, and the first that may not yet, each with its reason. */
   next(queue: string, query: QueryOf<typeof routes.getNextTasks> = {}, options?: CallOptions) {
     return this.transport.call(routes.getNextTasks, { params: { queue }, query }, options);

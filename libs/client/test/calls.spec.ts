@@ -28,6 +28,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   patchQueue: () => client.queues.patch('orders', { maxAttempts: 3 }),
   listQueues: () => client.queues.list(),
   getQueue: () => client.queues.get('orders'),
+  getQueueBacklog: () => client.queues.backlog('orders'),
   pauseQueue: () => client.queues.pause('orders', { reason: 'a bad release' }),
   resumeQueue: () => client.queues.resume('orders'),
   purgeQueue: () => client.queues.purge('orders'),

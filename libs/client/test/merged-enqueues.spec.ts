@@ -60,6 +60,16 @@ const burst = (client: SpoolClient, count: number, fieldsOf = (_index: number) =
 const inThread = () => ({ threadId: 't' });
 
 describe('Concurrent enqueues', () => {
+  it('are refused together by a full queue, also after a lost response', async () => {
+    replyToBatches(lose, refuse(409, 'queue_full'));
+    expect(await burst(clientWith({ retry: { ...quick, idempotencyKeys: true } }), 3)).toMatchObject([
+      0,
+      { code: 'queue_full' },
+      { code: 'queue_full' },
+    ]);
+    expect(sent()).toEqual([[0], [1, 2], [1, 2]]);
+  });
+
   it('share a request, and each gets its own result in its own context', async () => {
     const client = clientWith();
     const context = new AsyncLocalStorage<number>();

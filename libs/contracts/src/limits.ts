@@ -68,6 +68,8 @@ export const limits = {
   errorTypeCharacters: 200,
   /** The keys and the holders of slots that a response names. */
   namedInUse: 10,
+  backlogSample: 5_000,
+  backlogTasks: 1_000_000,
   /** The tasks of a thread or a queue that a look ahead shows, and that a forecast plays. */
   lookAheadTasks: 100,
   labelCharacters: 100,

@@ -312,6 +312,14 @@ export const queueDetail = z.object({
 export type QueueDetail = z.output<typeof queueDetail>;
 export type UnhandledType = QueueDetail['unhandledTypes'][number];
 
+/** The limit keys with the most ENQUEUED tasks in a queue, largest first. */
+export const queueBacklog = z.object({
+  keys: z.array(z.object({ limitKey: z.string(), enqueued: z.int() })).max(limits.namedInUse),
+  enqueued: z.int().describe('The ENQUEUED tasks that the counts cover, with or without a key.'),
+  estimated: z.boolean().describe('Whether the counts come from a sample.'),
+});
+export type QueueBacklog = z.infer<typeof queueBacklog>;
+
 /** A request to pause a queue, or to open or close its breaker. */
 export const pauseRequest = z
   .strictObject({ reason: z.string().max(limits.reasonCharacters).optional() })
@@ -355,6 +363,13 @@ export const queueRoutes = {
     query: noMembers,
     isVersioned: true,
     responses: { 200: queueDetail },
+  }),
+  getQueueBacklog: route('GET', '/v1/queues/:queue/backlog', {
+    permission: ['read'],
+    summary: 'Get the limit keys with the most enqueued tasks',
+    params: queueParams,
+    query: noMembers,
+    responses: { 200: queueBacklog },
   }),
   pauseQueue: route('POST', '/v1/queues/:queue/pause', {
     permission: ['operate'],

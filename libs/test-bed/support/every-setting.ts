@@ -16,6 +16,7 @@ export const everyQueueSetting = {
   onExpiry: 'cancel',
   limits: {
     maxInProgress: 9,
+    maxLive: 5_000,
     rate: { tasks: 100, perMs: 1_000, burst: 5 },
     perKey: { maxInProgress: 2, rate: { tasks: 10, perMs: 2_000, burst: 3 } },
   },

@@ -1,6 +1,7 @@
 import type { Page, Queue, QueueConfiguration } from '@spool/contracts';
+import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/live-updates.js';
+import { useLive, type LiveScope } from '../live/live-updates.js';
 import { client, useChange, useRead, type PauseChange } from './client.js';
 
 const nameOf = ({ name }: Queue): string => name;
@@ -41,6 +42,17 @@ export const useQueue = (name: string) =>
     ...queuesAndCounts,
     queue: name,
   });
+
+/** The limit keys with the most enqueued tasks. The service keeps an estimate for 10 s, also past the last event. */
+export const useBacklog = (name: string) => {
+  const isLive = useLive().state === 'live';
+  return useQuery({
+    queryKey: ['backlog', name],
+    queryFn: ({ signal }) => client.queues.backlog(name, { signal }),
+    refetchInterval: ({ state }) => isLive && state.data?.estimated === true && 15_000,
+    meta: { changes: ['tasks'], queue: name, minIntervalMs: 5_000 },
+  });
+};
 
 const useFirstQueues = (scope: LiveScope) =>
   useRead(['queues', 'all'], (options) => client.queues.list({ limit: maxQueues }, options), scope);

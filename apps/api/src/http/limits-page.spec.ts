@@ -126,6 +126,8 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
     'historyCompletions',
   ],
   'Number of tasks that a forecast considers': ['lookAheadTasks'],
+  'Size of a queue up to which the backlog of each limit key is exact': ['backlogSample'],
+  'Size of a queue up to which the estimated backlog covers all tasks': ['backlogTasks'],
   'Number of busiest limit keys that a response lists, and number of running tasks that it lists as occupying a concurrency limit':
     ['namedInUse'],
   'Number of problems in the list of problems': ['problems'],

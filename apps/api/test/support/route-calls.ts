@@ -108,6 +108,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   patchQueue: { params: { queue: 'scratch' }, body: configuration },
   listQueues: { query: paged },
   getQueue: { params: byQueue },
+  getQueueBacklog: { params: byQueue },
   pauseQueue: { params: { queue: 'scratch' }, body: { reason: 'repairs' } },
   resumeQueue: { params: { queue: 'scratch' }, body: {} },
   purgeQueue: { params: { queue: 'scratch' }, body: { reason: 'a load test' } },

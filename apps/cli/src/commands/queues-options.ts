@@ -32,6 +32,7 @@ export interface QueueOptions {
   readonly description?: string;
   readonly inheritPriority?: boolean;
   readonly lookahead?: number;
+  readonly maxLive?: number | 'none';
   readonly maxInProgress?: number | 'none';
   readonly rate?: Rate | 'none';
   readonly keyMaxInProgress?: number | 'none';
@@ -63,7 +64,7 @@ const withRetryOptions = (command: Command): Command =>
     .option('--backoff-max <duration>', 'the longest delay', durationArgument)
     .option('--backoff-jitter <number>', 'the random part of the delay, 0 to 1', numberArgument);
 
-export const withQueueOptions = (command: Command): Command =>
+const withTaskOptions = (command: Command): Command =>
   withRetryOptions(
     command.option(
       '--config <file>',
@@ -117,6 +118,14 @@ export const withQueueOptions = (command: Command): Command =>
       '--lookahead <number>',
       'how many further tasks of a thread a worker may reserve',
       wholeNumberArgument,
+    );
+
+export const withQueueOptions = (command: Command): Command =>
+  withTaskOptions(command)
+    .option(
+      '--max-live <number>',
+      'refuse new tasks while so many are enqueued or in progress; none removes the limit',
+      slotsArgument,
     )
     .option(
       '--max-in-progress <number>',
@@ -152,7 +161,11 @@ const limitsOf = (ofFile: unknown, options: QueueOptions): unknown => {
     isObject(ofFile) ? ofFile['perKey'] : undefined,
     definedSettings(limitOf(options.keyMaxInProgress, options.keyRate)),
   );
-  return merged(ofFile, definedSettings({ ...limitOf(options.maxInProgress, options.rate), perKey }));
+  const maxLive = options.maxLive === 'none' ? null : options.maxLive;
+  return merged(
+    ofFile,
+    definedSettings({ ...limitOf(options.maxInProgress, options.rate), maxLive, perKey }),
+  );
 };
 
 /** The settings of the file and of the options, as in the REST API. */

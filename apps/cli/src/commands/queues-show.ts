@@ -107,6 +107,7 @@ export const settingDetails = (queue: Queue): Detail[] => {
     ['on death', queue.onDeath],
     ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
     ['lookahead', queue.lookahead],
+    ['max live tasks', queue.limits.maxLive ?? 'no limit'],
     ['limit', describeLimit(queue.limits)],
     ['limit of a key', describeLimit(queue.limits.perKey)],
     ['breaker', describeBreaker(queue)],
@@ -145,5 +146,19 @@ export const showQueue = async (
     ...settingDetails(queue),
     ['version', queue.version],
     ['changed', formatTime(queue.updatedAt)],
+  ]);
+};
+
+export const showBacklog = async ({ client, output }: CommandContext, queue: string): Promise<void> => {
+  const backlog = await client.queues.backlog(queue);
+  if (output.isJson) return await output.document(backlog);
+  const about = backlog.estimated ? 'about ' : '';
+  const keys = backlog.keys.map(({ limitKey, enqueued }): Detail => [
+    'limit key',
+    `${limitKey} (${about}${formatCounted(enqueued, 'task')})`,
+  ]);
+  await output.details([
+    ['enqueued', `${about}${formatCounted(backlog.enqueued, 'task')}`],
+    ...(keys.length === 0 ? [['limit key', 'none found'] as const] : keys),
   ]);
 };

@@ -7,7 +7,7 @@ import { addPurge } from './operations.js';
 import { addPush } from './push.js';
 import { addBreaker } from './queues-breaker.js';
 import { type QueueOptions, withQueueOptions, configure } from './queues-options.js';
-import { queueColumns, readExpired, readRecentErrors, showQueue } from './queues-show.js';
+import { queueColumns, readExpired, readRecentErrors, showBacklog, showQueue } from './queues-show.js';
 
 const addReadCommands = (queues: Command): void => {
   listCommand(queues, 'list', 'List the queues with their task counts').action(
@@ -26,6 +26,9 @@ const addReadCommands = (queues: Command): void => {
         await readExpired(context, name),
       ),
     ),
+  );
+  subcommand(queues, 'backlog <queue>', 'Show the limit keys with the most enqueued tasks').action(
+    withContext(showBacklog),
   );
 };
 

@@ -48,6 +48,9 @@ const afterRefusal = (
   refusal: SpoolProblem,
   doubt: unknown,
 ): readonly PendingCall[] => {
+  // A stored batch would have got its first response, and only a duplicate can pass alone.
+  if (refusal.code === 'queue_full' && !calls.some(({ task }) => task.hasDedupKey))
+    return rejectAll(calls, refusal);
   // A dedup key makes any repetition safe, and no sending of a batch with an invalid task was stored.
   const isSafe = doubt === null || calls.every(({ task }) => task.hasDedupKey) || calls.some(isInvalid);
   if (!isSafe) {

@@ -2,7 +2,7 @@ import { isLive, type Join, type JoinCounts, type NewJoin, type NewTask } from '
 import { isJoinOver } from '@spool/thread-engine';
 import { pageOf, Refusal, type RouteHandlers } from './router.js';
 import { isInDlq, isoTime, type JoinRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
-import { checkTasks, enqueue, insert, newestFirst, oncePerKey } from './tasks.js';
+import { checkEnqueue, checkTasks, enqueue, insert, newestFirst, oncePerKey } from './tasks.js';
 
 /** Null for a restarted task, for which its restart counts (J3). */
 const countedAs = (store: Store, { id, state }: TaskRecord): keyof JoinCounts | null => {
@@ -44,6 +44,7 @@ const openJoin = (store: Store, queue: QueueRecord, tasks: readonly NewTask[], g
     throw new Refusal('dedup_conflict', 'A batch with a join takes only new tasks. Nothing was stored.', {
       taskId: repeated.kind === 'known' ? repeated.taskId : undefined,
     });
+  checkEnqueue(store, queue, tasks);
   const id = store.nextJoinId();
   store.joins.set(id, {
     id,
@@ -95,7 +96,7 @@ export const batchHandlers = (store: Store): RouteHandlers => ({
     oncePerKey(store, idempotencyKey, [params.queue, tasks, join], () => {
       const queue = store.queue(params.queue);
       if (join !== undefined) return openJoin(store, queue, tasks, join);
-      checkTasks(store, queue, tasks);
+      checkEnqueue(store, queue, tasks);
       return { tasks: tasks.map((task) => enqueue(store, queue, task)) };
     }),
   getJoin: ({ params }) => toJoin(store, joinOf(store, params.id)),

@@ -162,6 +162,21 @@ export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly New
   return sources;
 };
 
+/** The same for the request of a producer, which a full queue refuses if it adds a task (L8). */
+export const checkEnqueue = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]): void => {
+  const sources = checkTasks(store, queue, tasks);
+  const { maxLive } = queue.configuration.limits;
+  if (maxLive === undefined) return;
+  const live = store.list(queue).filter(({ state }) => isLive(state)).length;
+  const isNew = (task: NewTask, index: number) =>
+    isReplacing(task) ? replacementOf(store, queue, task) === null : sources[index]?.kind === 'new';
+  if (live >= maxLive && tasks.some(isNew))
+    throw new Refusal(
+      'queue_full',
+      `The queue "${queue.name}" is full: its size is ${live}, and "limits.maxLive" is ${maxLive}.`,
+    );
+};
+
 /** Stores a task that {@link checkTasks} has accepted, unless it is a duplicate. */
 export const enqueue = (
   store: Store,
@@ -292,7 +307,7 @@ export const taskHandlers = (store: Store): RouteHandlers => ({
   enqueueTask: ({ params, body, idempotencyKey }) =>
     oncePerKey(store, idempotencyKey, [params.queue, body], () => {
       const queue = store.queue(params.queue);
-      checkTasks(store, queue, [body]);
+      checkEnqueue(store, queue, [body]);
       return enqueue(store, queue, body);
     }),
   getTask: async ({ params: { id }, query: { waitMs = 0 }, signal }) =>

@@ -78,16 +78,22 @@ const describeRate = (rate: QueueLimits['rate']): string | null => {
 const describeSlots = (used: number, most: number | undefined): string =>
   most === undefined ? formatCount(used) : `${formatCount(used)} of ${formatCount(most)}`;
 
+/** The number of ENQUEUED and IN_PROGRESS tasks. */
+export const liveCountOf = ({ counts }: Queue): number =>
+  counts.ready + counts.scheduled + counts.backoff + counts.waiting + counts.inProgress;
+
 /** The use of a queue's limits (L7); nothing for a queue without limits. */
 export const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
-  if (queue.limitUsage === undefined) return null;
-  const { inProgress, rateFreeAt, busiestKeys } = queue.limitUsage;
-  const { maxInProgress, rate, perKey } = queue.limits;
+  const { maxInProgress, maxLive, rate, perKey } = queue.limits;
+  if (queue.limitUsage === undefined && maxLive === undefined) return null;
+  const { inProgress = 0, rateFreeAt = null, busiestKeys = [] } = queue.limitUsage ?? {};
   return (
     <Section title="Limits">
       <Facts
         facts={{
-          'In progress': Object.keys(queue.limits).length > 0 && describeSlots(inProgress, maxInProgress),
+          Size: maxLive !== undefined && `${describeSlots(liveCountOf(queue), maxLive)} enqueued or running`,
+          'In progress':
+            (maxInProgress ?? rate ?? perKey) !== undefined && describeSlots(inProgress, maxInProgress),
           Breaker: queue.breaker && describeBreaker(queue.breaker),
           'Ramp ends': queue.breakerStatus?.rampUntil && <RelativeTime at={queue.breakerStatus.rampUntil} />,
           Rate: describeRate(rate),

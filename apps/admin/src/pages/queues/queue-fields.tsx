@@ -292,6 +292,14 @@ export const ConfigurationFields = () => (
       <FieldFold title="Limits" names={['limits']}>
         <LimitFields title="Limits of the queue" path="limits" />
         <LimitFields title="Limits of each key" path="limits.perKey" />
+        <FieldGroup title="Size of the queue">
+          <TextField
+            name="limits.maxLive"
+            label="Maximum size"
+            description="Enqueued and running tasks. A full queue refuses new ones."
+            placeholder="no limit"
+          />
+        </FieldGroup>
       </FieldFold>
       <BreakerFold />
     </div>

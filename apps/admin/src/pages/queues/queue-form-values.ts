@@ -103,6 +103,7 @@ export const configurationForm = z
     lookahead: number,
     breaker,
     limits: limit.extend({
+      maxLive: optionalNumber,
       perKey: limit.transform((given) =>
         (given.maxInProgress ?? given.rate) === undefined ? undefined : given,
       ),
@@ -145,7 +146,11 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   onDeath: configuration.onDeath,
   inheritPriority: String(configuration.inheritPriority),
   lookahead: String(configuration.lookahead),
-  limits: { ...limitValuesOf(configuration.limits), perKey: limitValuesOf(configuration.limits.perKey) },
+  limits: {
+    ...limitValuesOf(configuration.limits),
+    maxLive: String(configuration.limits.maxLive ?? ''),
+    perKey: limitValuesOf(configuration.limits.perKey),
+  },
   breaker: {
     ...breakerValuesOf(configuration.breaker ?? queueBreaker.parse({})),
     mode: configuration.breaker === null ? 'off' : 'on',

@@ -16,7 +16,7 @@ import { useActivity } from '../../api/access.js';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useAllWorkers, useProblems, useRecentErrors } from '../../api/monitoring.js';
 import { usePushResponses } from '../../api/push.js';
-import { useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
+import { useBacklog, useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionMenu } from '../../components/action-menu.js';
 import { ActionButton, ConfirmedAction, PauseButton } from '../../components/buttons.js';
@@ -35,10 +35,11 @@ import type { QueueSearch } from '../../routes/search.js';
 import { ActivitySection, initialActivity } from '../audit/activity-section.js';
 import { PurgeAction } from '../operations/bulk-menu.js';
 import { WorkerTable } from '../workers-page.js';
+import { BacklogSection } from './backlog-section.js';
 import { EnqueuePanel } from './enqueue-panel.js';
 import { PushPanel } from './push-form.js';
 import { PushSection, RefusedPushBanner } from './push-section.js';
-import { Configuration, Limits } from './queue-facts.js';
+import { Configuration, Limits, liveCountOf } from './queue-facts.js';
 import { ConfigurePanel } from './queue-form.js';
 
 interface QueueProps {
@@ -142,10 +143,7 @@ export const PauseControl = ({ queue: { name, paused, pauseReason }, ...look }: 
 const route = getRouteApi('/console/queues/$queue');
 
 /** Completed tasks are deleted with their queue; live and dead tasks prevent it. */
-const hasTasks = ({ counts }: Queue): boolean =>
-  (['ready', 'scheduled', 'backoff', 'waiting', 'inProgress', 'dead'] as const).some(
-    (name) => counts[name] > 0,
-  );
+const hasTasks = (queue: Queue): boolean => liveCountOf(queue) + queue.counts.dead > 0;
 
 const DeleteAction = ({ queue }: QueueProps) => {
   const { name } = queue;
@@ -272,8 +270,12 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
   const isPushed = queue.push !== null;
   const responses = usePushResponses(name, isPushed);
   const [wasPushed] = useState(isPushed);
+  const backlog = useBacklog(name);
+  // The sample of a large queue takes too long to wait for.
+  const [wasSmall] = useState(liveCountOf(queue) <= limits.backlogSample);
   // They come first, and would move everything else.
   if (problems.isPending || errors.isPending || (wasPushed && responses.isLoading)) return <FactSkeletons />;
+  if (wasSmall && backlog.isPending) return <FactSkeletons />;
   const pushSection = <PushSection queue={name} push={queue.push} onConfigure={onConfigurePush} />;
   return (
     <>
@@ -294,6 +296,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
       <RecentErrorsSection query={errors} queue={name} queues={[queue]} />
       {isPushed && pushSection}
       <Limits queue={queue} />
+      <BacklogSection queue={name} query={backlog} />
       <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
       <div className="section-columns">
         <Section title="Workers">

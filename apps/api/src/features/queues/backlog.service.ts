@@ -1,0 +1,34 @@
+import { Injectable } from '@nestjs/common';
+import type { QueueBacklog } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import { queueNotFound } from '../../shared/spool-error.js';
+import { readBacklog } from '../../store/key-backlogs.js';
+import { findQueue } from '../../store/queues.js';
+
+const estimateCacheMs = 10_000;
+
+/** Says whose tasks fill a queue. Callers share a read, so that many open pages do not add to a flood. */
+@Injectable()
+export class BacklogService {
+  private readonly reads = new Map<number, Promise<QueueBacklog>>();
+
+  constructor(private readonly database: Database) {}
+
+  /** Throws `queue_not_found`. */
+  async get(name: string): Promise<QueueBacklog> {
+    const queue = await this.database.read((sql) => findQueue(sql, name));
+    if (queue === null) throw queueNotFound(name);
+    return await (this.reads.get(queue.id) ?? this.read(queue.id));
+  }
+
+  private read(queueId: number): Promise<QueueBacklog> {
+    const reading = this.database.read((sql) => readBacklog(sql, queueId));
+    const forget = () => this.reads.delete(queueId);
+    this.reads.set(queueId, reading);
+    void reading.then(
+      ({ estimated }) => (estimated ? setTimeout(forget, estimateCacheMs).unref() : forget()),
+      forget,
+    );
+    return reading;
+  }
+}
