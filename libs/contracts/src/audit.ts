@@ -83,9 +83,9 @@ export const auditQuery = z.strictObject({
   action: auditAction.optional(),
   target: z
     .string()
-    .regex(
-      /^.{1,276}$/su,
-      'A target is a name or an id, with or without its type, such as orders or task:4812.',
+    .refine(
+      (text) => /^.{1,276}$/su.test(text),
+      'A target is a name or an id of 1 to 276 characters, such as orders or task:4812.',
     )
     .optional()
     .meta({

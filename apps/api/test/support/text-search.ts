@@ -26,12 +26,23 @@ const decodingsOf = (bytes: Buffer): Buffer[] => {
   ];
 };
 
+const shortestMark = 8;
+
+const formsOf = (bytes: Buffer, layers: number): Buffer[] =>
+  layers === 0 || bytes.length < shortestMark
+    ? [bytes]
+    : [bytes, ...decodingsOf(bytes).flatMap((inner) => formsOf(inner, layers - 1))];
+
+/** Decoding is slow, and most values are in every dump. */
+const knownForms = new Map<string, Buffer[]>();
+
 /** Whether bytes hold a mark: plainly, or under up to two layers of hex, base64 and compression. */
-export const holdsMark = (bytes: Buffer, mark: string, layers = 2): boolean =>
-  bytes.includes(mark) ||
-  (layers > 0 &&
-    bytes.length >= mark.length &&
-    decodingsOf(bytes).some((inner) => holdsMark(inner, mark, layers - 1)));
+export const holdsMark = (bytes: Buffer, mark: string): boolean => {
+  const key = bytes.toString('latin1');
+  const forms = knownForms.get(key) ?? formsOf(bytes, 2);
+  knownForms.set(key, forms);
+  return forms.some((form) => form.includes(mark));
+};
 
 /** Every column of the database that holds a mark, as `table.column`. */
 export const columnsWith = async (spool: TestSpool, mark: string): Promise<string[]> => {
