@@ -82,6 +82,7 @@ export const plan: readonly PlannedWorkload[] = [
     size: { short: 0.1, full: 1 },
   },
   { workload: 'W20', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.2, full: 1 } },
+  { workload: 'W27', sides: spool, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
   { workload: 'W17', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.05, full: 1 } },
   { workload: 'W18', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.05, full: 1 } },
   { workload: 'W19', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.05, full: 1 } },

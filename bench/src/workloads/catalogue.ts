@@ -5,6 +5,7 @@ import type { Endpoint, OpenSide } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { delayedQueues, emptyQueues, limitedQueues } from './at-rest.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
+import { erasure } from './erasure.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
 import { libraries } from './libraries.js';
@@ -79,6 +80,7 @@ export const workloads = {
   W24: onSpool(delayedQueues, 'At rest'),
   W25: onSpool(limitedQueues, 'At rest'),
   W26: onSpool(libraries, 'Node, Java and Python'),
+  W27: onSpool(erasure),
   W28: onSpool(maxLive),
 };
 
