@@ -57,12 +57,6 @@ const exceptions: readonly Exception[] = [
   },
   {
     releases: ['1949d6b'],
-    guard: 'openApi',
-    matches: /^GET \/v1\/audit query target: pattern .* became \^\[a-z-\]\{1,20\}:\.\{1,255\}\$$/,
-    reason: 'The pattern accepts longer targets.',
-  },
-  {
-    releases: ['1949d6b'],
     guard: 'limits',
     matches: /^resultBytes: 65536 became 65535$/,
     reason: 'The column holds 65,535 bytes, so the release could not store a result of its limit.',

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
+import { SpoolClient } from '@spool/client';
 import { auditEntry, pageOf } from '@spool/contracts';
 import { setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
@@ -10,10 +11,11 @@ const targetsFor = async (filter: Record<string, string>) =>
     .map(({ target }) => `${target.type}:${target.id}`);
 
 beforeAll(async () => {
+  const { apiKeys } = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
   for (const queue of ['mail', 'orders']) {
-    const { body } = await spool.call('POST', '/v1/api-keys', { name: 'Zoë’s deploy', scopes: ['admin'] });
-    await new TaskCalls(spool.callWith(body.key)).putQueue(queue);
-    if (queue === 'mail') expect((await spool.call('DELETE', `/v1/api-keys/${body.id}`)).status).toBe(204);
+    const { id, key } = await apiKeys.create({ name: 'Zoë’s deploy', scopes: ['admin'] });
+    await new TaskCalls(spool.callWith(key)).putQueue(queue);
+    if (queue === 'mail') await apiKeys.delete(id);
   }
   for (const threadId of ['orders', 'customer:7']) await here.command(threadId, 'hold', { reason: 'audit' });
 });
