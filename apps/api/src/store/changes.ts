@@ -57,3 +57,15 @@ export const markChanged = async (sql: Sql, kind: ChangeKind, queueIds: Iterable
   const sorted = [...new Set(queueIds)].sort((left, right) => left - right);
   if (sorted.length > 0) await sql.change(upsertMarks, [sorted.map((id) => [kind, id, 1])]);
 };
+
+const selectStrayMarks = `
+  SELECT /* scan: a few rows per queue */ m.kind, m.queue_id FROM change_marks m
+  LEFT JOIN queues q ON q.id = m.queue_id WHERE q.id IS NULL AND m.queue_id > 0 ORDER BY m.kind, m.queue_id LIMIT ?`;
+const deleteMark = 'DELETE FROM change_marks WHERE kind = ? AND queue_id = ?';
+
+/** Deletes the marks of deleted queues, and returns their number. A job can still mark a queue after its deletion. */
+export const pruneChangeMarks = async (sql: Sql, limit: number): Promise<number> => {
+  const rows = await sql.rows<{ kind: ChangeKind; queue_id: number }>(selectStrayMarks, [limit]);
+  for (const row of rows) sql.defer(deleteMark, [row.kind, row.queue_id]);
+  return rows.length;
+};

@@ -197,6 +197,20 @@ describe('Retention', () => {
     expect(await countRows(spool, orphans)).toBe(0);
   });
 
+  it('leaves no change marks of a deleted queue', async () => {
+    const [kept, deleted] = [await here.makeQueue(), await here.makeQueue()];
+    await run(PruneHousekeeping);
+    const before = await countRows(spool, "change_marks WHERE kind = 'queues'");
+    await byHand(
+      spool,
+      `INSERT INTO change_marks SELECT 'queues', id, 1 FROM queues WHERE name IN ('${kept}', '${deleted}')`,
+    );
+    expect(await countRows(spool, "change_marks WHERE kind = 'queues'")).toBe(before + 2);
+    await spool.call('DELETE', `/v1/queues/${deleted}`);
+    await run(PruneHousekeeping);
+    expect(await countRows(spool, "change_marks WHERE kind = 'queues'")).toBe(before + 1);
+  });
+
   it('removes such counters that it finds at its start', async () => {
     await byHand(spool, 'INSERT INTO counters VALUES (9999, 1, 0, 0, 0, 0, -2, NOW())');
     await new PruneFinished(get(Database), get(TaskTransactions)).run();

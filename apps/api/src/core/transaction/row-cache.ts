@@ -6,6 +6,15 @@ import { TypeWalks } from './type-walks.js';
 
 const maxQueues = 10_000;
 const maxLocations = 100_000;
+const keptMs = 180_000;
+
+interface Noted {
+  readonly notedAtMs: number;
+}
+
+interface NotedQueue extends Noted {
+  readonly queue: QueueRecord;
+}
 
 /**
  * Caches the queues that this replica read last, and the locations of the tasks that it handed out. With them one
@@ -17,16 +26,27 @@ export class RowCache {
   readonly bookmarks = new Bookmarks();
   /** The features for which a committed transaction has raised the schema floor. */
   readonly features = new Set<Feature>();
-  private readonly queuesById = new Map<number, QueueRecord>();
-  private readonly queuesByName = new Map<string, QueueRecord>();
-  private readonly locations = new Map<string, TaskLocation>();
+  private readonly queuesById = new Map<number, NotedQueue>();
+  private readonly queuesByName = new Map<string, NotedQueue>();
+  private readonly locations = new Map<string, TaskLocation & Noted>();
+  /** Stands in for the time, so that a task needs no read of the clock. */
+  private prunedAtMs = performance.now();
+
+  /** Forgets old entries. A replica is not told when another replica ends a task or deletes a queue. */
+  prune(nowMs: number): void {
+    this.prunedAtMs = nowMs;
+    const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations];
+    for (const map of maps)
+      for (const [key, { notedAtMs }] of map) if (nowMs - notedAtMs > keptMs) map.delete(key);
+  }
 
   /** Caches a queue as it was just read. */
   noteQueue(queue: QueueRecord): void {
     makeRoom(this.queuesById, maxQueues);
     makeRoom(this.queuesByName, maxQueues);
-    this.queuesById.set(queue.id, queue);
-    this.queuesByName.set(queue.name, queue);
+    const noted = { queue, notedAtMs: this.prunedAtMs };
+    this.queuesById.set(queue.id, noted);
+    this.queuesByName.set(queue.name, noted);
   }
 
   /** Caches queues as they were just read. */
@@ -41,19 +61,19 @@ export class RowCache {
 
   /** The queue of a name, or undefined. */
   queueNamed(name: string): QueueRecord | undefined {
-    return this.queuesByName.get(name);
+    return this.queuesByName.get(name)?.queue;
   }
 
   /** The queue of an id, or undefined. */
   queueOf(id: number): QueueRecord | undefined {
-    return this.queuesById.get(id);
+    return this.queuesById.get(id)?.queue;
   }
 
   /** Caches where tasks belong. */
   noteLocations(tasks: readonly TaskLocation[]): void {
     for (const { id, queueId, threadKey } of tasks) {
       makeRoom(this.locations, maxLocations);
-      this.locations.set(id, { id, queueId, threadKey });
+      this.locations.set(id, { id, queueId, threadKey, notedAtMs: this.prunedAtMs });
     }
   }
 

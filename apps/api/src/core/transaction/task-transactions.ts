@@ -61,7 +61,7 @@ export class TaskTransaction {
 
 /** Runs every transaction that changes tasks. */
 export class TaskTransactions {
-  private readonly cache = new RowCache();
+  readonly cache = new RowCache();
   readonly bookmarks = this.cache.bookmarks;
   private joinListener: ((ids: Iterable<string>) => void) | undefined;
 

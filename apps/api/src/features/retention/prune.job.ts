@@ -10,6 +10,7 @@ import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/c
 import { idsOf } from '../../shared/collections.js';
 import { pruneAudit } from '../../store/audit-log.js';
 import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { pruneChangeMarks } from '../../store/changes.js';
 import { deletedQueuesOfCounters, removeCounters } from '../../store/counters.js';
 import { deleteDead, findExpiredDead } from '../../store/dead-tasks.js';
 import { pruneDedupKeys } from '../../store/dedup-keys.js';
@@ -187,6 +188,7 @@ export class PruneHousekeeping implements Job {
 
   /** Prunes everything that is due; returns how many rows. */
   async run(): Promise<number> {
+    this.transactions.cache.prune(performance.now());
     let pruned = 0;
     const turnOf =
       (prune: Pruning): Turn =>
@@ -207,6 +209,7 @@ export class PruneHousekeeping implements Job {
       pruneAwaitedOutcomes,
       pruneDeleted,
       pruneBuckets,
+      pruneChangeMarks,
       this.pruningOfMarkers(),
       pruneWorkers,
       pruneWorkerAttempts,
