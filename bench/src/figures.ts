@@ -76,6 +76,7 @@ export const formatValue = (value: number, unit: Unit): string => {
     case '% of a core':
       return value.toFixed(1);
     case 'MB':
+    case 'rows':
     case 'µs/task':
       return value.toFixed(0);
   }

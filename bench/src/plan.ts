@@ -106,6 +106,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.5, full: 1 } },
   { workload: 'W12', sides: lookahead, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
   { workload: 'W13', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.4, full: 1 } },
+  { workload: 'soak', sides: spool, rounds: { short: 0, full: 0 }, size: { short: 1, full: 1 } },
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */

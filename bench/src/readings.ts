@@ -1,5 +1,5 @@
 /** The unit of a figure. */
-export type Unit = 'tasks/s' | 'ms' | 'MB' | 'µs/task' | 'per task' | '% of a core' | 'ratio';
+export type Unit = 'tasks/s' | 'ms' | 'MB' | 'rows' | 'µs/task' | 'per task' | '% of a core' | 'ratio';
 
 /** One measured value of one run. */
 export interface Reading {

@@ -26,7 +26,7 @@ const pollWaitMs = 20_000;
 /** Spool as its users run it: a process of its own over HTTP, through the client and its worker. */
 export class SpoolSide implements OrdinarySide {
   readonly keepsOrder = true;
-  private readonly replicas: ApiProcess[];
+  readonly replicas: ApiProcess[];
   /** The clients that producers and workers take in turn. */
   private readonly balanced: SpoolClient[];
   private readonly ordinary: SpoolClient;
@@ -185,6 +185,7 @@ const startWorker = (
 
 const repository = new URL('../../../', import.meta.url);
 const endWithParent = new URL('tools/launcher/end-with-parent.mjs', repository).href;
+const heapProbe = new URL('heap-probe.js', import.meta.url).href;
 const readyText = 'Spool is ready at ';
 
 /** A replica of the API in a process of its own. */
@@ -200,7 +201,7 @@ class ApiProcess {
     const port = await findFreePort();
     const child = spawn(
       process.execPath,
-      ['--enable-source-maps', '--import', endWithParent, apiProgramOf(checkout)],
+      ['--enable-source-maps', '--import', heapProbe, '--import', endWithParent, apiProgramOf(checkout)],
       {
         env: {
           PATH: process.env['PATH'],
@@ -225,6 +226,12 @@ class ApiProcess {
 
   memoryMb(): number | null {
     return residentMemoryMb(this.processId);
+  }
+
+  /** The heap and the buffers that are in use after a full collection. */
+  async heapMb(): Promise<number> {
+    this.child.send('heap');
+    return Number((await once(this.child, 'message'))[0]) / 2 ** 20;
   }
 
   async stop(): Promise<void> {

@@ -3,6 +3,7 @@ import { openOrdinarySide, openSide, openSpool, type SideName } from '../sides/c
 import { openPushingSide, openRestSide } from '../sides/http-sides.js';
 import type { Endpoint, OpenSide } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
+import { soak } from '../soak/soak.js';
 import { delayedQueues, emptyQueues, limitedQueues } from './at-rest.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { erasure } from './erasure.js';
@@ -82,6 +83,7 @@ export const workloads = {
   W26: onSpool(libraries, 'Node, Java and Python'),
   W27: onSpool(erasure),
   W28: onSpool(maxLive),
+  soak: onSpool(soak),
 };
 
 /** The name of a workload. */
