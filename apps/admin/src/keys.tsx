@@ -102,7 +102,7 @@ const KeyGroupList = ({ group: { title, commands } }: { readonly group: KeyGroup
 /** The dialog that lists the shortcuts of the current page. */
 export const KeyHelp = () => {
   const isOpen = useObservable(isHelpOpen);
-  const shown = useObservable(groups);
+  const shown = useObservable(groups).filter(({ commands }) => commands().length > 0);
   useKeyCommands('Help', [{ keys: '?', description: 'Show keyboard shortcuts', run: openKeyHelp }]);
   return (
     <Modal opened={isOpen} onClose={() => isHelpOpen.set(false)} title="Keyboard shortcuts" size="lg">

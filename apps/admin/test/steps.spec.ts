@@ -32,6 +32,12 @@ describe('follow-ups', () => {
     await expectShown(page.getByRole('heading', { name: `Task ${followUpIds[11]}`, exact: true }));
     await fact(page, 'Follows from').getByRole('link').click();
     await expectShown(page.getByRole('heading', { name: `Task ${id}`, exact: true }));
+
+    await stage.open(`/tasks?q=queue:${queue}&open=${followUpIds[11]}`);
+    await expectShown(rowsOf(page, 'Steps').first());
+    await expectShown(rowsOf(page, 'Tasks').first());
+    await page.keyboard.press('j');
+    await expectShown(page.getByRole('complementary', { name: `Task ${followUpIds[10]}` }));
   });
 });
 

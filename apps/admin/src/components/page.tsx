@@ -134,6 +134,10 @@ interface SidePanelProps {
   readonly children: ReactNode;
 }
 
+const IsInPanel = createContext(false);
+
+export const useIsInPanel = (): boolean => useContext(IsInPanel);
+
 const openRowSelector = '.table-row[data-open=true]';
 
 /**
@@ -163,7 +167,7 @@ export const SidePanel = ({ title, label, aside, onClose, children }: SidePanelP
       </header>
       {/* The key scrolls the panel of another row to its top. */}
       <Scroller className="side-panel-body" key={label}>
-        {children}
+        <IsInPanel value={true}>{children}</IsInPanel>
       </Scroller>
     </aside>
   );

@@ -18,6 +18,7 @@ import {
   type MouseEvent,
   type ReactNode,
 } from 'react';
+import { useIsInPanel } from '../components/page.js';
 import { Term } from '../components/term.js';
 import { Count } from '../components/text.js';
 import { RelativeTime } from '../components/time.js';
@@ -238,7 +239,8 @@ const useRowKeys = <Row,>(table: DataTableProps<Row>, scrollTo: (index: number) 
   if (onOpen !== undefined && row !== undefined) {
     commands.push({ keys: 'Enter', description: 'Open the row', run: () => onOpen(row) });
   }
-  useKeyCommands('List', commands);
+  // Beside a panel, the keys stay with the list that opened it.
+  useKeyCommands('List', useIsInPanel() ? [] : commands);
   return {
     current: at,
     onFocus: (index: number): void => {
