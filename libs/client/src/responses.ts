@@ -8,7 +8,7 @@ import { isRecord } from './json.js';
  * them. All others are ignored, so older and newer services pass, and payloads are not walked.
  */
 const identifyingNames: ReadonlySet<string> = new Set(
-  `action address buckets causes complete deduplicated delivered dueAt fail group id issues items leaseToken lines local lost maxAttempts name nextCursor
+  `action address buckets causes complete deduplicated delivered dueAt estimated fail group id issues items leaseToken lines local lost maxAttempts name nextCursor
    points queue queues releasedIds results runs secret session state status steps tasks threadId username`.split(
     /\s+/,
   ),

@@ -104,6 +104,7 @@ export const accept =
       local: true,
       secret: 'whsec_c2VjcmV0',
       delivered: true,
+      estimated: false,
       address: '/',
       dueAt: '2026-11-30T01:02:03.004Z',
       session: named,
