@@ -185,6 +185,32 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     ]);
   });
 
+  it.each([
+    ['Java', startJava],
+    ['spool relay', startNode],
+  ])('holds back only the rows of a full queue and their threads, with %s', async (_name, startRelay) => {
+    const { name: full } = await client().queues.put(queue.toUpperCase(), { limits: { maxLive: 1 } });
+    await client().tasks.enqueue(full, { payload: 0 });
+    await outbox().createTable();
+    const threads = [`${queue}-near`, `${queue}-far`];
+    for (const [index, thread] of threads.entries())
+      await insert(
+        ...Array.from({ length: 1 + 210 * index }, (): Row => [full, null, task('flood')]),
+        [queue, thread, task('a')],
+        [full, thread, task('b')],
+        [queue, thread, task('c')],
+      );
+    const relay = startRelay(spool.url);
+    await untilPending(relay, 216);
+    for (const thread of threads) expect(await typesIn(thread)).toEqual(['a']);
+    expect(await codes()).toEqual(['queue_full']);
+
+    await client().queues.patch(full, { limits: null });
+    await untilPending(relay, 0);
+    for (const thread of threads) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
+    expect((await client().queues.get(full)).counts).toMatchObject({ ready: 213, waiting: 2 });
+  });
+
   it('marks a row that a gateway refuses, and none in an outage', async () => {
     const closed = await makeQueue();
     await outbox().createTable();

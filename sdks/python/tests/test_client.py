@@ -90,6 +90,14 @@ def test_settings_and_limits(client, queue, rest):
             client.enqueue_batch(queue, map(NewTask, payloads))
 
 
+def test_a_full_queue_refuses_a_task(client, queue):
+    client.put_queue(queue, {"limits": {"maxLive": 1}})
+    client.enqueue(queue, NewTask(1))
+    with pytest.raises(SpoolError) as caught:
+        client.enqueue(queue, NewTask(2))
+    assert caught.value.code == "queue_full"
+
+
 def test_a_wait_that_times_out_has_the_task(client, queue, rest):
     with pytest.raises(SpoolError) as caught:
         client.enqueue_and_wait(queue, NewTask(7), timeout=0.01)

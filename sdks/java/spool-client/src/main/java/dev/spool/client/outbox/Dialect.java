@@ -55,7 +55,9 @@ enum Dialect {
             either(" ENGINE=InnoDB DEFAULT CHARSET=utf8mb4", ""));
   }
 
-  String readPage(String table, long nowMs) {
+  /** The names of the full queues have passed the check of a row, so they need no escapes. */
+  String readPage(String table, long nowMs, List<String> fullQueues) {
+    String isFull = bytes("queue") + " IN ('" + String.join("', '", fullQueues) + "')";
     // With a hash join, MySQL reads and sorts the whole backlog for each page.
     String columns =
         "%s o.id, %s, %s, CASE WHEN OCTET_LENGTH(%s) <= %s THEN %s END"
@@ -69,13 +71,13 @@ enum Dialect {
     return """
         SELECT %1$s FROM %2$s o
         LEFT JOIN (
-          SELECT thread_id, MIN(id) AS id FROM %2$s WHERE retry_at_ms > %3$s GROUP BY thread_id
+          SELECT thread_id, MIN(id) AS id FROM %2$s WHERE retry_at_ms > %3$s%7$s GROUP BY thread_id
         ) refused ON refused.thread_id = o.thread_id
         LEFT JOIN (
           SELECT %4$s AS thread, MIN(id) AS id FROM %2$s
           WHERE retry_at_ms > 0 AND refusal LIKE 'thread_mismatch: %%' GROUP BY 1
         ) named ON named.thread = %5$s
-        WHERE o.retry_at_ms <= %3$s
+        WHERE o.retry_at_ms <= %3$s%8$s
           AND (refused.id IS NULL OR o.id < refused.id) AND (named.id IS NULL OR o.id <= named.id)
         ORDER BY o.id LIMIT %6$s"""
         .formatted(
@@ -86,7 +88,9 @@ enum Dialect {
                 "LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), 255)",
                 "split_part(refusal, ': ', 2)"),
             either("o.thread_id", "encode(" + bytes("o.thread_id") + ", 'hex')"),
-            OutboxTable.PAGE_ROWS);
+            OutboxTable.PAGE_ROWS,
+            fullQueues.isEmpty() ? "" : " OR " + isFull,
+            fullQueues.isEmpty() ? "" : " AND NOT (" + isFull + ")");
   }
 
   String delete(String table, List<Long> ids) {

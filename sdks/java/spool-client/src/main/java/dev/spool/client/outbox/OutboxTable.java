@@ -62,9 +62,9 @@ record OutboxTable(DataSource dataSource, String name) {
     }
   }
 
-  List<StoredRow> readPage(long nowMs) throws SQLException {
+  List<StoredRow> readPage(long nowMs, List<String> fullQueues) throws SQLException {
     return run(
-        dialect -> dialect.readPage(name, nowMs),
+        dialect -> dialect.readPage(name, nowMs, fullQueues),
         statement -> {
           var page = new ArrayList<StoredRow>();
           try (var rows = statement.executeQuery()) {

@@ -8,8 +8,11 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +24,17 @@ import org.jspecify.annotations.Nullable;
 final class PageRelay {
   private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
 
+  /** Workers make room in a full queue all the time, so a longer pause would leave them idle. */
+  private static final long FULL_PAUSE_MS = 1_000;
+
   private final OutboxTable table;
   private final BatchSender sender;
   private final long dedupWindowMs;
   private final long refusedRetryMs;
   private final AtomicLong relayed = new AtomicLong();
+  private final Map<String, Pause> fullQueues = new HashMap<>();
+
+  private record Pause(long retryAtMs, long quietUntilMs) {}
 
   private record Batch(String queue, List<Valid> rows) {
     boolean hasThreadOf(Valid row) {
@@ -47,11 +56,12 @@ final class PageRelay {
 
   /** Returns whether the page was full. */
   boolean relayPage(long nowMs) throws SQLException {
-    List<StoredRow> page = table.readPage(nowMs);
+    List<String> full = fullQueues.keySet().stream().filter(name -> isFull(name, nowMs)).toList();
+    List<StoredRow> page = table.readPage(nowMs, full);
     var heldThreads = new HashSet<String>();
     var outages = new ArrayList<SpoolException>();
     for (Batch batch : batchesOf(withoutMalformed(page))) {
-      send(batch, heldThreads, outages);
+      send(batch, nowMs, heldThreads, outages);
     }
     if (!outages.isEmpty()) {
       throw outages.get(0);
@@ -95,8 +105,12 @@ final class PageRelay {
     return batches;
   }
 
-  private void send(Batch batch, Set<String> heldThreads, List<SpoolException> outages)
+  private void send(Batch batch, long nowMs, Set<String> heldThreads, List<SpoolException> outages)
       throws SQLException {
+    if (isFull(batch.queue(), nowMs)) {
+      batch.rows().stream().map(Valid::threadId).filter(Objects::nonNull).forEach(heldThreads::add);
+      return;
+    }
     List<Valid> rows =
         batch.rows().stream().filter(row -> !heldThreads.contains(row.threadId())).toList();
     if (rows.isEmpty()) {
@@ -108,19 +122,39 @@ final class PageRelay {
       relayed.addAndGet(rows.size());
     } else if (rows.size() > 1) {
       for (Valid row : rows) {
-        send(new Batch(batch.queue(), List.of(row)), heldThreads, outages);
+        send(new Batch(batch.queue(), List.of(row)), nowMs, heldThreads, outages);
       }
     } else {
       Valid row = rows.get(0);
       if (row.threadId() != null) {
         heldThreads.add(row.threadId());
       }
-      if (rejection.get().concernsTasks()) {
+      if (rejection.get().error().code().equals("queue_full")) {
+        pauseQueueOf(row, rejection.get().refusal());
+      } else if (rejection.get().concernsTasks()) {
         refuse(row.id(), rejection.get().refusal());
       } else {
         outages.add(rejection.get().error());
       }
     }
+  }
+
+  private boolean isFull(String queue, long nowMs) {
+    Pause pause = fullQueues.get(queue);
+    return pause != null && pause.retryAtMs() > nowMs;
+  }
+
+  /** Marks only one row, because marking each row of a flood would delay the other queues. */
+  private void pauseQueueOf(Valid row, String refusal) throws SQLException {
+    long nowMs = System.currentTimeMillis();
+    long retryAtMs = nowMs + Math.min(FULL_PAUSE_MS, refusedRetryMs);
+    String stored = table.markRefused(row.id(), refusal, retryAtMs);
+    long quietUntilMs = fullQueues.getOrDefault(row.queue(), new Pause(0, 0)).quietUntilMs();
+    if (quietUntilMs <= nowMs) {
+      quietUntilMs = nowMs + refusedRetryMs;
+      LOG.log(Level.ERROR, "The rows of a full queue wait in " + table.name() + ": " + stored);
+    }
+    fullQueues.put(row.queue(), new Pause(retryAtMs, quietUntilMs));
   }
 
   private void refuse(long id, String refusal) throws SQLException {
