@@ -11,10 +11,10 @@ const cli = commandLineOf(spool);
 it('The command line folds an outage, and counts attempts by worker and expired tasks', async () => {
   await makeTroubles(spool);
   const print = async (...words: string[]) => (await cli.run(words)).stdout;
-  const folded = await print('problems');
+  const folded = await print('problems', '--fold');
   expect(folded).toMatch(/critical +failing-attempts .*\(\+21 related\)/);
   expect(folded).not.toContain('blocked-thread');
-  expect((await print('problems', '--all')).match(/blocked-thread/g)).toHaveLength(20);
+  expect((await print('problems')).match(/blocked-thread/g)).toHaveLength(20);
   expect((await cli.json('problems', '--queue', 'orders')).items).toHaveLength(22);
   expect(await print('workers')).toMatch(/pod-2 +0 +0 +12 /);
   expect(await print('queues', 'show', 'codes')).toMatch(/expired in 24 h:? +60/);

@@ -44,17 +44,18 @@ const rowOf = ({ problem, severity }: ProblemFold): HealthProblem => ({
 export const addProblems = (program: Command): void => {
   subcommand(program, 'problems', 'List the problems that need an operator, most urgent first')
     .option('--queue <queue>', 'only in this queue')
-    .option('--all', 'also list the problems that follow from another problem')
+    .option('--fold', 'print one line for the problems that have one cause')
     .action(
-      withContext(async ({ client, output }, options: { readonly queue?: string; readonly all?: true }) => {
+      withContext(async ({ client, output }, options: { readonly queue?: string; readonly fold?: true }) => {
         const problems = await client.problems.list({ queue: options.queue });
         if (output.isJson) return await output.document(problems);
         const { items, more, complete, failingChannels = [] } = problems;
-        const rows = options.all ? items : foldProblems(items).map(rowOf);
+        const rows = options.fold ? foldProblems(items).map(rowOf) : items;
         if (rows.length > 0) await output.table(problemColumns, rows);
         else if (failingChannels.length === 0) output.note('There are none.');
         for (const { message } of failingChannels) await output.line(escapeText(message));
-        if (rows.length < items.length) output.note('Add --all to list the related problems.');
+        if (!options.fold && items.some(({ folded }) => folded !== undefined))
+          output.note('Add --fold to see only the causes.');
         if (more > 0) output.note(`${more} further problems are not listed.`);
         if (!complete)
           output.note(
