@@ -47,8 +47,8 @@ import { LinkFollowUps1764784000000 } from './1764784000000-link-follow-ups.js';
 import { CreateJoins1764785000000 } from './1764785000000-create-joins.js';
 import { CreateExpiryChecks1764786000000 } from './1764786000000-create-expiry-checks.js';
 import { KeepExactNumbers1764787000000 } from './1764787000000-keep-exact-numbers.js';
-import { AllowErasures1764788000000 } from './1764788000000-allow-erasures.js';
 import { KeepOwnQueues1764787500000 } from './1764787500000-keep-own-queues.js';
+import { AllowErasures1764788000000 } from './1764788000000-allow-erasures.js';
 import { LimitQueueSizes1764789000000 } from './1764789000000-limit-queue-sizes.js';
 import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-tasks.js';
 import { CountAttemptsOfWorkers1764791000000 } from './1764791000000-count-attempts-of-workers.js';
@@ -106,8 +106,8 @@ export const migrations: readonly Migration[] = [
   CreateJoins1764785000000,
   CreateExpiryChecks1764786000000,
   KeepExactNumbers1764787000000,
-  AllowErasures1764788000000,
   KeepOwnQueues1764787500000,
+  AllowErasures1764788000000,
   LimitQueueSizes1764789000000,
   NoteDeletedTasks1764790000000,
   CountAttemptsOfWorkers1764791000000,
