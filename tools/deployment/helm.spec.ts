@@ -1,14 +1,20 @@
-import { describe, expect, it } from '@jest/globals';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
+import { chart, everything, examples, page, releasedChart, releasedValues } from './chart-values.js';
 import { at, documentedSettings, read, runnerOf } from './support.js';
 
 const helm = runnerOf('helm');
-const chart = 'docker/helm/spool';
 const workloads = ['Deployment', 'Job'];
 
 /** The manifests of a file of values, by their kinds. They are parsed as YAML 1.1, as Kubernetes does. */
-const render = (values = '', release = 'my-spool', kubernetes = '1.30.0'): Record<string, unknown> => {
-  const options = ['template', release, chart, '--values', '-', '--kube-version', kubernetes];
+const render = (
+  values = '',
+  { release = 'my-spool', kubernetes = '1.30.0', source = chart } = {},
+): Record<string, unknown> => {
+  const options = ['template', release, source, '--values', '-', '--kube-version', kubernetes];
   const documents = parseAllDocuments(helm(options, { input: values }), { version: '1.1' });
   expect(documents.flatMap(({ errors }) => errors)).toEqual([]);
   return Object.fromEntries(documents.map((document) => [document.get('kind'), document.toJS()]));
@@ -21,29 +27,9 @@ const envOf = (manifest: unknown): Record<string, unknown> =>
     [at(containerOf(manifest), 'env') ?? []].flat().map((entry) => [at(entry, 'name'), at(entry, 'value')]),
   );
 
-const everything = `
-imagePullSecrets: [{ name: first }, second]
-publicUrl: https://spool.example
-trustedProxies: [10.0.0.0/8, '::1']
-pushAllow: ['*.shop.example', 10.20.0.0/16]
-shutdownTimeoutMs: 60000
-databasePoolSize: 20
-databaseTls: { mode: verify-ca, secret: certificates, clientCertificate: true }
-resources: { limits: { cpu: 2 } }
-migrations: { podAnnotations: { sidecar.istio.io/inject: false } }
-autoscaling: { enabled: true }
-networkPolicy:
-  enabled: true
-  monitoringNamespace: monitoring
-  clientNamespaces: [2027]
-  providerPort: 443
-  collectorPort: 4318
-  pushPorts: [8443]
-  extraEgress: [{ ports: [{ port: 5353, protocol: UDP }] }]
-serviceMonitor: { enabled: true, labels: { release: prometheus } }
-`;
 const defaults = render();
-const full = render(everything);
+const full = render(releasedValues);
+const fitted = render(everything);
 
 describe('The chart', () => {
   it.each(['', everything])('passes the lint of Helm (%#)', (values) => {
@@ -79,10 +65,9 @@ describe('The chart', () => {
   });
 
   it('keeps names and annotations as text, and large numbers whole', () => {
-    const manifests = render(
-      '{ image: { tag: 20270101 }, migrations: { activeDeadlineSeconds: 1000000 } }',
-      'no',
-    );
+    const manifests = render('{ image: { tag: 20270101 }, migrations: { activeDeadlineSeconds: 1000000 } }', {
+      release: 'no',
+    });
     expect(at(manifests, 'Service.metadata')).toMatchObject({
       name: 'no',
       labels: { 'app.kubernetes.io/instance': 'no' },
@@ -157,6 +142,146 @@ describe('The settings of the chart', () => {
   });
 });
 
+describe.each(workloads)('The pods of the %s', (kind) => {
+  it('keep labels and annotations as text', () => {
+    expect(at(fitted[kind], 'spec.template.metadata')).toMatchObject({
+      labels: { 'cost-centre': '20270101', on: 'no' },
+      annotations: {
+        'sidecar.istio.io/inject': String(kind !== 'Job'),
+        template: "{{ .Data }}: 'é' #\n---\n\n",
+        empty: '',
+      },
+    });
+  });
+
+  it('go to the chosen nodes', () => {
+    expect(podOf(fitted[kind])).toMatchObject({
+      nodeSelector: { dedicated: 'true' },
+      tolerations: [{ operator: 'Exists' }],
+      affinity: { nodeAffinity: expect.any(Object) },
+    });
+  });
+
+  it('change only the given members of their security contexts', () => {
+    expect(at(podOf(fitted[kind]), 'securityContext')).toMatchObject({
+      runAsNonRoot: true,
+      runAsUser: 1_000_640_000,
+      runAsGroup: 0,
+    });
+    expect(at(containerOf(fitted[kind]), 'securityContext')).toEqual({
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: false,
+      capabilities: { drop: ['ALL'], add: ['NET_BIND_SERVICE'] },
+    });
+  });
+
+  it('get the authority, and the extra settings, volumes and init containers', () => {
+    expect(envOf(fitted[kind])).toMatchObject({
+      NODE_EXTRA_CA_CERTS: '/etc/spool/extra-ca/ca.crt',
+      SPOOL_DRAIN_DELAY_MS: '0',
+    });
+    expect(containerOf(fitted[kind])).toMatchObject({
+      env: expect.not.arrayContaining([{ name: 'SPOOL_DRAIN_DELAY_MS', value: '5000' }]),
+      envFrom: [{ secretRef: { name: 'spool' } }, { configMapRef: { name: 'settings' } }],
+      volumeMounts: expect.arrayContaining([
+        { name: 'extra-ca', mountPath: '/etc/spool/extra-ca', readOnly: true },
+        { name: 'sockets', mountPath: '/sockets' },
+      ]),
+    });
+    expect(podOf(fitted[kind])).toMatchObject({
+      initContainers: [{ name: 'proxy' }],
+      volumes: expect.arrayContaining([
+        {
+          name: 'extra-ca',
+          secret: { secretName: 'authority', items: [{ key: 'bundle.pem', path: 'ca.crt' }] },
+        },
+        { name: 'sockets', emptyDir: {} },
+      ]),
+    });
+  });
+});
+
+describe('The values', () => {
+  const parent = mkdtempSync(path.join(tmpdir(), 'spool-parent-chart-'));
+  afterAll(() => rmSync(parent, { recursive: true }));
+  const withoutIds = { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };
+
+  it.each(['', releasedValues, "replicas: '2'\nresources: null\ndisruptionBudget: null"])(
+    'of the released chart render the same objects (%#)',
+    (given) => {
+      const values = `${given}\nimage: { tag: same }`;
+      expect(render(values)).toEqual(render(values, { source: releasedChart }));
+    },
+  );
+
+  it.each([
+    ['replicaCount: 2', 'replicaCount'],
+    ['ingress: { hosts: [{ hots: a }] }', 'hots'],
+    ['podSecurityContext: { runAsUsr: 1 }', 'runAsUsr'],
+    ['replicas: many', 'replicas'],
+    ['ingress: { enabled: true }', 'ingress.hosts'],
+    ['extraCaCerts: { configMap: a, secret: b }', 'extraCaCerts.secret'],
+    ['podLabels: { app.kubernetes.io/name: mine }', 'app.kubernetes.io/name'],
+  ])('%j are refused with the name %s', (values, name) => {
+    expect(() => render(values)).toThrow(name);
+  });
+
+  it('give the migration nothing that could keep it from starting or ending', () => {
+    const [replica, job] = workloads.map((kind) => podOf(fitted[kind]));
+    expect(replica).toMatchObject({ containers: [{ name: 'spool' }, { name: 'logs' }] });
+    expect(replica).toHaveProperty('affinity.podAntiAffinity');
+    expect(job).toMatchObject({ containers: [{ name: 'migrate' }] });
+    expect(job).not.toHaveProperty('affinity.podAntiAffinity');
+  });
+
+  it('spread the replicas, unless a constraint has its own selector', () => {
+    expect(at(podOf(fitted['Deployment']), 'topologySpreadConstraints')).toMatchObject([
+      { topologyKey: 'zone', labelSelector: at(defaults, 'Deployment.spec.selector') },
+      { topologyKey: 'rack', labelSelector: { matchLabels: { a: 'b' } } },
+    ]);
+  });
+
+  it('lead the ingress to the service', () => {
+    const backend = { service: { name: at(fitted, 'Service.metadata.name'), port: { name: 'http' } } };
+    expect(at(fitted, 'Ingress.spec.rules')).toEqual([
+      { host: '*.example.com', http: { paths: [{ path: '/', pathType: 'Prefix', backend }] } },
+      { http: { paths: [{ path: '/v1', pathType: 'Prefix', backend }] } },
+    ]);
+  });
+
+  it('name an existing account for all pods', () => {
+    const manifests = render('serviceAccount: { name: mine }');
+    expect(workloads.map((kind) => at(podOf(manifests[kind]), 'serviceAccountName'))).toEqual([
+      'mine',
+      'mine',
+    ]);
+    expect(manifests).not.toHaveProperty('ServiceAccount');
+  });
+
+  it.each([
+    examples.get('Pod security and OpenShift'),
+    'podSecurityContext: { runAsUser: null, runAsGroup: null, fsGroup: null }',
+  ])('leave the user and the groups to OpenShift (%#)', (values) => {
+    const manifests = render(values);
+    for (const kind of workloads) expect(at(podOf(manifests[kind]), 'securityContext')).toEqual(withoutIds);
+  });
+
+  it('can come from a parent chart', () => {
+    cpSync(new URL(`../../${chart}`, import.meta.url), path.join(parent, 'charts/spool'), {
+      recursive: true,
+    });
+    writeFileSync(
+      path.join(parent, 'Chart.yaml'),
+      "{ apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{ name: spool, version: '*', condition: spool.enabled }] }",
+    );
+    writeFileSync(
+      path.join(parent, 'values.yaml'),
+      "global: { region: north }\nspool: { enabled: true, podSecurityContext: { runAsUser: '', runAsGroup: '', fsGroup: '' } }",
+    );
+    expect(at(podOf(render('', { source: parent })['Job']), 'securityContext')).toEqual(withoutIds);
+  });
+});
+
 describe('The disruption budget', () => {
   it.each([
     ['replicas: 1', 0],
@@ -174,7 +299,7 @@ describe('The disruption budget', () => {
   it('lets pods go that are not ready, where Kubernetes has that policy', () => {
     const policy = 'PodDisruptionBudget.spec.unhealthyPodEvictionPolicy';
     expect(at(defaults, policy)).toBe('AlwaysAllow');
-    expect(at(render('', 'my-spool', '1.25.0'), policy)).toBeUndefined();
+    expect(at(render('', { kubernetes: '1.25.0' }), policy)).toBeUndefined();
   });
 });
 
@@ -216,9 +341,7 @@ describe('The service monitor', () => {
   });
 });
 
-describe('The page on deployment', () => {
-  const page = read('docs/running/deploy.md');
-
+describe('The page on Kubernetes', () => {
   it('installs the chart with the secret that it creates', () => {
     const [, secret] = /^kubectl create secret generic (\S+)/m.exec(page) ?? [];
     const options = /^helm install (.+\\\n.+)/m.exec(page)?.[1]?.split(/[\s\\]+/) ?? [];
@@ -235,7 +358,7 @@ describe('The page on deployment', () => {
   });
 
   it('has values that verify the database for the replicas and the migrations', () => {
-    const manifests = render(/^```yaml\n(.*?)^```/ms.exec(page)?.[1]);
+    const manifests = render(examples.get('TLS to the database'));
     for (const kind of workloads) {
       expect(envOf(manifests[kind])).toMatchObject({
         SPOOL_DATABASE_TLS: 'verify-identity',

@@ -1,3 +1,4 @@
+# docs/running/kubernetes.md has examples.
 # The database is not part of this chart: DATABASE_URL in the secret names it.
 image:
   repository: spool
@@ -6,6 +7,9 @@ image:
 
 # Secrets for a private registry, such as [{ name: registry }].
 imagePullSecrets: []
+
+# The name of the chart's objects, which is the name of the release unless set.
+fullnameOverride: ''
 
 replicas: 3
 
@@ -46,12 +50,65 @@ resources:
 
 service:
   port: 80
+  # ClusterIP unless set. Some ingress controllers need NodePort, or annotations.
+  type: ''
+  annotations: {}
+
+# Also set publicUrl and trustedProxies.
+ingress:
+  enabled: false
+  className: ''
+  annotations: {}
+  # Such as [{ host: spool.example }]. Unless a host lists its paths, they are [{ path: /, pathType: Prefix }].
+  hosts: []
+  # Such as [{ secretName: spool-tls, hosts: [spool.example] }].
+  tls: []
+
+# With create, the chart makes this account, and <name>-migrate for the migration job. Without create, the name is that
+# of an account of yours. Spool never calls Kubernetes, so only a sidecar needs automount.
+serviceAccount:
+  create: false
+  name: ''
+  annotations: {}
+  automount: false
+
+podLabels: {}
+podAnnotations: {}
+
+# Changes to the defaults, in which '' removes a member. Pods have runAsNonRoot, the seccomp profile RuntimeDefault, and
+# 1000 as runAsUser, runAsGroup and fsGroup. On OpenShift, set these three to ''.
+podSecurityContext: {}
+# Spool's containers have a read-only root file system, no capabilities and no privilege escalation.
+securityContext: {}
+
+nodeSelector: {}
+tolerations: []
+# The migration job gets only the nodeAffinity.
+affinity: {}
+# Unless set, the replicas prefer different nodes. A constraint without a labelSelector selects the replicas.
+topologySpreadConstraints: []
+
+# Certificate authorities to trust besides the public ones: the PEM entry of either a config map or a secret of yours.
+extraCaCerts:
+  configMap: ''
+  secret: ''
+  key: ca.crt
+
+# For the replicas and the migration job, as Kubernetes writes them. extraEnv overrides other values and the secret.
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
+extraInitContainers: []
+# For the replicas alone, because the job would never end.
+extraContainers: []
 
 # Migrations run as a job before each install and upgrade; pods refuse to start without.
 migrations:
   backoffLimit: 3
   activeDeadlineSeconds: 3600
-  # For example to keep out the sidecar of a service mesh, with which the job would never end.
+  # These override the entries above, for example to keep out the sidecar of a service mesh, with which the job would never end.
+  podLabels: {}
   podAnnotations: {}
 
 # A number or a percentage. Unless set, it is 2, or one less than the replicas when they are fewer than three.

@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { prepareBuild, preparePackages } from '../../build/prepare.mjs';
 import { listenForStop } from '../../system/processes.mjs';
-import { installMysql } from './install-mysql.mjs';
+import { installMysql } from './install-conda.mjs';
 import { checkRefusal } from './refusal.mjs';
 
 /** @typedef {{ passed: number, failed: number }} Counts */

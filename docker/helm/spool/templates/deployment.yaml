@@ -9,10 +9,11 @@
   "SPOOL_SHUTDOWN_TIMEOUT_MS" .Values.shutdownTimeoutMs
   "SPOOL_DATABASE_POOL_SIZE" .Values.databasePoolSize
 -}}
+{{- $overNodes := dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway" -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "spool.name" . | quote }}
   labels: {{- include "spool.labels" . | nindent 4 }}
 spec:
   {{- if not .Values.autoscaling.enabled }}
@@ -26,16 +27,25 @@ spec:
     matchLabels: {{- include "spool.replicaLabels" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "spool.replicaLabels" . | nindent 8 }}
+      {{- include "spool.podMetadata" (dict "root" . "component" "replica" "overrides" dict) | nindent 6 }}
     spec:
       {{- include "spool.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: {{ $graceSeconds }}
+      {{- with include "spool.serviceAccountName" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      {{- with .Values.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
       topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+        {{- range .Values.topologySpreadConstraints | default (list $overNodes) }}
+        {{- toYaml (list .) | nindent 8 }}
+          {{- /* A constraint without a selector counts no pod, and so spreads nothing. */}}
+          {{- if not (hasKey . "labelSelector") }}
           labelSelector:
-            matchLabels: {{- include "spool.replicaLabels" . | nindent 14 }}
+            matchLabels: {{- include "spool.replicaLabels" $ | nindent 14 }}
+          {{- end }}
+        {{- end }}
       containers:
         - name: spool
           {{- include "spool.container" . | nindent 10 }}
@@ -43,7 +53,7 @@ spec:
             - name: http
               containerPort: 3000
           env:
-            {{- print (include "spool.env" $settings) (include "spool.databaseTlsEnv" .) | trim | nindent 12 }}
+            {{- include "spool.env" (dict "root" . "settings" $settings) | trim | nindent 12 }}
           startupProbe:
             httpGet:
               path: /health/live
@@ -68,12 +78,15 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/spool
-            {{- if .Values.databaseTls.secret }}
-            {{- include "spool.databaseTlsMount" . | nindent 12 }}
+            {{- with include "spool.volumeMounts" . }}
+            {{- trim . | nindent 12 }}
             {{- end }}
+        {{- with .Values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: data
           emptyDir: {}
-        {{- if .Values.databaseTls.secret }}
-        {{- include "spool.databaseTlsVolume" . | nindent 8 }}
+        {{- with include "spool.volumes" . }}
+        {{- trim . | nindent 8 }}
         {{- end }}

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ .Release.Name }}-migrate
+  name: {{ include "spool.name" . }}-migrate
   labels: {{- include "spool.labels" . | nindent 4 }}
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
@@ -11,26 +11,28 @@ spec:
   activeDeadlineSeconds: {{ include "spool.text" .Values.migrations.activeDeadlineSeconds }}
   template:
     metadata:
-      labels:
-        {{- include "spool.labels" . | nindent 8 }}
-        app.kubernetes.io/component: migration
-      {{- with .Values.migrations.podAnnotations }}
-      annotations:
-        {{- range $name, $value := . }}
-        {{ $name }}: {{ include "spool.text" $value | quote }}
-        {{- end }}
-      {{- end }}
+      {{- include "spool.podMetadata" (dict "root" . "component" "migration" "overrides" .Values.migrations) | nindent 6 }}
     spec:
       restartPolicy: Never
       {{- include "spool.pod" . | nindent 6 }}
+      {{- with include "spool.migrationAccountName" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      {{- /* Rules about other pods are meant for the replicas, and could leave no node for the job. */}}
+      {{- with (.Values.affinity).nodeAffinity }}
+      affinity:
+        nodeAffinity: {{- toYaml . | nindent 10 }}
+      {{- end }}
       containers:
         - name: migrate
           {{- include "spool.container" . | nindent 10 }}
           command: [node, apps/api/dist/migrate.js, up]
-          {{- with include "spool.databaseTlsEnv" . }}
+          {{- with include "spool.env" (dict "root" . "settings" dict) }}
           env: {{- trim . | nindent 12 }}
           {{- end }}
-      {{- if .Values.databaseTls.secret }}
-          volumeMounts: {{- include "spool.databaseTlsMount" . | nindent 12 }}
-      volumes: {{- include "spool.databaseTlsVolume" . | nindent 8 }}
+          {{- with include "spool.volumeMounts" . }}
+          volumeMounts: {{- trim . | nindent 12 }}
+          {{- end }}
+      {{- with include "spool.volumes" . }}
+      volumes: {{- trim . | nindent 8 }}
       {{- end }}

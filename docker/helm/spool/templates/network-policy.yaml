@@ -3,7 +3,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "spool.name" . | quote }}
   labels: {{- include "spool.labels" . | nindent 4 }}
 spec:
   podSelector:

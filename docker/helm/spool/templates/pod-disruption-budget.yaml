@@ -3,7 +3,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "spool.name" . | quote }}
   labels: {{- include "spool.labels" . | nindent 4 }}
 spec:
   minAvailable: {{ include "spool.text" (.Values.disruptionBudget).minAvailable | default $leavingOne }}

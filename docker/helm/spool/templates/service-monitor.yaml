@@ -2,11 +2,11 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "spool.name" . | quote }}
   labels:
     {{- include "spool.labels" . | nindent 4 }}
-    {{- range $name, $value := .Values.serviceMonitor.labels }}
-    {{ $name }}: {{ include "spool.text" $value | quote }}
+    {{- with .Values.serviceMonitor.labels }}
+    {{- include "spool.textMap" . | nindent 4 }}
     {{- end }}
 spec:
   # The alerts and the dashboard select job="spool". Without this, the job has the name of the service.
