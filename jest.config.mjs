@@ -90,7 +90,7 @@ export default {
         ...sandboxed.map((file) => file.replace('<rootDir>', '!**')),
       ],
     },
-    ...['helm', 'compose', 'workflow'].map((name) => ({
+    ...['helm', 'compose', 'workflow', 'kubernetes'].map((name) => ({
       ...shared,
       displayName: `deployment ${name}`,
       testMatch: [`<rootDir>/tools/deployment/${name}.spec.ts`],

@@ -20,6 +20,7 @@ import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './system/processes.mjs';
 import { groupsOfParts, subjects } from './testing/parts.mjs';
 import { oceanBaseParts, testOceanBase } from './testing/seekdb/test.mjs';
+import { installKubernetes } from './testing/servers/install-conda.mjs';
 import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
 import {
   formatFailures,
@@ -46,8 +47,17 @@ import {
 const root = fileURLToPath(new URL('..', import.meta.url));
 const testParts = ['unit', 'integration', ...Object.keys(subjects)];
 const quickParts = ['checks', 'deployment', ...testParts];
-/** `package` and `size` take too long for every change, and `languages` and `sdks` need more than Node. */
-const allParts = [...quickParts, 'prove', 'package', 'size', 'languages', 'sdks', ...oceanBaseParts];
+/** `package` and `size` take too long for every change, and the parts after them need more than Node. */
+const allParts = [
+  ...quickParts,
+  'prove',
+  'package',
+  'size',
+  'languages',
+  'sdks',
+  'kubernetes',
+  ...oceanBaseParts,
+];
 const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks'];
 const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
@@ -103,6 +113,7 @@ async function runTests({ parts, patterns, pace, deployments }, context) {
       .map(({ kind }) => `${part} ${kind}`),
   );
   projects.push(...deployments.map((name) => `deployment ${name}`));
+  if (parts.has('kubernetes')) projects.push('deployment kubernetes');
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
   const isSequential = parts.has('size') || parts.has('sdks');
@@ -137,6 +148,7 @@ async function test(options) {
   const { signal } = stop;
   await preparePackages(root, { signal });
   if (parts.has('languages')) await prepareLanguages(root, { signal });
+  if (parts.has('kubernetes')) await installKubernetes(signal);
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const isOnOceanBase = oceanBaseParts.some((part) => parts.has(part));
   const found = needsServers ? await findTestServers() : [];
