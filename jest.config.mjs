@@ -118,6 +118,9 @@ export default {
       ),
     ),
     ...onServers('package', { kinds: oneServer, setup: 'browser' }, ['<rootDir>/tools/package/*.spec.ts']),
+    ...onServers('keycloak', { kinds: oneServer, setup: 'browser' }, [
+      '<rootDir>/apps/admin/test/keycloak/*.spec.ts',
+    ]),
     ...onServers('languages', { kinds: oneServer, setup: 'languages' }, [
       '<rootDir>/examples/test/languages/*.spec.ts',
     ]),

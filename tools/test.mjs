@@ -56,9 +56,10 @@ const allParts = [
   'languages',
   'sdks',
   'kubernetes',
+  'keycloak',
   ...oceanBaseParts,
 ];
-const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks'];
+const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks', 'keycloak'];
 const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
@@ -160,7 +161,8 @@ async function test(options) {
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
   if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
     throw new Error(describeDeploymentCoverage(deployments));
-  const browser = parts.has('console') || parts.has('package') ? await findBrowser(root, report) : '';
+  const needsBrowser = ['console', 'package', 'keycloak'].some((part) => parts.has(part));
+  const browser = needsBrowser ? await findBrowser(root, report) : '';
   const startedAt = performance.now();
   const directory = makeTestDirectory();
   try {
