@@ -1,11 +1,14 @@
 import react from '@vitejs/plugin-react';
 import { defaultClientConditions, defineConfig } from 'vite';
 import { compression } from 'vite-plugin-compression2';
+// oxlint-disable-next-line no-restricted-imports -- a plugin of the build, which the console does not contain
+import { recordPackages } from '../../tools/package/bundled-packages.mjs';
 
 export default defineConfig({
   // The service sends these instead, where a browser takes them.
   plugins: [
     react(),
+    recordPackages,
     compression({ algorithms: ['brotliCompress', 'gzip'], include: /\.(html|js|css|svg)$/ }),
   ],
   resolve: { conditions: ['@spool/source', ...defaultClientConditions] },

@@ -1,4 +1,5 @@
 import { defineConfig } from 'rolldown';
+import { recordPackages } from '../../tools/package/bundled-packages.mjs';
 import { licenceNotices } from '../../tools/package/licence-notices.mjs';
 
 /** A bundle without dependencies: Node takes longer to load the 300 modules of a command than to run it. */
@@ -7,7 +8,7 @@ export default defineConfig({
   platform: 'node',
   // An optional part of pg, which the relay does not use.
   external: ['pg-native'],
-  plugins: [licenceNotices],
+  plugins: [licenceNotices, recordPackages],
   // Rolldown adds `import` or `require`. With `import` here, pg would require the wrong form of its parts.
   resolve: { conditionNames: ['@spool/source', 'node', 'default'] },
   output: { dir: 'dist', cleanDir: true },

@@ -4,11 +4,13 @@
  *
  * The service is bundled with its packages. An installation then has exactly the versions that were tested.
  */
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
+import { billOfMaterials } from './bill-of-materials.mjs';
+import { recordName, recordPackages } from './bundled-packages.mjs';
 import { licenceNotices } from './licence-notices.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -60,7 +62,7 @@ async function bundle(folder, programs) {
     platform: 'node',
     // A native package loads its library from its own folder.
     external: Object.keys(dependencies).filter((name) => name.startsWith('@node-rs/')),
-    plugins: [keepLocations(source), withoutOptionalPackages, licenceNotices],
+    plugins: [keepLocations(source), withoutOptionalPackages, licenceNotices, recordPackages],
     // Nest imports its optional packages only where they are used.
     checks: { unresolvedImport: false },
   });
@@ -87,8 +89,25 @@ function writeManifest(folder) {
 function copySwaggerUi() {
   const manifest = createRequire(path.join(root, 'apps/api/')).resolve('swagger-ui-dist/package.json');
   const to = 'apps/api/dist/http/docs-page/swagger-ui';
-  for (const name of ['swagger-ui.css', 'swagger-ui-bundle.js', 'LICENSE', 'NOTICE'])
+  for (const name of [
+    'swagger-ui.css',
+    'swagger-ui-bundle.js',
+    'swagger-ui-bundle.js.LICENSE.txt',
+    'LICENSE',
+    'NOTICE',
+  ])
     copy(path.join(path.dirname(manifest), name), path.join(to, name));
+  return path.relative(root, path.dirname(manifest));
+}
+
+/** Replaces the records of all bundles with one bill of materials. @param {string} copied a further package */
+function writeBillOfMaterials(copied) {
+  const records = readdirSync(target, { recursive: true, encoding: 'utf8' })
+    .filter((file) => path.basename(file) === recordName)
+    .map((file) => path.join(target, file));
+  const bundled = records.flatMap((file) => /** @type {string[]} */ (JSON.parse(readFileSync(file, 'utf8'))));
+  writeFileSync(path.join(target, 'sbom.cdx.json'), billOfMaterials(root, [...bundled, copied]));
+  for (const file of records) rmSync(file);
 }
 
 rmSync(target, { recursive: true, force: true });
@@ -109,4 +128,5 @@ for (const folder of ['apps/admin/dist', 'apps/cli/dist', 'libs/client/dist', 'a
   copy(folder);
 copy('apps/cli/bin');
 for (const folder of ['.', 'apps/api', 'apps/cli']) writeManifest(folder);
-copySwaggerUi();
+const swaggerUi = copySwaggerUi();
+writeBillOfMaterials(swaggerUi);

@@ -111,6 +111,7 @@ describe('The package spool', () => {
     expect(
       readFileSync(path.join(installed, 'dist/spool/apps/api/dist/third-party-licences.txt'), 'utf8'),
     ).toContain('fastify ');
+    expect(files).toContain('dist/spool/sbom.cdx.json');
     await expectToWork(folder);
     expect(await run(folder, 'npx', '--no', 'spool', 'demo')).toContain('yes');
   });

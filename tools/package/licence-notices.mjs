@@ -1,6 +1,7 @@
 /** Bundling copies the code of packages, and their licences demand that their notices come along. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { packageFoldersOf } from './bundled-packages.mjs';
 
 /** @param {string} folder of a package */
 export function noticeOf(folder) {
@@ -17,10 +18,7 @@ export function noticeOf(folder) {
 export const licenceNotices = {
   name: 'licence-notices',
   generateBundle(_options, bundle) {
-    const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
-    const folders = modules.flatMap((id) => /^\/.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []);
-    const source = [...new Set(folders)]
-      .sort()
+    const source = packageFoldersOf(bundle)
       .map(noticeOf)
       .join(`\n\n${'-'.repeat(80)}\n\n`);
     this.emitFile({ type: 'asset', fileName: 'third-party-licences.txt', source: `${source}\n` });
