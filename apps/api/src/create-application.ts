@@ -188,6 +188,7 @@ const startParts = async (config: Config, logger: Logger): Promise<StartedParts>
 export const createApplication = async (config: Config): Promise<SpoolApplication> => {
   const logger = createLogger(config.logLevel);
   for (const sentence of databaseUrlWarnings(config)) logger.warn(sentence);
+  config.databaseCredentialFiles?.reportTo(logger);
   const wait: DatabaseWait = {
     waitMs: config.databaseWaitMs,
     onWait: (reason) => logger.warn(`Waiting up to ${config.databaseWaitMs} ms for the database: ${reason}`),

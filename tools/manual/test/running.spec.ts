@@ -75,11 +75,18 @@ describe('The page on deployment', () => {
 });
 
 describe('The pages on connections', () => {
-  it('have settings that verify the database', async () => {
+  it('have settings that verify the database and follow a password file', async () => {
     const [authority = ''] = rootCertificates;
     await terminal.save('ca.pem', authority);
-    const config = readConfig({ ...settingsOf('connecting.md'), SPOOL_DATABASE_TLS_CA: inFolder('ca.pem') });
+    await terminal.save('password', 'old');
+    const config = readConfig({
+      ...settingsOf('connecting.md'),
+      SPOOL_DATABASE_PASSWORD_FILE: inFolder('password'),
+      SPOOL_DATABASE_TLS_CA: inFolder('ca.pem'),
+    });
     expect(config).toMatchObject({ databaseTls: 'verify-identity', databaseTlsCa: authority });
+    await terminal.save('password', 'new');
+    expect(config.databaseCredentialFiles?.read()).toEqual({ user: 'spool', password: 'new' });
   });
 
   it('have URLs that Spool reads', () => {
@@ -90,6 +97,7 @@ describe('The pages on connections', () => {
       { host: 'database.example', user: 'spool', password: 'choose-a-password', database: 'spool' },
       { host: 'host', port: 3_306, user: 'spool', password: 'secret' },
       { host: '::1' },
+      { user: 'spool', password: '' },
       { port: 2_881, user: 'root' },
     ]);
   });

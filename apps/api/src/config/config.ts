@@ -1,5 +1,6 @@
 import { issueMessage } from '@spool/contracts';
 import { parseAllowed } from './allowed-hosts.js';
+import { CredentialFiles } from './credential-files.js';
 import { parameterWarnings, parseDatabaseUrl } from './database-url.js';
 import { readSecretFiles } from './secret-files.js';
 import type { GroupGrant } from './group-roles.js';
@@ -11,6 +12,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   host: environment.HOST,
   databaseUrl: environment.DATABASE_URL,
   databasePassword: environment.SPOOL_DATABASE_PASSWORD,
+  databaseCredentialFiles: CredentialFiles.of(variables, environment),
   dataDirectory: environment.SPOOL_DATA_DIR,
   publicUrl: environment.SPOOL_PUBLIC_URL,
   trustedProxies: environment.SPOOL_TRUSTED_PROXIES ?? [],

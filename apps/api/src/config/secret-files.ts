@@ -15,7 +15,7 @@ export const secretNames = [
 const encodings: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
 
 /** Editors and `echo` end a file with a line break, which is no part of the secret. */
-const readSecret = (file: string): string => {
+export const readSecret = (file: string): string => {
   const bytes = readFileSync(file);
   const decoder = new TextDecoder(encodings[bytes.toString('hex', 0, 2)] ?? 'utf-8', { fatal: true });
   return decoder.decode(bytes).replace(/[\r\n]+$/, '');

@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import driver, { type ConnectionOptions, type SslOptions } from 'mysql2';
+import type { CredentialFiles } from '../config/credential-files.js';
 import { type DatabaseTls, databaseTlsOf } from '../config/database-tls.js';
 import { parseDatabaseUrl } from '../config/database-url.js';
 
@@ -9,6 +10,8 @@ export interface DatabaseServer {
   readonly url: string;
   /** Applies when the URL has none. */
   readonly password?: string | null;
+  /** Their user and password take the place of the above. */
+  readonly credentialFiles?: CredentialFiles | null;
   /** Absent: what the URL asks for. */
   readonly tls?: DatabaseTls;
 }

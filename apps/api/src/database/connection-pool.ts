@@ -1,8 +1,15 @@
 import type { PoolConnection } from 'mysql2';
 import { type DataSource, QueryFailedError } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
-import { resetConnection, serverTypeOf, socketOf } from './data-source.js';
-import { DatabaseUnavailable, hasTimedOut, isConnectionLost, isServerError } from './database-error.js';
+import { resetConnection, serverOf, serverTypeOf, socketOf } from './data-source.js';
+import {
+  DatabaseUnavailable,
+  hasTimedOut,
+  isConnectionLost,
+  isServerError,
+  lacksPrivilege,
+  UserReplaced,
+} from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import { type Connection, PipelinedSession } from './pipelined-session.js';
 import { type ServerKind, traitsOf } from './server/kinds.js';
@@ -78,9 +85,16 @@ export class BorrowedConnection implements Connection {
     return new Promise((resolve, reject) => {
       this.connection.query(statement, values, (error, response) => {
         if (error === null) resolve(response);
+        else if (lacksPrivilege(error) && this.hasReplacedUser()) reject(new UserReplaced(error.message));
         else reject(new QueryFailedError(statement, [], error));
       });
     });
+  }
+
+  /** The server leaves the connections of a removed user open, and a busy pool would keep them for ever. */
+  private hasReplacedUser(): boolean {
+    const current = serverOf(this.dataSource).credentialFiles?.read();
+    return current !== undefined && current.user !== this.connection.config.user;
   }
 
   discard(): void {

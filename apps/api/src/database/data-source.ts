@@ -26,6 +26,7 @@ const idleTimeoutMs = 10_000;
 export const databaseServerOf = (config: Config): DatabaseServer => ({
   url: config.databaseUrl,
   password: config.databasePassword,
+  credentialFiles: config.databaseCredentialFiles,
   tls: databaseTlsOf(parseDatabaseUrl(config.databaseUrl), config),
 });
 
@@ -67,7 +68,11 @@ const withoutTls = <Server extends DatabaseServer>(server: Server): Server => ({
 
 const connect = async (server: DatabaseServer, connectTimeout: number): Promise<Connection> => {
   try {
-    return await createConnection({ ...connectionOptionsOf(server), stream: openSocket, connectTimeout });
+    return await createConnection({
+      ...connectionOptionsOf(server),
+      stream: socketOpenerOf(server),
+      connectTimeout,
+    });
   } catch (error) {
     if (offersNoTls(error) && tlsOf(server).mode === 'preferred')
       return await connect(withoutTls(server), connectTimeout);
@@ -99,11 +104,15 @@ export const openConnection = async (
 const sockets = new WeakMap<object, Socket>();
 
 /** Opens the socket of a connection: mysql2's `stream` option. mysql2 keeps the sockets that it opens to itself. */
-const openSocket = ({ config }: { readonly config: ConnectionOptions }): Socket => {
-  const socket = connectSocket(config);
-  sockets.set(config, socket);
-  return socket;
-};
+const socketOpenerOf =
+  ({ credentialFiles }: DatabaseServer) =>
+  ({ config }: { readonly config: ConnectionOptions }): Socket => {
+    // mysql2 has no other hook ahead of the handshake. Each connection has its own copy of the configuration.
+    Object.assign(config, credentialFiles?.read());
+    const socket = connectSocket(config);
+    sockets.set(config, socket);
+    return socket;
+  };
 
 /** The socket of a pooled connection. */
 export const socketOf = ({ config }: DriverConnection): Socket | undefined => sockets.get(config);
@@ -158,7 +167,7 @@ export const dataSourceOptions = (
   extra: {
     maxIdle: Math.max(1, poolSize - 1),
     idleTimeout: idleTimeoutMs,
-    stream: openSocket,
+    stream: socketOpenerOf(server),
     // Else the driver captures the stack of every query.
     trace: false,
     queryFormat: (statement: string, parameters?: readonly unknown[]) =>

@@ -8,6 +8,11 @@ export class ConnectionSilent extends Error {
   override readonly name = 'ConnectionSilent';
 }
 
+/** The user of a connection has lost a privilege, and new connections have another user. */
+export class UserReplaced extends Error {
+  override readonly name = 'UserReplaced';
+}
+
 /** No connection was available; nothing was sent to the database. */
 export class DatabaseUnavailable extends SpoolError {
   override readonly name = 'DatabaseUnavailable';
@@ -61,9 +66,11 @@ const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...passingErrorsOfOceanBase,
 ]);
 
+const missingPrivileges = [1142, 1143, 1227, 1370];
+
 /** The advice for permanent errors. It names no table, user or value, since callers of the API read it. */
 const adviceByNumber: ReadonlyMap<number, string> = new Map([
-  ...[1142, 1143, 1227, 1370].map(
+  ...missingPrivileges.map(
     (number) => [number, 'grant the user of DATABASE_URL all privileges on its database'] as const,
   ),
   ...[1054, 1146].map(
@@ -127,7 +134,7 @@ const isOtherOption = (error: unknown): boolean =>
 /** Classifies an error of TypeORM or mysql2. */
 export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   if (error instanceof TransactionConflict) return 'deadlock';
-  if (error instanceof ConnectionSilent) return 'connection-lost';
+  if (error instanceof ConnectionSilent || error instanceof UserReplaced) return 'connection-lost';
   if (error instanceof UnsuitableServer || isOtherOption(error)) return 'refused';
   const kind =
     kindByNumber.get(driverPropertyOf(error, 'errno')) ?? kindByCode.get(driverPropertyOf(error, 'code'));
@@ -166,6 +173,9 @@ export const adviceOn = (error: unknown): string => {
 /** Whether the server does not accept the user of DATABASE_URL. */
 export const isConnectionRefused = (error: unknown): boolean =>
   refusedConnections.some((number) => number === errorNumberOf(error));
+
+export const lacksPrivilege = (error: unknown): boolean =>
+  missingPrivileges.some((number) => number === errorNumberOf(error));
 
 /** Whether the driver or the server reported the error, as opposed to a fault of the service. */
 export const isDriverError = (error: unknown): boolean => {
