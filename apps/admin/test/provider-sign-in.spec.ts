@@ -300,6 +300,27 @@ describe('A provider', () => {
     },
   );
 
+  it('that spells the groups differently has the first 20 of them in the log', async () => {
+    const groups = Array.from({ length: 21 }, (_, index) => `/team-${index}/on-call`);
+    provider.accounts.set('7', { name: 'ann', groups });
+    const reason = 'none of your groups has a role here.';
+
+    const logged = await reasonsLogged(spool, async () => expectRejected(await begin(), reason));
+
+    expect(logged).toContain(
+      JSON.stringify({ operator: 'ann', reason, groups: groups.slice(0, 20), groupCount: 21 }),
+    );
+  });
+
+  it('that rejects a scope has the setting named', async () => {
+    const { cookie, query } = await begin();
+
+    await expectRejected(
+      { cookie, query: query.replace(/code=[^&]+/, 'error=invalid_scope') },
+      'check SPOOL_OIDC_SCOPES',
+    );
+  });
+
   it('that sends no groups has the settings named, and ends the sessions', async () => {
     const signedIn = await finish(await begin());
     provider.accounts.set('7', { name: 'ann' });

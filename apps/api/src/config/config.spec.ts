@@ -259,6 +259,14 @@ describe('The roles of groups', () => {
     },
   );
 
+  it.each([',', ' ', '\n'])('are refused when %j follows the queues instead of a semicolon', (separator) => {
+    expect(() => rolesOf(`shop=operator:shop-*${separator}pay=viewer`)).toThrow('one is missing in "shop=');
+  });
+
+  it('may belong to a directory group that is named like a role', () => {
+    expect(rolesOf('cn=admin,ou=groups=admin:pay')).toEqual([['cn=admin,ou=groups', 'admin', 'pay']]);
+  });
+
   it('are refused when a group has two', () => {
     expect(() => rolesOf('staff=viewer;staff=admin')).toThrow('SPOOL_OIDC_ROLES must not name a group twice');
   });

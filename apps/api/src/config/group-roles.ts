@@ -18,6 +18,9 @@ const parseEntry = (entry: string): readonly [group: string, grant: GroupGrant] 
   return [group.trim(), { role: data, queuePatterns: patterns?.split(',').map((one) => one.trim()) ?? null }];
 };
 
+/** Without its semicolon, an entry with queues would pass for the start of the next group's name. */
+const swallowedEntry = new RegExp(String.raw`=\s*(${role.options.join('|')})\s*:.*[,\s]`);
+
 export const groupRoles = z
   .string()
   .transform((value, context): GroupRoles => {
@@ -30,7 +33,11 @@ export const groupRoles = z
       );
     else if (roles.size < entries.length) context.addIssue('must not name a group twice');
     for (const [group, grant] of roles)
-      if (!queuePatterns.nullable().safeParse(grant.queuePatterns).success)
+      if (swallowedEntry.test(group))
+        context.addIssue(
+          `must separate its entries by semicolons, but one is missing in ${JSON.stringify(group)}`,
+        );
+      else if (!queuePatterns.nullable().safeParse(grant.queuePatterns).success)
         context.addIssue(
           `must give the group ${JSON.stringify(group)} 1 to ${limits.queuePatterns} queue names after the colon, separated by commas; * stands for any characters`,
         );

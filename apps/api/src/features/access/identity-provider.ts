@@ -63,6 +63,7 @@ export interface ProviderIdentity {
   /** Unique at the issuer; names are not. */
   readonly subject: string;
   readonly name: string;
+  readonly groups: readonly string[];
   /** Empty when none of the groups has a role. */
   readonly grants: readonly GroupGrant[];
   readonly groupsClaim: GroupsClaim;
@@ -70,6 +71,7 @@ export interface ProviderIdentity {
   readonly idToken: string;
 }
 
+const maxLoggedGroups = 20;
 const timeoutSeconds = 5;
 const clockToleranceSeconds = 30;
 
@@ -174,11 +176,20 @@ export class IdentityProvider {
         issuer: idToken.iss,
         subject: idToken.sub,
         name: nameIn(claims, idToken.sub),
+        groups,
         grants: groups.flatMap((group) => this.config.oidcRoles.get(group) ?? []),
         groupsClaim: groupsClaimIn(claims, this.config.oidcGroupsClaim),
         idToken: tokens.id_token,
       };
     });
+  }
+
+  /** Lists the groups, because the usual cause is that the provider spells one differently, such as `/on-call`. */
+  logRefusal({ name, groups }: ProviderIdentity, reason: string): void {
+    this.logger.warn(
+      { operator: name, reason, groups: groups.slice(0, maxLoggedGroups), groupCount: groups.length },
+      'Refused a person whom the identity provider signed in',
+    );
   }
 
   /**

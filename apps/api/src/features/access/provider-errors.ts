@@ -85,6 +85,10 @@ const refused = (detail: string, cause: unknown): SpoolError =>
 
 const describeRefusal = (error: AuthorizationResponseError, name: string): string => {
   const description = error.error_description?.slice(0, maxDescriptionCharacters);
+  if (error.error === 'invalid_scope') {
+    const advice = 'An administrator must check SPOOL_OIDC_SCOPES.';
+    return `${name} does not accept the scopes that Spool requests. ${advice} ${description ?? ''}`.trim();
+  }
   if (error.error !== 'access_denied')
     return `${name} refused the sign-in: ${description ?? error.error.slice(0, maxDescriptionCharacters)}`;
   // Okta and Auth0 give the same code to an operator who is not assigned to the application.

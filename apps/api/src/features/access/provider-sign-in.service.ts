@@ -101,6 +101,7 @@ export class ProviderSignInService {
     await this.database.write((sql) => refuse(sql, identity, client));
     const subject = `You are known at ${this.provider.name ?? 'the provider'} as ${identity.name}, but`;
     const reason = 'refusal' in stored ? stored.refusal : 'your account is disabled in Spool.';
+    this.provider.logRefusal(identity, reason);
     throw new SpoolError('forbidden', `${subject} ${reason}`);
   }
 }
