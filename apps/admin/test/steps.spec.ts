@@ -182,6 +182,7 @@ describe('expiry', () => {
     await expectShown(page.getByRole('button', { name: 'Change all', disabled: true }));
     await rowsOf(page, 'Tasks').getByText('expired').click();
     await expectShown(page.getByText(/It expired .*, before attempt 1 could start/));
+    expect(await page.getByRole('heading', { name: 'Time', exact: true }).count()).toBe(0);
   });
 
   it('is the error of a task that expired after a failed attempt', async () => {

@@ -346,9 +346,11 @@ const TaskView = ({ task, tab, onTab, onDeleted }: TaskViewProps) => {
       <TaskHold task={task} onDeleted={onDeleted} />
       <TaskFacts task={task} />
       {hasChain(task) && <ChainSection key={task.id} id={task.id} />}
-      <Section title="Time">
-        <WaterfallChart task={task} />
-      </Section>
+      {(task.history.length > 0 || task.state === 'ENQUEUED') && (
+        <Section title="Time">
+          <WaterfallChart task={task} />
+        </Section>
+      )}
       <Tabs
         className="page-tabs task-tabs"
         value={open?.tab ?? null}
