@@ -131,7 +131,7 @@ export const deadTaskGroup = z.object({
   message: z
     .string()
     .describe(
-      'The error message of the newest dead task, cut to 500 characters. Empty when the group has none.',
+      'The error message of the newest dead task, cut to 500 characters. A group without dead tasks quotes the task that left it last, and has an empty message once that task is no longer stored.',
     ),
   count: z.int().describe('How many tasks of the group are in the dead letter queue.'),
   threads: z.int().describe('How many threads have a task of the group in the dead letter queue.'),

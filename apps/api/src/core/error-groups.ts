@@ -6,13 +6,13 @@ import { listedMessage } from '../shared/attempt-summary.js';
 import { groupBy } from '../shared/collections.js';
 import { hourMs } from '../shared/time.js';
 import { markChanged } from '../store/changes.js';
-import { readDeadErrors } from '../store/dead-tasks.js';
 import {
   addedDeadOf,
   deathsOf,
   type GroupChange,
   hasGroupChanges,
   holdGroupFold,
+  isUnquote,
   messageCharacters,
   takeGroupChanges,
 } from '../store/error-group-changes.js';
@@ -20,6 +20,7 @@ import {
   addGroupHours,
   addToGroups,
   type ErrorGroup,
+  findEmptyGroupsQuoting,
   type GroupHour,
   type GroupThread,
   groupThreadKey,
@@ -27,6 +28,7 @@ import {
   listGroupsAfter,
   readGroupThreads,
   readNewestDead,
+  readQuotableErrors,
   writeGroupThreads,
 } from '../store/error-groups.js';
 
@@ -100,22 +102,23 @@ const quoteOf = (message: string): string =>
         .slice(0, messageCharacters)
         .join('');
 
-/** A group quotes its newest dead task, or nobody. So a task's text leaves the group when the task does (R8). */
+/** A group quotes its newest dead task. An empty group quotes the task that left last, while that is stored (R8). */
 const withQuotes = async (sql: Sql, updates: readonly UnquotedUpdate[]): Promise<GroupUpdate[]> => {
   const newest = await readNewestDead(
     sql,
     updates.map(({ group }) => group),
   );
-  const errors = await readDeadErrors(sql, [...newest.values()]);
+  const sampleOf = ({ group, sampleTaskId }: UnquotedUpdate): string => newest.get(group) ?? sampleTaskId;
+  const errors = await readQuotableErrors(sql, updates.map(sampleOf));
   return updates.map((update) => {
-    const sampleTaskId = newest.get(update.group) ?? update.sampleTaskId;
+    const sampleTaskId = sampleOf(update);
     const { type = null, message = '' } = errors.get(sampleTaskId) ?? {};
     return { ...update, sampleTaskId, errorType: type, message: quoteOf(message) };
   });
 };
 
 const findMisquoted = async (sql: Sql, groups: readonly ErrorGroup[]): Promise<UnquotedUpdate[]> => {
-  const errors = await readDeadErrors(
+  const errors = await readQuotableErrors(
     sql,
     groups.map(({ sampleTaskId }) => sampleTaskId),
   );
@@ -134,8 +137,9 @@ const findMisquoted = async (sql: Sql, groups: readonly ErrorGroup[]): Promise<U
 const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   await holdGroupFold(sql);
   const taken = await takeGroupChanges(sql, limit);
+  const quoting = await findEmptyGroupsQuoting(sql, taken.filter(isUnquote));
   const changes = taken.filter(hasGroup);
-  if (changes.length === 0) return taken.length;
+  if (changes.length === 0 && quoting.length === 0) return taken.length;
   const { after, threadsMore } = await threadsAfter(sql, changes);
   const byGroup = [...groupBy(changes, ({ group }) => group)].sort(([left], [right]) =>
     left < right ? -1 : 1,
@@ -143,13 +147,13 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   const updates = byGroup.flatMap(([group, [first, ...others]]) =>
     first === undefined ? [] : [updateOf([first, ...others], threadsMore.get(group) ?? 0)],
   );
-  await addToGroups(sql, await withQuotes(sql, updates));
+  await addToGroups(sql, await withQuotes(sql, [...(await findMisquoted(sql, quoting)), ...updates]));
   await writeGroupThreads(sql, after);
   await addGroupHours(sql, hoursOf(changes));
   await markChanged(
     sql,
     'dead-tasks',
-    changes.map(({ queueId }) => queueId),
+    [...changes, ...quoting].map(({ queueId }) => queueId),
   );
   return taken.length;
 };

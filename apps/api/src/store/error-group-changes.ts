@@ -2,10 +2,11 @@ import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime } from '../shared/time.js';
 import { EntityRows, HexColumn, TimeColumn } from './columns.js';
+import type { DeletedTask } from './deleted-tasks.js';
 import { idList, idTable, rowLists, rowTable } from './sql.js';
 
 /** The changes of dead tasks in the journal. A return is no death: it makes no group regress. */
-const steps = { death: 1, removal: -1, return: 2 } as const;
+const steps = { death: 1, removal: -1, return: 2, unquote: 0 } as const;
 
 /** A change of the DLQ that is not counted in the groups yet: an entry of the journal. */
 @Entity('error_group_changes')
@@ -27,6 +28,9 @@ export const deathsOf = ({ step, times }: GroupChange): number => (step === step
 export const addedDeadOf = ({ step, times }: GroupChange): number =>
   step === steps.removal ? -times : times;
 
+/** Whether the change is the end of a restarted task's record, which an empty group may quote. */
+export const isUnquote = ({ step }: GroupChange): boolean => step === steps.unquote;
+
 const changeRows = new EntityRows(GroupChange);
 export const messageCharacters = 500;
 /** Only older replicas read the error of a change. */
@@ -41,6 +45,11 @@ const noteDeathsById = insertChanges(steps.death, '');
 const noteReturnsById = insertChanges(steps.return, '');
 /** Locks the tasks, so that two transactions that remove the same task record one removal. */
 const noteRemovalsById = insertChanges(steps.removal, 'FOR UPDATE');
+/** A restarted task has no group. Older replicas skip a change without one. */
+const insertUnquotes = `
+  INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id, message)
+  SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue, '' FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j
+  ON DUPLICATE KEY UPDATE times = 0`;
 const selectAny = 'SELECT 1 FROM error_group_changes WHERE task_id > 0 LIMIT 1';
 const lockFold = 'SELECT id FROM error_group_folds WHERE id = 1 FOR UPDATE';
 const lockChanges = `
@@ -64,6 +73,12 @@ export const noteReturns = (sql: Sql, ids: readonly string[]): void => {
 /** Locks dead tasks and records that they leave the DLQ. */
 export const noteRemovals = (sql: Sql, ids: readonly string[]): void => {
   sql.defer(noteRemovalsById, [idList(ids)]);
+};
+
+/** Records that restarted tasks were deleted, so that no group goes on quoting them (R8). */
+export const noteUnquotes = (sql: Sql, tasks: readonly DeletedTask[]): void => {
+  for (const list of rowLists(tasks.map(({ id, queueId }) => ({ id, queue: queueId }))))
+    sql.defer(insertUnquotes, [list]);
 };
 
 /** Whether the journal has changes that the groups do not count yet. */

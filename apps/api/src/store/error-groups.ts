@@ -1,8 +1,9 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../database/pipelined-session.js';
+import type { ListedError } from '../shared/attempt-summary.js';
 import type { ErrorTraits } from '../shared/error-fingerprint.js';
 import { databaseTime, EntityRows, hexadecimal, SafeBigintColumn, TimeColumn } from './columns.js';
-import { noteDeaths } from './error-group-changes.js';
+import { type GroupChange, noteDeaths } from './error-group-changes.js';
 import { type Condition, idList, idTable, rowLists, rowTable, valuesOf, whereOf } from './sql.js';
 
 /** An update of a group by a fold. */
@@ -211,6 +212,40 @@ const selectAfter = `
 /** The groups after one, also the empty ones and those of deleted queues. */
 export const listGroupsAfter = async (sql: Sql, group: string, limit: number): Promise<ErrorGroup[]> =>
   (await sql.rows<Record<string, unknown>>(selectAfter, [bytes(group), limit])).map(groupRows.entityOf);
+
+const selectEmptyQuoting = `
+  SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (error_groups_by_queue)
+  WHERE g.queue_id IN (?) AND g.dead = 0 AND g.sample_task_id IN (?)`;
+
+/** The groups without dead tasks that quote one of these tasks. */
+export const findEmptyGroupsQuoting = async (
+  sql: Sql,
+  tasks: readonly Pick<GroupChange, 'taskId' | 'queueId'>[],
+): Promise<ErrorGroup[]> => {
+  if (tasks.length === 0) return [];
+  const values = [
+    [...new Set(tasks.map(({ queueId }) => queueId))],
+    tasks.map(({ taskId }) => BigInt(taskId)),
+  ];
+  return (await sql.rows<Record<string, unknown>>(selectEmptyQuoting, values)).map(groupRows.entityOf);
+};
+
+/** One statement, so that a task that is being restarted is seen in one of the tables. */
+const selectQuotable = `
+  SELECT j.id, COALESCE(d.error_type, f.error_type) AS type, COALESCE(d.error_message, f.error_message, '') AS message
+  FROM ${idTable} j
+  LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
+  LEFT JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
+
+/** The errors of dead or restarted tasks. A task that is gone has an empty one. */
+export const readQuotableErrors = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, ListedError>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<ListedError & { id: string }>(selectQuotable, [idList(ids)]);
+  return new Map(rows.map(({ id, ...error }) => [id, error]));
+};
 
 /** A group, or null. */
 export const readErrorGroup = async (sql: Sql, group: string): Promise<ErrorGroupRecord | null> => {

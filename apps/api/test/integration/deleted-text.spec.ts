@@ -283,6 +283,30 @@ describe('R8: an error group', () => {
     expect(empty.deathsPerHour.reduce((sum, deaths) => sum + deaths)).toBe(2);
   });
 
+  it.each([
+    ['deleted', (id: string) => here.delete([id])],
+    ['erased', (id: string) => operations.run({ action: 'erase', filter: { ids: [id] } })],
+    [
+      'no longer retained',
+      (_id: string, queue: string) =>
+        here.putQueue(queue, { retention: { deadMs: 0 } }).then(() => run(PruneFinished)),
+    ],
+  ])('quotes its last restarted task until that is %s', async (_, remove) => {
+    const queue = await here.makeQueue();
+    const [first, last] = [await die(queue, 'Ann'), await die(queue, 'Bob')];
+    const [{ group }] = await here.deadGroups(queue);
+    const read = () => here.read(deadTaskGroup, `/v1/dead-tasks/groups/${group}`);
+    const quoting = { count: 0, errorType: 'Declined', message: 'No card of "Bob"', sampleTaskId: last };
+    await here.restart({ ids: [first, last] });
+    expect(await read()).toMatchObject(quoting);
+    await here.delete([first]);
+    await run(PruneQuotes);
+    expect(await read()).toMatchObject(quoting);
+
+    await remove(last, queue);
+    expect(await read()).toMatchObject({ count: 0, errorType: null, message: '' });
+  });
+
   it('loses the text that an older release has left in it', async () => {
     const [mark, queue] = [newMark(), await here.makeQueue()];
     await here.delete(await makeDead(here, queue, [{}]));

@@ -21,14 +21,14 @@ const GroupLink = ({ group, queue }: GroupLinkProps) => {
   const error = useErrorGroup(group, queue).data;
   return (
     <Link to="/dlq" search={{ group, queue }} title={`Error group ${group}`}>
-      {error ? (
+      {error && (error.errorType !== null || error.message !== '') ? (
         <>
           {error.errorType !== null && <UntrustedText text={error.errorType} />}{' '}
           <IsolatedText text={error.message} />
         </>
       ) : (
         <>
-          {error === null ? 'of tasks that are no longer kept, group' : 'group'}{' '}
+          {error === null || error?.count === 0 ? 'of tasks that are no longer kept, group' : 'group'}{' '}
           <UntrustedText text={group} />
         </>
       )}

@@ -1,6 +1,7 @@
 import { TransactionConflict } from '../../database/database-error.js';
 import { idsOf } from '../../shared/collections.js';
 import { type DeadTaskRecord, deleteDead, lockDead, readDead } from '../../store/dead-tasks.js';
+import { noteUnquotes } from '../../store/error-group-changes.js';
 import { deleteFailedAttempts } from '../../store/failed-attempts.js';
 import {
   deleteFinished,
@@ -69,6 +70,10 @@ export const deleteLocked = async (
   await noteDeleted(transaction, ended);
   await deleteDead(sql, deadIds);
   await deleteFinished(sql, finishedIds);
+  noteUnquotes(
+    sql,
+    ended.filter(({ id }) => finished.get(id)?.state === 'RESTARTED'),
+  );
   deleteFailedAttempts(sql, [...deadIds, ...finishedIds]);
   deleteTags(sql, ended);
   countDeletedDead(

@@ -13,6 +13,7 @@ import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
 import { pruneChangeMarks } from '../../store/changes.js';
 import { deletedQueuesOfCounters, removeCounters } from '../../store/counters.js';
 import { deleteDead, findExpiredDead } from '../../store/dead-tasks.js';
+import { noteUnquotes } from '../../store/error-group-changes.js';
 import { pruneDedupKeys } from '../../store/dedup-keys.js';
 import { pruneDeleted } from '../../store/deleted-tasks.js';
 import { pruneGroupHours, pruneGroups } from '../../store/error-groups.js';
@@ -130,6 +131,11 @@ export class PruneFinished implements Job {
       const tasks = state === 'CANCELLED' ? await lockStillCancelled(sql, found) : found;
       const ids = idsOf(tasks);
       const deleted = state === 'DEAD' ? await deleteDead(sql, ids) : await deleteFinished(sql, ids);
+      if (state === 'RESTARTED')
+        noteUnquotes(
+          sql,
+          ids.map((id) => ({ id, queueId })),
+        );
       deleteFailedAttempts(sql, ids);
       deleteTags(sql, tasks);
       if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);
