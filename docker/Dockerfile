@@ -2,12 +2,15 @@
 # One image: REST, the console and the scheduled jobs. Build it at the root of the repository:
 #   docker build -f docker/Dockerfile -t spool .
 
-FROM node:24-slim AS build
+ARG BASE_IMAGE=node:24-slim
+
+FROM ${BASE_IMAGE} AS build
 WORKDIR /spool
 COPY . .
-RUN npm ci && npm run prepare
+# Copied files keep the permissions of the checkout, which may let only their owner read them.
+RUN npm ci --include=dev && npm run prepare && cp LICENSE dist/spool && chmod -R u=rwX,go=rX dist/spool
 
-FROM node:24-slim
+FROM ${BASE_IMAGE}
 ENV NODE_ENV=production \
     HOST=0.0.0.0 \
     PORT=3000 \
@@ -16,11 +19,13 @@ WORKDIR /spool
 COPY --from=build /spool/dist/spool ./
 # The only package that is not bundled: it has a native library.
 COPY --from=build /spool/node_modules/@node-rs node_modules/@node-rs
-RUN install -d -o node -g node -m 0700 /var/lib/spool \
+# OpenShift runs a container with an arbitrary user id in group 0.
+RUN install -d -o 1000 -g 0 -m 0770 /var/lib/spool \
   && mkdir node_modules/.bin \
   && ln -s /spool/apps/cli/bin/spool.js node_modules/.bin/spool \
   && ln -s /spool/apps/cli/bin/spool.js /usr/local/bin/spool
-USER node
+# The user `node`. Under runAsNonRoot, Kubernetes accepts only a number.
+USER 1000:1000
 VOLUME /var/lib/spool
 EXPOSE 3000
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s \

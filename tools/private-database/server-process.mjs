@@ -152,7 +152,7 @@ function readPid(file) {
 }
 
 /** @returns {Promise<number>} a TCP port of the loopback interface that is free at the time of the call */
-function findFreePort() {
+export function findFreePort() {
   return new Promise((resolve, reject) => {
     const probe = createServer();
     probe.once('error', reject);
