@@ -147,7 +147,7 @@ const sessionPath = '/v1/session';
 
 /** Each address, and the paths below `/v1` that it calls besides the queues and the session. */
 const pages: Readonly<Record<string, readonly string[]>> = {
-  '/workers': ['workers'],
+  '/workers': ['problems', 'workers'],
   '/': [
     'activity',
     'dead-tasks/groups',
@@ -164,6 +164,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'dead-tasks/groups',
     'problems',
     'queues/orders',
+    'queues/orders/backlog',
     'recent-errors',
     'statistics',
     'workers',
@@ -175,7 +176,12 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{logged}/logs',
     'workers',
   ],
-  '/tasks/{restarted}?tab=audit': ['audit', 'tasks/{restarted}', 'tasks/{restarted}/explain'],
+  '/tasks/{restarted}?tab=audit': [
+    'audit',
+    'tasks/{restarted}',
+    'tasks/{restarted}/chain',
+    'tasks/{restarted}/explain',
+  ],
   '/threads': ['threads'],
   '/threads?show=held': ['thread-holds'],
   '/threads/line?threadId=customer-42': [

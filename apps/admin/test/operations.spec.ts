@@ -79,11 +79,14 @@ describe('an operation', () => {
     );
   });
 
-  it('names its error in words when no task is dead of it any longer', async () => {
+  it.each([
+    ['restart', 'Late The bank is slow'],
+    ['delete', 'of tasks that are no longer kept'],
+  ])('that emptied a group by %s names the error "%s"', async (change, name) => {
     const queue = await calls.makeQueue();
     await makeDead(calls, queue, [{}], { error: { type: 'Late', message: 'The bank is slow' } });
     const group = (await stage.client.deadTasks.groups({ queue })).items[0]?.group ?? '';
-    const { id } = await operations.create({ action: 'delete', filter: { queue, group } });
+    const { id } = await operations.create({ action: change, filter: { queue, group } });
     await until(
       'an empty group',
       async () => (await stage.client.deadTasks.groups({ queue })).items.length === 0,
@@ -91,7 +94,7 @@ describe('an operation', () => {
 
     const page = await stage.open(`/operations/${id}`);
 
-    await expectShown(page.getByRole('link', { name: 'Late The bank is slow' }));
+    await expectShown(page.getByRole('link', { name }));
   });
 
   it('is paused, resumed and cancelled', async () => {

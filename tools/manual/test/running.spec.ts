@@ -236,6 +236,7 @@ describe('The runbooks', () => {
 
     /** What each command acts on, as the values of its placeholders. The first match applies. */
     const subjects: readonly (readonly [RegExp, () => Promise<Record<string, string>>])[] = [
+      [/ --expired /, async () => ({ NAME: await calls.makeQueue() })],
       [/ thread show/, async () => ({ ID: (await makeWaiting()).threadId ?? '' })],
       [/ take-back/, async () => ({ ID: (await calls.takeOne((await makeWaiting()).queue)).id })],
       [/ dead (restart|delete)/, makeDeadTask],

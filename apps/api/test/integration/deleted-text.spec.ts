@@ -166,7 +166,7 @@ describe('R8: the text of a task', () => {
     await here.complete([await here.takeOne(queue)], { result: mark });
     expect((await spool.call('DELETE', `/v1/queues/${queue}`)).status).toBe(204);
     await flush();
-    await run(PruneFinished, PruneHousekeeping);
+    await run(PruneFinished, PruneHousekeeping, GroupDeadTasks);
     expect(await columnsWith(spool, mark)).toEqual([]);
 
     await here.putQueue(queue);

@@ -136,6 +136,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
       limitKey: 'acme',
       tag: 'order:4711',
       joinId: '1',
+      expired: 'true',
       ...span,
       ...paged,
     },

@@ -18,9 +18,9 @@ describe.each([
       tasks.enqueue(name, { payload: 1, dedupKey }).catch((error) => error),
     );
     expect(await Promise.all(calls)).toMatchObject([full, full, { deduplicated: true }, full, full]);
-    await expect(
-      tasks.enqueueBatch(name, [{ payload: 1 }], { join: { task: { payload: 2 } } }),
-    ).rejects.toMatchObject(full);
+    await expect(tasks.enqueueJoin(name, [{ payload: 1 }], { task: { payload: 2 } })).rejects.toMatchObject(
+      full,
+    );
 
     const replace = () => tasks.enqueue(name, { payload: 3, dedupKey: 'old', dedupMode: 'replace' });
     expect(await replace()).toMatchObject({ deduplicated: true });
