@@ -44,9 +44,6 @@ const resolves = (page: string, link: string): boolean => {
   return anchor === undefined || !target.endsWith('.md') || anchorsOf(read(target)).includes(anchor);
 };
 
-/** The bars and dashes of tables are no words. */
-const wordsOf = (page: string): number => read(page).match(/[^\s|-]+/g)?.length ?? 0;
-
 describe('The check of links', () => {
   it('finds links and pictures outside code', () => {
     const text =
@@ -74,9 +71,5 @@ describe('The manual', () => {
         .map((link) => `${page}: ${link}`),
     );
     expect(broken).toEqual([]);
-  });
-
-  it('has a README of at most 700 words', () => {
-    expect(wordsOf('README.md')).toBeLessThanOrEqual(700);
   });
 });

@@ -23,6 +23,25 @@ describe('The README', () => {
   });
 });
 
+describe('The first program', () => {
+  const page = 'docs/first-program.md';
+
+  it('is that of the README', () => {
+    expect(codeOf(page, 'js')).toBe(codeOf('README.md', 'js'));
+  });
+
+  it.each([
+    ['node hello.mjs', { interruptAfterLines: 2 }],
+    ['curl', {}],
+  ])('prints what the page shows with %s, and leaves no task unfinished', async (command, options) => {
+    await save('hello.mjs', codeOf(page, 'js'));
+    const script = codeBlocksOf(page).find(({ code }) => code.includes(command))?.code ?? '';
+    expect(await run(script, { ...options, environment: { SPOOL_API_KEY: '' } })).toBe(codeOf(page, 'text'));
+    const { items } = await makeClient().tasks.list({ queue: 'hello' });
+    expect(new Set(items.map(({ state }) => state))).toEqual(new Set(['COMPLETED']));
+  });
+});
+
 describe('The tutorial', () => {
   it('prints what it shows, and completes both restarted tasks', async () => {
     const blocks = codeBlocksOf('docs/tutorial.md');

@@ -1,5 +1,5 @@
 /**
- * `npm run test:servers`: the servers that the README names. It checks that MySQL is refused where it is too old, and
+ * `npm run test:servers`: the servers that the manual names. It checks that MySQL is refused where it is too old, and
  * runs the integration tests on three versions of MySQL, on the installed MariaDB and on OceanBase.
  *
  * `--short` checks one refusal, and runs the short form of the tests on OceanBase.
