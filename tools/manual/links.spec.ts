@@ -72,4 +72,13 @@ describe('The manual', () => {
     );
     expect(broken).toEqual([]);
   });
+
+  it("has every page and heading that the client's comments refer to", () => {
+    const source = 'libs/client/src';
+    const links = readdirSync(path.join(root, source), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts'))
+      .flatMap((file) => read(path.join(source, file)).match(/(?<=@see `)docs[^`]+/g) ?? []);
+    expect(links).not.toEqual([]);
+    expect(links.filter((link) => !resolves('README.md', link))).toEqual([]);
+  });
 });

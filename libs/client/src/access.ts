@@ -45,7 +45,10 @@ export class Operators {
     return this.transport.call(routes.getOperator, { params: { id } }, options);
   }
 
-  /** Changes role, queues or password, or disables the operator. Its sessions end if it may do less than before. */
+  /**
+   * Changes an operator's role, queues or password, or disables the account. An operator who loses permissions is
+   * signed out.
+   */
   update(id: string, patch: BodyOf<typeof routes.updateOperator>, options?: CallOptions) {
     return this.transport.call(routes.updateOperator, { params: { id }, body: patch }, options);
   }
@@ -75,7 +78,11 @@ export class Audit {
 export class CurrentSession {
   constructor(private readonly transport: Transport) {}
 
-  /** Signs in; `unauthenticated` for wrong credentials, `rate_limited` after too many attempts. */
+  /**
+   * Signs in to the console.
+   *
+   * @throws {SpoolProblem} `unauthenticated` for wrong credentials, or `rate_limited` after too many attempts.
+   */
   signIn(credentials: BodyOf<typeof routes.signIn>, options?: CallOptions) {
     return this.transport.call(routes.signIn, { body: credentials }, options);
   }
@@ -110,7 +117,11 @@ export class CurrentSession {
     return this.transport.call(routes.signOutAtProvider, {}, options);
   }
 
-  /** Changes the caller's password and ends the other sessions; `validation_failed` for a wrong current password. */
+  /**
+   * Changes your password, and ends your other sessions.
+   *
+   * @throws {SpoolProblem} `validation_failed` if the current password is wrong.
+   */
   changePassword(change: BodyOf<typeof routes.changePassword>, options?: CallOptions) {
     return this.transport.call(routes.changePassword, { body: change }, options);
   }

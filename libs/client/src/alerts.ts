@@ -29,12 +29,12 @@ export class Alerts {
     return this.transport.call(routes.getAlertChannelSecret, { params: { name } }, options);
   }
 
-  /** Makes a new secret for a webhook channel. The secret before it signs too for a day. */
+  /** Creates a new secret for a webhook channel. Spool also signs with the old secret for a day. */
   rotateChannelSecret(name: string, options?: CallOptions) {
     return this.transport.call(routes.rotateAlertChannelSecret, { params: { name }, body: {} }, options);
   }
 
-  /** Sends a test message. It resolves also when the channel fails: see `delivered`. */
+  /** Sends a test message. The call resolves even if the delivery fails, so check `delivered`. */
   testChannel(name: string, options?: CallOptions) {
     return this.transport.call(routes.testAlertChannel, { params: { name }, body: {} }, options);
   }

@@ -43,7 +43,7 @@ export class DeadTasks {
     if (last !== '\n') throw new SpoolConnectionError('The export broke off before its end.');
   }
 
-  /** An error group. One without dead tasks is kept for 30 days after its last death. */
+  /** Returns an error group. Spool keeps an empty group for 30 days after its last task died. */
   getGroup(group: string, options?: CallOptions) {
     return this.transport.call(routes.getDeadTaskGroup, { params: { group } }, options);
   }
@@ -58,7 +58,12 @@ export class DeadTasks {
     return this.transport.call(routes.updateDeadTaskGroup, { params: { group }, body: patch }, options);
   }
 
-  /** Restarts dead tasks as new arrivals (R9); one result per id, with its `newId`. */
+  /**
+   * Enqueues dead tasks again, each as a new task with a fresh set of attempts. Returns one result per id, with
+   * the `newId` or the reason for a refusal. A dead task is restarted at most once.
+   *
+   * @see `docs/reference/guarantees.md#r9-restart`
+   */
   restart(request: BodyOf<typeof routes.restartDeadTasks> | JsonBody, options?: CallOptions) {
     return this.transport.call(routes.restartDeadTasks, { body: request }, options);
   }
@@ -72,11 +77,15 @@ export class DeadTasks {
 /** The action and filter of an operation, and its options. */
 export type NewOperation = Omit<BodyOf<typeof routes.createOperation>, 'dryRun'>;
 
-/** Durable bulk actions on tasks and threads. */
+/**
+ * Bulk changes of tasks and threads, which Spool carries out in the background.
+ *
+ * @see `docs/guides/bulk-changes.md`
+ */
 export class Operations {
   constructor(private readonly transport: Transport) {}
 
-  /** Creates an operation over everything that matches the filter now. The service carries it out. */
+  /** Starts an operation on everything that matches the filter now. Follow its progress with {@link get}. */
   async create(operation: NewOperation, options?: CallOptions): Promise<Operation> {
     const response = await this.transport.call(routes.createOperation, { body: operation }, options);
     if ('threads' in response) throw new Error('Spool returned a preview instead of an operation.');
@@ -115,12 +124,12 @@ export class Operations {
     return this.transport.call(routes.pauseOperation, { params: { id }, body: {} }, options);
   }
 
-  /** Resumes an operation, also past its canary. */
+  /** Resumes an operation, even if its trial tasks (the canary) have not passed. */
   resume(id: string, options?: CallOptions) {
     return this.transport.call(routes.resumeOperation, { params: { id }, body: {} }, options);
   }
 
-  /** Cancels an operation; processed tasks stay processed. */
+  /** Stops an operation, and keeps the changes that it has made. */
   cancel(id: string, options?: CallOptions) {
     return this.transport.call(routes.cancelOperation, { params: { id }, body: {} }, options);
   }

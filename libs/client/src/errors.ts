@@ -45,7 +45,12 @@ export interface ProblemDescription {
   readonly taskId: string | null;
 }
 
-/** Spool refused a call, or something else responded in its place (`unexpected_answer`). */
+/**
+ * Spool refused a call. Branch on `code`, because the wording of the message can change. The code
+ * `unexpected_answer` means that something else responded, such as a proxy, so the call may have taken effect.
+ *
+ * @see `docs/reference/rest.md`
+ */
 export class SpoolProblem extends Error implements ProblemDescription {
   static {
     brand(this, 'SpoolProblem');
@@ -104,7 +109,7 @@ export class SpoolTimeoutError extends Error {
   }
 }
 
-/** A payload, a result or a progress has a part that JSON loses. Nothing was sent. */
+/** A payload, result or progress contains a value that JSON cannot represent. The client has sent nothing. */
 export class NotSerializableError extends TypeError {
   static {
     brand(this, 'NotSerializableError');

@@ -23,7 +23,7 @@ export type JobDefinitions = Readonly<Record<string, JobDefinition>>;
 
 /** The options of {@link defineJobs}. */
 export interface JobsOptions {
-  /** The side that applies the schemas; default `both`. A reader that skips them gets no defaults or transformations. */
+  /** The side that applies the schemas. The default is `both`. A reader that skips them gets no defaults or transformations. */
   readonly validate?: 'both' | 'producer' | 'worker' | 'none';
 }
 
@@ -111,7 +111,7 @@ const issueText = ({ path = [], message }: StandardSchemaV1.Issue): string => {
   return names.length === 0 ? message : `${names.join('.')}: ${message}`;
 };
 
-/** A payload or a result does not match its schema. In a handler it lets the task die: a retry would fail too. */
+/** A payload or result does not match its schema. If this happens in a worker, the task dies without a retry. */
 export class JobValidationError extends NonRetryableError {
   static {
     brand(this, 'JobValidationError');
@@ -130,7 +130,7 @@ export class JobValidationError extends NonRetryableError {
   }
 }
 
-/** The task whose result was awaited has ended without one. */
+/** The task that you waited for has ended without completing, for example because it died. */
 export class JobFailedError extends Error {
   static {
     brand(this, 'JobFailedError');
@@ -170,7 +170,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     this.#validatesInWorker = validate === 'both' || validate === 'worker';
   }
 
-  /** The producer of these jobs in one queue. */
+  /** Returns an object that enqueues these jobs into the queue `name`. */
   queue(client: SpoolClient, name: string): JobQueue<Definitions> {
     return new JobQueue(client, name, this);
   }
@@ -290,7 +290,12 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   }
 }
 
-/** Defines types of tasks by the schemas of their payloads and results. */
+/**
+ * Defines task types with schemas for their payloads and results. Share the returned object between producers and
+ * workers, so that both get the same types and validation.
+ *
+ * @see `docs/guides/workers.md#typed-jobs`
+ */
 export const defineJobs = <Definitions extends JobDefinitions>(
   definitions: Definitions,
   options?: JobsOptions,

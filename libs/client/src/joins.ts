@@ -5,7 +5,7 @@ import type { CallOptions, QueryOf, Transport } from './transport.js';
 export class Joins {
   constructor(private readonly transport: Transport) {}
 
-  /** A join with its counts, and once it is closed the id of its final task. */
+  /** Returns a join with its task counts. A closed join also has the id of its final task. */
   get(id: string, options?: CallOptions) {
     return this.transport.call(routes.getJoin, { params: { id } }, options);
   }
@@ -20,7 +20,11 @@ export class Joins {
     return this.transport.call(routes.listJoins, { query }, options);
   }
 
-  /** Deletes an open join, so that its final task never comes. Its tasks stay. `conflict` for a closed join. */
+  /**
+   * Deletes an open join, so that its final task is never enqueued. Its other tasks stay.
+   *
+   * @throws {SpoolProblem} `conflict` if the join is already closed.
+   */
   delete(id: string, options?: CallOptions) {
     return this.transport.call(routes.deleteJoin, { params: { id } }, options);
   }

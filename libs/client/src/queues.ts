@@ -1,7 +1,10 @@
 import { routes } from '@spool/contracts';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
-/** The precondition of a `put`, which is otherwise refused with `precondition_failed`. */
+/**
+ * Keeps a `put` from overwriting somebody else's change. `onlyCreate` requires that the name is unused, and
+ * `onlyVersion` requires that `version`. Otherwise the call rejects with `precondition_failed`.
+ */
 export type PutCondition = { readonly onlyCreate: true } | { readonly onlyVersion: number };
 
 /** The headers of a precondition. */
@@ -10,11 +13,17 @@ export const conditionHeaders = (condition: PutCondition | undefined): Record<st
   return 'onlyCreate' in condition ? { 'if-none-match': '*' } : { 'if-match': `"${condition.onlyVersion}"` };
 };
 
-/** Queues: configuration, counts, pause. */
+/** Creates, configures, pauses and deletes queues. */
 export class Queues {
   constructor(private readonly transport: Transport) {}
 
-  /** Creates a queue, or replaces its configuration. Settings that are left out get their defaults. */
+  /**
+   * Creates a queue, or replaces all its settings. Settings that you leave out get their defaults, so use
+   * {@link patch} to change only some.
+   *
+   * @throws {SpoolProblem} `precondition_failed` if `options.condition` does not hold.
+   * @see `docs/reference/queue-settings.md`
+   */
   put(
     queue: string,
     configuration: BodyOf<typeof routes.putQueue> = {},
@@ -34,7 +43,7 @@ export class Queues {
     return this.transport.call(routes.patchQueue, { params: { queue }, body: part }, options);
   }
 
-  /** What would come of a `put`, or of a `delete` for the configuration null. It changes nothing. */
+  /** Checks whether Spool would accept a `put`, and changes nothing. A null `configuration` checks a `delete`. */
   check(queue: string, request: BodyOf<typeof routes.checkQueue>, options?: CallOptions) {
     return this.transport.call(routes.checkQueue, { params: { queue }, body: request }, options);
   }
@@ -54,12 +63,17 @@ export class Queues {
     return this.transport.call(routes.getQueueBacklog, { params: { queue } }, options);
   }
 
-  /** The tasks that would be dequeued next, and the first that may not yet, each with its reason. */
+  /** Lists the tasks that a dequeue would get next, and the first tasks that must still wait, with the reasons. */
   next(queue: string, query: QueryOf<typeof routes.getNextTasks> = {}, options?: CallOptions) {
     return this.transport.call(routes.getNextTasks, { params: { queue }, query }, options);
   }
 
-  /** Pauses a queue on every replica (R14). */
+  /**
+   * Stops handing out a queue's tasks until {@link resume}. Running tasks continue, and producers can still
+   * enqueue.
+   *
+   * @see `docs/reference/guarantees.md#r14-pause`
+   */
   pause(queue: string, request: BodyOf<typeof routes.pauseQueue> = {}, options?: CallOptions) {
     return this.transport.call(routes.pauseQueue, { params: { queue }, body: request }, options);
   }
@@ -69,32 +83,51 @@ export class Queues {
     return this.transport.call(routes.resumeQueue, { params: { queue }, body: {} }, options);
   }
 
-  /** Deletes the ENQUEUED tasks of a queue; returns the operation that does it. Later arrivals stay (R25). */
+  /**
+   * Starts a bulk operation that deletes the tasks that are ENQUEUED now, and returns that operation. Tasks that
+   * are enqueued later stay.
+   *
+   * @see `docs/reference/guarantees.md#r25-bulk-changes`
+   */
   purge(queue: string, request: BodyOf<typeof routes.purgeQueue> = {}, options?: CallOptions) {
     return this.transport.call(routes.purgeQueue, { params: { queue }, body: request }, options);
   }
 
-  /** Opens the breaker of a queue until a probe completes (B6); `conflict` for a queue without one. */
+  /**
+   * Opens the circuit breaker of a queue. The queue then hands out only probes, until one of them completes.
+   *
+   * @throws {SpoolProblem} `conflict` if the queue has no breaker.
+   * @see `docs/guides/breaker.md`
+   */
   openBreaker(queue: string, request: BodyOf<typeof routes.openBreaker> = {}, options?: CallOptions) {
     return this.transport.call(routes.openBreaker, { params: { queue }, body: request }, options);
   }
 
-  /** Closes the breaker of a queue without a probe (B6); `conflict` for a queue without one. */
+  /**
+   * Closes the circuit breaker of a queue without waiting for a probe.
+   *
+   * @throws {SpoolProblem} `conflict` if the queue has no breaker.
+   * @see `docs/guides/breaker.md`
+   */
   closeBreaker(queue: string, request: BodyOf<typeof routes.closeBreaker> = {}, options?: CallOptions) {
     return this.transport.call(routes.closeBreaker, { params: { queue }, body: request }, options);
   }
 
-  /** The secret with which a queue signs its deliveries; `conflict` for a queue that does not push. */
+  /**
+   * Returns the secret that signs a queue's push requests.
+   *
+   * @throws {SpoolProblem} `conflict` if the queue does not push.
+   */
   pushSecret(queue: string, options?: CallOptions) {
     return this.transport.call(routes.getPushSecret, { params: { queue } }, options);
   }
 
-  /** Makes a new signing secret. The old one signs too for a day. */
+  /** Creates a new push secret. Spool also signs with the old secret for a day. */
   rotatePushSecret(queue: string, options?: CallOptions) {
     return this.transport.call(routes.rotatePushSecret, { params: { queue }, body: {} }, options);
   }
 
-  /** Posts a task of the type `spool.test` to a queue's push address, and returns what came of it. */
+  /** Sends a task of the type `spool.test` to a queue's push address, and returns the outcome. */
   testPush(queue: string, request: BodyOf<typeof routes.testPush> | JsonBody = {}, options?: CallOptions) {
     return this.transport.call(routes.testPush, { params: { queue }, body: request }, options);
   }
@@ -104,7 +137,11 @@ export class Queues {
     return this.transport.call(routes.listPushResponses, { params: { queue } }, options);
   }
 
-  /** Deletes a queue that has neither live nor dead tasks; otherwise `queue_not_empty`. */
+  /**
+   * Deletes an empty queue.
+   *
+   * @throws {SpoolProblem} `queue_not_empty` if the queue has waiting, running or dead tasks.
+   */
   delete(queue: string, options?: CallOptions) {
     return this.transport.call(routes.deleteQueue, { params: { queue } }, options);
   }

@@ -6,15 +6,17 @@ import { isRecord } from './json.js';
 
 /** How idempotent calls are retried. A call never exceeds its timeout. */
 export interface RetryOptions {
-  /** The largest number of retries; default 4, and for an enqueue as many as its timeout has time for. */
+  /** The largest number of retries. By default, an enqueue is retried until its timeout, and other calls 4 times. */
   readonly retries?: number;
-  /** The delay before the first retry, in milliseconds; it doubles with each one; default 100. */
+  /** The delay before the first retry, which doubles with each further retry. The default is 100 ms. */
   readonly initialDelayMs?: number;
-  /** The longest delay, in milliseconds, unless the server asks for more; default 5,000. */
+  /** The longest delay, in milliseconds, unless the server asks for more. The default is 5,000. */
   readonly maxDelayMs?: number;
   /**
-   * Whether a call that creates something gets a random `Idempotency-Key`, where a retry would not be safe otherwise; default
-   * false.
+   * Adds a random `Idempotency-Key` to calls that create something, so that the client can retry them without
+   * creating a duplicate. The default is false.
+   *
+   * @see `docs/guides/deduplication.md#repeat-an-enqueue-safely`
    */
   readonly idempotencyKeys?: boolean;
 }

@@ -2,11 +2,20 @@ import { routes } from '@spool/contracts';
 import { conditionHeaders, type PutCondition } from './queues.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
-/** Schedules: tasks that are enqueued at times. */
+/**
+ * Schedules enqueue recurring tasks, by a cron expression or an interval.
+ *
+ * @see `docs/guides/schedules.md`
+ */
 export class Schedules {
   constructor(private readonly transport: Transport) {}
 
-  /** Creates a schedule, or replaces its configuration; a paused one stays paused (R16). */
+  /**
+   * Creates a schedule, or replaces its configuration. A paused schedule stays paused.
+   *
+   * @throws {SpoolProblem} `precondition_failed` if `options.condition` does not hold.
+   * @see `docs/guides/schedules.md`
+   */
   put(
     name: string,
     configuration: BodyOf<typeof routes.putSchedule> | JsonBody,
@@ -38,7 +47,7 @@ export class Schedules {
     return this.transport.call(routes.listScheduleRuns, { params: { name }, query }, options);
   }
 
-  /** Pauses a schedule; its times are then neither acted on nor made up for. */
+  /** Pauses a schedule. Spool does not make up for the times that pass during the pause. */
   pause(name: string, request: BodyOf<typeof routes.pauseSchedule> = {}, options?: CallOptions) {
     return this.transport.call(routes.pauseSchedule, { params: { name }, body: request }, options);
   }
@@ -53,7 +62,12 @@ export class Schedules {
     return this.transport.call(routes.triggerSchedule, { params: { name }, body: {} }, options);
   }
 
-  /** Enqueues the tasks of past times that have none; with `dryRun` it only shows them (R19). */
+  /**
+   * Enqueues a schedule's tasks for a period in the past, except for times that already have a task. With
+   * `dryRun`, the call only lists them.
+   *
+   * @see `docs/reference/guarantees.md#r19-runs-on-request`
+   */
   backfill(name: string, request: BodyOf<typeof routes.backfillSchedule>, options?: CallOptions) {
     return this.transport.call(routes.backfillSchedule, { params: { name }, body: request }, options);
   }
@@ -63,12 +77,12 @@ export class Schedules {
     return this.transport.call(routes.deleteSchedule, { params: { name } }, options);
   }
 
-  /** The next times of specifications that are not stored. */
+  /** Previews the next due times of cron expressions or intervals, without creating a schedule. */
   preview(request: BodyOf<typeof routes.previewSchedule>, options?: CallOptions) {
     return this.transport.call(routes.previewSchedule, { body: request }, options);
   }
 
-  /** What would come of a `put`. It changes nothing. */
+  /** Checks whether Spool would accept a `put`, and changes nothing. */
   check(name: string, request: BodyOf<typeof routes.checkSchedule>, options?: CallOptions) {
     return this.transport.call(routes.checkSchedule, { params: { name }, body: request }, options);
   }

@@ -10,7 +10,7 @@ export class Search {
     return this.transport.call(routes.searchTasks, { query }, options);
   }
 
-  /** The task whose id is the text, and the queues and threads that the text may mean. */
+  /** Suggests tasks, queues and threads that match a search text. */
   suggestions(text: string, options?: CallOptions) {
     return this.transport.call(routes.getSuggestions, { query: { text } }, options);
   }

@@ -11,19 +11,31 @@ import { Threads } from './threads.js';
 import { Transport, type SpoolClientOptions } from './transport.js';
 
 /**
- * The typed client of the REST API: one method per call, grouped by resource.
+ * The client of Spool's REST API, for Node 20 or later and for browsers.
  *
- * Requests and responses are typed by the contract's schemas; responses are not validated at run time. A refused call
- * rejects with `SpoolProblem`, one without a response with `SpoolTimeoutError` or `SpoolConnectionError`. Idempotent
- * calls are retried (`retry` in the options). Works in Node 20 and later and in browsers.
+ * If Spool refuses a call, the call rejects with a `SpoolProblem`, whose `code` says why. If no response arrives,
+ * it rejects with a `SpoolTimeoutError` or a `SpoolConnectionError`. The client retries calls that are safe to
+ * repeat. Responses are typed, but not validated against their schemas.
+ *
+ * Paths that start with `docs/` name pages of the manual, which is in Spool's repository and in the package
+ * `spool`.
+ *
+ * @see `docs/reference/client.md`
  */
 export class SpoolClient {
+  /** Creates, configures, pauses and deletes queues. */
   readonly queues: Queues;
+  /** Enqueues, reads and changes tasks. */
   readonly tasks: Tasks;
+  /** Reads and deletes joins. `tasks.enqueueJoin` creates one. */
   readonly joins: Joins;
+  /** Reads and holds threads, which are the unfinished tasks with one `threadId`. */
   readonly threads: Threads;
+  /** Lists, restarts and deletes the tasks in the dead letter queue. */
   readonly deadTasks: DeadTasks;
+  /** Changes many tasks or threads in the background. */
   readonly operations: Operations;
+  /** Enqueues recurring tasks, by a cron expression or an interval. */
   readonly schedules: Schedules;
   readonly search: Search;
   readonly views: Views;
@@ -65,7 +77,10 @@ export class SpoolClient {
     this.health = new Health(transport);
   }
 
-  /** A client for one request or tenant. Its headers and middleware are added to these; other options replace them. */
+  /**
+   * Returns a client with other options, for example for one request or tenant. `headers` and `middleware` are
+   * added to those of this client. Any other option replaces that of this client.
+   */
   child(options: Partial<SpoolClientOptions>): SpoolClient {
     const parent = this.#options;
     const middleware = [...(parent.middleware ?? []), ...(options.middleware ?? [])];

@@ -16,23 +16,42 @@ type WithoutNull<Value> = Value extends readonly unknown[] | Date
 /** REST also takes null for a member that is not set. Programs read tasks of this type too, and expect none. */
 type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequest, NullableMember>>;
 
-/** A task to enqueue. */
+/**
+ * A task to enqueue. Only `payload` is required: any JSON value of up to 256 KiB. These are the common options:
+ *
+ * - `type` selects the worker's handler.
+ * - `threadId`: tasks with the same id run one at a time. By default, a task can run beside any other.
+ * - `delayMs` or `scheduledAt` makes the task run later. By default, it is due at once.
+ * - `priority` goes from 0 (most urgent) to 9, and is 5 by default. It does not reorder a thread.
+ * - `maxAttempts`, `backoff` and `ttlMs` override the settings of the queue.
+ * - `dedupKey` prevents a second task with the same key within the dedup window.
+ *
+ * @see `docs/reference/task-fields.md#options-of-an-enqueue`
+ */
 export type NewTask<Payload = unknown> = TaskMembers & {
   readonly payload: Payload & NoInfer<Serializable<Payload>>;
 };
 
-/** A task that a completion enqueues, by default in the queue of the completed task. It replaces no task. */
+/**
+ * A task that Spool enqueues when another task completes. The default `queue` is that of the completed task.
+ *
+ * @see `docs/guides/follow-ups.md`
+ */
 export type FollowUp = Omit<NewTask, 'dedupMode'> & { readonly queue?: string | undefined };
 
-/** The task that is enqueued when a join ends, by default in the queue of its batch. Its `delayMs` counts from then. */
+/**
+ * The task that Spool enqueues when the tasks of a join have ended. Its `delayMs` counts from that moment. The
+ * default `queue` is that of the batch.
+ */
 export type FinalTask = Omit<FollowUp, `dedup${string}` | 'awaited'>;
 
-/** What makes a join of a batch. */
+/** The final task and the options of a join. Pass it to {@link Tasks.enqueueJoin}. */
 export interface NewJoin<Final = FinalTask> {
-  /** For people, in the console and in `task.join`. */
+  /** A name for the join, which the console and `task.join` show. */
   readonly name?: string | undefined;
+  /** The task to enqueue when all tasks of the join have ended. */
   readonly task: Final;
-  /** Whether the join stays open while one of its tasks is in the DLQ; default false. */
+  /** Keeps the join open while one of its tasks is in the dead letter queue. The default is false. */
   readonly waitForDead?: boolean | undefined;
 }
 
@@ -46,8 +65,10 @@ const isPlainTask = (task: unknown): task is Readonly<Record<string, unknown>> =
   isRecord(task) && !(task instanceof JsonBody) && !('toJSON' in task);
 
 /**
- * The tasks' calls for producers, operators and workers. A `…Batch` call takes up to 1,000 items and returns one result
- * per item, in request order. The single form rejects where the batch returns a refused item.
+ * Enqueues, reads and changes tasks. To run tasks, use a `Worker`, which makes the calls for leases for you.
+ *
+ * A `…Batch` method takes up to 1,000 items, and returns one result per item in the same order. Check each result,
+ * because Spool can refuse one item and accept the others. Only `enqueueBatch` is all or nothing.
  */
 export class Tasks {
   readonly #merger: EnqueueMerger;
@@ -57,15 +78,25 @@ export class Tasks {
   }
 
   /**
-   * Enqueues a task; `deduplicated` marks the first task of a repeated `dedupKey`. Concurrent calls may share a request
-   * (`mergeEnqueues`). The key of a `JsonBody` allows no retry.
+   * Adds a task to a queue, and resolves once Spool has committed it. {@link NewTask} lists the options. If the
+   * `dedupKey` matches an earlier task, you get that task with `deduplicated: true`.
+   *
+   * Concurrent calls may share a request, unless you turn off `mergeEnqueues`. The client does not look inside a
+   * `JsonBody`, so a `dedupKey` in it does not make the client retry.
+   *
+   * @throws {SpoolProblem} `queue_not_found` if the queue does not exist, `queue_full` if it is at its maximum
+   *   size, or `dedup_conflict` if the `dedupKey` belongs to a different task.
+   * @see `docs/guides/deduplication.md#repeat-an-enqueue-safely`
    */
   enqueue<Payload>(queue: string, task: NewTask<Payload> | JsonBody, options?: CallOptions) {
     if (this.transport.mergesEnqueues && isPlainTask(task)) return this.#merger.enqueue(queue, task, options);
     return this.transport.call(routes.enqueueTask, { params: { queue }, body: task }, options);
   }
 
-  /** Enqueues up to 1,000 tasks, all or nothing; returns them in request order. */
+  /**
+   * Enqueues up to 1,000 tasks in one transaction, and returns them in the same order. If Spool refuses one task,
+   * it stores none. The errors are those of {@link enqueue}.
+   */
   enqueueBatch<Payloads extends readonly unknown[]>(
     queue: string,
     tasks: NewTasks<Payloads>,
@@ -75,8 +106,11 @@ export class Tasks {
   }
 
   /**
-   * Enqueues 1 to 1,000 tasks, and a final task for when they and their follow-ups have ended (J1 to J4). The call has an
-   * `Idempotency-Key`, so its retries are safe. Rejects with `dedup_conflict` if one of the tasks is a duplicate.
+   * Enqueues 1 to 1,000 tasks as a join. When these tasks and their follow-ups have ended, Spool enqueues
+   * `join.task`. The client sends an `Idempotency-Key`, so its retries create no second join.
+   *
+   * @throws {SpoolProblem} `dedup_conflict` if one of the tasks is a duplicate.
+   * @see `docs/guides/joins.md`
    */
   async enqueueJoin<Payloads extends readonly unknown[]>(
     queue: string,
@@ -107,21 +141,32 @@ export class Tasks {
     return this.transport.call(routes.listTasks, { query }, options);
   }
 
-  /** A task in any state, with its history; `task_not_found` after its deletion or retention. */
+  /**
+   * Returns a task in any state, with the history of its attempts.
+   *
+   * @throws {SpoolProblem} `task_not_found` if the task was deleted, or if its queue no longer keeps it.
+   */
   get(id: string, options?: CallOptions) {
     return this.transport.call(routes.getTask, { params: { id } }, options);
   }
 
   /**
-   * Waits for the end of a task, and returns it: COMPLETED with its `result`, or in another state such as DEAD.
-   * `timeoutMs` bounds the whole wait, which has no bound by default and outlasts outages. Rejects with `task_not_found`
-   * after a deletion. Every error has the `taskId`, except the reason of the signal.
+   * Waits until a task has ended, and returns the task. Check its `state`: a COMPLETED task has the `result`, but
+   * the call also resolves for a task that died or was cancelled.
+   *
+   * The wait continues through outages, and has no time limit unless you set `timeoutMs`. Every error has the
+   * `taskId`, except the reason of your own signal.
+   *
+   * @throws {SpoolProblem} `task_not_found` if the task was deleted.
    */
   waitFor(id: string, options: CallOptions = {}) {
     return namingTask(id, waitForEnd(this.transport, id, options), options.signal);
   }
 
-  /** Enqueues a task and then waits as {@link waitFor} does, whatever the queue retains. */
+  /**
+   * Enqueues a task, and waits for it as {@link waitFor} does. This works even if the queue keeps no finished
+   * tasks.
+   */
   async enqueueAndWait<Payload>(queue: string, task: NewTask<Payload>, options?: CallOptions) {
     const { id } = await this.enqueue<unknown>(queue, { ...task, awaited: true }, options);
     return await this.waitFor(id, options);
@@ -132,12 +177,16 @@ export class Tasks {
     return this.transport.call(routes.getTaskLog, { params: { id } }, options);
   }
 
-  /** Adds lines to the log of a leased task (R12). */
+  /**
+   * Adds lines to the log of a running task. It needs the token of the current lease.
+   *
+   * @see `docs/reference/guarantees.md#r12-a-lease-is-proved-by-its-token`
+   */
   log(id: string, request: BodyOf<typeof routes.appendTaskLog>, options?: CallOptions) {
     return this.transport.call(routes.appendTaskLog, { params: { id }, body: request }, options);
   }
 
-  /** Explains why a task is not running: codes, from the nearest cause to the root cause. */
+  /** Explains why a task is not running. The reasons go from the nearest cause to the root cause. */
   explain(id: string, options?: CallOptions) {
     return this.transport.call(routes.explainTask, { params: { id } }, options);
   }
@@ -147,27 +196,48 @@ export class Tasks {
     return this.transport.call(routes.getTaskChain, { params: { id } }, options);
   }
 
-  /** Reschedules an ENQUEUED task (R3); `task_not_enqueued` in any other state. */
+  /**
+   * Changes when a waiting task is due, which can also change its place in its thread.
+   *
+   * @throws {SpoolProblem} `task_not_enqueued` unless the task is ENQUEUED.
+   * @see `docs/reference/guarantees.md#r3-displacement`
+   */
   reschedule(id: string, scheduledAt: string | Date, options?: CallOptions) {
     return this.transport.call(routes.rescheduleTask, { params: { id }, body: { scheduledAt } }, options);
   }
 
-  /** Gives an ENQUEUED task another priority, 0 (most urgent) to 9 (R20); `task_not_enqueued` in any other state. */
+  /**
+   * Changes the priority of a waiting task, from 0 (most urgent) to 9. The order within its thread stays the same.
+   *
+   * @throws {SpoolProblem} `task_not_enqueued` unless the task is ENQUEUED.
+   * @see `docs/reference/guarantees.md#r20-priority`
+   */
   setPriority(id: string, priority: number, options?: CallOptions) {
     return this.transport.call(routes.rescheduleTask, { params: { id }, body: { priority } }, options);
   }
 
-  /** Deletes a task in any state and promotes the next of its thread (R8). */
+  /**
+   * Deletes a task in any state. A running task loses its lease, and its thread continues without waiting for the
+   * handler to stop.
+   *
+   * @throws {SpoolProblem} `task_not_found` if there is no such task.
+   * @see `docs/reference/guarantees.md#r8-deletion-is-authoritative`
+   */
   delete(id: string, options?: CallOptions) {
     return this.transport.call(routes.deleteTask, { params: { id } }, options);
   }
 
-  /** Deletes tasks in any state (R8). */
+  /** Deletes up to 1,000 tasks as {@link Tasks.delete} does, and returns one result per id. */
   deleteBatch(ids: readonly string[], options?: CallOptions) {
     return this.transport.call(routes.deleteTasks, { body: { ids: [...ids] } }, options);
   }
 
-  /** Dequeues tasks (R2), waiting up to `waitMs` for the first, which is added to the call's timeout. */
+  /**
+   * Leases up to `max` ready tasks, by default one. If none is ready, Spool waits for up to `waitMs`, which is 0
+   * by default. The client adds that wait to the timeout of the call.
+   *
+   * @see `docs/reference/worker-protocol.md`
+   */
   dequeue(queue: string, request: BodyOf<typeof routes.dequeue>, options: CallOptions = {}) {
     const timeoutMs = this.transport.timeoutWithWait(request.waitMs ?? 0, options);
     return this.transport.call(
@@ -177,7 +247,12 @@ export class Tasks {
     );
   }
 
-  /** Settles tasks and dequeues others in one transaction. It waits only if it did neither. */
+  /**
+   * Completes or fails tasks and dequeues new ones, in one transaction. The call waits for tasks only if it has
+   * neither settled nor found any.
+   *
+   * @see `docs/reference/worker-protocol.md`
+   */
   exchange(queue: string, request: BodyOf<typeof routes.exchange>, options: CallOptions = {}) {
     const timeoutMs = this.transport.timeoutWithWait(request.dequeue?.waitMs ?? 0, options);
     return this.transport.call(
@@ -188,20 +263,27 @@ export class Tasks {
   }
 
   /**
-   * Cancels up to 100 dequeues or exchanges by the ids in their `Spool-Dequeue-Id` headers: their waits end and their
-   * tasks are released (R11). Run no task of a call that you have cancelled.
+   * Cancels up to 100 dequeues or exchanges, by the ids in their `Spool-Dequeue-Id` headers. Spool ends their
+   * waits and releases their tasks. Do not run the tasks of a call that you have cancelled.
+   *
+   * @see `docs/reference/rest.md#cancelling-a-dequeue`
    */
   cancelDequeues(queue: string, dequeueIds: readonly string[], options?: CallOptions) {
     const body = { dequeueIds: [...dequeueIds] };
     return this.transport.call(routes.cancelDequeues, { params: { queue }, body }, options);
   }
 
-  /** Extends one lease (R12). */
+  /**
+   * Extends the lease of a running task, by default by the keepalive timeout of its dequeue.
+   *
+   * @throws {SpoolProblem} `lease_lost` if the lease has lapsed or was taken back.
+   * @see `docs/reference/guarantees.md#r12-a-lease-is-proved-by-its-token`
+   */
   keepalive(id: string, lease: BodyOf<typeof routes.keepaliveTask>, options?: CallOptions) {
     return this.transport.call(routes.keepaliveTask, { params: { id }, body: lease }, options);
   }
 
-  /** Extends leases (R12). */
+  /** Extends several leases as {@link keepalive} does, and returns one result per item. */
   keepaliveBatch(items: BodyOf<typeof routes.keepaliveTasks>['items'], options?: CallOptions) {
     return this.transport.call(routes.keepaliveTasks, { body: { items } }, options);
   }
@@ -211,42 +293,63 @@ export class Tasks {
     return this.transport.call(routes.checkLeases, { body: { items } }, options);
   }
 
-  /** Completes one task (R12), and enqueues its `followUps` in the same transaction (F1). */
+  /**
+   * Completes a task with an optional `result`, and enqueues its `followUps` in the same transaction.
+   *
+   * @throws {SpoolProblem} `lease_lost` if the lease has lapsed or was taken back.
+   * @see `docs/reference/guarantees.md#r12-a-lease-is-proved-by-its-token`
+   */
   complete(id: string, lease: BodyOf<typeof routes.completeTask>, options?: CallOptions) {
     return this.transport.call(routes.completeTask, { params: { id }, body: lease }, options);
   }
 
-  /** Completes tasks (R12), with up to 1,000 `followUps` in all (F1). */
+  /** Completes several tasks, and returns one result per item. The items can have 1,000 `followUps` in total. */
   completeBatch(items: BodyOf<typeof routes.completeTasks>['items'], options?: CallOptions) {
     return this.transport.call(routes.completeTasks, { body: { items } }, options);
   }
 
-  /** Fails one attempt: the task is retried (R5) or dead (R6). */
+  /**
+   * Reports a failed attempt. Spool retries the task after its backoff. The task dies instead if this was its last
+   * attempt, or if the failure is not retryable.
+   *
+   * @throws {SpoolProblem} `lease_lost` if the lease has lapsed or was taken back.
+   * @see `docs/guides/retries-and-dead-tasks.md`
+   */
   fail(id: string, lease: BodyOf<typeof routes.failTask>, options?: CallOptions) {
     return this.transport.call(routes.failTask, { params: { id }, body: lease }, options);
   }
 
-  /** Fails attempts (R5, R6). */
+  /** Reports several failed attempts as {@link fail} does, and returns one result per item. */
   failBatch(items: BodyOf<typeof routes.failTasks>['items'], options?: CallOptions) {
     return this.transport.call(routes.failTasks, { body: { items } }, options);
   }
 
-  /** Releases one task; the attempt is not counted (R11). */
+  /**
+   * Gives a leased task back to its queue, without using up an attempt.
+   *
+   * @throws {SpoolProblem} `lease_lost` if the lease has lapsed or was taken back.
+   * @see `docs/reference/guarantees.md#r11-attempts`
+   */
   release(id: string, lease: BodyOf<typeof routes.releaseTask>, options?: CallOptions) {
     return this.transport.call(routes.releaseTask, { params: { id }, body: lease }, options);
   }
 
-  /** Takes a task back from its worker, as an operator (R7); with `dryRun` only returns the result. */
+  /**
+   * Ends the lease of a running task without its token, for example because the worker hangs. With `dryRun`, the
+   * call only reports what would happen.
+   *
+   * @see `docs/reference/guarantees.md#r7-lapse`
+   */
   takeBack(id: string, request: BodyOf<typeof routes.takeBackTask> = {}, options?: CallOptions) {
     return this.transport.call(routes.takeBackTask, { params: { id }, body: request }, options);
   }
 
-  /** Takes tasks back from their workers, as an operator (R7). */
+  /** Takes several tasks back from their workers, as {@link takeBack} does. */
   takeBackBatch(request: BodyOf<typeof routes.takeBackTasks>, options?: CallOptions) {
     return this.transport.call(routes.takeBackTasks, { body: request }, options);
   }
 
-  /** Releases tasks; the attempts are not counted (R11). */
+  /** Gives several leased tasks back as {@link release} does, and returns one result per item. */
   releaseBatch(items: BodyOf<typeof routes.releaseTasks>['items'], options?: CallOptions) {
     return this.transport.call(routes.releaseTasks, { body: { items } }, options);
   }

@@ -11,7 +11,12 @@ const threadNotFound = (threadId: string) =>
 /** `queue` names a queue with its own threads. */
 type Scoped<Body> = Body & QueryOf<typeof routes.getThread>;
 
-/** Threads, their members, their history and their holds. */
+/**
+ * Reads and holds threads. A thread is the set of unfinished tasks with one `threadId`. For a queue with
+ * `threadScope: 'queue'`, also pass `queue` in the query or request.
+ *
+ * @see `docs/concepts.md#threads`
+ */
 export class Threads {
   constructor(private readonly transport: Transport) {}
 
@@ -20,7 +25,11 @@ export class Threads {
     return this.transport.call(routes.listThreads, { query }, options);
   }
 
-  /** A thread: its running member, its head and when that runs; `queue` for a queue with its own threads. */
+  /**
+   * Returns a thread with its running task, its next task, and when the next task can run.
+   *
+   * @throws {SpoolProblem} `thread_not_found` if there is no such thread.
+   */
   async get(
     threadId: string,
     query: QueryOf<typeof routes.getThread> = {},
@@ -35,7 +44,7 @@ export class Threads {
     return found;
   }
 
-  /** Lists a thread's members, in running order. */
+  /** Lists the unfinished tasks of a thread, in the order in which they will run. */
   members(threadId: string, query: QueryOf<typeof routes.listMembers> = {}, options?: CallOptions) {
     if (isDotSegment(threadId)) {
       return this.transport.call(routes.listMembersByQuery, { query: { ...query, threadId } }, options);
@@ -43,7 +52,7 @@ export class Threads {
     return this.transport.call(routes.listMembers, { params: { threadId }, query }, options);
   }
 
-  /** Lists a thread's runs, newest first, also after its last member has left. */
+  /** Lists the attempts that ran in a thread, newest first. This also works after the thread has ended. */
   history(threadId: string, query: QueryOf<typeof routes.listThreadHistory> = {}, options?: CallOptions) {
     if (isDotSegment(threadId)) {
       const ofThread = { ...query, threadId };
@@ -52,7 +61,12 @@ export class Threads {
     return this.transport.call(routes.listThreadHistory, { params: { threadId }, query }, options);
   }
 
-  /** Plays a change on a copy: the order of each thread before and after. It changes nothing. */
+  /**
+   * Previews how a change would affect the order of tasks, and changes nothing. It covers up to 100 tasks, and
+   * returns `complete: false` if there may be more.
+   *
+   * @see `docs/reference/rest.md#forecasts`
+   */
   forecast(request: BodyOf<typeof routes.forecast>, options?: CallOptions) {
     return this.transport.call(routes.forecast, { body: request }, options);
   }
@@ -62,7 +76,11 @@ export class Threads {
     return this.transport.call(routes.listThreadHolds, { query }, options);
   }
 
-  /** Holds a thread: the member in progress continues, and no other is dequeued (R22). */
+  /**
+   * Puts a thread on hold, so that workers get none of its tasks. A task that is already running continues.
+   *
+   * @see `docs/reference/guarantees.md#r22-hold`
+   */
   hold(threadId: string, request: Scoped<BodyOf<typeof routes.holdThread>>, options?: CallOptions) {
     const { queue, ...body } = request;
     const query = { queue };
@@ -84,7 +102,12 @@ export class Threads {
       : this.transport.call(routes.releaseThread, { params: { threadId }, query, body }, options);
   }
 
-  /** Retries in front, skips or drops the dead task that holds a thread (R23). */
+  /**
+   * Ends a hold that a dead task caused. `retry` restarts that task at the front of the thread, `skip` leaves it
+   * in the dead letter queue, and `drop` deletes it.
+   *
+   * @see `docs/reference/guarantees.md#r23-a-death-that-holds`
+   */
   resolve(threadId: string, request: Scoped<BodyOf<typeof routes.resolveThread>>, options?: CallOptions) {
     const { queue, ...body } = request;
     const query = { queue };

@@ -92,11 +92,14 @@ export interface SpoolClientOptions {
   readonly url: string;
   /** Sent as a bearer token. Without it, calls carry the browser's session cookie. */
   readonly apiKey?: string | undefined;
-  /** Sends every request. Without it the client uses the global `fetch`, or on Node the connections under it. */
+  /** Your own `fetch` for all requests. By default, the client uses the global `fetch`, or its connections on Node. */
   readonly fetch?: typeof fetch;
-  /** The timeout of a call with all its retries, in milliseconds; default 30,000. A long poll's wait is added to it. */
+  /**
+   * How long a call may take with all its retries, before it rejects with a `SpoolTimeoutError`. The default is
+   * 30,000 ms. The `waitMs` of a dequeue is added to it.
+   */
   readonly timeoutMs?: number;
-  /** The retries of idempotent calls after transient errors; `false` for none. */
+  /** How the client retries calls that are safe to repeat. Retries are on by default, and `false` turns them off. */
   readonly retry?: RetryOptions | false;
   /** Further headers of every request. */
   readonly headers?: Readonly<Record<string, string>>;

@@ -11,11 +11,12 @@ import { OutboxTable, type OutboxStatus, type RefusedTask } from './table.js';
 
 /** The options of an outbox. */
 export interface OutboxOptions {
-  /** Default `spool_outbox`. */
+  /** The name of the outbox table in your database. The default is `spool_outbox`. */
   readonly table?: string;
   /**
-   * How long Spool keeps the key of each task, whatever the queue's window is, in milliseconds: one minute to 30 days, the
-   * default. A relay that crashes must be back within that time, or it can enqueue its last batch twice.
+   * How long Spool remembers the `dedupKey` of each task, from one minute to 30 days. The default is 30 days,
+   * whatever the queue's setting is. If a relay crashes and none runs within this time, its last batch can be
+   * enqueued twice.
    */
   readonly dedupWindowMs?: number;
 }
@@ -23,7 +24,12 @@ export interface OutboxOptions {
 const minDedupWindowMs = 60_000;
 const request = z.object({ queue: queueName, task: newTask });
 
-/** Enqueues tasks in the transactions of the application's database: a task exists exactly if its transaction commits. */
+/**
+ * Enqueues tasks as part of a transaction in your own database. A relay sends a task to Spool only if its
+ * transaction has committed.
+ *
+ * @see `docs/guides/outbox.md`
+ */
 export class Outbox<Transaction> {
   readonly #table: OutboxTable<Transaction>;
   readonly #dedupWindowMs: number;

@@ -13,13 +13,13 @@ import { pageRows, type OutboxRow, type OutboxTable, type StoredRow } from './ta
 
 /** The options of a relay. */
 export interface RelayOptions {
-  /** Its key needs the scope `enqueue`. */
+  /** The client that sends the tasks. Its API key needs the scope `enqueue`. */
   readonly client: SpoolClient;
-  /** The pause after the backlog is relayed, in milliseconds; default 200. */
+  /** How long the relay waits before it looks for new rows, once it has sent all rows. The default is 200 ms. */
   readonly pollMs?: number;
-  /** The delay before a refused task is sent again, in milliseconds; default 30,000. */
+  /** The delay before a refused task is sent again. The default is 30,000 ms. */
   readonly refusedRetryMs?: number;
-  /** Receives refusals and errors; default `console`. */
+  /** Receives refusals and errors. The default is `console`. */
   readonly logger?: Logger;
 }
 

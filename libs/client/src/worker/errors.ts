@@ -2,7 +2,11 @@ import { limits, shortenStack, utf8Bytes } from '@spool/contracts';
 import { brand, type SpoolProblemCode } from '../errors.js';
 import { builtInClassOf } from '../json.js';
 
-/** Thrown by a handler whose next attempts would fail too. The task dies at once (R6). */
+/**
+ * Throw this in a handler when a retry would fail too. The task dies at once, even if it has attempts left.
+ *
+ * @see `docs/reference/guarantees.md#r6-death`
+ */
 export class NonRetryableError extends Error {
   static {
     brand(this, 'NonRetryableError');
@@ -11,7 +15,12 @@ export class NonRetryableError extends Error {
   override readonly name: string = 'NonRetryableError';
 }
 
-/** Thrown by a handler to set the delay of the next attempt, instead of the queue's backoff (R5). */
+/**
+ * Throw this in a handler to choose the delay before the next attempt, in place of the backoff. The attempt still
+ * counts as failed.
+ *
+ * @see `docs/reference/guarantees.md#r5-retry`
+ */
 export class RetryAfterError extends Error {
   static {
     brand(this, 'RetryAfterError');
@@ -44,7 +53,10 @@ export class HandlerTimeoutError extends Error {
   }
 }
 
-/** The reason of a handler's signal: the worker stops, and its grace period is over. The task is released. */
+/**
+ * The reason of `task.signal` when the grace period of `worker.stop()` is over. If the handler then throws, the
+ * worker releases the task without using up an attempt.
+ */
 export class WorkerStoppedError extends Error {
   static {
     brand(this, 'WorkerStoppedError');
@@ -66,7 +78,10 @@ const lossTexts: Record<LeaseLoss, string> = {
   stopped: 'The worker ended before the task was settled.',
 };
 
-/** The reason of a handler's signal: another worker may have the task, and this run does not count. */
+/**
+ * The reason of `task.signal` when the worker has lost the lease. Stop working, because another worker may have
+ * the task.
+ */
 export class LeaseLostError extends Error {
   static {
     brand(this, 'LeaseLostError');
@@ -98,7 +113,11 @@ export class UnusableResultError extends NonRetryableError {
   }
 }
 
-/** Spool refused the follow-ups of a completion (F3). The task dies, since a retry would repeat its work. */
+/**
+ * Spool refused the follow-ups of a task. The task dies, because a retry would repeat work that is already done.
+ *
+ * @see `docs/reference/guarantees.md#f3-refused-alone`
+ */
 export class FollowUpRefusedError extends NonRetryableError {
   static {
     brand(this, 'FollowUpRefusedError');

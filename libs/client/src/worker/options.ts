@@ -12,18 +12,29 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
   /** The worker's logger, with the id, type, thread and attempt of this task. Silent if the worker has none. */
   readonly logger: Logger;
   /**
-   * Fires when this run no longer counts or must end: a LeaseLostError, a HandlerTimeoutError or a WorkerStoppedError.
-   * The handler then has half a second to return. One that does not keeps its slot and holds back its thread in this
-   * process until it does.
+   * Fires when the handler must stop. Pass it to calls that can take long. Its reason is a `LeaseLostError`, a
+   * `HandlerTimeoutError` or a `WorkerStoppedError`.
+   *
+   * The handler then has half a second to return. A handler that keeps running still counts towards `concurrency`,
+   * and this process starts no other task of its thread until it returns.
    */
   readonly signal: AbortSignal;
-  /** Sends a copy of the task's progress: any JSON up to 8 KiB; the latest counts. Throws a TypeError for more. */
+  /**
+   * Reports the task's progress as any JSON value, which replaces the previous value.
+   *
+   * @throws {TypeError} If the value is larger than 8 KiB.
+   */
   progress(value: unknown): void;
-  /** Adds a line to the log that Spool keeps with the task: the latest 1,000 lines within 64 KiB. Default level `info`. */
+  /** Adds a line to the task's log. Spool keeps the latest 1,000 lines, up to 64 KiB. The default level is `info`. */
   log(message: string, level?: LogLevel): void;
   /**
-   * Adds a task that Spool enqueues if and only if it accepts the completion of this run (F1). Throws a TypeError for an
-   * invalid task, a RangeError beyond 1,000 tasks or 4 MB, and an Error after the handler has ended.
+   * Adds a task that Spool enqueues in the same transaction as the completion of this task. If this attempt does
+   * not complete, the follow-up is not enqueued.
+   *
+   * @throws {TypeError} If the task is invalid.
+   * @throws {RangeError} If the follow-ups exceed 1,000 tasks or 4 MB.
+   * @throws {Error} If the handler has already ended.
+   * @see `docs/guides/follow-ups.md`
    */
   followUp(this: void, task: FollowUp): void;
 }
@@ -36,9 +47,12 @@ export type Handler = (task: WorkerTask) => unknown;
 
 /** The limits of one handler. */
 export interface HandlerLimits {
-  /** The time limit of a run, in milliseconds. */
+  /** How long this handler may run before `task.signal` fires. The default is the worker's `timeoutMs`. */
   readonly timeoutMs?: number;
-  /** The number of tasks of its type that run at once, within the worker's `concurrency`. Not for `*`. */
+  /**
+   * How many tasks of this type may run at once. By default, only the worker's `concurrency` limits them. The
+   * handler `*` cannot have this option.
+   */
   readonly concurrency?: number;
 }
 
@@ -67,33 +81,52 @@ export type AroundRun = (task: WorkerTask, run: () => Promise<unknown>) => Promi
 /** Wraps a handler: calls `next` once and returns its result. An exception fails the attempt. */
 export type HandlerMiddleware = <Result>(task: WorkerTask, next: () => Promise<Result>) => Promise<Result>;
 
-/** The behaviour of a worker. */
+/**
+ * What a worker runs, and how.
+ *
+ * @see `docs/guides/workers.md#options`
+ */
 export interface WorkerBehaviour {
-  /** The queue that it dequeues from. */
+  /** The queue from which the worker takes tasks. */
   readonly queue: string;
   /** A handler for every task, or one for each type. */
   readonly handlers: Handlers;
-  /** The number of tasks that run at once; default 10. */
+  /** How many tasks the worker runs at once, from 1 to 10,000. The default is 10. */
   readonly concurrency?: number;
-  /** The number of further tasks it may hold, if they would begin within 100 ms; default `concurrency`. */
+  /**
+   * How many extra tasks the worker may lease in advance, if it expects to start them within 100 ms. The default
+   * is the value of `concurrency`, and 0 turns this off.
+   */
   readonly prefetch?: number;
   /**
-   * The max number of members to reserve behind a task, 0 to 250, where the queue has `lookahead`; default 250. The worker
-   * asks for fewer, or none, as its handlers get slower.
+   * How many further tasks of a thread the worker may reserve with each task, from 0 to 250. The default is 250.
+   * This applies only if the queue has `lookahead`. The worker reserves fewer tasks when its handlers are slow.
+   *
+   * @see `docs/guides/hot-threads.md`
    */
   readonly lookahead?: number;
-  /** The time limit of handlers without their own, in milliseconds; default none. */
+  /**
+   * How long a handler may run before `task.signal` fires, unless it has its own limit. By default, there is no
+   * limit.
+   */
   readonly timeoutMs?: number;
   /**
-   * How long a lease lasts without a keepalive, in milliseconds; default the queue's setting at the time of each
-   * dequeue.
+   * How long a lease lasts without a keepalive, and so how long the tasks of a crashed worker stay leased. The
+   * worker sends keepalives for you. The default is the queue's setting at the time of each dequeue.
    */
   readonly keepaliveTimeoutMs?: number;
-  /** How long one call waits for tasks, in milliseconds, 1,000 to 30,000; default 20,000. */
+  /** How long one dequeue waits for tasks, from 1,000 to 30,000 ms. The default is 20,000 ms. */
   readonly waitMs?: number;
-  /** Its unique name; default the process id with a random part. */
+  /**
+   * A unique name, which the console and each task's history show. The default has the process id and a random
+   * part.
+   */
   readonly workerId?: string;
-  /** Receives every measurement. */
+  /**
+   * Receives the worker's measurements, so that you can pass them to your metrics library.
+   *
+   * @see `docs/guides/workers.md#metrics`
+   */
   readonly onMetric?: (metric: WorkerMetric) => void;
   /** Wraps every run, for example in a span of a trace. An exception fails the attempt. */
   readonly onRun?: AroundRun;
@@ -101,7 +134,7 @@ export interface WorkerBehaviour {
   readonly middleware?: readonly HandlerMiddleware[];
   /** Receives failures, lost leases and errors, and is the parent of each `task.logger`. */
   readonly logger?: Logger;
-  /** Whether `start` waits for a queue that does not exist yet, instead of rejecting; default false. */
+  /** Whether `start` waits for a queue that does not exist yet, instead of rejecting. The default is false. */
   readonly waitForQueue?: boolean;
 }
 

@@ -20,7 +20,7 @@ import { Startup } from './startup.js';
 
 /** How to stop a worker. */
 export interface StopOptions {
-  /** The grace period of running handlers, in milliseconds; default 25,000. */
+  /** How long running handlers may continue before their signals fire. The default is 25,000 ms. */
   readonly graceMs?: number;
 }
 
@@ -30,7 +30,7 @@ export interface WorkerCounts {
   readonly running: number;
   /** Finished tasks whose settlement Spool has not confirmed. */
   readonly unsettled: number;
-  /** Handlers that ignore their signal. Their tasks are settled, and they keep their slots until they return. */
+  /** Handlers that keep running after their signal has fired. They count towards `concurrency` until they return. */
   readonly overdue: number;
 }
 
@@ -70,7 +70,11 @@ export class Worker {
   #isStarted = false;
   #stopping: Promise<void> | null = null;
 
-  /** Throws a RangeError for an option out of range. {@link start} starts it. */
+  /**
+   * Creates a worker, which takes no tasks until you call {@link start}.
+   *
+   * @throws {RangeError} If an option is out of range.
+   */
   constructor(options: WorkerOptions) {
     const settings = workerSettingsOf(options);
     const inContext: InContext = (work) => this.#inContext(work);
@@ -111,7 +115,7 @@ export class Worker {
     this.#shutdown = new Shutdown({ ...shared, waitLimit, dispatcher: this.#dispatcher });
   }
 
-  /** Its name in Spool. */
+  /** The name under which Spool shows this worker. */
   get workerId(): string {
     return this.#settings.workerId;
   }
@@ -129,9 +133,13 @@ export class Worker {
   }
 
   /**
-   * Starts the worker. Resolves when Spool has accepted its first dequeue, or at {@link stop}; it waits while Spool is
-   * away. For a wrong key, scope or queue it rejects with the SpoolProblem, and the worker stops; if nothing awaits
-   * the start, the worker reports the error and tries again. A second call waits for the same start. Throws an Error after {@link stop}.
+   * Starts the worker, and resolves when Spool has accepted its first dequeue or when you call {@link stop}. While
+   * Spool is unreachable, the call keeps waiting. A second call waits for the same start.
+   *
+   * @throws {SpoolProblem} If the API key, its scope or the queue is wrong. The worker then stops. If nothing
+   *   awaits the start, the worker reports the error and tries again instead.
+   * @throws {Error} If the worker has been stopped.
+   * @see `docs/guides/workers.md#start-and-stop`
    */
   start(): Promise<void> {
     if (this.#stopping !== null)
@@ -147,10 +155,14 @@ export class Worker {
   }
 
   /**
-   * Dequeues nothing more, releases waiting tasks, and lets running handlers finish within the grace period. Then it
-   * fires their signals and releases the tasks of handlers that then throw. Resolves when Spool has confirmed all
-   * settlements, at the latest 5.5 s after the grace period. A second call waits for the same end. Rejects with a
-   * RangeError, and stops nothing, for a `graceMs` that is no duration.
+   * Stops the worker. It releases the tasks that it has not started, and gives running handlers `graceMs` to
+   * finish. After that, it fires their signals, and releases the task of each handler that throws.
+   *
+   * Resolves when Spool has confirmed all outcomes, at most 5.5 s after the grace period. A second call waits for
+   * the same stop.
+   *
+   * @throws {RangeError} If `graceMs` is not a duration. The worker then keeps running.
+   * @see `docs/guides/workers.md#start-and-stop`
    */
   async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
     this.#stopping ??= this.#shutdown.run(duration('graceMs', graceMs));
