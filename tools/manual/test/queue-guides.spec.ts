@@ -52,6 +52,22 @@ describe('The guides on queues', () => {
           [{ state: 'open' }, { state: 'closed', rampUntil: expect.any(String) }],
         ],
       },
+      'delayed-tasks.md': {
+        check: [
+          `await Promise.all([inAnHour, onNewYear].map(async ({ id }) =>
+            Math.round(Math.abs(Date.parse((await spool.tasks.get(id)).scheduledAt) - Date.now()) / 3_600_000)))`,
+          [1, 0],
+        ],
+      },
+      'stopping-tasks.md': {
+        given: `await spool.queues.put('running', {});
+          const { id: runningId } = await spool.tasks.enqueue('running', { payload: 1 });
+          await spool.tasks.dequeue('running', { workerId: 'guide' });`,
+        check: [
+          `[(await spool.tasks.waitFor(report.id)).state, await spool.tasks.get(runningId).catch(({ code }) => code)]`,
+          ['CANCELLED', 'task_not_found'],
+        ],
+      },
       'bulk-changes.md': {
         check: [
           '[total, progress, await spool.operations.get(id)]',
@@ -159,5 +175,17 @@ describe('The guide on schedules', () => {
     const inBerlin = (startAt: string) => timesOf('30 2 * * *', 'Europe/Berlin', startAt);
     expect((await inBerlin('2091-03-25T00:00:00Z')).slice(0, 2)).toEqual(['03-25T01:00', '03-26T00:30']);
     expect((await inBerlin('2091-10-28T00:00:00Z')).slice(0, 2)).toEqual(['10-28T00:30', '10-29T01:30']);
+  });
+});
+
+describe('The guide on delayed tasks', () => {
+  it('delays a task by an hour with curl and with the command line', async () => {
+    await here.putQueue('later');
+    await terminal.run(codeOf('docs/guides/delayed-tasks.md', 'sh').replaceAll('reminders', 'later'));
+    const { items } = await makeClient().tasks.list({ queue: 'later' });
+    const hours = items.map(({ scheduledAt }) =>
+      Math.round((Date.parse(scheduledAt) - Date.now()) / 3_600_000),
+    );
+    expect(hours).toEqual([1, 1]);
   });
 });
