@@ -1,0 +1,77 @@
+import path from 'node:path';
+import { defineConfig } from 'vitepress';
+import { contents, htmlFolder, pagesFolder, root } from '../contents.mjs';
+import { fields } from '../search/ranking.mjs';
+import { processTerm, tokenize } from '../search/words.mjs';
+import { languageTabs } from '../tabs.mjs';
+
+const unsearched = /^(docs\/adr\/|source\/|docs\/index\.md)/;
+const descriptions = new Map(
+  contents
+    .flatMap(({ items }) => items)
+    .map(({ link, description }) => [link.replace(/(index)?\.md$/, ''), description]),
+);
+
+const indexOptions = {
+  fields,
+  tokenize,
+  processTerm,
+  /** The first section of a page also gets the page's description from the index. */
+  extractField: (/** @type {Record<string, string>} */ section, /** @type {string} */ field) =>
+    (field === 'description' && section['titles']?.length === 0
+      ? descriptions.get(section['id']?.replace(/(\.html)?#.*/, '') ?? '')
+      : section[field]) ?? '',
+};
+
+export default defineConfig({
+  title: 'Spool',
+  description: 'The manual of Spool, a task queue for work that must not overlap.',
+  srcDir: pagesFolder,
+  outDir: htmlFolder,
+  cacheDir: 'dist/cache',
+  ignoreDeadLinks: 'localhostLinks',
+  markdown: {
+    // The pages are written for GitHub: they use its anchors, and braces are text.
+    anchor: {
+      slugify: (heading) =>
+        heading
+          .toLowerCase()
+          .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+          .replaceAll(' ', '-'),
+    },
+    attrs: { disable: true },
+    config(markdown) {
+      markdown.use(languageTabs);
+      markdown.renderer.rules.code_inline = (tokens, at) =>
+        `<code v-pre>${markdown.utils.escapeHtml(tokens[at]?.content ?? '')}</code>`;
+    },
+  },
+  themeConfig: {
+    nav: [{ text: 'All pages', link: '/docs/' }],
+    sidebar: contents.map((group) => ({ collapsed: false, ...group })),
+    outline: [2, 3],
+    search: {
+      provider: 'local',
+      options: {
+        miniSearch: { options: indexOptions },
+        _render: (text, page, markdown) =>
+          unsearched.test(page.relativePath) ? '' : markdown.render(text, page),
+      },
+    },
+  },
+  vite: {
+    // The search index is one large file, which loads only when the search opens.
+    build: { chunkSizeWarningLimit: 1500 },
+    plugins: [
+      {
+        // VitePress sends search options to the browser as text, so they cannot import a stemmer or reorder hits.
+        name: 'search-ranking',
+        enforce: 'pre',
+        resolveId: (id, importer) =>
+          id === 'minisearch' && importer?.includes('VPLocalSearchBox')
+            ? path.join(root, 'site/search/ranking.mjs')
+            : null,
+      },
+    ],
+  },
+});
