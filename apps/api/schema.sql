@@ -219,6 +219,7 @@ CREATE TABLE error_groups (
   `note` VARCHAR(500),
   PRIMARY KEY (error_group),
   KEY error_groups_by_queue (queue_id, dead, last_seen_at, error_group),
+  KEY error_groups_by_sample (sample_task_id),
   KEY error_groups_by_size (dead, last_seen_at, error_group, queue_id)
 );
 

@@ -214,19 +214,16 @@ export const listGroupsAfter = async (sql: Sql, group: string, limit: number): P
   (await sql.rows<Record<string, unknown>>(selectAfter, [bytes(group), limit])).map(groupRows.entityOf);
 
 const selectEmptyQuoting = `
-  SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (error_groups_by_queue)
-  WHERE g.queue_id IN (?) AND g.dead = 0 AND g.sample_task_id IN (?)`;
+  SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (error_groups_by_sample)
+  WHERE g.dead = 0 AND g.sample_task_id IN (?)`;
 
 /** The groups without dead tasks that quote one of these tasks. */
 export const findEmptyGroupsQuoting = async (
   sql: Sql,
-  tasks: readonly Pick<GroupChange, 'taskId' | 'queueId'>[],
+  tasks: readonly Pick<GroupChange, 'taskId'>[],
 ): Promise<ErrorGroup[]> => {
   if (tasks.length === 0) return [];
-  const values = [
-    [...new Set(tasks.map(({ queueId }) => queueId))],
-    tasks.map(({ taskId }) => BigInt(taskId)),
-  ];
+  const values = [tasks.map(({ taskId }) => BigInt(taskId))];
   return (await sql.rows<Record<string, unknown>>(selectEmptyQuoting, values)).map(groupRows.entityOf);
 };
 

@@ -10,6 +10,13 @@ CREATE TABLE IF NOT EXISTS deleted_tasks (
   KEY deleted_tasks_by_queue (queue_id, deleted_at)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
+const hasSampleIndex = async (runner: QueryRunner): Promise<boolean> => {
+  const keys = (await runner.query('SHOW INDEX FROM error_groups')) as readonly {
+    readonly Key_name: string;
+  }[];
+  return keys.some((key) => key.Key_name === 'error_groups_by_sample');
+};
+
 /** What keeps the text of a deleted task from being written again (R8). Older replicas ignore it. */
 export class NoteDeletedTasks1764790000000 implements MigrationInterface {
   readonly name = 'NoteDeletedTasks1764790000000';
@@ -18,9 +25,13 @@ export class NoteDeletedTasks1764790000000 implements MigrationInterface {
     await runner.query(createDeletedTasks);
     if (!(await runner.hasColumn('recent_attempts', 'erased_at')))
       await runner.query('ALTER TABLE recent_attempts ADD COLUMN erased_at DATETIME(3) NULL');
+    if (!(await hasSampleIndex(runner)))
+      await runner.query('ALTER TABLE error_groups ADD KEY error_groups_by_sample (sample_task_id)');
   }
 
   async down(runner: QueryRunner): Promise<void> {
+    if (await hasSampleIndex(runner))
+      await runner.query('ALTER TABLE error_groups DROP KEY error_groups_by_sample');
     if (await runner.hasColumn('recent_attempts', 'erased_at'))
       await runner.query('ALTER TABLE recent_attempts DROP COLUMN erased_at');
     await runner.query('DROP TABLE IF EXISTS deleted_tasks');
